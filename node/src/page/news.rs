@@ -27,6 +27,8 @@ pub enum Rank {
     Asks,
     /// A company's answer is late.
     Overdue,
+    /// A company replied to a letter, or a mailbox fails and so hides replies and bills.
+    Mail,
     Due,
     /// Something waits for the person's decision.
     Waits,
@@ -34,7 +36,7 @@ pub enum Rank {
     Renews,
     Dearer,
     NewCompany,
-    /// A loan ends by itself.
+    /// A loan ends by itself, or a company still has time to answer.
     Ends,
     /// A figure that is good to know.
     Figure,

@@ -86,6 +86,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     assert_eq!(click(), 409);
     let sent = shown(&ana, &id);
     let message_id = sent["sent"]["message_id"].as_str().unwrap();
+    has(&page.get("/").body, &["to know", "Perrin must answer by"]);
     let (letter, _) = eventually("the letter", 30, || server.mails(AGENCY, "INBOX").pop());
     let letter = String::from_utf8(letter).unwrap();
     assert!(letter.contains(message_id) && !letter.contains("X-Unsent"), "{letter}");
@@ -118,10 +119,20 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     assert_eq!(replies(&waiting), expected);
     assert_eq!([&waiting["state"], &waiting["due"]], [&json!("waiting"), &sent["due"]], "the agency has the letter");
     assert!(ana.items("list transaction").is_empty() && ana.items("list document").is_empty());
-    has(&page.get("/").body, &["Perrin replied to your letter"]);
+    let today = page.get("/").body;
+    assert!(today.contains("Perrin replied to your letter") && !today.contains("no answer yet"), "{today}");
     let (screen, terminal) = (page.get(&home).body, ana.types(&format!("rights show {id}")).good().said());
     has(&screen, &["5 years. &lt;script&gt;[2J\nJo", "nothing confirms that Perrin wrote it", "rent.csv"]);
     has(&terminal, &["5 years. <script>[2J", "keeps only a few replies"]);
+    assert!(screen.find("Ticket 88") < screen.find("Your passport?"), "the confirmed reply comes first");
+    assert_eq!([screen.matches("Is this the answer?").count(), terminal.matches("--reply").count()], [5, 5]);
+    assert!(!terminal.contains("When the answer comes"), "{terminal}");
+    page.submit(
+        &home,
+        &format!("{home}/file"),
+        &format!("what=aside&reply={}", waiting["replies"][2]["reply"].as_str().unwrap()),
+    );
+    has(&page.get(&home).body, &["You said that it is no answer"]);
 
     let reply = |place: usize| waiting["replies"][place]["reply"].as_str().unwrap();
     let file = |place| ana.refused(&format!("rights answer {id} done --reply {}", reply(place)));
@@ -131,11 +142,7 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     let answered = shown(&ana, &id);
     assert_eq!((&answered["state"], ana.items("list transaction").len()), (&json!("answered"), 2));
     assert_eq!(answered["letter"]["standing"]["missing"], json!(["purposes", "source", "recipients"]));
-    for place in [0, 2, 3, 4, 5] {
-        has(&page.get("/").body, &["#replies"]);
-        page.submit(&home, &format!("{home}/file"), &format!("what=aside&reply={}", reply(place)));
-    }
-    assert!(!page.get("/").body.contains("#replies"));
+    assert!(!page.get("/").body.contains("#replies") && !page.get(&home).body.contains("Is this the answer?"));
     assert_eq!([server.mails(AGENCY, "INBOX").len(), server.mails(ANA, SENT).len()], [1, 1]);
 }
 
@@ -195,15 +202,25 @@ fn a_crash_sends_nothing_twice_and_a_refused_or_bounced_letter_is_a_draft() {
     assert_eq!(click(&fingerprint(&ana, &id)), "waiting");
 
     ana.does("companies add Partie --email nobody@perrin.example");
+    ana.does("set contact/me/email=none");
     let lost = draft(&world, &ana, "Partie");
+    assert_eq!(shown(&ana, &lost)["letter"]["proceeding"]["steps"][0]["letter"]["from"][1], ANA);
     assert_eq!(ana.refused(&format!("rights send {lost} --yes")).code, "rejected");
+    has(&ana.types(&format!("rights send {lost} --yes")).stderr, &["Nothing was sent", "companies add"]);
+    let home = format!("/requests/{lost}");
+    let screen = page.get(&home).body;
+    let correction = &screen[screen.find("/companies/add?name=").unwrap()..];
+    has(&page.get(correction.split('"').next().unwrap()).body, &["nobody@perrin.example"]);
     ana.does("companies add Partie --email privacy@partie.example");
     assert_eq!(ana.does(&format!("rights send {lost} --yes"))["in_sent_folder"], true);
     until("the bounce", 30, || replies(&shown(&ana, &lost)) == ["bounce thread false"]);
     assert_eq!(shown(&ana, &lost)["state"], "draft");
     has(&page.get("/").body, &["Your letter to Partie came back", "privacy@partie.example"]);
+    has(&page.get(&home).body, &["Send it to the same address again"]);
+    has(&ana.types("rights").good().said(), &["came back"]);
     ana.does(&format!("companies add Partie --email {AGENCY}"));
     let sent = ana.does(&format!("rights send {lost} --yes"));
     assert_eq!([&sent["state"], &sent["sent"]["to"]], ["waiting", AGENCY]);
+    has(&page.get(&home).body, &["Your email to privacy@partie.example came back", "The letter went again"]);
     until("the last letter", 30, || server.mails(AGENCY, "INBOX").len() == 3);
 }

@@ -211,7 +211,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let title = locale.say("page-mailbox-fails", [("mailbox", (&one.mailbox).into())]);
         let last = time(&one.last).map(|at| locale.say("page-mailbox-last", [("when", locale.moment(at).into())]));
         let line = html! { (why(locale, one)) @if let Some(last) = last { " " (last) } };
-        let item = Item::new(Rank::Waits, title, HERE.to_owned(), line);
+        let item = Item::new(Rank::Mail, title, HERE.to_owned(), line);
         if one.state == State::Unreachable {
             return item;
         }

@@ -189,6 +189,11 @@ async fn confirm(session: &Session, new: &NewRightRequest, is_by_id: bool, yes: 
 }
 
 fn row(screen: &Screen, request: &RequestJson) -> Row {
+    let state = match request.letter.as_ref().map(|letter| &letter.proceeding) {
+        Some(proceeding) if proceeding.is_in_doubt() => "doubtful",
+        Some(proceeding) if proceeding.mishap().is_some() => "bounced",
+        _ => request.state.as_str(),
+    };
     vec![
         ("rights-column-request", forms::short(&request.request)),
         ("column-peer", forms::text(&request.who)),
@@ -202,7 +207,7 @@ fn row(screen: &Screen, request: &RequestJson) -> Row {
                 forms::day(screen, &request.due)
             },
         ),
-        ("column-state", screen.term("rights-state", &request.state)),
+        ("column-state", screen.term("rights-state", state)),
     ]
 }
 

@@ -54,6 +54,8 @@ allod_protocol::refusals! {
     /// `on` is the day of the earlier attempt.
     MaybeSent { id: Text, on: Text } = "letter-maybe-sent", Conflict;
     Changed { id: Text } = "letter-changed", Conflict;
+    /// `who` is what to type for the company, and `about` is `data` or `contract`.
+    Rejected { to: Text, said: Text, who: Text, about: Text } = "letter-rejected", Rejected;
     TooManyMails { id: Text } = "letter-too-many-mails", Conflict;
     NoReply { id: Text } = "letter-no-reply", NotFound;
     NoAnswer { id: Text } = "letter-no-answer", Usage;

@@ -372,14 +372,21 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
         ("", "partly") => hows.push("missing"),
         ("", "refused") => hows.push("complain"),
         ("", _) => {}
+        ("send", _) if proceeding.mishap().is_some() && !proceeding.is_in_doubt() => {
+            hows.extend(["correct", how_to_send(view)]);
+        }
         ("send", _) => hows.push(how_to_send(view)),
         ("resume", _) => hows.push("resume"),
         (next @ ("remind" | "complain"), _) if view.is_time() => hows.extend([next, "answer"]),
         _ => hows.extend(["calendar", "answer"]),
     }
+    if proceeding.replies.iter().any(|reply| proceeding.is_open(reply) && !reply.is_doubtful()) {
+        hows.retain(|how| *how != "answer");
+    }
     hows.extend(view.ending(lang).filter(|_| standing.state != "draft").map(|_| "ends"));
     let tried_on = proceeding.mishap().map_or(standing.today, |mailing| mailing.day());
     let facts = view.facts(lang, standing.today).text("on", String::from(tried_on));
+    let facts = facts.text("who", proceeding.addressee()).text("about", proceeding.family());
     lines.extend(hows.iter().map(|how| screen.text(&format!("letter-how-{how}"), &facts)));
     screen.print(&lines.join("\n"))
 }

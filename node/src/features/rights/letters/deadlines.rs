@@ -178,7 +178,7 @@ impl LetterJson {
             Kind::Automatic => "letter-reply-is-automatic",
             Kind::Reply => "letter-reply-is-reply",
         };
-        Messages::of(lang).text(id, &Facts::none().text("from", &reply.from))
+        Messages::of(lang).text(id, &Facts::none().text("from", &reply.from).text("address", &reply.undelivered_to))
     }
 
     /// How far a reply can be trusted, and what became of it.
@@ -192,7 +192,12 @@ impl LetterJson {
             (is_filed, "letter-reply-filed"),
             (reply.aside && !is_filed, "letter-reply-aside"),
         ];
-        notes.into_iter().filter(|(applies, _)| *applies).map(|(_, id)| self.say(lang, id, reply.day())).collect()
+        let resent = self.proceeding.resent(reply).map(|mailing| {
+            let facts = self.facts(lang, mailing.day()).text("address", &mailing.to);
+            Messages::of(lang).text("letter-reply-resent", &facts)
+        });
+        let notes = notes.into_iter().filter(|(applies, _)| *applies);
+        notes.map(|(_, id)| self.say(lang, id, reply.day())).chain(resent).collect()
     }
 
     /// Whether some further replies would not be kept.
@@ -244,7 +249,9 @@ fn reply_news(locale: &Locale, view: &LetterJson) -> Option<Item> {
     // Some help desks mark a clerk's answer as automatic, so those are mentioned too, for a while.
     let is_news = |reply: &&Reply| {
         let is_fresh = view.standing.today.since(reply.day()) <= AUTOMATIC_NEWS_DAYS;
-        proceeding.is_open(reply) && (reply.kind == Kind::Reply || is_fresh)
+        let is_automatic = reply.kind == Kind::Automatic && reply.may_answer() && !reply.aside;
+        let is_awaited = view.standing.next == "remind" && !proceeding.has_filed(reply);
+        proceeding.is_open(reply) || (is_automatic && is_fresh && is_awaited)
     };
     let open = proceeding.arrived().into_iter().filter(is_news);
     let reply = open.max_by_key(|reply| (reply.kind == Kind::Reply, reply.sure))?;
@@ -253,9 +260,15 @@ fn reply_news(locale: &Locale, view: &LetterJson) -> Option<Item> {
         Kind::Reply => "letter-news-reply",
         _ => "letter-news-automatic",
     };
-    let line = if view.standing.next == "remind" { "letter-news-running" } else { "letter-news-read" };
+    let (rank, line) = match reply.kind {
+        Kind::Reply => (
+            // A stranger must not push a bill out of sight.
+            if reply.is_doubtful() { Rank::Waits } else { Rank::Mail },
+            if view.standing.next == "remind" { "letter-news-running" } else { "letter-news-read" },
+        ),
+        _ => (Rank::NewCompany, "letter-news-stands"),
+    };
     let (title, line) = (view.say(lang, id, reply.day()), view.say(lang, line, reply.day()));
-    let rank = if reply.kind == Kind::Reply { Rank::Waits } else { Rank::NewCompany };
     let link = format!("{}#replies", path(&proceeding.request));
     let item = Item::new(rank, maud::html! { (title) }, link, maud::html! { (line) });
     Some(if reply.kind == Kind::Reply { item.notice(title, line) } else { item })
@@ -276,7 +289,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let title = locale.say("letter-drafts", [("count", unsent.len().into())]);
         Item::new(Rank::Waits, title, "/requests".to_owned(), maud::html! { (locale.some_of(&names)) "." })
     });
-    let item = |request: &RequestJson| {
+    let item = |request: &RequestJson, has_mail: bool| {
         let next = request.next.as_ref()?;
         let (on, letter) = (parse_rfc3339(&next.on)?, request.letter.as_ref());
         let is_late = letter.map_or(on < now, LetterJson::is_time);
@@ -286,7 +299,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             // month.
             "inquire" if !is_late || on.after(Duration::from_secs(30 * 86_400)) < now => return None,
             _ if is_late => Rank::Overdue,
-            _ => Rank::Due,
+            _ if on < now.after(NEAR) => Rank::Due,
+            _ => Rank::Ends,
         };
         let title = crate::features::rights::shown::standing(locale, request);
         if let Some(note) = letter.and_then(|letter| letter.mishap_note(locale.lang())) {
@@ -295,23 +309,22 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             return Some(item.notice(title, locale.text("letter-next-send", [])));
         }
         let line = letter.filter(|_| is_late || next.what != "remind").and_then(|letter| letter.advice(locale.lang()));
-        let line = line.unwrap_or_else(|| locale.text("page-notice-no-answer", []));
+        let silence = if has_mail { "letter-news-unfiled" } else { "page-notice-no-answer" };
+        let line = line.unwrap_or_else(|| locale.text(silence, []));
         let item = Item::new(rank, maud::html! { (title) }, path(&request.request), maud::html! { (line) });
         // A title is notified only once, so the steps after a reminder need their own titles.
         Some(match rank {
             Rank::Overdue if next.what != "remind" => item.notice(line, title),
             Rank::Overdue if letter.is_some() => item.notice(title, line),
-            Rank::Due if next.what == "remind" && on < now.after(NEAR) => item.notice(title, line),
+            Rank::Due if next.what == "remind" => item.notice(title, line),
             _ => item,
         })
     };
     let news = |request: &RequestJson| {
-        let own = item(request).filter(|_| unsent.len() < 2 || !is_unsent(request));
-        match request.letter.as_ref().and_then(|view| reply_news(locale, view)) {
-            // "No answer yet" would be untrue beside a reply. A late answer stays in sight whatever mail comes.
-            Some(reply) if reply.rank == Rank::Waits => [Some(reply), own.filter(|own| own.rank != Rank::Due)],
-            reply => [own, reply],
-        }
+        let reply = request.letter.as_ref().and_then(|view| reply_news(locale, view));
+        let own = item(request, reply.is_some()).filter(|_| unsent.len() < 2 || !is_unsent(request));
+        // A reply takes the place of a far deadline. A near or late one stays in sight whatever mail comes.
+        [own.filter(|own| reply.is_none() || own.rank != Rank::Ends), reply]
     };
     Ok(requests.iter().flat_map(news).flatten().chain(drafts).collect())
 }

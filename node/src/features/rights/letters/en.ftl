@@ -167,6 +167,8 @@ letter-step-by-insurer = Your new insurer gave notice
 ## Where a request stands.
 
 rights-state-draft = not sent yet
+rights-state-bounced = came back
+rights-state-doubtful = may not have left
 rights-state-paused = clock stopped
 rights-state-complained = complaint sent
 letter-is-draft = Your letter to { $peer } is ready
@@ -380,7 +382,7 @@ letter-it-refused = It refused
 letter-it-extended = It needs more time
 letter-upload-failed = The files are too large or did not arrive whole. Nothing was noted.
 letter-open-file = Get the file
-letter-compared = { $peer } answered { $found } of your { $count } questions
+letter-compared = { $peer } seems to have answered { $found } of your { $count } questions
 letter-question-found = answered
 letter-question-open = not found
 letter-correct = Allod may have got this wrong. Correct it
@@ -448,6 +450,11 @@ letter-maybe-sent = Allod tried to send this letter before, and can't tell wheth
     .try = allod rights send { $id } --again (or, if it arrived: allod rights sent { $id } --by email --on { $on })
 letter-changed = Since you were shown the letter, it or its recipient changed, or Allod tried to send it. Nothing was sent now.
     .try = allod rights send { $id }
+letter-rejected = Nothing was sent. Your mail server refused the letter to { $to }, and said: “{ $said }”.
+    .try = try again later, or correct the address: allod companies add { SHELL($who) } { $about ->
+        [contract] --contract-email
+       *[other] --email
+    } ADDRESS
 letter-too-many-mails = Allod has sent as many emails for this request as it keeps track of.
     .try = save the letter and send it yourself: allod rights show { $id } --to letter.eml
 letter-no-reply = This request has no such reply.
@@ -465,6 +472,10 @@ help-rights-send-again = Sends it even though it may have left before
 help-rights-answer-reply = The reply that is the answer, as rights show names it; its files are brought in
 letter-how-mail = Nothing is sent yet. To send it from your mailbox: allod rights send { $id }
     If you send it yourself: allod rights sent { $id } --by email (or post, or form)
+letter-how-correct = To correct the address: allod companies add { SHELL($who) } { $about ->
+        [contract] --contract-email
+       *[other] --email
+    } ADDRESS
 letter-how-doubt = To send it again: allod rights send { $id } --again
     If it arrived: allod rights sent { $id } --by email --on { $on }
 letter-how-replies = Allod looks for the reply in your mailbox. To see what came: allod rights show { $id }
@@ -474,6 +485,8 @@ letter-mail-goes = This email goes to { $to }, from { $from }.
 letter-mail-which = This email goes to { $to }. From which mailbox?
 letter-mail-ask = Send it to { $to } now?
 letter-mail-ask-again = Send it to { $to } again? It may then arrive twice.
+letter-mail-ask-same = Your last email to { $to } came back. Send it to the same address again?
+letter-mail-do-same = Send it to the same address again
 letter-mail-do = Send this letter
 letter-mail-do-again = Send it again, even if it arrives twice
 letter-mail-yourself = Change it, or send it yourself
@@ -484,8 +497,9 @@ letter-is-in-doubt = Your letter to { $peer } may not have left
 letter-is-bounced = Your letter to { $peer } came back
 letter-mail-unknown = On { $day }, Allod began to send it to { $address }, and got no confirmation. It counts as not sent, and goes again only if you say so.
 letter-mail-bounced = Your email of { $day } could not be delivered to { $address }, so it counts as not sent. Check the address, or send it another way.
+letter-mail-refused = Your mail server did not take the letter to { $address }. Check the address, or try again later.
 letter-mail-it-left = I know that it arrived
-letter-mail-correct = Correct the address of { $peer }
+letter-mail-correct = Correct the address
 
 ## Replies.
 
@@ -499,9 +513,10 @@ letter-reply-is-automatic = An automatic reply{ $has-from ->
     [yes] { " " }from { $from }
    *[no] { "" }
  }
-letter-reply-is-bounce = A mail server says that it could not deliver your letter
+letter-reply-is-bounce = Your email to { $address } came back
+letter-reply-resent = The letter went again on { $day }, to { $address }.
 letter-reply-is-delay = A mail server says that it is still trying to deliver your letter
-letter-reply-sure = Your mail provider confirms that it comes from where your letter went.
+letter-reply-sure = Your mail provider confirms that it comes from the domain that you wrote to.
 letter-reply-unsure-thread = It replies to your email, but nothing confirms that { $peer } wrote it.
 letter-reply-unsure-reference = It quotes your reference, but nothing confirms that { $peer } wrote it. Check before you send papers or open its files.
 letter-reply-cut = Allod could not keep all of it. The whole mail is in your mailbox.
@@ -518,4 +533,6 @@ letter-news-reply = { $peer } replied to your letter
 letter-news-automatic = { $peer } sent an automatic reply
 letter-news-unsure = A mail came about your letter to { $peer }
 letter-news-running = It came on { $day }. The deadline stands until you say that it is the answer.
+letter-news-stands = It came on { $day }. The deadline stands.
+letter-news-unfiled = Mail has come, and you have not noted it as the answer.
 letter-news-read = It came on { $day }. Read it, and say whether it is an answer.

@@ -167,6 +167,8 @@ letter-step-by-insurer = Votre nouvel assureur a résilié
 ## Où en est une demande.
 
 rights-state-draft = pas encore envoyée
+rights-state-bounced = revenue
+rights-state-doubtful = peut-être pas partie
 rights-state-paused = délai suspendu
 rights-state-complained = plainte envoyée
 letter-is-draft = Votre lettre à { $peer } est prête
@@ -380,7 +382,7 @@ letter-it-refused = Elle a refusé
 letter-it-extended = Elle prolonge le délai
 letter-upload-failed = Les fichiers sont trop gros ou ne sont pas arrivés en entier. Rien n’a été noté.
 letter-open-file = Télécharger le fichier
-letter-compared = { $peer } a répondu à { $found } de vos { $count } questions
+letter-compared = { $peer } semble avoir répondu à { $found } de vos { $count } questions
 letter-question-found = réponse reçue
 letter-question-open = rien trouvé
 letter-correct = Allod peut se tromper. Corriger
@@ -448,6 +450,11 @@ letter-maybe-sent = Allod a déjà essayé d’envoyer cette lettre, et ne sait 
     .try = allod rights send { $id } --again (ou, si elle est arrivée : allod rights sent { $id } --by email --on { $on })
 letter-changed = Depuis que vous avez vu la lettre, elle ou son destinataire a changé, ou Allod a essayé de l’envoyer. Rien n’a été envoyé cette fois.
     .try = allod rights send { $id }
+letter-rejected = Rien n’a été envoyé. Votre messagerie a refusé la lettre pour { $to }, en disant : « { $said } ».
+    .try = réessayez plus tard, ou corrigez l’adresse : allod companies add { SHELL($who) } { $about ->
+        [contract] --contract-email
+       *[other] --email
+    } ADRESSE
 letter-too-many-mails = Allod a envoyé pour cette demande autant d’e-mails qu’il peut en suivre.
     .try = enregistrez la lettre et envoyez-la vous-même : allod rights show { $id } --to lettre.eml
 letter-no-reply = Cette demande n’a pas reçu cette réponse.
@@ -465,6 +472,10 @@ help-rights-send-again = L’envoie même si elle est peut-être déjà partie
 help-rights-answer-reply = Le message qui est la réponse, tel que rights show le nomme ; ses fichiers sont ajoutés
 letter-how-mail = Rien n’est encore parti. Pour l’envoyer depuis votre boîte mail : allod rights send { $id }
     Si vous l’envoyez vous-même : allod rights sent { $id } --by email (ou post, ou form)
+letter-how-correct = Pour corriger l’adresse : allod companies add { SHELL($who) } { $about ->
+        [contract] --contract-email
+       *[other] --email
+    } ADRESSE
 letter-how-doubt = Pour l’envoyer de nouveau : allod rights send { $id } --again
     Si elle est arrivée : allod rights sent { $id } --by email --on { $on }
 letter-how-replies = Allod guette la réponse dans votre boîte mail. Pour voir ce qui est arrivé : allod rights show { $id }
@@ -474,6 +485,8 @@ letter-mail-goes = Cet e-mail part à { $to }, depuis { $from }.
 letter-mail-which = Cet e-mail part à { $to }. Depuis quelle boîte mail ?
 letter-mail-ask = L’envoyer à { $to } maintenant ?
 letter-mail-ask-again = L’envoyer de nouveau à { $to } ? Elle arrivera peut-être deux fois.
+letter-mail-ask-same = Votre dernier e-mail à { $to } est revenu. L’envoyer de nouveau à la même adresse ?
+letter-mail-do-same = La renvoyer à la même adresse
 letter-mail-do = Envoyer cette lettre
 letter-mail-do-again = La renvoyer, même si elle arrive deux fois
 letter-mail-yourself = La modifier, ou l’envoyer vous-même
@@ -484,26 +497,28 @@ letter-is-in-doubt = Votre lettre à { $peer } n’est peut-être pas partie
 letter-is-bounced = Votre lettre à { $peer } est revenue
 letter-mail-unknown = Le { $day }, Allod a commencé à l’envoyer à { $address }, sans recevoir de confirmation. Elle compte comme non envoyée, et ne repart que si vous le demandez.
 letter-mail-bounced = Votre e-mail du { $day } n’a pas pu être remis à { $address }, et compte donc comme non envoyé. Vérifiez l’adresse, ou envoyez la lettre autrement.
+letter-mail-refused = Votre messagerie n’a pas accepté la lettre pour { $address }. Vérifiez l’adresse, ou réessayez plus tard.
 letter-mail-it-left = Je sais qu’elle est arrivée
-letter-mail-correct = Corriger l’adresse de { $peer }
+letter-mail-correct = Corriger l’adresse
 
 ## Replies.
 
 letter-replies = Ce qui est arrivé dans votre boîte mail
 letter-replies-full = Allod ne garde que quelques réponses par demande. Cherchez les suivantes dans votre boîte mail.
 letter-reply-is-reply = Une réponse{ $has-from ->
-    [yes] { " " }de { $from }
+    [yes] { " " }envoyée par { $from }
    *[no] { "" }
  }
 letter-reply-is-automatic = Une réponse automatique{ $has-from ->
-    [yes] { " " }de { $from }
+    [yes] { " " }envoyée par { $from }
    *[no] { "" }
  }
-letter-reply-is-bounce = Un serveur de messagerie dit n’avoir pas pu remettre votre lettre
+letter-reply-is-bounce = Votre e-mail à { $address } est revenu
+letter-reply-resent = La lettre est repartie le { $day }, à { $address }.
 letter-reply-is-delay = Un serveur de messagerie dit qu’il essaie encore de remettre votre lettre
-letter-reply-sure = Votre messagerie confirme qu’elle vient de là où votre lettre est partie.
-letter-reply-unsure-thread = Elle répond à votre e-mail, mais rien ne confirme qu’elle vient de { $peer }.
-letter-reply-unsure-reference = Elle cite votre référence, mais rien ne confirme qu’elle vient de { $peer }. Vérifiez avant d’envoyer des papiers ou d’ouvrir ses fichiers.
+letter-reply-sure = Votre messagerie confirme qu’elle vient du domaine auquel vous avez écrit.
+letter-reply-unsure-thread = Elle répond à votre e-mail, mais rien ne confirme que son auteur est { $peer }.
+letter-reply-unsure-reference = Elle cite votre référence, mais rien ne confirme que son auteur est { $peer }. Vérifiez avant d’envoyer des papiers ou d’ouvrir ses fichiers.
 letter-reply-cut = Allod n’a pas pu tout garder. Le message entier est dans votre boîte mail.
 letter-reply-filed = Vous l’avez notée comme réponse.
 letter-reply-aside = Vous avez dit que ce n’est pas la réponse.
@@ -518,4 +533,6 @@ letter-news-reply = { $peer } a répondu à votre lettre
 letter-news-automatic = { $peer } a envoyé une réponse automatique
 letter-news-unsure = Un message est arrivé au sujet de votre lettre à { $peer }
 letter-news-running = Le message date du { $day }. Le délai court tant que vous ne dites pas que c’est la réponse.
+letter-news-stands = Le message date du { $day }. Le délai court toujours.
+letter-news-unfiled = Du courrier est arrivé, que vous n’avez pas noté comme réponse.
 letter-news-read = Le message date du { $day }. Lisez-le, et dites si c’est une réponse.

@@ -61,6 +61,9 @@ pub struct Reply {
     pub sure: bool,
     /// It is a mail server's notice that the letter is still on its way.
     pub delayed: bool,
+    /// For a bounce, the address that the letter did not reach.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub undelivered_to: String,
     pub subject: String,
     pub text: String,
     /// The names of the files that are kept.
@@ -200,9 +203,34 @@ impl Proceeding {
         self.steps.iter().any(|step| step.reply == reply.reply)
     }
 
+    /// Whether Allod offers to file a reply. An answer settles the mail that came before it.
+    pub fn offers(&self, reply: &Reply) -> bool {
+        let is_later = |answer: &Step| match self.reply(&answer.reply) {
+            Some(filed) => reply.at > filed.at,
+            None => reply.day() > answer.on,
+        };
+        reply.kind == Kind::Reply
+            && !self.has_filed(reply)
+            && self.last(What::Withdrawn).is_none()
+            && self.answer().is_none_or(is_later)
+    }
+
     /// Whether the person has yet to say what a reply is.
     pub fn is_open(&self, reply: &Reply) -> bool {
-        reply.may_answer() && !reply.aside && !self.has_filed(reply) && self.last(What::Withdrawn).is_none()
+        self.offers(reply) && !reply.aside
+    }
+
+    /// What became of the last mail to this address.
+    pub fn outcome_at(&self, to: &str) -> Option<Outcome> {
+        self.mailings.iter().rfind(|mailing| mailing.to.eq_ignore_ascii_case(to)).map(|mailing| mailing.outcome)
+    }
+
+    /// The mailing that went out after this bounce, if there is one.
+    pub fn resent(&self, bounce: &Reply) -> Option<&Mailing> {
+        let is_it = |mailing: &Mailing| mailing.outcome == Outcome::Bounced && mailing.to == bounce.undelivered_to;
+        let place = self.mailings.iter().rposition(is_it)?;
+        let letter = self.mailings[place].letter;
+        self.mailings[place..].iter().find(|later| later.letter == letter && later.outcome == Outcome::Sent)
     }
 
     /// Whether one more reply of this sort is kept.

@@ -8,7 +8,7 @@ use std::time::Duration;
 use allod_core::failure::Failure;
 pub use allod_formats::reply::MAIL_MAX_BYTES;
 use allod_formats::{
-    import::mail::{Head, is_provider},
+    import::mail::{Head, is_mailer, is_provider},
     reply::{self, Contents, Delivery},
     text::registered_domain,
     time_text::parse_rfc3339,
@@ -91,7 +91,7 @@ impl Awaited {
             (is_report && request.mailings.iter().any(is_recent))
                 || request.mailings.iter().any(|mailing| is_in_thread(mailing, head))
                 || subject.contains(&request.reference())
-                || (is_running && !is_ad && is_recipient(request, &head.from))
+                || (is_running && !is_ad && is_recipient(request, &head.from, &self.own))
         };
         // A real bounce often fails the provider's checks. It proves itself by the Message-ID.
         (is_report || !head.has_failed) && !self.own.contains(&head.from) && self.requests.iter().any(is_wanted)
@@ -140,17 +140,22 @@ fn domain_of(address: &str) -> Option<&str> {
     registered_domain(address.rsplit_once('@')?.1)
 }
 
-/// Whether an address is at the domain to which a letter went. At a mail provider, it must be the very address.
-fn is_recipient(request: &Proceeding, from: &str) -> bool {
+/// Whether an address is at the domain to which a letter went. Where strangers have addresses too, such as at a help
+/// desk service or beside the person's `own`, it must be the very address.
+pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> bool {
     let Some(domain) = domain_of(from) else { return false };
+    let is_shared = is_provider(domain) || is_mailer(domain) || own.iter().any(|own| domain_of(own) == Some(domain));
+    // Two hosts side by side may be two customers of a service that Allod does not know.
+    let host = |address: &str| format!(".{}", address.rsplit('@').next().unwrap_or_default());
+    let is_nested = |to: &str| host(to).ends_with(&host(from)) || host(from).ends_with(&host(to));
     let written = request.steps.iter().filter_map(|step| Some(&step.letter.as_ref()?.email));
     // An address that was corrected before sending, or that bounced, may be a stranger's.
     let mailed = request.mailings.iter().filter(|mailing| matches!(mailing.outcome, Outcome::Sent | Outcome::Unknown));
     let mut addresses: Vec<String> = mailed.map(|mailing| mailing.to.to_lowercase()).collect();
-    if addresses.is_empty() {
+    if request.mailings.is_empty() {
         addresses.extend(written.map(|email| email.to_lowercase()));
     }
-    addresses.iter().any(|to| to == from || (domain_of(to) == Some(domain) && !is_provider(domain)))
+    addresses.iter().any(|to| to == from || (domain_of(to) == Some(domain) && !is_shared && is_nested(to)))
 }
 
 /// Keeps a mail with the request that it answers. This is durable, and a second call with the same mail adds nothing.
@@ -183,7 +188,7 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
             _ => Kind::Automatic,
         },
         matched_by: if mailing.is_some() { Match::Thread } else { Match::Reference },
-        sure: domain_of(&head.from) == Some(&head.confirmed) && is_recipient(&request, &head.from),
+        sure: domain_of(&head.from) == Some(&head.confirmed) && is_recipient(&request, &head.from, &before.own),
         delayed: contents.delivery == Some(Delivery::Delayed),
         subject: head.subject.clone(),
         text: contents.text,
@@ -215,6 +220,7 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
             request.steps.push(Step { what: What::Bounced, on: reply.day(), ..Step::default() });
         }
         request.mailings[place].outcome = Outcome::Bounced;
+        reply.undelivered_to.clone_from(&request.mailings[place].to);
         changed.push(("mailings", place));
     }
     request.replies.push(reply);

@@ -29,6 +29,7 @@ use crate::{
     api::{Api, Body, Items, PathPart, Reply, Routes, bad_parameter, internal, known_time, routes},
     features::{
         companies::who::{self, CompanyJson, Who},
+        mailboxes,
         records::sender::{self, ADDRESS, Sender},
         rights::{
             json::{ExplanationJson, NextStepJson, RequestJson, RightOutcomeJson, SentRequestJson},
@@ -183,14 +184,25 @@ fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), Lett
 
 /// Returns the sender, the recipient, and whether that company is known to have the current postal address.
 async fn parties(api: &Api, name: &str) -> Result<(Sender, CompanyJson, bool), Failure> {
-    let (company, sender) = (who::one(api, name).await?, sender::sender(api).await?);
+    let (company, mut sender) = (who::one(api, name).await?, sender::sender(api).await?);
     if sender.name.is_empty() {
         return Err(LetterRefusal::NoName {}.into());
+    }
+    if sender.email.is_empty() {
+        sender.email = mailbox_for(api, &company).await?;
     }
     // After a move the register can't tell which address a company has, and a letter must not give the new one away.
     let has_address = company.holds.iter().any(|hold| hold.sure && hold.what == ADDRESS)
         && store::former_address(api).await?.is_none();
     Ok((sender, company, has_address))
+}
+
+/// The address of the connected mailbox to which a company writes, or else of the first that can send, or of any.
+async fn mailbox_for(api: &Api, company: &CompanyJson) -> Result<String, Failure> {
+    let is_known = |address: &str| company.mail.iter().any(|mail| mail.proven && mail.to.eq_ignore_ascii_case(address));
+    let accounts = mailboxes::all(api).await?.into_iter().map(|mailbox| mailbox.account);
+    let best = accounts.min_by_key(|account| (!is_known(&account.address), account.smtp.is_none()));
+    Ok(best.map(|account| account.address).unwrap_or_default())
 }
 
 /// The company with the addresses that serve for the letter at this index.

@@ -176,7 +176,9 @@ async fn hand_over(
         Err(error) => {
             proceeding.mailings[place].outcome = Outcome::Refused;
             store::write(api, proceeding, &[("mailings", place)]).await?;
-            Err(failure(error))
+            let allod_mail::Error::Rejected(said) = error else { return Err(failure(error)) };
+            let (who, about) = (proceeding.addressee(), proceeding.family().to_owned());
+            Err(LetterRefusal::Rejected { to: to.to_owned(), said, who, about }.into())
         }
     }
 }

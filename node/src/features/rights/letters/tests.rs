@@ -13,8 +13,10 @@ use super::{
         LAWS,
         Law::{self, California, Eu, Fr, Uk},
     },
+    mail::{Mailing, Outcome},
     moving::{Group, Move, Role},
     proceeding::{Proceeding, Step, What},
+    replies::is_recipient,
 };
 use crate::{
     features::{
@@ -204,6 +206,29 @@ fn a_supplier_gets_a_notice_of_the_move_and_any_other_company_a_correction() {
 fn first_letter(request: &Proceeding, corrections: &[Correction]) -> String {
     let (sender, company) = (Sender::default(), Who::default());
     Composer::new(request, &sender, &company, day("2027-01-04")).request(corrections, false).letter.unwrap().text()
+}
+
+#[test]
+fn a_neighbour_of_the_recipient_and_an_address_that_bounced_are_strangers() {
+    let (mut request, own) = (sent(Eu, Access, "2027-01-04"), ["ana@small.example".to_owned()]);
+    for (to, from, is_it) in [
+        ("dpo@shop.example", "jo@help.shop.example", true),
+        ("dpo@help.shop.example", "jo@shop.example", true),
+        ("support@shop.zendesk.com", "support@shop.zendesk.com", true),
+        ("support@shop.zendesk.com", "support@thief.zendesk.com", false),
+        ("shop@shopifyemail.com", "thief@shopifyemail.com", false),
+        ("help@shop.desk.example", "help@myshop.desk.example", false),
+        ("shop@gmail.com", "thief@gmail.com", false),
+        ("shop@small.example", "thief@small.example", false),
+    ] {
+        request.mailings = vec![Mailing { to: to.to_owned(), outcome: Outcome::Sent, ..Mailing::default() }];
+        assert_eq!(is_recipient(&request, from, &own), is_it, "{to} {from}");
+    }
+    request.steps[0].letter.get_or_insert_default().email.clone_from(&request.mailings[0].to);
+    request.mailings[0].outcome = Outcome::Bounced;
+    assert!(!is_recipient(&request, "shop@small.example", &own));
+    request.mailings.clear();
+    assert!(is_recipient(&request, "shop@small.example", &own), "she sent it herself");
 }
 
 #[test]

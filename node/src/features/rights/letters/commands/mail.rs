@@ -9,7 +9,7 @@ use crate::{
     cli::{CliError, Consent, Done, Screen, Session, asking},
     client::{Body, Url},
     features::rights::letters::{
-        mail::Reply,
+        mail::{Outcome, Reply},
         proceeding::LetterJson,
         sending::{MailedRequestJson, SEND_DEADLINE, SendLetterRequest},
     },
@@ -47,7 +47,11 @@ pub async fn send(session: &Session, SendArgs { request, from, again, yes }: Sen
         draft.warnings(lang, step).iter().chain(&draft.mishap_note(lang)).for_each(|line| screen.note(line));
         screen.note(&screen.text("letter-mail-goes", &facts));
     }
-    let question = if proceeding.is_in_doubt() { "letter-mail-ask-again" } else { "letter-mail-ask" };
+    let question = match proceeding.outcome_at(&outgoing.to) {
+        _ if proceeding.is_in_doubt() => "letter-mail-ask-again",
+        Some(Outcome::Bounced) => "letter-mail-ask-same",
+        _ => "letter-mail-ask",
+    };
     asking::confirm_or_end(session, consent, question, &facts).await?;
     let again = proceeding.is_in_doubt();
     let asked = SendLetterRequest { from: Some(from), fingerprint: outgoing.fingerprint, again, dry_run: false };

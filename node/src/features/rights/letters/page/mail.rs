@@ -12,7 +12,7 @@ use crate::{
     features::rights::{
         letters::{
             answer,
-            mail::{Kind, Reply},
+            mail::{Kind, Outcome, Reply},
             proceeding::{LetterJson, LetterStepRequest, Outgoing},
             sending::{MailedRequestJson, SEND_DEADLINE, SendLetterRequest},
         },
@@ -61,6 +61,7 @@ async fn file(context: PageContext, id: String, sent: Sent) -> Shown {
 pub fn send_form(context: &PageContext, view: &LetterJson, outgoing: &Outgoing, cautions: &Markup) -> Markup {
     let (locale, proceeding) = (&context.locale, &view.proceeding);
     let (to, is_in_doubt) = (bdi(&outgoing.to), proceeding.is_in_doubt());
+    let has_bounced = !is_in_doubt && proceeding.outcome_at(&outgoing.to) == Some(Outcome::Bounced);
     html! {
         form.stack.unprinted method="post" action=(context.to(&format!("{}/send", path(&proceeding.request)))) {
             (cautions)
@@ -84,49 +85,62 @@ pub fn send_form(context: &PageContext, view: &LetterJson, outgoing: &Outgoing, 
                 }
             }
             div.actions {
-                button { (locale.word(if is_in_doubt { "letter-mail-do-again" } else { "letter-mail-do" })) }
+                @if has_bounced {
+                    a.button href=(correction(view).as_str()) { (locale.word("letter-mail-correct")) }
+                    button.second { (locale.word("letter-mail-do-same")) }
+                } @else {
+                    button { (locale.word(if is_in_doubt { "letter-mail-do-again" } else { "letter-mail-do" })) }
+                }
                 a.button.second href="/requests" { (locale.word("page-not-now")) }
             }
         }
     }
 }
 
-/// Says that the letter came back or may have left, and what the person can do about it.
+/// The form that changes the company's address.
+fn correction(view: &LetterJson) -> Url {
+    Url::new("/companies/add").with("name", &view.proceeding.addressee())
+}
+
+/// Says that the letter was refused, came back or may have left, and what the person can do about it.
 pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
     let (locale, proceeding) = (&context.locale, &view.proceeding);
-    let (Some(mailing), Some(note)) = (proceeding.mishap(), view.mishap_note(locale.lang())) else { return html! {} };
+    let is_refused = |to: &&String| proceeding.outcome_at(to) == Some(Outcome::Refused) && !proceeding.is_in_doubt();
+    let refused = view.outgoing.as_ref().map(|outgoing| &outgoing.to).filter(is_refused);
+    let refused = refused.map(|to| locale.text("letter-mail-refused", [("address", to.into())]));
+    let Some(note) = refused.or_else(|| view.mishap_note(locale.lang())) else { return html! {} };
     html! {
         div.note.bad.unprinted {
             p { (note) }
-            @if proceeding.is_in_doubt() {
+            @if let Some(mailing) = proceeding.mishap().filter(|_| proceeding.is_in_doubt()) {
                 form.actions method="post" action=(context.to(&format!("{}/step", path(&proceeding.request)))) {
                     input type="hidden" name="by" value="email";
                     input type="hidden" name="on" value=(String::from(mailing.day()));
                     button.second name="what" value="sent" { (locale.word("letter-mail-it-left")) }
                 }
             } @else {
-                p { a href=(Url::new("/companies").part(&proceeding.addressee()).as_str()) {
-                    (locale.about("letter-mail-correct", &proceeding.who))
-                } }
+                p { a href=(correction(view).as_str()) { (locale.word("letter-mail-correct")) } }
             }
         }
     }
 }
 
-/// The replies, each with the form that files it.
+/// The replies, those that the company surely wrote first, each with the form that files it.
 pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
     let (locale, lang, proceeding) = (&context.locale, context.locale.lang(), &view.proceeding);
+    let mut replies = proceeding.arrived();
+    replies.sort_by_key(|reply| (reply.kind != Kind::Reply, !reply.sure));
     html! {
         @if !proceeding.replies.is_empty() {
             section.part.unprinted #replies {
                 h2 { (locale.word("letter-replies")) }
                 ul.ledger {
-                    @for reply in proceeding.arrived() {
+                    @for reply in replies {
                         li {
                             h3 { (bdi(&view.reply_title(lang, reply))) }
                             p.soft { (reply.day().long(lang)) }
                             @for note in view.reply_notes(lang, reply) { p { (note) } }
-                            details open[proceeding.is_open(reply) && reply.kind == Kind::Reply] {
+                            details open[proceeding.is_open(reply)] {
                                 summary { (locale.word("letter-reply-read")) }
                                 div.opened { (words(context, reply)) (filing(context, view, reply)) }
                             }
@@ -155,7 +169,7 @@ fn words(context: &PageContext, reply: &Reply) -> Markup {
 
 fn filing(context: &PageContext, view: &LetterJson, reply: &Reply) -> Markup {
     let (locale, proceeding) = (&context.locale, &view.proceeding);
-    if !reply.may_answer() || proceeding.has_filed(reply) || ["draft", "withdrawn"].contains(&&*view.standing.state) {
+    if !proceeding.offers(reply) || view.standing.state == "draft" {
         return html! {};
     }
     let ground = format!("ground-{}", reply.reply);
