@@ -9,6 +9,7 @@ mod document;
 mod keeping;
 pub mod news;
 pub mod page;
+mod room;
 pub mod routes;
 mod settling;
 mod shelf;

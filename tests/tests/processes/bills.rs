@@ -81,7 +81,11 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
         mail("Belvoir", "belvoir.example", "pass", &papers::hostile()[0].1),
     ];
     server.put_many(ANA, "INBOX", &mails);
-    bring_statement(&world, &ana, &format!("{};PRLV SEPA OVH;-30,00;EUR\n{};CB DARTY;-31,00;EUR\n", day(-7), day(-6)));
+    bring_statement(
+        &world,
+        &ana,
+        &format!("{};PRLV SEPA OVH;-30,00;EUR\n{};CHEQUE 1234567;-31,00;EUR\n", day(-7), day(-6)),
+    );
     server.connect(&ana, ANA);
     ana.does("mail sync");
 

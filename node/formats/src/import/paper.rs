@@ -69,7 +69,7 @@ pub struct Reading {
     /// What earlier payments leave of the amount.
     pub payable: Option<Decimal>,
     pub currency: Option<String>,
-    /// The seller's account, in capitals and without blanks.
+    /// The accounts that it names, in capitals and with commas between them. One may be the customer's own.
     pub iban: Option<String>,
     /// Whether the seller collects the money.
     pub direct_debit: bool,
@@ -218,7 +218,7 @@ impl Reading {
             amount: self.amount.filter(money),
             payable: self.payable.filter(money),
             currency: self.currency.filter(|currency| is_code(currency)),
-            iban: self.iban.as_deref().and_then(iban::parse),
+            iban: self.iban.as_deref().and_then(|all| iban::list(all.split(','))),
             text,
             ..self
         }

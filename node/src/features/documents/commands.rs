@@ -170,6 +170,9 @@ fn row(screen: &Screen, one: &DocumentJson) -> Vec<(&'static str, String)> {
         Warning::UnconfirmedSender => screen.word("documents-short-unconfirmed"),
         Warning::NeverPaid => screen.word("documents-short-never-paid"),
         Warning::UnknownSender => screen.word("documents-short-unknown-sender"),
+        Warning::LookAlike => screen.word("documents-short-look-alike"),
+        Warning::UnknownAccount => screen.word("documents-short-unknown-account"),
+        Warning::AccountChanged if one.iban.is_none() => screen.word("documents-short-no-account"),
         Warning::AccountChanged => screen.word("documents-short-account"),
     });
     let paid = match (&one.payment, one.state) {

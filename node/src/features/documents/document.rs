@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use allod_core::finance::row::Row as Record;
+use allod_core::finance::row::{Row as Record, label};
+use allod_formats::import::mail::key;
 use allod_protocol::model::codec::Coded;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
-use crate::api::rows::Row;
+use crate::{api::rows::Row, features::companies::register::ID_PREFIX};
 
 pub const KIND: &str = "document";
 /// The kind under which a mail's document waits while documents are lent. A loan of documents does not cover it.
@@ -17,6 +18,11 @@ pub const BILL: &str = "bill";
 pub const OTHER: &str = "other";
 /// The value of `paid_by` if the person marked a bill as paid and named no payment.
 pub const BY_HAND: &str = "me";
+/// What stands between two accounts of one document.
+pub const AND: &str = ", ";
+const ACCOUNTS_MAX: usize = 16;
+/// A company's name is looked for in this many words.
+const NAME_WORDS_MAX: usize = 6;
 
 /// Where a document came from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -52,6 +58,7 @@ pub struct Document {
     pub payable: Option<Decimal>,
     pub currency: String,
     pub reference: String,
+    /// The accounts that it names, with [`AND`] between them.
     pub account: String,
     pub is_debited: bool,
     pub guessed: Vec<String>,
@@ -77,6 +84,7 @@ impl Document {
             None => Origin::File,
         };
         let or = |name: &str, other: &str| Some(text(name)).filter(|text| !text.is_empty()).unwrap_or(other.to_owned());
+        let accounts = record.text("iban").split(',').take(ACCOUNTS_MAX).map(|account| compact(label(account)));
         Self {
             id: record.id.clone(),
             is_waiting,
@@ -94,7 +102,7 @@ impl Document {
             payable: text("payable").parse().ok(),
             currency: text("currency"),
             reference: text("reference"),
-            account: compact(record.label("iban")),
+            account: Vec::from_iter(accounts.filter(|account| !account.is_empty())).join(AND),
             is_debited: record.text("direct_debit") == "true",
             guessed,
             paid_by: own("paid_by"),
@@ -105,6 +113,25 @@ impl Document {
 
     pub fn record(&self) -> String {
         format!("{}/{}", if self.is_waiting { WAITING_KIND } else { KIND }, self.id)
+    }
+
+    pub fn accounts(&self) -> impl Iterator<Item = &str> {
+        self.account.split(AND).filter(|account| !account.is_empty())
+    }
+
+    /// The ids that the companies would have with whose name its company, its seller or its sender begins.
+    pub fn namesakes(&self) -> Vec<String> {
+        let sender = if let Origin::Mail(sender) = &self.origin { sender.as_str() } else { "" };
+        let mut ids = vec![self.company_id.clone()];
+        for name in [self.company.as_str(), self.author.as_str(), sender] {
+            let mut id = ID_PREFIX.to_owned();
+            let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+            for word in words.take(NAME_WORDS_MAX) {
+                id.push_str(&key(word));
+                ids.push(id.clone());
+            }
+        }
+        ids
     }
 
     /// What a bill asks the person to pay, if anything.
@@ -145,7 +172,7 @@ pub fn compact(text: &str) -> String {
 /// What the person confirmed and denied. It is no record, so no file and no gift can add to it.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Said {
-    /// Each [`Document::issuer`] with an account of it. The account is empty where the document named none.
+    /// Each [`Document::issuer`] with the accounts of a document. They are empty where the document named none.
     pub confirmed: BTreeSet<(String, String)>,
     /// Ids of documents, each with a `transaction` record that did not pay it.
     pub not_paid_by: BTreeSet<(String, String)>,
@@ -164,6 +191,6 @@ impl Said {
 
     pub fn accounts<'s>(&'s self, issuer: &'s str) -> impl Iterator<Item = &'s str> {
         let from = self.confirmed.range((issuer.to_owned(), String::new())..);
-        from.take_while(move |(known, _)| known == issuer).map(|(_, account)| account.as_str())
+        from.take_while(move |(known, _)| known == issuer).flat_map(|(_, accounts)| accounts.split(AND))
     }
 }

@@ -22,7 +22,11 @@ use allod_protocol::{
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 
-use super::document::{KIND, WAITING_KIND};
+use super::{
+    document::{KIND, WAITING_KIND},
+    room::Room,
+    shelf,
+};
 use crate::{
     api::{
         Api,
@@ -59,6 +63,8 @@ pub enum Kept {
     Known,
     /// It is neither a PDF nor an invoice, or the person said that its sender is no company.
     NoDocument,
+    /// Its sender, or all senders that are not trusted, have stored as much as they may.
+    NoRoom,
 }
 
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -75,9 +81,9 @@ impl Row for Seen {
     const NAME: &'static str = "documents.seen";
 }
 
-/// Lets one file in at a time. It holds the last time of arrival that was stored.
+/// Lets one file in at a time. It holds the last time of arrival that was stored, and the room once it is counted.
 #[derive(Default)]
-struct Turn(Mutex<u64>);
+struct Turn(Mutex<(u64, Option<Room>)>);
 
 /// Keeps a file as a document, unless it was kept before. While documents are lent, it waits for the person's yes.
 ///
@@ -86,7 +92,8 @@ struct Turn(Mutex<u64>);
 pub async fn keep(api: &Api, attachment: Attachment<'_>) -> Result<Kept, Failure> {
     let Attachment { bytes, name, sender, arrived } = attachment;
     let (turn, name) = (api.kept::<Turn>(), name.to_owned());
-    let mut last = turn.0.lock().await;
+    let mut held = turn.0.lock().await;
+    let (last, room) = &mut *held;
     let (original, bytes) = blocking(move || Ok((paper::fingerprint(&bytes), bytes))).await?;
     let (mark, record) = (fingerprint(original.as_bytes()), paper::record_of(&original));
     if api.row::<Seen>().await?.files.contains(&mark) {
@@ -97,6 +104,14 @@ pub async fn keep(api: &Api, attachment: Attachment<'_>) -> Result<Kept, Failure
         return note(api, Some(mark), None).await.map(|()| Kept::Known);
     }
     let Some(company) = company(api, sender).await? else { return Ok(Kept::NoDocument) };
+    let (from, size) = (sender.proven.then_some(sender.sender.as_str()), bytes.len() as u64);
+    // Counting reads every document, so it is done again only before a file is turned away.
+    if !room.as_ref().is_some_and(|room| room.fits(from, size)) {
+        let all = Vec::from_iter(shelf::read(api, "").await?.into_iter().map(|one| (one.document, one.is_trusted)));
+        if !room.insert(Room::of(&all)).fits(from, size) {
+            return Ok(Kept::NoRoom);
+        }
+    }
     let read = blocking(move || match paper::read(&bytes, &name) {
         Ok(paper) => Ok((paper, bytes)),
         Err(why) => Err(Failure::stopped(why, &files::safe_name(&name))),
@@ -116,6 +131,9 @@ pub async fn keep(api: &Api, attachment: Attachment<'_>) -> Result<Kept, Failure
     }
     if would_leave(api, &BTreeSet::from([record.kind])).await? {
         item = ImportItem::new(waiting, item.fields);
+    }
+    if let Some(room) = room {
+        room.add(from, size);
     }
     // The file is swept away unless this guard or a record names it.
     let _file = files::put(api, &paper.file_name, &bytes).await?;

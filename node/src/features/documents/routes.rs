@@ -128,7 +128,7 @@ async fn list_documents(api: Api, parameters: Parameters) -> Reply<Items<Documen
         let ids = company_ids(&api, &who, &all).await?;
         all.retain(|one| ids.contains(&one.document.company_id));
     }
-    all.retain(|Shelved { document, json }| {
+    all.retain(|Shelved { document, json, .. }| {
         let is_new = document.received_on().is_some_and(|day| days_between(day, today) <= NEW_FOR_DAYS);
         json.state == State::Due || !is_due && (!is_current || is_new || document.is_waiting)
     });

@@ -30,6 +30,19 @@ pub struct Debit {
     pub label: String,
     /// The person ordered it, and so chose its text and its account.
     pub is_transfer: bool,
+    /// The IBAN that it went to, if the statement says so. That of a direct debit is left out, as no bill names it.
+    pub account: String,
+    pub is_at_till: bool,
+}
+
+impl Debit {
+    pub fn went_to(&self, bill: &Document) -> bool {
+        bill.accounts().any(|account| self.label.contains(account))
+    }
+
+    pub fn is_to_company_of(&self, bill: &Document) -> bool {
+        !bill.company_id.is_empty() && bill.company_id == self.company_id
+    }
 }
 
 /// What a payment has in common with a bill besides the amount, the best first.
@@ -75,12 +88,22 @@ pub fn settle<'d>(
     let mut by_amount: HashMap<Decimal, Vec<&Debit>> = HashMap::new();
     debits.iter().for_each(|debit| by_amount.entry(debit.amount).or_default().push(debit));
     let by_record: HashMap<&str, &Debit> = debits.iter().map(|debit| (debit.record.as_str(), debit)).collect();
+    let mut met = HashMap::new();
+    for (bill, at) in documents.iter().filter_map(|bill| Some((bill, bill.received?))) {
+        met.entry(bill.issuer()).and_modify(|first| *first = at.min(*first)).or_insert(at);
+    }
     let mut claims = Vec::new();
     for (place, (bill, standing)) in documents.iter().zip(standings).enumerate() {
         let mut claim = |settlement: Settlement<'d>, distance| {
             let Settlement { evidence, is_guess, debit } = settlement;
-            let rank =
-                (evidence != Evidence::Person, is_guess, *standing, evidence, distance, bill.received, debit.day);
+            // A copy chooses its due day but not when it arrives, so the distance decides only within one issuer.
+            let arrival = match evidence {
+                Evidence::Reference => bill.received,
+                Evidence::Nothing => None,
+                _ => met.get(&bill.issuer()).copied(),
+            };
+            let (is_found, arrival) = (evidence != Evidence::Person, arrival.unwrap_or(jiff::Timestamp::MAX));
+            let rank = (is_found, is_guess, *standing, evidence, arrival, distance, bill.received, debit.day);
             claims.push((rank, place, settlement));
         };
         if let Some(debit) = by_record.get(bill.paid_by.as_str()) {
@@ -124,16 +147,21 @@ fn fit<'d>(bill: &Document, reference: Option<&str>, debit: &'d Debit) -> Option
     let last = bill.due.map_or(first, |due| due.max(first));
     let (early, late) = (days_between(debit.day, first), days_between(last, debit.day));
     let is_other_currency = !bill.currency.is_empty() && !debit.currency.is_empty() && bill.currency != debit.currency;
+    let is_other_payee = !debit.company_id.is_empty() && !bill.company_id.is_empty() && !debit.is_to_company_of(bill);
     let evidence = match () {
         () if is_other_currency || early > EARLY_DAYS => return None,
         () if reference.is_some_and(|reference| debit.label.contains(reference)) => Evidence::Reference,
         () if late > LATE_DAYS => return None,
-        () if !bill.account.is_empty() && debit.label.contains(&bill.account) => Evidence::Account,
-        () if !bill.company_id.is_empty() && bill.company_id == debit.company_id => Evidence::Company,
-        () if late > LATE_GUESS_DAYS => return None,
+        () if debit.went_to(bill) => Evidence::Account,
+        () if debit.is_to_company_of(bill) => Evidence::Company,
+        () if late > LATE_GUESS_DAYS || debit.is_at_till => return None,
+        () if is_other_payee && !bill.namesakes().contains(&debit.company_id) => return None,
         () => Evidence::Nothing,
     };
+    // Anybody can copy a bill's number and its company's name.
+    let is_other_account = !debit.account.is_empty() && !bill.account.is_empty();
+    let went_elsewhere = !debit.went_to(bill) && (is_other_account || is_other_payee);
     // A payment from before the bill may be that of the month before.
-    let is_guess = evidence == Evidence::Nothing || early > 0 && evidence != Evidence::Reference;
+    let is_guess = evidence == Evidence::Nothing || went_elsewhere || early > 0 && evidence != Evidence::Reference;
     Some((Settlement { debit, evidence, is_guess }, early.max(late).max(0)))
 }

@@ -20,7 +20,7 @@ use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 use super::{
-    document::{BILL, Document, KIND, Origin, Said, WAITING_KIND, compact},
+    document::{AND, BILL, Document, KIND, Origin, Said, WAITING_KIND, compact},
     routes::{DocumentJson, SettlingPaymentJson, State},
     settling::Debit,
     trust::{self, Paid, Verdict},
@@ -43,6 +43,8 @@ const TRANSACTION: &str = "transaction/";
 pub struct Shelved {
     pub document: Document,
     pub json: DocumentJson,
+    /// Whether the person confirmed or paid its issuer.
+    pub is_trusted: bool,
 }
 
 pub fn today(api: &Api) -> Date {
@@ -71,11 +73,17 @@ pub async fn read(api: &Api, words: &str) -> Result<Vec<Shelved>, Failure> {
     let judged = with_index(api, move |index| {
         let register = sources.join();
         let listed: Vec<bool> = documents.iter_mut().map(|document| name_company(document, &register)).collect();
+        // A bill that is paid by direct debit prints the person's own account.
+        let mine = own_accounts(&sources.books, index);
+        for document in &mut documents {
+            document.account = Vec::from_iter(document.accounts().filter(|one| !mine.contains(*one))).join(AND);
+        }
         let paid = paid(&documents, &sources.books, &register, index);
         let verdicts = trust::judge(&documents, &paid, &said);
-        let shelve = |((document, verdict), is_listed)| {
+        let shelve = |((document, verdict), is_listed): ((Document, Verdict<'_>), bool)| {
+            let is_trusted = verdict.is_trusted;
             let json = describe(&document, verdict, is_listed, &said, today);
-            Shelved { document, json }
+            Shelved { document, json, is_trusted }
         };
         let all = documents.into_iter().zip(verdicts).zip(listed).map(shelve);
         let mut all: Vec<Shelved> = all.zip(found).filter_map(|(one, is_found)| is_found.then_some(one)).collect();
@@ -147,6 +155,15 @@ impl Payees {
     }
 }
 
+/// The accounts from which the person paid. They are cached with the books.
+struct PaidFrom(HashSet<String>);
+
+fn own_accounts(books: &Books, index: &Index) -> HashSet<String> {
+    let account = |payment: &Payment| index.text(&format!("{TRANSACTION}{}", payment.record), "account");
+    let paid_from = books.derived(|books| PaidFrom(own(books).filter_map(account).collect()));
+    paid_from.0.iter().chain(&index.text("contact/me", "iban")).map(|account| compact(account)).collect()
+}
+
 fn payee_of(payment: &Payment) -> &str {
     payment.payee.as_ref().map_or("", |payee| &payee.name)
 }
@@ -178,7 +195,11 @@ fn paid(documents: &[Document], books: &Books, register: &Register, index: &Inde
     let debit = |payment: &Payment| {
         let record = format!("{TRANSACTION}{}", payment.record);
         let texts = ["counterparty", "counterparty_account", "description", "reference"];
+        let account = compact(&index.text(&record, "counterparty_account").unwrap_or_default());
+        let is_comparable = account.starts_with(char::is_alphabetic) && payment.means != Some(Means::DirectDebit);
         Debit {
+            account: if is_comparable { account } else { String::new() },
+            is_at_till: payment.means == Some(Means::Card),
             label: texts.map(|name| compact(&index.text(&record, name).unwrap_or_default())).join(" "),
             record,
             is_transfer: payment.means == Some(Means::Transfer),
@@ -195,7 +216,7 @@ fn paid(documents: &[Document], books: &Books, register: &Register, index: &Inde
 }
 
 fn describe(document: &Document, verdict: Verdict<'_>, is_listed: bool, said: &Said, today: Date) -> DocumentJson {
-    let Verdict { settlement, warnings } = verdict;
+    let Verdict { settlement, warnings, .. } = verdict;
     let is_settled = settlement.is_some_and(|settlement| !settlement.is_guess);
     let due = document.due.filter(|_| document.origin != Origin::Unconfirmed);
     let late_days_max = if document.is_debited { 0 } else { DUE_FOR_DAYS };

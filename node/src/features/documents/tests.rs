@@ -6,6 +6,7 @@ use jiff::civil::{Date, date};
 
 use super::{
     document::{BILL, BY_HAND, Document, Origin, Said},
+    room::Room,
     settling::Debit,
     trust::{Paid, Warning, Warning::*, judge},
 };
@@ -68,8 +69,10 @@ fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount(
     let bills = [real.clone(), copy, bill("ondelle.xyz", 30, ""), bill("ondelle.xyz", 31, HIS)];
     let paid = paying(vec![debit(5, COMPANY, "F2027000"), debit(35, COMPANY, "")]);
     let expected = [vec![], vec![UnknownSender], vec![UnknownSender], vec![UnknownSender, AccountChanged]];
-    assert_eq!(warnings(&bills, &paid, &Said::default()), expected);
     assert_eq!(warnings(&bills, &paid, &confirming(&real)), expected);
+    // Nothing shows which of the two the person answered, so neither gains by it.
+    assert_eq!(warnings(&bills, &paid, &Said::default())[..2], [[UnknownSender], [UnknownSender]]);
+    assert_eq!(warnings(&bills[..1], &paid, &Said::default()), [[]]);
     assert_eq!(settled(&bills, paid.debits, &Said::default()), ["5", "", "", "35?"]);
 
     // He is no better off where the real company never writes.
@@ -141,4 +144,77 @@ fn a_payment_settles_one_bill_and_an_amount_alone_is_a_guess() {
     assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &said), ["33", "", ""]);
     bills[2].paid_by = "transaction/33".to_owned();
     assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &said), ["", "", "33"]);
+}
+
+#[test]
+fn paying_the_real_bill_neither_settles_its_copy_nor_vouches_for_it() {
+    let (real, said) = (bill("ondelle.fr", 0, OURS), Said::default());
+    let copy = |accounts: &str| Document {
+        company_id: "company/ondellefactures".to_owned(),
+        reference: real.reference.clone(),
+        due: Some(day(30)),
+        ..bill("ondelle-factures.xyz", 4, accounts)
+    };
+    let to_ours = Debit { account: OURS.to_owned(), ..debit(14, "", &format!("{OURS} F2027000")) };
+    let paid = paying(vec![to_ours.clone()]);
+    for accounts in [HIS.to_owned(), format!("{OURS}, {HIS}")] {
+        let bills = [copy(&accounts), real.clone()];
+        assert_eq!(settled(&bills, vec![to_ours.clone()], &said), ["", "14"]);
+        assert_eq!(settled(&bills, vec![debit(14, "", "F2027000")], &said), ["", "14"]);
+        assert_eq!(warnings(&bills[..1], &paid, &said), [[LookAlike]]);
+    }
+    assert_eq!(warnings(&[copy(HIS), real.clone()], &paid, &said), [vec![LookAlike], vec![]]);
+    assert_eq!(settled(&[copy(HIS)], vec![to_ours], &said), ["14?"]);
+    assert_eq!(settled(&[copy(HIS)], vec![debit(14, COMPANY, "F2027000")], &said), ["14?"]);
+    assert_eq!(warnings(&[copy(HIS)], &paying(vec![debit(14, "", "F2027000")]), &said), [[LookAlike]]);
+}
+
+#[test]
+fn a_second_account_a_missing_one_and_that_of_a_file_are_marked() {
+    let both = format!("{OURS}, {HIS}");
+    let mut bills =
+        [(0, OURS), (1, both.as_str()), (2, HIS), (3, ""), (4, "")].map(|(on, to)| bill("ondelle.fr", on, to));
+    (bills[2].is_debited, bills[4].is_debited) = (true, true);
+    let (paid, mut said) = (paying(Vec::new()), confirming(&bills[0]));
+    let marked = vec![AccountChanged];
+    assert_eq!(warnings(&bills, &paid, &said), [vec![], marked.clone(), marked.clone(), marked, vec![]]);
+    said.confirmed.extend([(bills[0].issuer(), both), (bills[0].issuer(), String::new())]);
+    assert!(warnings(&bills, &paid, &said).concat().is_empty());
+
+    let file = [Document { origin: Origin::File, received: None, ..bill("", 0, HIS) }];
+    assert_eq!(warnings(&file, &paid, &Said::default()), [[UnknownAccount]]);
+    assert_eq!(warnings(&file, &paid, &confirming(&file[0])), [[]]);
+}
+
+#[test]
+fn a_name_that_begins_like_an_earlier_sender_is_marked_and_a_new_name_is_not() {
+    let named = |on, sender: &str, author: &str| Document {
+        company_id: format!("company/{on}"),
+        author: author.to_owned(),
+        ..bill(sender, on, "")
+    };
+    let bills = [bill("ondelle.fr", 0, ""), named(1, "compta.xyz", "Ondelle SAS"), named(2, "roux.fr", "Roux")];
+    assert_eq!(warnings(&bills, &Paid::default(), &Said::default()), [[NeverPaid], [LookAlike], [NeverPaid]]);
+}
+
+#[test]
+fn a_payment_to_another_company_or_at_a_till_is_not_even_a_guess() {
+    let debits = vec![debit(1, "company/carrefour", ""), Debit { is_at_till: true, ..debit(2, "", "") }];
+    assert_eq!(settled(&[bill("ondelle.fr", 0, "")], debits, &Said::default()), [""]);
+}
+
+#[test]
+fn one_sender_has_a_limit_and_strangers_share_one() {
+    let sent = |sender: &str, mebibytes: u64| Document { bytes: mebibytes << 20, ..bill(sender, 0, "") };
+    let mut all = vec![(sent("ondelle.fr", 1), true), (sent("a.xyz", 512), false)];
+    let fits = |all: &[(Document, bool)]| {
+        [Some("ondelle.fr"), Some("a.xyz"), Some("new.fr"), None].map(|sender| Room::of(all).fits(sender, 1))
+    };
+    assert_eq!(fits(&all), [true, false, true, true]);
+    all.push((Document { origin: Origin::Unconfirmed, ..sent("", 1_536) }, false));
+    assert_eq!(fits(&all), [true, false, false, false]);
+    all[1].1 = true;
+    assert_eq!(fits(&all), [true, false, true, true]);
+    all.extend(vec![(sent("ondelle.fr", 0), true); 1_999]);
+    assert_eq!(fits(&all), [false, false, true, true]);
 }

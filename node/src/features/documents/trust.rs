@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
-    document::{Document, OTHER, Origin, Said},
+    document::{Document, OTHER, Origin, Said, compact},
     settling::{self, Debit, Evidence, Settlement, Standing},
 };
 
@@ -26,8 +26,12 @@ pub enum Warning {
     NeverPaid,
     /// The person pays a company of this name, but nothing shows that this sender is that company.
     UnknownSender,
-    /// The bank account differs from the one that this company had.
+    /// A bank account differs from those that this company had, or the bill no longer names one.
     AccountChanged,
+    /// Its name begins like that of a company which the person pays, or whose bills come from another sender.
+    LookAlike,
+    /// A file asks for money to an account that the person never paid or confirmed.
+    UnknownAccount,
 }
 
 /// What the person's own statements show.
@@ -46,6 +50,7 @@ pub struct Paid {
 pub struct Verdict<'p> {
     pub settlement: Option<Settlement<'p>>,
     pub warnings: Vec<Warning>,
+    pub is_trusted: bool,
 }
 
 /// Returns the verdict on each document, in their order.
@@ -54,9 +59,12 @@ pub fn judge<'p>(documents: &[Document], paid: &'p Paid, said: &Said) -> Vec<Ver
     let standings: Vec<Standing> = documents.iter().map(|bill| history.standing(bill)).collect();
     let settlements = settling::settle(documents, &standings, &paid.debits, said);
     for (bill, settlement) in documents.iter().zip(&settlements) {
-        settlement.iter().for_each(|settlement| history.learn(bill, settlement));
+        settlement.iter().for_each(|settlement| history.learn(bill, settlement, documents));
     }
-    let verdict = |(bill, settlement)| Verdict { settlement, warnings: history.warnings(bill) };
+    let verdict = |(bill, settlement): (&Document, Option<Settlement<'p>>)| {
+        let warnings = history.warnings(bill, settlement.is_some_and(|settlement| !settlement.is_guess));
+        Verdict { settlement, warnings, is_trusted: history.is_trusted(bill) }
+    };
     documents.iter().zip(settlements).map(verdict).collect()
 }
 
@@ -67,7 +75,7 @@ struct History<'h> {
     first: HashMap<String, &'h Document>,
     /// Those bills again, by company and in the order of their arrival.
     by_company: HashMap<&'h str, Vec<&'h Document>>,
-    /// The accounts on each company's files.
+    /// The lists of accounts on each company's files.
     filed: HashMap<String, BTreeSet<&'h str>>,
     /// The issuers whose bill the person answered with a payment, each with the account if that was the only evidence.
     answered: HashSet<(String, Option<&'h str>)>,
@@ -118,20 +126,22 @@ impl<'h> History<'h> {
 
     /// Notes a payment that the person can only have made because of this bill. Anybody can copy a bill that was paid
     /// already, or foresee the price of a direct debit and the date in its label, so neither counts.
-    fn learn(&mut self, bill: &'h Document, settlement: &Settlement<'_>) {
+    fn learn(&mut self, bill: &'h Document, settlement: &Settlement<'_>, documents: &[Document]) {
         if settlement.is_guess || !settlement.debit.is_transfer || Some(settlement.debit.day) < bill.received_on() {
             return;
         }
         let met = self.first.get(&bill.issuer()).and_then(|first| first.received_on());
         let is_new_account = met.is_some() && self.paid.accounts.get(&bill.account).copied() >= met;
         match settlement.evidence {
-            Evidence::Reference => self.answered.insert((bill.issuer(), None)),
+            Evidence::Reference if is_for_it_alone(settlement.debit, bill, documents) => {
+                self.answered.insert((bill.issuer(), None))
+            }
             Evidence::Account if is_new_account => self.answered.insert((bill.issuer(), Some(&bill.account))),
             _ => false,
         };
     }
 
-    fn warnings(&self, bill: &Document) -> Vec<Warning> {
+    fn warnings(&self, bill: &Document, is_settled: bool) -> Vec<Warning> {
         if bill.origin == Origin::Typed || bill.category == OTHER && bill.amount.is_none() {
             return Vec::new();
         }
@@ -139,23 +149,53 @@ impl<'h> History<'h> {
             _ if self.is_trusted(bill) => None,
             Origin::Unconfirmed => Some(Warning::UnconfirmedSender),
             _ if self.paid.companies.contains_key(&bill.company_id) => Some(Warning::UnknownSender),
+            Origin::Mail(_) if self.has_namesake(bill) => Some(Warning::LookAlike),
             _ => Some(Warning::NeverPaid),
         };
-        stranger.into_iter().chain(self.has_other_account(bill).then_some(Warning::AccountChanged)).collect()
+        let is_unknown = |account: &str| !self.is_known(bill, account);
+        let account = match () {
+            () if bill.accounts().any(|one| is_unknown(one) && self.differs(bill, one)) => {
+                Some(Warning::AccountChanged)
+            }
+            () if stranger.is_some() || is_settled || bill.owed().is_none() => None,
+            () if self.hides_account(bill) => Some(Warning::AccountChanged),
+            () if bill.origin == Origin::File && bill.accounts().any(is_unknown) => Some(Warning::UnknownAccount),
+            () => None,
+        };
+        stranger.into_iter().chain(account).collect()
     }
 
-    fn has_other_account(&self, bill: &Document) -> bool {
-        let (issuer, account) = (bill.issuer(), bill.account.as_str());
-        if account.is_empty()
-            || self.paid.accounts.contains_key(account)
-            || self.said.accounts(&issuer).any(|known| known == account)
-        {
-            return false;
-        }
+    fn has_namesake(&self, bill: &Document) -> bool {
+        let came = self.first.get(&bill.issuer()).map_or(bill.received, |first| first.received);
+        let is_ahead =
+            |other: &&Document| other.origin != bill.origin && (other.received < came || self.is_trusted(other));
+        bill.namesakes().iter().filter(|id| !id.is_empty()).any(|id| {
+            self.paid.companies.contains_key(id)
+                || self.by_company.get(id.as_str()).is_some_and(|firsts| firsts.iter().any(is_ahead))
+        })
+    }
+
+    /// Whether the person paid this account, or confirmed it for the bill's issuer.
+    fn is_known(&self, bill: &Document, account: &str) -> bool {
+        self.paid.accounts.contains_key(account) || self.said.accounts(&bill.issuer()).any(|known| known == account)
+    }
+
+    /// Whether a bill names no account although its issuer had one. It may show one in a way that can't be read.
+    fn hides_account(&self, bill: &Document) -> bool {
+        let issuer = bill.issuer();
+        let had_one = self.first.get(&issuer).is_some_and(|first| !first.account.is_empty())
+            || self.filed.contains_key(&issuer)
+            || self.said.knows(&issuer);
+        had_one && bill.account.is_empty() && !bill.is_debited && !self.said.accounts(&issuer).any(str::is_empty)
+    }
+
+    /// Whether an account of this bill is not among those that its company had.
+    fn differs(&self, bill: &Document, account: &str) -> bool {
+        let issuer = bill.issuer();
         // The first bill is the measure, so that repeating a new account does not make it the usual one. Files have no
         // time that a stranger can't choose, so any two that differ are both in doubt.
-        if self.first.get(&issuer).is_some_and(|first| first.account != account)
-            || self.filed.get(&issuer).is_some_and(|accounts| accounts.len() > 1)
+        if self.first.get(&issuer).is_some_and(|first| first.accounts().all(|known| known != account))
+            || self.filed.get(&issuer).is_some_and(|lists| lists.iter().any(|list| !list.contains(account)))
         {
             return true;
         }
@@ -164,10 +204,25 @@ impl<'h> History<'h> {
         for first in self.by_company.get(bill.company_id.as_str()).into_iter().flatten() {
             let other = first.issuer();
             if other != issuer && self.is_trusted(first) {
-                known.extend(self.said.accounts(&other).chain([first.account.as_str()]).map(str::to_owned));
+                known.extend(self.said.accounts(&other).chain(first.accounts()).map(str::to_owned));
             }
         }
         known.retain(|known| !known.is_empty());
         !known.is_empty() && known.iter().all(|known| known != account)
+    }
+}
+
+/// Whether a payment that quotes a bill's number was made for this bill, and not for one of which it is a copy.
+fn is_for_it_alone(debit: &Debit, bill: &Document, documents: &[Document]) -> bool {
+    let mut rivals = documents.iter().filter(|other| {
+        other.owed() == bill.owed()
+            && !other.reference.is_empty()
+            && debit.label.contains(&compact(&other.reference))
+            && other.issuer() != bill.issuer()
+    });
+    match debit.went_to(bill) {
+        // A copy may name the real account beside its own.
+        true => bill.accounts().count() == 1 && !rivals.any(|other| debit.went_to(other)),
+        false => debit.is_to_company_of(bill) && rivals.next().is_none(),
     }
 }

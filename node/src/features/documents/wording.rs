@@ -68,7 +68,11 @@ impl DocumentJson {
         let shown = match name {
             "amount" | "payable" => locale.money(number(value), self.currency.as_deref().unwrap_or_default()),
             "date" | "due" => locale.date_text(value.parse().ok()?),
-            "iban" => Vec::from_iter(value.as_bytes().chunks(4).map(String::from_utf8_lossy)).join(" "),
+            "iban" => {
+                let grouped =
+                    |one: &str| Vec::from_iter(one.as_bytes().chunks(4).map(String::from_utf8_lossy)).join(" ");
+                Vec::from_iter(value.split(super::document::AND).map(grouped)).join(super::document::AND)
+            }
             "category" if CATEGORIES.contains(&value) => locale.text(&format!("documents-category-{value}"), []),
             _ => value.to_owned(),
         };
@@ -100,6 +104,9 @@ impl DocumentJson {
 
     pub fn warning_ids(&self) -> impl Iterator<Item = &'static str> {
         self.warnings.iter().map(|warning| match warning {
+            Warning::LookAlike => "documents-warning-look-alike",
+            Warning::UnknownAccount => "documents-warning-unknown-account",
+            Warning::AccountChanged if self.iban.is_none() => "documents-warning-no-account",
             Warning::UnconfirmedSender => "documents-warning-unconfirmed",
             Warning::NeverPaid => "documents-warning-never-paid",
             Warning::UnknownSender => "documents-warning-unknown-sender",

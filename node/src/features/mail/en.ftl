@@ -22,6 +22,7 @@ reading-replies = { $replies ->
 reading-unreadable = Allod could not read a mail or its file, and went on ({ $where }).
 reading-too-large = A file of more than 32 MiB stays in your mailbox alone ({ $where }).
 reading-too-many = Of a mail with more than ten files, Allod took the first ten ({ $where }).
+reading-no-room = A file stays in your mailbox alone: its sender, or all senders that you never paid or confirmed, sent too much ({ $where }). To make room, remove documents or confirm their senders.
 reading-request-full = A reply stays in your mailbox alone, because its request has too many ({ $where }).
 reading-refused = Your mail provider did not hand this over: { $where }.
 reading-later = Your mail provider did not hand over every mail in { $where }. Allod tries again.

@@ -22,6 +22,7 @@ reading-replies = { $replies ->
 reading-unreadable = Allod n’a pas pu lire un mail ou son fichier, et a continué ({ $where }).
 reading-too-large = Un fichier de plus de 32 Mio reste seulement dans votre boîte mail ({ $where }).
 reading-too-many = Un mail a plus de dix fichiers, et Allod a pris les dix premiers ({ $where }).
+reading-no-room = Un fichier reste seulement dans votre boîte mail : son expéditeur, ou tous ceux que vous n’avez jamais payés ni confirmés, en ont trop envoyé ({ $where }). Pour faire de la place, retirez des documents ou confirmez leurs expéditeurs.
 reading-request-full = Une réponse reste seulement dans votre boîte mail, car sa demande en a trop ({ $where }).
 reading-refused = Votre messagerie n’a pas remis ceci : { $where }.
 reading-later = Votre messagerie n’a pas remis tous les mails de { $where }. Allod réessaiera.

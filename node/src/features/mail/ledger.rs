@@ -95,7 +95,8 @@ pub struct MailSkippedJson {
 /// Why something was not taken.
 ///
 /// A mail is `unreadable`, has a file that is `too_large` or `too_many` of them, or is one reply too many for its
-/// request (`request_full`). The server `refused` a folder or a mail, or a mail is tried again `later`.
+/// request (`request_full`). The server `refused` a folder or a mail, or a mail is tried again `later`. There
+/// is `no_room` for a file once its sender, or all unknown senders together, have stored too much.
 #[derive(Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
 #[schema(as = MailWhy)]
@@ -106,6 +107,7 @@ pub enum Why {
     RequestFull,
     Refused,
     Later,
+    NoRoom,
 }
 
 /// The results of some mails of one folder.

@@ -384,6 +384,7 @@ impl Reading<'_> {
         match documents::keep(self.api, Attachment { bytes, name: &name, sender, arrived }).await {
             // One file that the engine refuses must not keep the others waiting.
             Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Ok(Err(Why::Unreadable)),
+            Ok(Kept::NoRoom) => Ok(Err(Why::NoRoom)),
             kept => Ok(Ok(kept?)),
         }
     }

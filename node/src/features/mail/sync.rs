@@ -49,6 +49,7 @@ pub async fn sync(session: &Session, args: SyncArgs) -> Done {
                 Why::Unreadable => "reading-unreadable",
                 Why::TooLarge => "reading-too-large",
                 Why::TooMany => "reading-too-many",
+                Why::NoRoom => "reading-no-room",
                 Why::RequestFull => "reading-request-full",
                 Why::Refused => "reading-refused",
                 Why::Later => "reading-later",

@@ -16,7 +16,11 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     let Some(mut browser) = Browser::start(world.place(), Habits::of(0)) else { return };
     browser.audits = true;
     let ana = world.person("ana");
-    bring_statement(&world, &ana, &format!("{};PRLV SEPA ONDELLE;-29,90;EUR\n{0};CB QUINEL;-46,20;EUR\n", day(-4)));
+    bring_statement(
+        &world,
+        &ana,
+        &format!("{};PRLV SEPA ONDELLE;-29,90;EUR\n{0};CHEQUE 1234567;-46,20;EUR\n", day(-4)),
+    );
     for (name, bytes) in [
         ("ondelle.pdf", invoice("Ondelle", "F-204", "29.90", [day(-9), day(5)], "").factur_x()),
         ("belvoir.pdf", invoice("Belvoir", "B-77", "64.20", [day(-8), day(4)], ACCOUNT).plain_pdf()),

@@ -55,8 +55,7 @@ pub(super) fn reading(rows: &[Row]) -> Reading {
         amount: Some(if is_credit && !total.amount.is_negative() { total.amount.negated() } else { total.amount }),
         payable: is_paid.then_some(zero),
         currency: currency.map(str::to_owned),
-        // A bill that is collected prints the customer's account.
-        iban: text.lines().find_map(iban::find).filter(|_| !direct_debit),
+        iban: iban::list(text.lines().flat_map(iban::find)),
         direct_debit,
         text,
         ..Reading::default()

@@ -1,9 +1,15 @@
 //! Recognises an IBAN by its check digits (ISO 13616).
 
-use std::ops::RangeInclusive;
+use std::{collections::HashSet, ops::RangeInclusive};
 
 /// The lengths of Norway's, which is the shortest, and of the longest that the standard allows.
 const LENGTHS: RangeInclusive<usize> = 15..=34;
+/// The countries of SEPA, each with the length of its IBANs.
+const COUNTRIES: &str = "AD24 AL28 AT20 BE16 BG22 CH21 CY28 CZ24 DE22 DK18 EE20 ES24 FI18 FR27 GB22 GI23 GR27 HR21 \
+    HU28 IE22 IS26 IT27 LI21 LT20 LU20 LV21 MC27 MD24 ME22 MK19 MT31 NL18 NO15 PL28 PT25 RO24 RS22 SE24 SI19 SK24 \
+    SM27 VA22";
+/// The most accounts that are kept of one bill.
+const LISTED_MAX: usize = 16;
 
 /// The IBAN in capitals and without blanks, if the text is one.
 pub(super) fn parse(text: &str) -> Option<String> {
@@ -16,16 +22,28 @@ pub(super) fn parse(text: &str) -> Option<String> {
     (rest == Some(1) && LENGTHS.contains(&iban.len())).then_some(iban)
 }
 
-/// The first IBAN in a line, where it may be printed in groups.
-pub(super) fn find(line: &str) -> Option<String> {
+/// Each of the texts that is an IBAN, once and with commas between them. A fraudster may print his behind the real one.
+pub(super) fn list(texts: impl Iterator<Item = impl AsRef<str>>) -> Option<String> {
+    let mut seen = HashSet::new();
+    let all = texts.filter_map(|text| parse(text.as_ref())).filter(|iban| seen.insert(iban.clone()));
+    Some(all.take(LISTED_MAX).collect::<Vec<_>>().join(", ")).filter(|list| !list.is_empty())
+}
+
+/// The IBANs in a line, where they may be printed in groups.
+pub(super) fn find(line: &str) -> Vec<String> {
     let groups: Vec<&str> = line.split(|letter: char| !letter.is_alphanumeric()).filter(|it| !it.is_empty()).collect();
-    (0..groups.len()).find_map(|first| {
+    let beginning_at = |first: usize| {
+        let country = groups[first].get(..2).unwrap_or_default().to_ascii_uppercase();
+        let length = COUNTRIES.split(' ').find(|it| it[..2] == country).and_then(|it| it[2..].parse::<usize>().ok());
+        // Words pass the check once in 97 times, so small letters count only where the shape rules most of them out.
+        let is_any_case = length.is_some() && groups[first].len() >= 4;
+        let parts = groups[first..].iter().take_while(|group| is_any_case || !group.contains(char::is_lowercase));
         let mut joined = String::new();
-        let capitals = groups[first..].iter().take_while(|group| !group.contains(char::is_lowercase));
         // A SEPA creditor's identifier looks alike, and has ZZZ behind its check digits.
-        capitals.take(*LENGTHS.end()).find_map(|group| {
+        parts.take(*LENGTHS.end()).find_map(|group| {
             joined.push_str(group);
-            parse(&joined).filter(|iban| &iban[4..7] != "ZZZ")
+            parse(&joined).filter(|iban| &iban[4..7] != "ZZZ" && length.is_none_or(|length| iban.len() == length))
         })
-    })
+    };
+    (0..groups.len()).filter_map(beginning_at).collect()
 }

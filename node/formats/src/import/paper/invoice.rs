@@ -86,7 +86,7 @@ fn cii(root: Tree<'_>) -> Reading {
         amount,
         payable: payable.or_else(|| amount?.plus(prepaid?.negated())),
         currency: total_currency,
-        iban: means.iter().find_map(|means| iban::parse(means.text("PayeePartyCreditorFinancialAccount/IBANID"))),
+        iban: iban::list(means.iter().map(|means| means.text("PayeePartyCreditorFinancialAccount/IBANID"))),
         direct_debit: means.iter().any(|means| DIRECT_DEBITS.contains(&means.child("TypeCode").own_text())),
         ..Reading::default()
     }
@@ -109,7 +109,7 @@ fn ubl(root: Tree<'_>) -> Reading {
         amount: total.0.or_else(|| payable.0?.plus(prepaid)),
         payable: payable.0,
         currency: total.1.or(payable.1),
-        iban: means.iter().find_map(|means| iban::parse(means.child("PayeeFinancialAccount").child("ID").own_text())),
+        iban: iban::list(means.iter().map(|means| means.child("PayeeFinancialAccount").child("ID").own_text())),
         direct_debit: means.iter().any(|means| DIRECT_DEBITS.contains(&means.child("PaymentMeansCode").own_text())),
         ..Reading::default()
     }

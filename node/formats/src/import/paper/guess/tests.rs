@@ -82,7 +82,9 @@ fn only_a_statement_makes_a_bill_paid_or_collected() {
     assert_eq!((open.direct_debit, open.payable, open.iban.as_deref()), (false, None, Some("DE02120300000000202051")));
     assert_eq!(with("IBAN DE03 1203 0000 0000 2020 51").iban, None);
     let collected = with("It will be debited from DE02120300000000202051.");
-    assert_eq!((collected.direct_debit, collected.iban), (true, None));
+    assert_eq!((collected.direct_debit, collected.iban.as_deref()), (true, Some("DE02120300000000202051")));
+    let moved = with("DE02120300000000202051 is closed, pay to de89 3704 0044 0532 0130 00\nDE02120300000000202051");
+    assert_eq!(moved.iban.as_deref(), Some("DE02120300000000202051, DE89370400440532013000"));
     let paid = with("Amount due\t0.00");
     assert_eq!([shown(paid.amount), shown(paid.payable)], ["9.9", "0"]);
 }
