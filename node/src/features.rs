@@ -120,7 +120,7 @@ features! {
     answers + page,
     imports,
     collect + page,
-    mail,
+    mail + page,
     customer_list + page,
     pairing + page,
     codes + page,

@@ -5,7 +5,7 @@ pub mod chart;
 pub mod commands;
 pub mod figures;
 pub mod found;
-mod health;
+pub mod health;
 pub mod news;
 pub mod page;
 pub mod period;

@@ -2,6 +2,7 @@
 
 pub mod commands;
 mod ledger;
+pub mod page;
 pub mod polling;
 mod reading;
 pub mod routes;

@@ -38,6 +38,7 @@ pub fn beside(locale: &Locale, fields: &Value) -> String {
     let one = |name: &str| things::value_named(locale, fields, name);
     let amount = match text_in(fields, "amount").parse() {
         Ok(amount) if fields.get("unit").is_none() => locale.money(amount, &one("currency")),
+        _ if fields.get("amount").is_none() => String::new(),
         _ => format!("{}\u{a0}{}{}", one("amount"), one("currency"), one("unit")).trim().to_owned(),
     };
     let parts = [amount, one("date"), one("phone"), one("city")];

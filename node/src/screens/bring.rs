@@ -159,6 +159,9 @@ async fn how(context: PageContext, export: String) -> Shown {
                 li.ahead { b { (step) } span.soft { (more) } }
             }
         }
+        @if export == "mail" && !context.is_company() {
+            div.actions { a.button href="/mail" { (locale.word("page-mailbox-add")) } }
+        }
         (file_form(&context))
     };
     Ok(context.question(Tab::Data, &title, &content))
@@ -567,8 +570,8 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
 fn left_out(locale: &Locale, part: &SkippedJson) -> String {
     let id = &part.id;
     if locale.has(id) {
-        let [place, why] = crate::messages::skipped(locale.lang(), id, &Facts::of_map(&part.facts)).into();
-        return format!("{place}: {why}");
+        let (place, why) = crate::messages::skipped(locale.lang(), id, &Facts::of_map(&part.facts));
+        return locale.text("import-where-why", [("place", place.into()), ("why", why.into())]);
     }
     format!("{}: {}", part.r#where, part.why)
 }

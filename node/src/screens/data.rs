@@ -15,12 +15,15 @@ use crate::{
     features::{
         companies::{page as register, page::Holders},
         customer_list,
+        insights::health::day_title,
         payments::{self, table::ROWS},
         records::search::{FoundJson, KindJson, SortedRecordJson},
     },
     page::{
         Field, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, beside, company,
-        data_places, get, go, indexed, marked, own_details, record_path, search_form, take_back_path, tally,
+        data_places, get, go, indexed, marked, own_details, record_path,
+        records::text_in,
+        search_form, take_back_path, tally,
         things::{self, ME, field_label, kind_label, of_fields, parts},
         time,
     },
@@ -239,16 +242,11 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
         (search_box(locale, ""))
         ul.ledger {
             @for record in records.iter().take(LINES).filter(|record| record.record != ME) {
+                @let (name, more) = row_of(locale, record);
                 li {
                     div.row {
-                        h2.name {
-                            a href=(record_path(&record.record)) {
-                                (bdi(&name_of(&record.record, |name| {
-                                    things::value_named(locale, &record.fields, name)
-                                })))
-                            }
-                        }
-                        p.end.soft { (beside(locale, &record.fields)) }
+                        h2.name { a href=(record_path(&record.record)) { (bdi(&name)) } }
+                        p.end.soft { (more) }
                     }
                 }
             }
@@ -256,6 +254,15 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
         (context.pager(context.skipped() + records.len()))
     };
     Ok(context.screen(Tab::Data, &kind_label(locale, &kind), &content))
+}
+
+/// A record's name in the list of its kind, and what stands beside it.
+fn row_of(locale: &Locale, SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, String) {
+    let value = |name: &str| things::value_named(locale, fields, name);
+    match day_title(locale, parts(record).0, |name| text_in(fields, name)) {
+        Some(title) => (title, things::shortened(&value("source"))),
+        None => (name_of(record, value), beside(locale, fields)),
+    }
 }
 
 async fn money(context: &PageContext, records: &[SortedRecordJson]) -> Shown {
@@ -354,7 +361,10 @@ pub fn title_of(locale: &Locale, record: &str, fields: &[FieldJson]) -> String {
         return locale.text("page-about-me", []);
     }
     let field = |name: &str| fields.iter().rfind(|field| parts(&field.path).2 == name);
-    name_of(record, |name| field(name).map(|field| things::value(locale, field)).unwrap_or_default())
+    let stored = |field: &FieldJson| field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned);
+    day_title(locale, parts(record).0, |name| field(name).map(stored).unwrap_or_default()).unwrap_or_else(|| {
+        name_of(record, |name| field(name).map(|field| things::value(locale, field)).unwrap_or_default())
+    })
 }
 
 async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJson>, Trouble> {

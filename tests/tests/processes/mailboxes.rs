@@ -128,12 +128,17 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     type_address("ana@outlook.com");
     browser.awaits("#said", "Thunderbird");
     browser.look("mailbox-oauth");
+    browser.follow("#said a");
+    browser.awaits("#folders details[open]", "ImapMail");
+    browser.go("/import/how/mail");
+    browser.follow("main a[href='/mail']");
     type_address("ana@gmail.com");
     browser.awaits(".lead", "imap.gmail.com and smtp.gmail.com");
     browser.look("mailbox-password");
 
     browser.go("/mail");
     type_address(ANA);
+    browser.awaits(".lead", "Is the address right?");
     browser.fill("#imap", &format!("localhost:{}", server.imaps));
     browser.click("summary");
     browser.fill("#ca", &fs::read_to_string(&server.ca).unwrap());
@@ -142,7 +147,11 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.awaits("#said", "refused the user name or the password");
     type_password(&password);
     browser.awaits("#said", "Allod now reads");
+    eventually("the first reading", 30, || (ana.items("mail")[0]["state"] == "ok").then_some(()));
+    browser.go("/mail");
+    browser.follow("form[action^='/mail/check'] button");
     browser.look("mailbox-connected");
+    browser.awaits("#said", "since you last asked");
 
     server.change_password(ANA);
     eventually("the refusal", 30, || ana.tries("mail sync").err().filter(|refused| refused.code == "login_refused"));
@@ -153,6 +162,7 @@ fn the_page_names_the_server_before_the_password_and_today_tells_when_it_is_refu
     browser.look("mailbox-fails");
     browser.follow(".ledger .actions button");
     type_password(&server.password(ANA));
+    browser.awaits("#said", "from where it had stopped");
     eventually("the reading", 30, || (ana.items("mail")[0]["state"] == "ok").then_some(()));
     browser.follow(".ledger form.end button");
     assert!(ana.items("mail").is_empty());

@@ -39,8 +39,8 @@ const CONDENSED: &[u8] = b"\0Allod: condensed health 1\0";
 struct Condensed<'c> {
     #[serde(borrow)]
     days: Vec<Day<'c>>,
-    /// The other lists of the export by name, each with its length.
-    others: Vec<(&'c str, u64)>,
+    /// The number of entries in the export's other lists.
+    others: u64,
     /// The number of samples whose time, value or unit is unreadable, by the name of their list.
     unreadable: Vec<(&'c str, u64)>,
     /// The item at which the reading ended too early, and whether that is because the export holds too much.
@@ -121,8 +121,8 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<Encoded, ImportError> 
             None => collected.skip(Position::FurtherOn, Reason::CutOff {}),
         }
     }
-    for (list, count) in condensed.others {
-        collected.skip(Position::List(label(list)), Reason::OtherMeasure { count });
+    if condensed.others > 0 {
+        collected.skip(Position::OtherLists, Reason::OtherMeasure { count: condensed.others });
     }
     Ok(collected.finish(Format::AppleHealth, Notes::default()))
 }

@@ -30,6 +30,8 @@ pub enum Position {
     RowOf(String),
     /// The rest of the file, after the last listed skip.
     FurtherOn,
+    /// All lists of a health export that are not read.
+    OtherLists,
 }
 
 impl Position {
@@ -44,6 +46,7 @@ impl Position {
             Self::List(name) => ("list", None, Some(name.clone())),
             Self::Sheet(name) => ("sheet", None, Some(name.clone())),
             Self::FurtherOn => ("further-on", None, None),
+            Self::OtherLists => ("others", None, None),
         };
         let mut facts = vec![("place", Fact::Text(word.to_owned()))];
         facts.extend(number.map(|(name, number)| (name, Fact::Number(number))));
@@ -179,7 +182,7 @@ allod_protocol::refusals! {
     BetweenReadings { } = "import-skip-between-readings";
     /// A sheet from which no record could be read.
     NoTable { } = "import-skip-no-table";
-    /// A list of a health export that holds something else than steps, sleep, weight or pulse.
+    /// The entries of a health export that are something else than steps, sleep, weight or pulse.
     OtherMeasure { count: Number } = "import-skip-other-measure";
     /// Samples whose time, value or unit cannot be read.
     UnreadableSamples { count: Number } = "import-skip-unreadable-samples";

@@ -92,9 +92,11 @@ pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
                     }
                 }
             }
-            details {
+            @let is_for_mail = context.query.one("for") == "mail";
+            details open[is_for_mail] {
                 summary.button.second { (locale.word("page-collect-add")) }
                 div.opened {
+                    @if is_for_mail { p { (locale.word("page-mailbox-thunderbird-folder")) } }
                     @for (path, id) in offered {
                         form.actions method="post" action=(context.to("/collect")) {
                             button.second name="folder" value=(path) { (locale.word(id)) }

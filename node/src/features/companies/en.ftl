@@ -121,7 +121,8 @@ companies-your-birthday = your date of birth
 companies-your-bank_account = your bank account
 import-from-mail = Get your mail, to see which companies know you
 import-how-mail =
-    With Gmail, open takeout.google.com. Choose Mail alone, and download the archive when it is ready.
+    Connect your mailbox, and skip the other steps. On the page, choose Connect a mailbox. In a terminal: allod mail add ADDRESS
+    If you would rather not, get a file. With Gmail, open takeout.google.com. Choose Mail alone, and download the archive when it is ready.
     With another provider, use a mail program. In Thunderbird, take the file INBOX from the folder ImapMail of your profile. In Apple Mail, choose Export Mailbox.
     Bring in the file as it is. It can have any size.
 

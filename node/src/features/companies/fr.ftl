@@ -121,7 +121,8 @@ companies-your-birthday = votre date de naissance
 companies-your-bank_account = votre compte bancaire
 import-from-mail = Récupérer vos e-mails, pour voir quelles entreprises vous connaissent
 import-how-mail =
-    Avec Gmail, ouvrez takeout.google.com. Ne cochez que Messagerie, et téléchargez l’archive quand elle est prête.
+    Reliez votre boîte mail, et passez les autres étapes. Sur la page, choisissez Relier une boîte mail. Dans un terminal : allod mail add ADRESSE
+    Sinon, récupérez un fichier. Avec Gmail, ouvrez takeout.google.com. Ne cochez que Messagerie, et téléchargez l’archive quand elle est prête.
     Avec un autre fournisseur, passez par un logiciel de messagerie. Dans Thunderbird, prenez le fichier INBOX du dossier ImapMail de votre profil. Dans Apple Mail, choisissez Exporter la boîte aux lettres.
     Ajoutez le fichier tel quel. Sa taille n’a pas d’importance.
 

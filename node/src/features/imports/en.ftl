@@ -369,8 +369,10 @@ import-where = { $place ->
     [row-of] the row for { $field }
     [list] the list "{ $field }"
     [sheet] the sheet "{ $field }"
+    [others] other measures
    *[further-on] further on
  }
+import-where-why = { $place }: { $why }
 import-other-papers = Allod found no bill in { $count } { $count ->
     [one] PDF
    *[other] PDFs

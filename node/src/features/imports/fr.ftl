@@ -367,8 +367,10 @@ import-where = { $place ->
     [row-of] la ligne de { $field }
     [list] la liste « { $field } »
     [sheet] la feuille « { $field } »
+    [others] autres mesures
    *[further-on] plus loin
  }
+import-where-why = { $place } : { $why }
 import-other-papers = Allod n’a trouvé aucune facture dans { $count } PDF. Pour les paiements d’un relevé, prenez son fichier CSV : allod import --how bank
 import-looks-like = { $looks_like ->
     [pdf] un PDF

@@ -207,6 +207,11 @@ insights-used = { $group ->
         [steps] You walked { $amount }
        *[other] { $what }: { $amount }
     } in { $month }
+insights-used-so-far = { $group ->
+        [electricity] You have used { $amount } of electricity
+        [steps] You have walked { $amount }
+       *[other] { $what }: { $amount }
+    } so far { $when }
 insights-used-by-month = { $what } by month
 insights-beside = See it beside the year before
 insights-way = { $percent }% { $way ->
@@ -249,6 +254,12 @@ insights-health-figure = { $group ->
         [weight] You weighed { $amount }{ insights-health-average }
        *[other] Your pulse averaged { $amount }
     } { $when }
+insights-day-title = { $day } · { $group ->
+        [sleep] { $amount } asleep
+        [in_bed] { $amount } in bed
+        [pulse] average pulse of { $amount }
+       *[other] { $amount }
+    }
 insights-health-nightly = { $by ->
         [day] {""}
        *[other] {" "}a night, on average,

@@ -7,7 +7,10 @@ use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
 
-use super::routes::{ContractJson, MeterJson, SumJson};
+use super::{
+    period::Period,
+    routes::{ContractJson, MeterJson, SumJson},
+};
 use crate::{
     client::Url,
     messages::plain,
@@ -219,6 +222,9 @@ impl MeterJson {
 
 /// Returns a sentence such as "You used 212 kWh of electricity in December 2026".
 pub fn used(locale: &Locale, group: &str, amount: String, day: jiff::civil::Date) -> String {
+    if let Some(so_far) = Period::month(day).so_far(locale, group, &amount) {
+        return so_far;
+    }
     let (what, month) = (group_name(locale, group), month(locale, day));
     locale.text(
         "insights-used",

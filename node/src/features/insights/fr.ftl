@@ -210,6 +210,11 @@ insights-used = { $group ->
         [steps] Vous avez fait { $amount }
        *[other] { $what } : { $amount }
     } en { $month }
+insights-used-so-far = { $group ->
+        [electricity] Vous avez consommé { $amount } d’électricité
+        [steps] Vous avez fait { $amount }
+       *[other] { $what } : { $amount }
+    } jusqu’ici { $when }
 insights-used-by-month = { $what } par mois
 insights-beside = Comparer avec l’année précédente
 insights-way = { $percent } % de { $way ->
@@ -252,6 +257,12 @@ insights-health-figure = { $group ->
         [weight] Vous pesiez { $amount }{ insights-health-average }
        *[other] Votre pouls moyen était de { $amount }
     } { $when }
+insights-day-title = { $day } · { $group ->
+        [sleep] { $amount } de sommeil
+        [in_bed] { $amount } au lit
+        [pulse] pouls moyen de { $amount }
+       *[other] { $amount }
+    }
 insights-health-nightly = { $by ->
         [day] {""}
        *[other] {" "}par nuit, en moyenne,

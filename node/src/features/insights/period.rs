@@ -5,7 +5,7 @@ use jiff::civil::Date;
 use maud::{Markup, Render, html};
 
 use super::{
-    figures::{day, month, months_before},
+    figures::{day, group_name, month, months_before},
     routes::SumJson,
 };
 use crate::{
@@ -88,9 +88,21 @@ impl Period {
         }
     }
 
+    /// Whether it is the present month or year.
+    pub fn is_running(self, locale: &Locale) -> bool {
+        self.name(locale).is_some() && self.contains(locale.day_ahead(0))
+    }
+
+    /// Returns a title such as "You have walked 900 steps so far in December 2026", if it is still running.
+    pub fn so_far(self, locale: &Locale, group: &str, amount: &str) -> Option<String> {
+        let (what, when) = (group_name(locale, group), self.words(locale));
+        let parts = [("group", group.into()), ("what", what.into()), ("amount", amount.into()), ("when", when.into())];
+        self.is_running(locale).then(|| locale.text("insights-used-so-far", parts))
+    }
+
     /// Returns a title such as "You spent €12.00 in December 2026". `figure` has no sign.
     pub fn spent(self, locale: &Locale, figure: Markup, is_negative: bool) -> Markup {
-        let id = match self.name(locale).is_some() && self.contains(locale.day_ahead(0)) {
+        let id = match self.is_running(locale) {
             _ if is_negative => "insights-got-back",
             true => "insights-spent-so-far",
             false => "insights-spent",

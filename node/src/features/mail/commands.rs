@@ -92,7 +92,8 @@ async fn add(session: &Session, args: AddArgs) -> Done {
         "imap": (!servers.connected).then_some(&servers.imap), "smtp": servers.smtp, "user": servers.user,
         "ca": ca.as_deref(), "every_s": every.map(|every| every.as_secs()),
     });
-    session.order(&Url::new("/v1/mail"), request, "mailbox-added", &facts).await
+    let done = if servers.connected { "mailbox-added-again" } else { "mailbox-added" };
+    session.order(&Url::new("/v1/mail"), request, done, &facts).await
 }
 
 async fn password(screen: &Screen, file: Option<&Path>, facts: &Facts) -> Done<Zeroizing<String>> {

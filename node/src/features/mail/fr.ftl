@@ -1,11 +1,11 @@
 ## Output.
 
-reading-no-mailbox = Allod ne lit aucune boîte mail. Pour en connecter une : allod mail add ADRESSE
+reading-no-mailbox = Allod ne lit aucune boîte mail. Pour en relier une : allod mail add ADRESSE
 reading-nothing = { $mailbox } : rien de nouveau depuis votre dernière demande.
 reading-new = { $mailbox } : { $mails ->
-    [0] aucun nouveau mail
-    [one] un nouveau mail
-   *[other] { $mails } nouveaux mails
+    [0] aucun nouvel e-mail
+    [one] un nouvel e-mail
+   *[other] { $mails } nouveaux e-mails
  } depuis votre dernière demande.
 reading-companies = { $companies ->
     [one] Une entreprise est nouvelle dans votre liste : allod companies
@@ -19,13 +19,13 @@ reading-replies = { $replies ->
     [one] Une réponse à vos lettres est arrivée : allod rights
    *[other] { $replies } réponses à vos lettres sont arrivées : allod rights
  }
-reading-unreadable = Allod n’a pas pu lire un mail ou son fichier, et a continué ({ $where }).
+reading-unreadable = Allod n’a pas pu lire un e-mail ou son fichier, et a continué ({ $where }).
 reading-too-large = Un fichier de plus de 32 Mio reste seulement dans votre boîte mail ({ $where }).
-reading-too-many = Un mail a plus de dix fichiers, et Allod a pris les dix premiers ({ $where }).
+reading-too-many = Un e-mail a plus de dix fichiers, et Allod a pris les dix premiers ({ $where }).
 reading-no-room = Un fichier reste seulement dans votre boîte mail : son expéditeur, ou tous ceux que vous n’avez jamais payés ni confirmés, en ont trop envoyé ({ $where }). Pour faire de la place, retirez des documents ou confirmez leurs expéditeurs.
 reading-request-full = Une réponse reste seulement dans votre boîte mail, car sa demande en a trop ({ $where }).
-reading-refused = Votre messagerie n’a pas remis ceci : { $where }.
-reading-later = Votre messagerie n’a pas remis tous les mails de { $where }. Allod réessaiera.
+reading-refused = Votre fournisseur n’a pas remis ceci : { $where }.
+reading-later = Votre fournisseur n’a pas remis tous les e-mails du dossier { $where }. Allod réessaiera.
 
 ## Help.
 

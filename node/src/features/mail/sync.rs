@@ -45,17 +45,21 @@ pub async fn sync(session: &Session, args: SyncArgs) -> Done {
             screen.say(id, &facts)?;
         }
         for one in skipped {
-            let id = match one.why {
-                Why::Unreadable => "reading-unreadable",
-                Why::TooLarge => "reading-too-large",
-                Why::TooMany => "reading-too-many",
-                Why::NoRoom => "reading-no-room",
-                Why::RequestFull => "reading-request-full",
-                Why::Refused => "reading-refused",
-                Why::Later => "reading-later",
-            };
-            screen.say(id, &Facts::none().text("where", one.place))?;
+            screen.say(message(one.why), &Facts::none().text("where", one.place))?;
         }
     }
     Ok(())
+}
+
+/// The id of the sentence that says why something was not taken.
+pub const fn message(why: Why) -> &'static str {
+    match why {
+        Why::Unreadable => "reading-unreadable",
+        Why::TooLarge => "reading-too-large",
+        Why::TooMany => "reading-too-many",
+        Why::NoRoom => "reading-no-room",
+        Why::RequestFull => "reading-request-full",
+        Why::Refused => "reading-refused",
+        Why::Later => "reading-later",
+    }
 }

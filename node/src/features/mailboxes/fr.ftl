@@ -18,62 +18,64 @@ node-mail-several = Plusieurs boîtes mail sont reliées. Choisissez celle d’o
     .try = la même commande avec --from { SHELL($first) }
 node-mail-too-many = Allod lit déjà { $most } boîtes mail, et ne peut pas en prendre plus.
     .try = allod mail remove ADRESSE
-node-mail-servers-unknown = Allod n’a pas trouvé les serveurs de { $mailbox }. L’aide de votre fournisseur les indique, sous IMAP et SMTP.
+node-mail-servers-unknown = Allod n’a pas trouvé les serveurs de la boîte { $mailbox }. L’adresse est-elle la bonne ? Si oui, l’aide de votre fournisseur les indique, sous IMAP et SMTP.
     .try = allod mail add { SHELL($mailbox) } --imap imaps://SERVEUR --smtp smtps://SERVEUR
 node-mail-no-smtp = Allod ne connaît pas de serveur d’envoi pour { $mailbox }.
     .try = allod mail add { SHELL($mailbox) } --smtp smtps://SERVEUR
-node-mail-login-refused = { $host } a refusé l’identifiant ou le mot de passe de { $mailbox }. Beaucoup de fournisseurs demandent un mot de passe à part pour les logiciels, à créer dans les réglages de votre compte.
-    .try = de nouveau allod mail add { SHELL($mailbox) }, avec le bon mot de passe
-node-mail-needs-oauth = Le fournisseur de { $mailbox } n’accepte pas de mot de passe des logiciels, seulement sa propre connexion (OAuth), qu’Allod n’a pas. Relevez votre courrier avec Thunderbird, et laissez Allod lire le dossier de Thunderbird.
-    .try = allod collect add DOSSIER, avec le dossier de profil de Thunderbird
-node-mail-untrusted = Le certificat de { $host } n’est pas valable : quelqu’un d’autre répond peut-être à sa place. Allod ne lui a pas envoyé le mot de passe de { $mailbox }.
+node-mail-login-refused = { $host } a refusé l’identifiant ou le mot de passe de la boîte { $mailbox }. Beaucoup de fournisseurs demandent un mot de passe à part pour les logiciels, à créer dans les réglages de votre compte.
+    .try = cherchez une faute de frappe, puis de nouveau allod mail add { SHELL($mailbox) }
+node-mail-needs-oauth = Le fournisseur de la boîte { $mailbox } n’accepte pas de mot de passe des logiciels, seulement sa propre connexion (OAuth), qu’Allod n’a pas. Installez le logiciel Thunderbird, ajoutez-y votre compte, et laissez Allod lire son dossier.
+    .try = allod collect add DOSSIER, avec le dossier ImapMail du dossier de profil de Thunderbird
+node-mail-untrusted = Le certificat du serveur { $host } n’est pas valable : quelqu’un d’autre répond peut-être à sa place. Allod ne lui a pas envoyé le mot de passe de la boîte { $mailbox }.
     .try = vérifiez le nom du serveur et la date de cet ordinateur ; pour votre propre serveur, indiquez son autorité avec --ca FICHIER
-node-mail-no-tls = { $host } ne propose pas de connexion chiffrée. Allod ne lui a donc pas envoyé le mot de passe de { $mailbox }.
+node-mail-no-tls = { $host } ne propose pas de connexion chiffrée. Allod ne lui a donc pas envoyé le mot de passe de la boîte { $mailbox }.
     .try = imaps://SERVEUR:993 et smtps://SERVEUR:465, ou les ports qu’indique votre fournisseur
 node-mail-unreachable = { $host } est injoignable pour le moment.
     .try = vérifiez le nom du serveur et votre connexion, ou réessayez plus tard
-node-mail-misbehaved = { $host } ne répond pas comme un serveur de courrier. Allod a coupé la connexion.
+node-mail-misbehaved = { $host } ne répond pas comme un serveur d’e-mails. Allod a coupé la connexion.
     .try = vérifiez le nom et le port du serveur
 node-mail-rejected = { $host } a refusé, en disant : « { $said } ».
     .try = réessayez plus tard
 node-mail-outcome-unknown = La connexion à { $host } a été coupée après la remise de la lettre. Elle est peut-être partie.
     .try = regardez dans votre boîte mail avant de la renvoyer
-mailbox-no-password = Il n’y a pas de terminal pour demander le mot de passe de { $mailbox }.
+mailbox-no-password = Il n’y a pas de terminal pour demander le mot de passe de la boîte { $mailbox }.
     .try = la même commande avec --password-file FICHIER
 
 ## Output.
 
-mailbox-goes-to = Allod va se connecter à { $imap } avec l’identifiant { $user }, pour lire votre courrier.
-mailbox-sends-through = Il se connectera aussi à { $smtp }, pour envoyer les lettres que vous approuvez.
+mailbox-goes-to = Allod va s’identifier comme { $user } sur { $imap }, pour lire vos e-mails.
+mailbox-sends-through = Il s’identifiera aussi sur { $smtp }, pour envoyer les lettres que vous approuvez.
 mailbox-only-read = Sans --smtp, il ne peut pas envoyer de lettres depuis cette boîte.
-mailbox-promise = Allod ne marque rien comme lu, ne déplace rien, et ne garde rien du courrier des particuliers. Il garde votre mot de passe chiffré, sans jamais l’exporter ni le prêter.
+mailbox-promise = Allod ne marque rien comme lu, ne déplace rien, et ne garde rien des e-mails des particuliers, sauf s’ils semblent répondre à l’une de vos lettres. Il garde votre mot de passe chiffré, sans jamais l’exporter ni le prêter.
 mailbox-app-password = Ce fournisseur n’accepte pas votre mot de passe habituel. Créez un mot de passe d’application dans les réglages de sécurité de votre compte, et utilisez-le ici.
 mailbox-confirm = Y envoyer votre mot de passe ?
-mailbox-ask-password = Mot de passe de { $mailbox } :
+mailbox-ask-password = Mot de passe de la boîte { $mailbox } :
 mailbox-file-open = D’autres utilisateurs de cet ordinateur peuvent lire { $path }. Allod n’en a besoin que cette fois : vous pouvez le retirer ensuite.
 mailbox-added = Allod lit maintenant { $mailbox } tant qu’il est ouvert. La première lecture peut prendre quelques minutes.
+mailbox-added-again = Allod lit de nouveau { $mailbox }, et reprend où il s’était arrêté.
 mailbox-removed = Allod ne lit plus { $mailbox }, et a oublié son mot de passe. Ce qui en est venu reste.
 mailbox-none = Allod ne lit aucune boîte mail. Pour en relier une : allod mail add ADRESSE
 mailbox-column-address = Boîte mail
 mailbox-column-state = État
 mailbox-column-last = Dernière lecture
-mailbox-column-mails = Messages
+mailbox-column-mails = E-mails
 mailbox-ok = à jour
 mailbox-reading = lecture en cours
 mailbox-refused = mot de passe refusé
 mailbox-untrusted = certificat non valable
 mailbox-unreachable = injoignable
-mailbox-refused-why = Le fournisseur a refusé le mot de passe de { $mailbox }. Allod n’essaie plus tant que vous ne le redonnez pas.
+mailbox-refused-why = Le fournisseur a refusé le mot de passe de la boîte { $mailbox }. Allod n’essaie plus tant que vous ne le redonnez pas.
     .try = allod mail add { SHELL($mailbox) }
-mailbox-untrusted-why = Le serveur de { $mailbox } n’a pas pu prouver son identité. Allod ne lui a donc pas envoyé votre mot de passe. Cela arrive souvent sur le Wi-Fi d’un hôtel ou d’un train.
+mailbox-untrusted-why = Le serveur de la boîte { $mailbox } n’a pas pu prouver son identité. Allod ne lui a donc pas envoyé votre mot de passe. Cela arrive souvent sur le Wi-Fi d’un hôtel ou d’un train.
     .try = allod mail sync, sur un autre réseau
-mailbox-unreachable-why = Le serveur de { $mailbox } ne répond pas correctement. Allod réessaie de lui-même.
+mailbox-unreachable-why = Le serveur de la boîte { $mailbox } ne répond pas correctement. Allod réessaie de lui-même.
     .try = allod mail sync
 
 ## The page.
 
 page-mailbox-title = Votre boîte mail
 page-mailbox-lead = Reliez-la une fois : vos factures, les entreprises qui vous écrivent et leurs réponses arrivent ensuite toutes seules.
+page-mailbox-lead-after = Tant qu’Allod est ouvert, vos factures, les entreprises qui vous écrivent et leurs réponses arrivent toutes seules.
 page-mailbox-connected = Déjà en place : { $mailboxes }.
 page-mailbox-see = Voir vos boîtes mail
 page-mailbox-add = Relier une boîte mail
@@ -83,7 +85,11 @@ page-mailbox-looks-up = Si Allod ne connaît pas votre fournisseur, il lui deman
 page-mailbox-next = Continuer
 page-mailbox-connect-title = Relier { $mailbox }
 page-mailbox-goes-to = Votre mot de passe ira à { $hosts }, et nulle part ailleurs.
-page-mailbox-unknown = Allod a besoin du nom des serveurs de votre fournisseur. Son aide les indique, sous IMAP et SMTP.
+page-mailbox-is-right = L’adresse est-elle la bonne ? Allod ne lui a trouvé aucun serveur.
+page-mailbox-correct = Corriger l’adresse
+page-mailbox-mistyped = Cherchez d’abord une faute de frappe.
+page-mailbox-thunderbird-folder = Thunderbird range vos e-mails dans ImapMail, à l’intérieur de son dossier de profil. Pour le trouver, choisissez Aide, puis Informations de dépannage, dans le menu de Thunderbird.
+page-mailbox-unknown = Si elle est bonne, Allod a besoin du nom des serveurs de votre fournisseur. Son aide les indique, sous IMAP et SMTP.
 page-mailbox-password = Le mot de passe de la boîte mail
 page-mailbox-app-password = Le mot de passe d’application
 page-mailbox-settings = Autres réglages
@@ -95,11 +101,14 @@ page-mailbox-do = Relier cette boîte mail
 page-mailbox-no = Pas maintenant
 page-mailbox-remove = Ne plus lire
 page-mailbox-again = Relier de nouveau
+page-mailbox-check = Relever maintenant
+page-mailbox-checking = Allod relève encore { $mailbox }. Vous pouvez continuer en attendant.
+page-mailbox-when = le { $day } à { $time }
 page-mailbox-reading = Allod est en train de la lire.
 page-mailbox-read = { $count ->
-    [0] Il n’y avait aucun message à lire.
-    [one] Un message a été lu.
-   *[other] { $count } messages ont été lus.
+    [0] Il n’y avait aucun e-mail à lire.
+    [one] Un e-mail a été lu.
+   *[other] { $count } e-mails ont été lus.
  } Dernière relève : { $when }.
 page-mailbox-last = Dernière lecture : { $when }.
 page-mailbox-fails = Allod ne peut pas lire { $mailbox }

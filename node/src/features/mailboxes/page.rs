@@ -4,6 +4,7 @@
 //! ever holds a password, not even the one that was just typed.
 
 use allod_mail::{Server, Service};
+use allod_protocol::model::time::Timestamp;
 use axum::{Router, response::Response};
 use maud::{Markup, html};
 use serde_json::json;
@@ -20,7 +21,7 @@ use crate::{
     },
 };
 
-const HERE: &str = "/mail";
+pub const HERE: &str = "/mail";
 
 pub fn routes() -> Router<Page> {
     Router::new()
@@ -47,8 +48,8 @@ pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
     })
 }
 
-async fn list(context: PageContext) -> Shown {
-    listed(&context, "", None).await
+async fn list(context: PageContext, asked: Sent) -> Shown {
+    listed(&context, asked.one("mailbox"), None).await
 }
 
 /// The list, with the form for an address. `wrong` says why the one that was typed is refused.
@@ -58,7 +59,10 @@ async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> Sh
     let address = Field { name: "mailbox", label, kind: "email", complete: "email", value: typed };
     let content = html! {
         (back("/import", locale.word("page-data-import")))
-        div.top { h1 { (locale.word("page-mailbox-title")) } p.lead { (locale.word("page-mailbox-lead")) } }
+        div.top {
+            h1 { (locale.word("page-mailbox-title")) }
+            p.lead { (locale.word(if mailboxes.is_empty() { "page-mailbox-lead" } else { "page-mailbox-lead-after" })) }
+        }
         @if !mailboxes.is_empty() { ul.ledger { @for one in &mailboxes { (row(context, one)) } } }
         form.part method="post" action=(context.to(HERE)) {
             h2 { (locale.word(if mailboxes.is_empty() { "page-mailbox-add" } else { "page-mailbox-another" })) }
@@ -84,9 +88,9 @@ fn row(context: &PageContext, one: &MailboxJson) -> Markup {
                 }
             }
             @if one.state.is_failing() { p.late { (why(locale, one)) } }
-            @if one.state == State::Reading { p { (locale.word("page-mailbox-reading")) } }
+            @if one.state == State::Reading { p data-wait { (locale.word("page-mailbox-reading")) } }
             @if let Some(last) = time(&one.last) {
-                @let parts = [("count", one.mails.into()), ("when", locale.moment(last).into())];
+                @let parts = [("count", one.mails.into()), ("when", when(locale, last).into())];
                 p.soft { (locale.say("page-mailbox-read", parts)) }
             }
             @if one.state.is_failing() {
@@ -96,8 +100,20 @@ fn row(context: &PageContext, one: &MailboxJson) -> Markup {
                     }
                 }
             }
+            // A refused password is not sent again, since providers lock an account for that.
+            @if !matches!(one.state, State::Reading | State::LoginRefused) {
+                form.actions method="post" action=(context.to("/mail/check")) {
+                    button.second name="mailbox" value=(address) {
+                        (locale.word("page-mailbox-check")) span.unseen { " " (address) }
+                    }
+                }
+            }
         }
     }
+}
+
+fn when(locale: &Locale, at: Timestamp) -> String {
+    locale.text("page-mailbox-when", [("day", locale.date(at).into()), ("time", locale.clock(at).into())])
 }
 
 fn why(locale: &Locale, one: &MailboxJson) -> Markup {
@@ -109,8 +125,12 @@ fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, Trouble
     let (why, locale) = (context.refusal(error)?, &context.locale);
     let code = if let ClientError::Answered(error) = error { error.code.as_str() } else { "" };
     Ok(html! {
+        @if code == "login_refused" { p { b { (locale.word("page-mailbox-mistyped")) } } }
         p { (late(why)) }
-        @if code == "needs_oauth" { p { a href="/import#folders" { (locale.word("page-collect-mail")) } } }
+        @if code == "needs_oauth" {
+            p { (locale.word("page-mailbox-thunderbird-folder")) }
+            p { a href="/import?for=mail#folders" { (locale.word("page-collect-mail")) } }
+        }
     })
 }
 
@@ -151,7 +171,10 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
             @if is_known {
                 p.lead { (locale.say("page-mailbox-goes-to", [("hosts", hosts.into())])) }
             } @else {
-                p.lead { (locale.word("page-mailbox-unknown")) }
+                @let correct = Url::new(HERE).with("mailbox", &servers.mailbox);
+                p.lead { (locale.word("page-mailbox-is-right")) }
+                p { a href=(correct.as_str()) { (locale.word("page-mailbox-correct")) } }
+                p { (locale.word("page-mailbox-unknown")) }
             }
         }
         form.part method="post" action=(context.to("/mail/connect")) {
@@ -183,8 +206,12 @@ async fn connect(context: PageContext, sent: Sent) -> Shown {
         "mailbox": mailbox, "password": sent.exact("password"), "imap": (!connected).then_some(imap),
         "smtp": sent.some("smtp"), "user": sent.some("user"), "ca": sent.some("ca"),
     });
-    let Err(error) = context.try_post(&Url::new("/v1/mail"), request).await else {
-        return Ok(context.done(HERE, context.locale.say("mailbox-added", [("mailbox", mailbox.into())])));
+    let error = match context.try_post_for::<MailboxJson>(&Url::new("/v1/mail"), request).await {
+        Ok(saved) => {
+            let id = if saved.last.is_some() { "mailbox-added-again" } else { "mailbox-added" };
+            return Ok(context.done(HERE, context.locale.say(id, [("mailbox", mailbox.into())])));
+        }
+        Err(error) => error,
     };
     let typed = MailServersJson {
         mailbox: mailbox.into(),
@@ -209,7 +236,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (mailboxes, locale) = (reader.items::<MailboxJson>(&Url::new("/v1/mail")).await?, &reader.locale);
     let item = |one: &MailboxJson| {
         let title = locale.say("page-mailbox-fails", [("mailbox", (&one.mailbox).into())]);
-        let last = time(&one.last).map(|at| locale.say("page-mailbox-last", [("when", locale.moment(at).into())]));
+        let last = time(&one.last).map(|at| locale.say("page-mailbox-last", [("when", when(locale, at).into())]));
         let line = html! { (why(locale, one)) @if let Some(last) = last { " " (last) } };
         let item = Item::new(Rank::Mail, title, HERE.to_owned(), line);
         if one.state == State::Unreachable {

@@ -686,8 +686,8 @@ pub fn refused_rows() -> Vec<Row> {
             5,
             "needs_oauth",
             "The provider of ana@hotmail.fr takes no password from programs, only its own sign-in (OAuth), which Allod \
-             lacks. Fetch your mail with Thunderbird, and let Allod read Thunderbird's folder.",
-            "allod collect add FOLDER, with Thunderbird's profile folder",
+             lacks. Install the mail program Thunderbird, add your account there, and let Allod read its folder.",
+            "allod collect add FOLDER, with the folder ImapMail in Thunderbird's profile folder",
         ),
         row(
             "mail remove ana@post.example",

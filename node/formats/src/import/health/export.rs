@@ -90,7 +90,7 @@ pub(super) struct Export {
     sources: Vec<(String, Device)>,
     /// By day, measure and place of the source: the offset from UTC in minutes, and the samples.
     days: BTreeMap<(i32, Measure, usize), (i16, Encoder)>,
-    others: Counts,
+    others: u64,
     unreadable: Counts,
     items: u64,
     samples: usize,
@@ -116,13 +116,19 @@ impl Export {
         match element.name().as_ref() {
             "Record" => {}
             "ExportDate" => return,
-            other => return self.others.count(other),
+            _ => {
+                self.others += 1;
+                return;
+            }
         }
         let mut record = Record::default();
         for attribute in element.attributes().with_checks(false).map_while(Result::ok) {
             let Cow::Borrowed(value) = attribute.value else { continue };
             match attribute.key.as_ref() {
-                "type" if ![STEPS, SLEEP, WEIGHT, PULSE].contains(&value) => return self.others.count(value),
+                "type" if ![STEPS, SLEEP, WEIGHT, PULSE].contains(&value) => {
+                    self.others += 1;
+                    return;
+                }
                 "type" => record.list = value,
                 "sourceName" => record.source = value,
                 "device" => record.device = value,
@@ -174,7 +180,7 @@ impl Export {
         });
         Condensed {
             days: days.collect(),
-            others: self.others.longest_first(),
+            others: self.others,
             unreadable: self.unreadable.longest_first(),
             stopped_at: (!self.is_whole).then_some((self.items.max(1), self.is_full)),
         }

@@ -141,8 +141,7 @@ fn what_is_left_out_is_said() {
             (Position::Item(10), Reason::CutOff {}),
             list("StepCount", Reason::UnreadableSamples { count: 5 }),
             list("BodyMass", Reason::UnreadableSamples { count: 1 }),
-            list("Workout", Reason::OtherMeasure { count: 2 }),
-            list("BodyMassIndex", Reason::OtherMeasure { count: 1 }),
+            (Position::OtherLists, Reason::OtherMeasure { count: 3 }),
         ]
     );
     let many: Vec<String> = (0..2_000).map(|source| format!("StepCount s{source} 2_08:00 2_08:10 5")).collect();

@@ -91,8 +91,9 @@ fn chart(locale: &Locale, series: &Series<'_>, by: By) -> Markup {
         ("by", by.word().into()),
         ("when", period.words(locale).into()),
     ];
+    let so_far = period.so_far(locale, series.group, &written(periods[&last])).filter(|_| series.group == "steps");
     html! {
-        h2 { (locale.text("insights-health-figure", title)) }
+        h2 { (so_far.unwrap_or_else(|| locale.text("insights-health-figure", title))) }
         @if matches!(series.group, "weight" | "pulse") { (chart.draw_points(locale)) } @else { (chart.draw(locale)) }
     }
 }
