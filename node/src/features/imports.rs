@@ -6,6 +6,7 @@ pub mod export;
 pub mod files;
 pub mod health;
 mod how;
+pub mod mailed;
 pub mod questions;
 pub mod routes;
 pub mod survey;

@@ -7,7 +7,7 @@ mod undo;
 
 use std::{collections::BTreeSet, sync::Mutex};
 
-use allod_formats::import::{EXPORTS, Member, Understood};
+use allod_formats::import::{EXPORTS, Format, Member, Understood};
 use axum::{
     Router,
     body::Bytes,
@@ -88,7 +88,7 @@ impl Outcome {
 
 async fn choose(context: PageContext) -> Shown {
     let mut brought: Vec<ImportJson> = context.items(&Url::new("/v1/imports").with("limit", "20")).await?;
-    brought.retain(|import| import.new + import.changed > 0);
+    brought.retain(|import| import.new + import.changed > 0 && import.from_mailbox.is_none());
     let folders = crate::features::collect::page::section(&context).await?;
     let mailboxes = crate::features::mailboxes::page::section(&context).await?;
     let locale = &context.locale;
@@ -425,6 +425,8 @@ async fn done(context: PageContext) -> Shown {
         several => locale.say("page-import-files", [("read", read.into()), ("count", several.len().into())]),
     };
     let has_payments = outcomes.iter().flat_map(|outcome| &outcome.read).any(ImportedJson::has_payments);
+    let formats = outcomes.iter().flat_map(|outcome| &outcome.read).map(|answer| Format::parse(&answer.format));
+    let papers = formats.flatten().filter(|format| format.is_paper()).count();
     let top = match has_payments && !context.is_company() {
         true => contracts::top(&context, &title).await,
         false => {
@@ -484,7 +486,8 @@ async fn done(context: PageContext) -> Shown {
             (file_form(&context))
         } @else if read > 0 {
             div.actions {
-                a.button href="/data" { (locale.word("page-import-see")) }
+                @if papers < read { a.button href="/data" { (locale.word("page-import-see")) } }
+                @if papers > 0 { a.button.second[papers < read] href="/documents" { (locale.word("documents-see")) } }
                 a href="/import" { (locale.word("page-import-more")) }
                 @if let Some(id) = import_of(&outcomes) {
                     a href={ "/import/" (id) "/undo" } { (locale.word("page-undo-this")) }

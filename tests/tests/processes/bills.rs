@@ -138,6 +138,38 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
 }
 
 #[test]
+fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mistake() {
+    let Some(server) = MailServer::start(&[ANA]) else { return };
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let bill =
+        |reference, days: i64| invoice("Ondelle", reference, "30.00", [day(days - 30), day(days)], "").factur_x();
+    let files = [bill("U-1", -20), bill("U-2", -30), bill("U-3", -800)];
+    server.put_many(ANA, "INBOX", &files.map(|file| mail("Ondelle", "ondelle.example", "none", &file)));
+    server.connect(&ana, ANA);
+    ana.does("mail sync");
+
+    let shown = |reference| ana.types(&format!("documents show {}", id(&ana, reference))).good().said();
+    assert!(shown("U-1").contains("because its sender is not confirmed"));
+    assert!(shown("U-3").contains("Before you pay"), "an old date does not make a new mail old");
+    ana.does(&format!("documents confirm {} --yes", id(&ana, "U-1")));
+    ana.does(&format!("documents correct {} --due {}", id(&ana, "U-2"), day(-30)));
+    assert_eq!(ana.items("documents --due").len(), 2);
+    assert!(today(&ana).concat().contains("2 more bills are due"));
+
+    let imports = ana.items("imports");
+    assert!(imports.len() == 2 && imports.iter().all(|one| one["from_mailbox"].is_string()), "{imports:?}");
+    assert!(!enter(&ana).get("/import").body.contains("/undo"));
+    let bills = imports.iter().find(|one| one["from_mailbox"] == "bills").unwrap()["import"].as_str().unwrap();
+    assert_eq!(ana.refused(&format!("import --undo {}", &bills[..10])).exit, 2);
+    assert_eq!(ana.items("documents").len(), 3);
+    ana.does(&format!("import --undo {bills} --yes"));
+    server.put_many(ANA, "INBOX", &[mail("Ondelle", "ondelle.example", "pass", &bill("U-4", 5))]);
+    ana.does("mail sync");
+    assert_eq!(find(&ana, "U-4")["state"], "due");
+}
+
+#[test]
 fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     let Some(server) = MailServer::start(&[ANA]).filter(|_| has_tool("faketime")) else { return };
     let first = day(0).nth_weekday(1, Weekday::Monday).unwrap();
@@ -177,7 +209,7 @@ fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     arrives(3, "Belvoir", "belvoir.example", Invoice { direct_debit: true, ..water });
     let news = monday(1, &|ana| drop(enter(ana).submit("/", &format!("/documents/{}/paid", &id(ana, "F-3")[9..]), "")));
     assert_eq!(news[0], format!("A bill from Ondelle is due€29.90Due on {}. I paid it", named(11)));
-    let debited = format!("It says that it is paid by direct debit, due on {}.", named(18));
+    let debited = format!("It says that it will be taken by direct debit, due on {}.", named(18));
     assert_eq!(news[1..], [format!("New bill from Belvoir€64.20{} {debited} ", never("belvoir.example"))]);
 
     arrives(12, "Ondelle", "ondelle.example", ondelle("F12", "290.00", 6, OTHER_ACCOUNT));

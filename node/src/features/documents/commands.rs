@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use allod_protocol::model::refusal::Code;
+use allod_protocol::model::{refusal::Code, value::Type};
 use clap::{Args, Subcommand};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -11,7 +11,6 @@ use utoipa::ToSchema;
 use super::{
     correcting::{CATEGORIES, FIELDS},
     routes::{AcceptedDocumentsJson, DocumentCorrection, DocumentJson, State},
-    trust::Warning,
     wording::url,
 };
 use crate::{
@@ -108,10 +107,32 @@ pub struct SavedFileJson {
 }
 
 /// A field's name and its value as the API takes it. An amount or a day may be typed in the reader's way.
-pub fn as_taken(name: &str, typed: &str, lang: Lang) -> (String, String) {
+/// Returns `None` for an amount that can't be read.
+pub fn as_taken(name: &str, typed: &str, lang: Lang) -> Option<(String, String)> {
     let of = FIELDS.into_iter().find(|(known, _)| *known == name).map(|(_, of)| of);
-    let written = of.and_then(|of| crate::typed::written(of, typed, lang));
-    (name.to_owned(), written.unwrap_or_else(|| typed.to_owned()))
+    let written = match of {
+        Some(Type::Decimal) if !typed.trim().is_empty() => amount(typed, lang)?,
+        _ => of.and_then(|of| crate::typed::written(of, typed, lang)).unwrap_or_else(|| typed.to_owned()),
+    };
+    Some((name.to_owned(), written))
+}
+
+/// Reads an amount as a bill prints it. In another language's form, three digits after a mark would be ambiguous.
+fn amount(typed: &str, lang: Lang) -> Option<String> {
+    let typed = typed.trim();
+    let (sign, rest) = typed.strip_prefix(['-', '\u{2212}']).map_or(("", typed), |rest| ("-", rest));
+    let is_code = |word: &str| word.len() == 3 && word.bytes().all(|letter| letter.is_ascii_uppercase());
+    let rest = rest.rsplit_once(char::is_whitespace).filter(|(_, last)| is_code(last)).map_or(rest, |(rest, _)| rest);
+    let number =
+        format!("{sign}{}", rest.trim_matches(|letter: char| letter.is_whitespace() || "€$£".contains(letter)));
+    crate::typed::written(Type::Decimal, &number, lang).or_else(|| {
+        let french = match number.rsplit_once(['.', ',']) {
+            Some((whole, cents)) if cents.len() <= 2 => format!("{},{cents}", whole.replace(['.', ','], " ")),
+            Some(_) => return None,
+            None => number.clone(),
+        };
+        crate::typed::written(Type::Decimal, &french, Lang::French)
+    })
 }
 
 pub async fn documents(session: &Session, args: DocumentsArgs) -> Done {
@@ -146,7 +167,8 @@ async fn list(session: &Session, args: &DocumentsArgs) -> Done {
     };
     screen.table(screen.tabulate(&all, row))?;
     screen.note_more(pages.rest());
-    let warned = all.iter().find(|one| !one.warnings.is_empty());
+    let locale = Locale::new(screen.lang());
+    let warned = all.iter().find(|one| one.is_alarming(&locale));
     let id = Facts::none().text("id", short_id(warned.unwrap_or(first)));
     screen.print("")?;
     for (is_said, note) in [
@@ -166,15 +188,6 @@ fn row(screen: &Screen, one: &DocumentJson) -> Vec<(&'static str, String)> {
     let marked = |name: &str, text: String| if one.is_guessed(name) && !text.is_empty() { text + "?" } else { text };
     let day = |name: &str| marked(name, one.value(name).unwrap_or_default().to_owned());
     let money = |amount| Locale::new(screen.lang()).money(number(amount), one.currency.as_deref().unwrap_or_default());
-    let warnings = one.warnings.iter().map(|warning| match warning {
-        Warning::UnconfirmedSender => screen.word("documents-short-unconfirmed"),
-        Warning::NeverPaid => screen.word("documents-short-never-paid"),
-        Warning::UnknownSender => screen.word("documents-short-unknown-sender"),
-        Warning::LookAlike => screen.word("documents-short-look-alike"),
-        Warning::UnknownAccount => screen.word("documents-short-unknown-account"),
-        Warning::AccountChanged if one.iban.is_none() => screen.word("documents-short-no-account"),
-        Warning::AccountChanged => screen.word("documents-short-account"),
-    });
     let paid = match (&one.payment, one.state) {
         (Some(payment), _) => marked("paid_by", payment.date.clone()),
         (None, State::Paid) => marked("payable", screen.word("documents-short-paid")),
@@ -187,7 +200,7 @@ fn row(screen: &Screen, one: &DocumentJson) -> Vec<(&'static str, String)> {
         ("documents-label-date", day("date")),
         ("documents-label-what", name),
         ("documents-label-amount", marked("amount", plain(&one.amount.as_deref().map(money).unwrap_or_default()))),
-        ("documents-label-warning", Vec::from_iter(warnings).join(", ")),
+        ("documents-label-warning", one.short_warnings(&Locale::new(screen.lang()))),
         ("documents-label-due", if one.state == State::Due { day("due") } else { String::new() }),
         ("documents-label-paid", paid),
     ]
@@ -202,15 +215,19 @@ fn show(screen: &Screen, answer: &Value, done: Option<&str>) -> Done {
         screen.print(&format!("{}\n", one.text(&locale, done)))?;
     }
     let shown = |name| one.shown(&locale, name).unwrap_or_default();
+    // The title of a bill's file is only its seller and its number.
+    let is_repeated = one.is_bill_or_credit() && one.original.is_some() && one.reference.is_some();
+    let standing = one.standing_ids(&locale).into_iter().chain(one.why_not_due_id(&locale));
     screen.properties(&[
-        ("documents-label-what", one.title.clone()),
+        ("documents-label-what", if is_repeated { String::new() } else { one.title.clone() }),
         ("documents-label-category", shown("category")),
         ("documents-label-company", shown("company")),
         ("documents-label-sender", one.sender.clone().unwrap_or_default()),
         ("documents-label-amount", shown("amount")),
         ("documents-label-warning", sentences(one.warning_ids().collect())),
-        ("documents-label-state", sentences(one.standing_ids(&locale))),
+        ("documents-label-state", sentences(standing.collect())),
         ("documents-label-date", shown("date")),
+        ("documents-label-due", if one.state == State::Due { String::new() } else { shown("due") }),
         ("documents-label-author", shown("author")),
         ("documents-label-reference", shown("reference")),
         ("documents-label-iban", shown("iban")),
@@ -218,7 +235,7 @@ fn show(screen: &Screen, answer: &Value, done: Option<&str>) -> Done {
         ("documents-label-id", one.document.clone()),
     ])?;
     let id = Facts::none().text("id", short_id(&one));
-    if !one.warnings.is_empty() {
+    if one.is_alarming(&locale) {
         screen.print(&format!("\n{}", screen.word("documents-warning-advice")))?;
         screen.say("documents-confirm-next", &id)?;
     }
@@ -239,7 +256,9 @@ async fn correct(session: &Session, document: &str, values: Values) -> Done {
     let typed = [amount, payable, currency, date, due, company, author, reference, iban, category];
     let typed = FIELDS.into_iter().zip(typed);
     let values = typed.filter_map(|((name, _), typed)| Some(as_taken(name, &typed?, session.screen.lang())));
-    let mut correction = DocumentCorrection { values: values.collect(), rest_is_right: false };
+    let unread = || CliError::failed(Code::Invalid, "documents-bad-amount", Facts::none());
+    let values = values.collect::<Option<_>>().ok_or_else(unread)?;
+    let mut correction = DocumentCorrection { values, rest_is_right: false };
     correction.rest_is_right = correction.values.is_empty();
     let answer = session.post(&url(document).word("correct"), json!(correction)).await?;
     show(&session.screen, &answer, Some("documents-corrected"))
@@ -271,4 +290,25 @@ async fn accept(session: &Session, yes: bool) -> Done {
     let answer = session.post(&Url::new("/v1/waiting-documents/accept"), json!({ "documents": ids })).await?;
     let Some(AcceptedDocumentsJson { accepted }) = screen.json_or(&answer)? else { return Ok(()) };
     screen.say("documents-accepted", &Facts::none().number("count", accepted))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_amount_is_read_in_each_usual_form_and_never_guessed() {
+        for lang in [Lang::English, Lang::French] {
+            for typed in ["1120,45", "1120.45", "1 120,45 €", "€1,120.45", "1.120,45 EUR"] {
+                assert_eq!(amount(typed, lang).as_deref(), Some("1120.45"), "{typed}");
+            }
+            for written in ["-1120.45", "0.125"] {
+                assert_eq!(amount(&Locale::new(lang).amount(written), lang).as_deref(), Some(written));
+            }
+            for typed in ["much", "3€50", "12k", "1,2,3", "€"] {
+                assert_eq!(amount(typed, lang), None, "{typed}");
+            }
+        }
+        assert_eq!(amount("1.120", Lang::French), None);
+    }
 }

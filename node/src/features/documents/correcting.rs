@@ -11,7 +11,7 @@ use allod_protocol::{
 };
 
 use super::{
-    document::{BY_HAND, Document, Said},
+    document::{BY_HAND, Document, Origin, Said},
     routes::DocumentCorrection,
     shelf::Shelved,
 };
@@ -62,6 +62,11 @@ pub async fn correct(api: &Api, document: &Document, correction: DocumentCorrect
     if document.guessed.iter().any(is_settled) {
         let guessed = document.guessed.iter().filter(|name| !is_settled(name));
         values.push(("guessed", Value::List(guessed.cloned().map(Scalar::Text).collect())));
+    }
+    // Writing the same day again would change nothing, and it would stay the stranger's word.
+    let is_strangers = document.origin == Origin::Unconfirmed && !document.is_due_typed;
+    if is_strangers && values.iter().any(|(name, _)| *name == "due") {
+        remove(api, &record, "due").await?;
     }
     stored::set(api, &record_path(&record)?, values).await?;
     for name in emptied {

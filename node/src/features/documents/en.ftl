@@ -63,8 +63,21 @@ page-label-document-received_at = Came on
 
 documents-due = Due on { $due }.
 documents-was-due = It was due on { $due }, and Allod can't tell that it was paid.
-documents-debited = It says that it is paid by direct debit, due on { $due }.
-documents-open-debited = It says that it is paid by direct debit.
+documents-debited = { $guesses ->
+        [0] It says that it will be taken by direct debit, due on { $due }.
+       *[other] It seems that it will be taken by direct debit, due on { $due }.
+    }
+documents-open-debited = { $guesses ->
+        [0] It says that it will be taken by direct debit.
+       *[other] It seems that it will be taken by direct debit.
+    }
+documents-was-debited = { $guesses ->
+        [0] It says that it was to be taken by direct debit.
+       *[other] It seems that it was to be taken by direct debit.
+    }
+documents-not-due-unconfirmed = It is not shown as due, because its sender is not confirmed. Confirm the bill, or enter its due day yourself.
+documents-not-due-no-amount = It is not shown as due, because it has no amount.
+documents-not-due-old = It is no longer shown as due, because its due day is more than 60 days ago.
 documents-open = Allod can't tell whether it is paid.
 documents-left = Left to pay: { $payable }.
 documents-paid-on = Paid on { $paid }.
@@ -96,7 +109,7 @@ documents-short-unknown-account = unknown bank account
 documents-short-look-alike = resembles another company
 documents-warning-advice = Before you pay, ask the company in a way that you already know. Use no phone number and no link from this bill.
 documents-short-unconfirmed = sender not confirmed
-documents-short-never-paid = never paid
+documents-short-never-paid = new payee
 documents-short-unknown-sender = unknown sender
 documents-short-account = other bank account
 documents-short-paid = yes
@@ -142,6 +155,7 @@ documents-waiting-next = Some came while you lent all your documents, and reach 
 documents-next = To see one: allod documents show { $id }
 documents-confirm-next = Once you have checked it: allod documents confirm { $id }
 documents-correct-next = To correct a guess: allod documents correct { $id } --amount 12.50
+documents-bad-amount = Write the amount like 34.95.
 documents-saved = The original is in { $file }.
 documents-no-file = { $path } has no original file.
     .try = allod get { $path }
@@ -168,6 +182,7 @@ documents-empty = Connect your mailbox, and the bills that companies send you co
 documents-connect = Connect a mailbox
 documents-search = Search your bills and papers
 documents-search-example = A company, a number, any word
+documents-see = See your bills and papers
 documents-see-all = All bills and papers
 documents-of-company = Bills and papers
 documents-all-of-company = See all { $count }

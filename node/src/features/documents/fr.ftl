@@ -50,11 +50,11 @@ documents-label-payment = Paiement
 documents-category-bill = Facture
 documents-category-credit_note = Avoir
 documents-category-other = Autre papier
-documents-no-seller = ce vendeur inconnu
+documents-no-seller = Vendeur inconnu
 documents-guessed = { $value } (deviné)
 documents-from = { $category ->
-        [credit_note] Avoir de { $name }
-       *[other] Facture de { $name }
+        [credit_note] { $name } : avoir
+       *[other] { $name } : facture
     }
 page-kind-waiting_document = Documents en attente
 page-label-document-received_at = Reçu le
@@ -63,19 +63,32 @@ page-label-document-received_at = Reçu le
 
 documents-due = À payer pour le { $due }.
 documents-was-due = Elle était à payer pour le { $due }, et Allod ne sait pas si elle l’a été.
-documents-debited = Elle annonce un prélèvement, à l’échéance du { $due }.
-documents-open-debited = Elle annonce un prélèvement.
+documents-debited = { $guesses ->
+        [0] Elle annonce un prélèvement, à l’échéance du { $due }.
+       *[other] Il semble qu’elle sera prélevée, à l’échéance du { $due }.
+    }
+documents-open-debited = { $guesses ->
+        [0] Elle annonce un prélèvement.
+       *[other] Il semble qu’elle sera prélevée.
+    }
+documents-was-debited = { $guesses ->
+        [0] Elle annonçait un prélèvement.
+       *[other] Il semble qu’elle devait être prélevée.
+    }
+documents-not-due-unconfirmed = Elle n’est pas affichée comme à payer, car son expéditeur n’est pas confirmé. Confirmez la facture, ou saisissez vous-même son échéance.
+documents-not-due-no-amount = Elle n’est pas affichée comme à payer, car elle n’a pas de montant.
+documents-not-due-old = Elle n’est plus affichée comme à payer, car son échéance remonte à plus de 60 jours.
 documents-open = Allod ne sait pas si elle est payée.
 documents-left = Reste à payer : { $payable }.
 documents-paid-on = Payée le { $paid }.
 documents-paid-marked = Vous l’avez notée comme payée.
-documents-paid-itself = Elle se dit réglée. Reste à payer : { $payable }.
+documents-paid-itself = Elle porte la mention « payée ». Reste à payer : { $payable }.
 documents-maybe-paid = { $payees ->
         [0] Un paiement du même montant, le { $paid }, l’a peut-être réglée.
        *[other] Un paiement du même montant à { $payee }, le { $paid }, l’a peut-être réglée.
     }
-documents-noted-paid = La facture de { $name } est notée comme payée.
-documents-noted-unpaid = C’est noté : la facture de { $name } n’a pas été payée ainsi.
+documents-noted-paid = { $name } : la facture est notée comme payée.
+documents-noted-unpaid = { $name } : c’est noté, la facture n’a pas été payée ainsi.
 documents-mark-paid = Je l’ai payée
 documents-mark-unpaid = Elle n’est pas payée
 documents-is-payment = C’est bien son paiement
@@ -86,7 +99,7 @@ documents-see-payment = Voir le paiement
 
 documents-warning-unconfirmed = Votre messagerie n’a pas confirmé qui l’a envoyé.
 documents-warning-never-paid = Allod ne connaît aucun paiement à { $sender }, et vous ne l’avez jamais confirmé.
-documents-warning-unknown-sender = Vous avez déjà payé { $name }, mais jamais confirmé que { $sender } lui appartient.
+documents-warning-unknown-sender = Vous avez déjà payé { $name }, mais jamais confirmé que l’expéditeur { $sender } lui appartient.
 documents-warning-account = Le compte bancaire n’est pas celui qu’Allod connaît pour { $name }.
 documents-warning-no-account = Allod ne lit aucun compte bancaire sur cette facture, alors que { $name } en indiquait un sur une autre.
 documents-warning-unknown-account = N’importe qui peut écrire { $name } sur un fichier, et vous n’avez jamais payé ni confirmé le compte bancaire de celui-ci.
@@ -96,23 +109,23 @@ documents-short-unknown-account = compte bancaire inconnu
 documents-short-look-alike = ressemble à une autre entreprise
 documents-warning-advice = Avant de payer, demandez à l’entreprise par un moyen que vous connaissez déjà. N’utilisez ni numéro ni lien de cette facture.
 documents-short-unconfirmed = expéditeur non confirmé
-documents-short-never-paid = jamais payé
+documents-short-never-paid = bénéficiaire inconnu
 documents-short-unknown-sender = expéditeur inconnu
 documents-short-account = autre compte bancaire
 documents-short-paid = oui
 documents-confirm-open = J’ai vérifié cette facture
 documents-confirm-sender = { $accounts ->
-        [0] Vous confirmez que { $sender } appartient à une entreprise que vous connaissez. Ses factures n’auront plus d’avertissement, sauf avec un nouveau compte bancaire.
-       *[other] Vous confirmez que { $sender } appartient à une entreprise que vous connaissez, et que { $account } est son compte bancaire. Ses factures n’auront plus d’avertissement, sauf avec un autre compte.
+        [0] Vous confirmez que l’expéditeur { $sender } appartient à une entreprise que vous connaissez. Ses factures n’auront plus d’avertissement, sauf avec un nouveau compte bancaire.
+       *[other] Vous confirmez que l’expéditeur { $sender } appartient à une entreprise que vous connaissez, et que son compte bancaire est { $account }. Ses factures n’auront plus d’avertissement, sauf avec un autre compte.
     }
 documents-confirm-bill = { $accounts ->
-        [0] Vous confirmez que cette facture vient de { $name }.
-       *[other] Vous confirmez que cette facture vient de { $name }, et que { $account } est son compte bancaire.
+        [0] Vous confirmez que cette facture a été envoyée par { $name }.
+       *[other] Vous confirmez que cette facture a été envoyée par { $name }, et que son compte bancaire est { $account }.
     }
 documents-confirm-do = Confirmer
 documents-confirm-ask = L’avez-vous vérifié ?
 documents-confirm-undo = Annuler ma confirmation
-documents-confirmed = Vous avez confirmé cette facture de { $sender }.
+documents-confirmed = Vous avez confirmé cette facture, envoyée par { $sender }.
 documents-unconfirmed = Votre confirmation pour { $sender } est annulée.
 
 ## Documents that wait.
@@ -142,6 +155,7 @@ documents-waiting-next = Certains sont arrivés pendant que vous prêtiez tous v
 documents-next = Pour en voir un : allod documents show { $id }
 documents-confirm-next = Une fois vérifiée : allod documents confirm { $id }
 documents-correct-next = Pour corriger ce qui est deviné : allod documents correct { $id } --amount 12,50
+documents-bad-amount = Écrivez le montant ainsi : 34,95.
 documents-saved = L’original est dans { $file }.
 documents-no-file = { $path } n’a pas de fichier d’origine.
     .try = allod get { $path }
@@ -168,6 +182,7 @@ documents-empty = Reliez votre boîte mail, et les factures que les entreprises 
 documents-connect = Relier une boîte mail
 documents-search = Chercher dans vos factures et papiers
 documents-search-example = Une entreprise, un numéro, un mot
+documents-see = Voir vos factures et papiers
 documents-see-all = Toutes les factures et tous les papiers
 documents-of-company = Factures et papiers
 documents-all-of-company = Voir les { $count }
@@ -182,11 +197,11 @@ documents-corrected = Vos valeurs sont enregistrées.
 ## Today.
 
 documents-news-new = { $category ->
-        [credit_note] Nouvel avoir de { $name }
-       *[other] Nouvelle facture de { $name }
+        [credit_note] { $name } : nouvel avoir
+       *[other] { $name } : nouvelle facture
     }
-documents-news-due = Une facture de { $name } est à payer
-documents-news-check = Une facture de { $sender } est à vérifier
+documents-news-due = { $name } : une facture est à payer
+documents-news-check = { $sender } : une facture est à vérifier
 documents-news-more-due = { $count ->
         [one] Une autre facture est à payer
        *[other] { $count } autres factures sont à payer

@@ -36,12 +36,15 @@ use crate::{
     features::{
         companies::register::Sources,
         files,
-        imports::routes::{Writing, whole_id, would_leave},
+        imports::{
+            mailed,
+            routes::{Writing, whole_id, would_leave},
+        },
         records::search::with_index,
     },
 };
 
-/// The name under which `allod imports` lists what came by mail.
+/// The source of the values that came by mail.
 const SOURCE: &str = "mail";
 /// How many files are remembered. They fit in one row, and an older one is still known while its record exists.
 const SEEN_MAX: usize = 20_000;
@@ -182,6 +185,7 @@ async fn write(api: &Api, item: ImportItem, mark: Option<u64>) -> Result<bool, F
     let import = api.row::<Seen>().await?.import.map(whole_id).transpose()?;
     let writing = Writing { name: SOURCE.to_owned(), import, dry_run: false, yes: false };
     let imported = writing.write(api, SOURCE, None, [item].into_iter().collect()).await?;
+    mailed::note(api, imported.import.clone(), mailed::BILLS).await?;
     note(api, mark, imported.import).await?;
     Ok(imported.new > 0)
 }

@@ -10,6 +10,7 @@ use crate::{
 };
 
 /// A bill is on Today from a week before its due day, so that one visit a week misses none, until two weeks after.
+/// From then on it is only counted.
 const DUE_DAYS: std::ops::RangeInclusive<i64> = -14..=7;
 /// A bill that is older than this is no news, even if its mail was just copied into the mailbox.
 const NEW_AGE_MAX_DAYS: i64 = 45;
@@ -20,6 +21,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let all: Vec<DocumentJson> = reader.items(&Url::new("/v1/documents").with("current", "true")).await?;
     let locale = &reader.locale;
     let (mut due, mut new): (Vec<_>, Vec<_>) = all.iter().partition(|bill| is_pressing(locale, bill));
+    let is_overdue = |bill: &&DocumentJson| days_left(locale, bill).is_some_and(|days| days < *DUE_DAYS.start());
+    let overdue = new.iter().copied().filter(is_overdue).count();
     new.retain(|bill| is_new(locale, bill));
     // A stranger must not push a real bill out of sight.
     due.sort_by_key(|bill| (!bill.warnings.is_empty(), bill.due_day()));
@@ -30,9 +33,10 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let item = with_amount(locale, bill, Rank::NewBill, "documents-news-new");
         with_notice(locale, bill, item, "documents-notice-new")
     }));
+    let unnamed = overdue - new.iter().copied().take(NAMED_MAX).filter(is_overdue).count();
     let waiting = all.iter().filter(|one| one.waiting).count();
     for (count, rank, [title, line], link) in [
-        (due.len().saturating_sub(NAMED_MAX), Rank::Waits, MORE_DUE, "/documents?due=true"),
+        (due.len().saturating_sub(NAMED_MAX) + unnamed, Rank::Waits, MORE_DUE, "/documents?due=true"),
         (new.len().saturating_sub(NAMED_MAX), Rank::NewBill, MORE_NEW, "/documents"),
         (waiting, Rank::Waits, WAITING, "/documents?waiting=true"),
     ] {
@@ -46,9 +50,14 @@ const MORE_DUE: [&str; 2] = ["documents-news-more-due", "documents-news-see"];
 const MORE_NEW: [&str; 2] = ["documents-news-more-new", "documents-news-see"];
 const WAITING: [&str; 2] = ["documents-news-waiting", "documents-waiting-why"];
 
+/// The days until its due day, if the person has yet to pay it.
+fn days_left(locale: &Locale, bill: &DocumentJson) -> Option<i64> {
+    let due = bill.due_day().filter(|_| bill.state == State::Due && !bill.direct_debit)?;
+    Some(days_between(locale.day_ahead(0), due))
+}
+
 fn is_pressing(locale: &Locale, bill: &DocumentJson) -> bool {
-    let is_near = |due| DUE_DAYS.contains(&days_between(locale.day_ahead(0), due));
-    bill.state == State::Due && !bill.direct_debit && bill.due_day().is_some_and(is_near)
+    days_left(locale, bill).is_some_and(|days| DUE_DAYS.contains(&days))
 }
 
 fn is_new(locale: &Locale, bill: &DocumentJson) -> bool {

@@ -202,9 +202,14 @@ fn warnings(context: &PageContext, one: &DocumentJson) -> Markup {
     let (locale, action) = (&context.locale, format!("{}/confirm", one.path()));
     html! {
         @if !one.warnings.is_empty() {
-            div.note.bad #warnings {
-                @for id in one.warning_ids() { p { b { (one.say(locale, id)) } } }
-                p { (locale.word("documents-warning-advice")) }
+            @let is_alarming = one.is_alarming(locale);
+            div #warnings class=[is_alarming.then_some("note bad")] {
+                @if is_alarming {
+                    @for id in one.warning_ids() { p { b { (one.say(locale, id)) } } }
+                    p { (locale.word("documents-warning-advice")) }
+                } @else {
+                    p.soft { "(" (one.short_warnings(locale)) ")" }
+                }
                 (context.drawer(
                     locale.word("documents-confirm-open"),
                     &action,
@@ -222,16 +227,16 @@ fn payment(context: &PageContext, one: &DocumentJson) -> Markup {
         @if one.state != State::None {
             p {
                 @for id in one.standing_ids(locale) { (one.say(locale, id)) " " }
+                @if let Some(id) = one.why_not_due_id(locale) { (locale.word(id)) " " }
                 @if let Some(by) = &one.paid_by { a href=(record_path(by)) { (locale.word("documents-see-payment")) } }
             }
             form.actions #paid method="post" action=(context.to(&format!("{}/paid", one.path()))) {
+                @if one.state != State::Paid { button.second { (locale.word("documents-mark-paid")) } }
                 @if is_guess {
                     button.second name="payment" value=[&one.paid_by] { (locale.word("documents-is-payment")) }
                     button.second name="undo" value="true" { (locale.word("documents-is-not-payment")) }
                 } @else if one.state == State::Paid {
                     button.second name="undo" value="true" { (locale.word("documents-mark-unpaid")) }
-                } @else {
-                    button.second { (locale.word("documents-mark-paid")) }
                 }
             }
         }
@@ -242,12 +247,15 @@ fn payment(context: &PageContext, one: &DocumentJson) -> Markup {
 fn correction(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent, String)>) -> Markup {
     let (locale, has_guesses) = (&context.locale, one.guessed.iter().any(|name| name != "paid_by"));
     let is_offered = |name: &&str| match *name {
-        "category" => false,
+        "category" | "iban" => false,
         "payable" => one.payable.is_some(),
-        "due" => one.received.is_none() || one.sender.is_some(),
         _ => true,
     };
-    let value = |name| refused.as_ref().map_or(one.value(name).unwrap_or_default(), |(sent, _)| sent.one(name));
+    let value = |name: &str| match (&refused, one.value(name)) {
+        (Some((sent, _)), _) => sent.one(name).to_owned(),
+        (None, Some(amount)) if matches!(name, "amount" | "payable") => locale.amount(amount),
+        (None, value) => value.unwrap_or_default().to_owned(),
+    };
     html! {
         details #correct open[has_guesses || refused.is_some()] {
             summary { (locale.word("documents-correct")) }
@@ -257,7 +265,8 @@ fn correction(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent,
                 div.filters {
                     @for name in FIELDS.map(|(name, _)| name).into_iter().filter(is_offered) {
                         @let kind = if matches!(name, "date" | "due") { "date" } else { "text" };
-                        (Field { kind, ..Field::text(name, label(locale, name), value(name)) })
+                        @let value = value(name);
+                        (Field { kind, ..Field::text(name, label(locale, name), &value) })
                     }
                     @if CATEGORIES.contains(&one.category.as_str()) {
                         div.field {
@@ -272,6 +281,8 @@ fn correction(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent,
                         }
                     }
                 }
+                @let iban = value("iban");
+                (Field::text("iban", label(locale, "iban"), &iban))
                 div.actions { button { (locale.word("documents-correct-do")) } }
             }
         }
@@ -280,9 +291,12 @@ fn correction(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent,
 
 async fn correct(context: PageContext, id: String, sent: Sent) -> Shown {
     let one: DocumentJson = context.get(&url(&id)).await?;
-    let is_changed = |name: &&str| !sent.all(name).is_empty() && sent.one(name) != one.value(name).unwrap_or_default();
-    let changed = FIELDS.map(|(name, _)| name).into_iter().filter(is_changed);
-    let values = changed.map(|name| as_taken(name, sent.one(name), context.locale.lang())).collect();
+    let names = FIELDS.map(|(name, _)| name).into_iter().filter(|name| !sent.all(name).is_empty());
+    let taken: Option<Vec<_>> = names.map(|name| as_taken(name, sent.one(name), context.locale.lang())).collect();
+    let Some(taken) = taken else {
+        return Ok(screen(&context, &one, Some((&sent, context.locale.text("documents-bad-amount", [])))));
+    };
+    let values = taken.into_iter().filter(|(name, value)| value != one.value(name).unwrap_or_default()).collect();
     let correction = DocumentCorrection { values, rest_is_right: true };
     match context.try_post(&url(&id).word("correct"), json!(correction)).await {
         Ok(()) => Ok(context.done(&one.path(), context.locale.word("documents-corrected"))),

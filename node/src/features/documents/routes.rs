@@ -66,9 +66,10 @@ pub struct DocumentJson {
     pub received: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub date: Option<String>,
-    /// Absent if it came in a mail that the provider did not confirm.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub due: Option<String>,
+    /// It names a due day, but neither the provider nor the person confirmed its sender. So `due` is absent.
+    pub due_withheld: bool,
     /// With tax, and negative for a credit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub amount: Option<String>,

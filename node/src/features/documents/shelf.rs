@@ -218,7 +218,8 @@ fn paid(documents: &[Document], books: &Books, register: &Register, index: &Inde
 fn describe(document: &Document, verdict: Verdict<'_>, is_listed: bool, said: &Said, today: Date) -> DocumentJson {
     let Verdict { settlement, warnings, .. } = verdict;
     let is_settled = settlement.is_some_and(|settlement| !settlement.is_guess);
-    let due = document.due.filter(|_| document.origin != Origin::Unconfirmed);
+    let is_vouched = document.origin != Origin::Unconfirmed || document.is_due_typed || said.knows(&document.issuer());
+    let due = document.due.filter(|_| is_vouched);
     let late_days_max = if document.is_debited { 0 } else { DUE_FOR_DAYS };
     let state = match document.owed() {
         _ if document.category != BILL => State::None,
@@ -242,6 +243,7 @@ fn describe(document: &Document, verdict: Verdict<'_>, is_listed: bool, said: &S
         received: millis.map(|millis| time_text::rfc3339(allod_protocol::model::time::Timestamp::from_millis(millis))),
         date: document.date.map(|date| date.to_string()),
         due: due.map(|due| due.to_string()),
+        due_withheld: due != document.due,
         amount: document.amount.map(with_cents),
         payable: document.payable.map(with_cents),
         currency: some(&document.currency),

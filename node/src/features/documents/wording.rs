@@ -1,5 +1,6 @@
 //! The sentences about one document, which the page, Today and the command share.
 
+use allod_core::finance::days_between;
 use jiff::civil::Date;
 use maud::{Markup, html};
 
@@ -11,8 +12,11 @@ use super::{
 use crate::{
     client::Url,
     features::insights::figures::number,
-    page::{Locale, bdi, late, locale::Part},
+    page::{Locale, bdi, late, locale::Part, time},
 };
+
+/// Nobody is about to pay a bill that came, was written and fell due longer ago than this.
+const OLD_DAYS: i64 = 365;
 
 /// The route of a document, named as `document/ID` or by its id alone.
 pub fn url(document: &str) -> Url {
@@ -44,6 +48,26 @@ impl DocumentJson {
 
     pub fn due_day(&self) -> Option<Date> {
         self.due.as_ref()?.parse().ok()
+    }
+
+    fn is_late(&self, locale: &Locale) -> bool {
+        self.due_day().is_some_and(|due| due < locale.day_ahead(0))
+    }
+
+    /// Whether it has a warning and the person may still pay it. A date in the past does not make a new mail old.
+    pub fn is_alarming(&self, locale: &Locale) -> bool {
+        let came = time(&self.received).and_then(|at| locale.local_date(at));
+        let written = self.date.as_ref().and_then(|date| date.parse::<Date>().ok());
+        let last = [came, written, self.due_day()].into_iter().flatten().max();
+        let is_old = last.is_some_and(|day| days_between(day, locale.day_ahead(0)) > OLD_DAYS);
+        let is_paid =
+            self.state == State::Paid && (self.marked_paid || self.is_settled() || !self.is_guessed("payable"));
+        let is_credit = self.category == CATEGORIES[1];
+        !(self.warnings.is_empty() || is_old || is_paid || is_credit)
+    }
+
+    fn is_settled(&self) -> bool {
+        self.payment.is_some() && !self.is_guessed("paid_by")
     }
 
     /// The value of a field that can be corrected, as the API takes it.
@@ -81,15 +105,15 @@ impl DocumentJson {
 
     /// The message that says where it stands, if it is a bill.
     pub fn state_id(&self, locale: &Locale) -> Option<&'static str> {
-        let is_late = self.due_day().is_some_and(|due| due < locale.day_ahead(0));
         Some(match self.state {
             State::None => return None,
-            State::Paid if self.payment.is_some() && !self.is_guessed("paid_by") => "documents-paid-on",
+            State::Paid if self.is_settled() => "documents-paid-on",
             State::Paid if self.marked_paid => "documents-paid-marked",
             State::Paid => "documents-paid-itself",
             State::Due if self.direct_debit => "documents-debited",
-            State::Due if is_late => "documents-was-due",
+            State::Due if self.is_late(locale) => "documents-was-due",
             State::Due => "documents-due",
+            State::Open if self.direct_debit && self.is_late(locale) => "documents-was-debited",
             State::Open if self.direct_debit => "documents-open-debited",
             State::Open => "documents-open",
         })
@@ -100,6 +124,30 @@ impl DocumentJson {
         let is_partly_paid = self.state == State::Due && self.payable.is_some() && self.payable != self.amount;
         let more = [(is_partly_paid, "documents-left"), (self.is_guessed("paid_by"), "documents-maybe-paid")];
         self.state_id(locale).into_iter().chain(more.into_iter().filter_map(|(is, id)| is.then_some(id))).collect()
+    }
+
+    /// The message that says why a bill with a due day is not called due.
+    pub fn why_not_due_id(&self, locale: &Locale) -> Option<&'static str> {
+        match self.state {
+            State::Open if self.due_withheld => Some("documents-not-due-unconfirmed"),
+            State::Open if self.due.is_some() && self.amount.is_none() => Some("documents-not-due-no-amount"),
+            State::Open if self.is_late(locale) && !self.direct_debit => Some("documents-not-due-old"),
+            _ => None,
+        }
+    }
+
+    /// Its warnings in two or three words each.
+    pub fn short_warnings(&self, locale: &Locale) -> String {
+        let ids = self.warnings.iter().map(|warning| match warning {
+            Warning::UnconfirmedSender => "documents-short-unconfirmed",
+            Warning::NeverPaid => "documents-short-never-paid",
+            Warning::UnknownSender => "documents-short-unknown-sender",
+            Warning::LookAlike => "documents-short-look-alike",
+            Warning::UnknownAccount => "documents-short-unknown-account",
+            Warning::AccountChanged if self.iban.is_none() => "documents-short-no-account",
+            Warning::AccountChanged => "documents-short-account",
+        });
+        Vec::from_iter(ids.map(|id| locale.text(id, []))).join(", ")
     }
 
     pub fn warning_ids(&self) -> impl Iterator<Item = &'static str> {
@@ -122,7 +170,7 @@ impl DocumentJson {
         }
     }
 
-    fn parts(&self, locale: &Locale) -> [(&'static str, Part<'_>); 10] {
+    fn parts(&self, locale: &Locale) -> [(&'static str, Part<'_>); 11] {
         let shown = |name| Part::Text(self.shown(locale, name).unwrap_or_default());
         let paid_on = self.payment.as_ref().and_then(|payment| payment.date.parse().ok());
         let payee = self.payment.as_ref().map_or("", |payment| &payment.payee);
@@ -139,6 +187,7 @@ impl DocumentJson {
             ("account", shown("iban")),
             ("accounts", u64::from(self.iban.is_some()).into()),
             ("paid", paid_on.map(|day| locale.date_text(day)).unwrap_or_default().into()),
+            ("guesses", u64::from(self.is_guessed("direct_debit")).into()),
             ("payee", payee.into()),
             ("payees", u64::from(!payee.is_empty()).into()),
         ]
@@ -161,7 +210,11 @@ impl DocumentJson {
     /// Renders its warnings, and then where it stands.
     pub fn line(&self, locale: &Locale) -> Markup {
         html! {
-            @for id in self.warning_ids() { (late(self.say(locale, id))) " " }
+            @if self.is_alarming(locale) {
+                @for id in self.warning_ids() { (late(self.say(locale, id))) " " }
+            } @else if !self.warnings.is_empty() {
+                span.soft { "(" (self.short_warnings(locale)) ")" } " "
+            }
             @for id in self.standing_ids(locale) { (self.say(locale, id)) " " }
         }
     }

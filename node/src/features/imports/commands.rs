@@ -2,7 +2,7 @@
 //!
 //! A file is sent to the node unchanged. The node reports what is new, what it skipped, and what needs confirmation.
 
-use allod_protocol::model::refusal::Code;
+use allod_protocol::model::{id::ImportId, refusal::Code};
 use clap::Args;
 use hyper::Method;
 use serde_json::json;
@@ -14,6 +14,7 @@ use super::{
     table_map,
 };
 use crate::{
+    api::Items,
     cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::{Body, IMPORT_DEADLINE, Url},
     messages::{Facts, Lang, for_shell, plain},
@@ -289,6 +290,9 @@ pub async fn imports(session: &Session, args: ImportsArgs) -> Done {
 }
 
 fn files_of(screen: &Screen, import: &ImportJson) -> String {
+    if let Some(what) = &import.from_mailbox {
+        return screen.text("import-mailed", &Facts::none().text("what", what));
+    }
     match &import.files[..] {
         [] => String::new(),
         [one] => forms::text(one),
@@ -299,8 +303,30 @@ fn files_of(screen: &Screen, import: &ImportJson) -> String {
     }
 }
 
+/// What the mailboxes brought, if the id names such an import that is not undone yet.
+async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
+    let (Some(beginning), mut after) = (ImportId::beginning(id), None::<String>) else { return Ok(None) };
+    let is_named = |one: &ImportJson| ImportId::beginning(&one.import).is_some_and(|id| id.starts_with(&beginning));
+    loop {
+        let url = Url::new("/v1/imports").with("limit", "1000").with_some("after", after.as_deref());
+        let page: Items<ImportJson> = session.fetch(&url).await?;
+        after = page.next;
+        let found = page.items.into_iter().find(is_named);
+        if found.is_some() || after.is_none() {
+            return Ok(found.filter(|one| one.undone.is_none()).and_then(|one| one.from_mailbox));
+        }
+    }
+}
+
 async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
-    let screen = &session.screen;
+    let (screen, mailed) = (&session.screen, mailed(session, id).await?);
+    if let Some(what) = mailed.as_ref().filter(|_| !args.yes) {
+        let facts = Facts::none().text("what", what);
+        if !screen.is_json() {
+            screen.note(&screen.text("import-mailed-for-good", &facts));
+        }
+        asking::confirm_or_end(session, asking::consent(false), "import-mailed-ask", &facts).await?;
+    }
     let url = Url::new("/v1/imports").part(id).part("undo");
     let undone = async |yes| session.call(Method::POST, &url, Body::Json(json!({ "yes": yes })), IMPORT_DEADLINE).await;
     let mut answer: UndoneJson = answers::read(&undone(args.yes).await?)?;
@@ -316,8 +342,8 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
         let again = format!("allod import --undo {}", forms::short(&answer.import.import));
         screen.print(&reach(screen, &answer.held_back, answer.held_back_more, "import-undo-held-back", &again))?;
     }
-    let mut counts =
-        vec![("import-undone", answer.removed), ("import-restored", answer.restored), ("import-kept", answer.kept)];
+    let gone = if mailed.is_some() { "import-mailed-undone" } else { "import-undone" };
+    let mut counts = vec![(gone, answer.removed), ("import-restored", answer.restored), ("import-kept", answer.kept)];
     counts.retain(|(_, count)| *count > 0);
     if screen.is_json() {
         screen.json(&json!(answer))?;

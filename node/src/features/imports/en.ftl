@@ -354,6 +354,22 @@ import-kept = { $count } { $count ->
     [one] record stays, because it was changed since.
    *[other] records stay, because they were changed since.
  }
+import-mailed = { $what ->
+    [bills] bills from your mailbox
+   *[other] companies from your mailbox
+ }
+import-mailed-ask = { $what ->
+    [bills] Remove all bills and papers that came from your mailbox?
+   *[other] Remove all companies that came from your mailbox?
+ }
+import-mailed-for-good = { $what ->
+    [bills] The bills and papers from your mailbox won't come back. Your mails stay with your provider.
+   *[other] The companies from your mailbox won't come back, unless they write again. Your mails stay with your provider.
+ }
+import-mailed-undone = { $count } { $count ->
+    [one] record that came from your mailbox is gone.
+   *[other] records that came from your mailbox are gone.
+ }
 import-nothing-to-undo = This file had changed nothing, so there is nothing to undo.
 import-progress = { $percent } % read
 import-more-skipped = And { $count } more: allod import { SHELL($file) } { $is_told ->

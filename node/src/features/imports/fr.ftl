@@ -352,6 +352,22 @@ import-kept = { $count } { $count ->
     [one] fiche reste, parce qu’elle a changé depuis.
    *[other] fiches restent, parce qu’elles ont changé depuis.
  }
+import-mailed = { $what ->
+    [bills] factures de votre boîte mail
+   *[other] entreprises de votre boîte mail
+ }
+import-mailed-ask = { $what ->
+    [bills] Retirer toutes les factures et tous les papiers venus de votre boîte mail ?
+   *[other] Retirer toutes les entreprises venues de votre boîte mail ?
+ }
+import-mailed-for-good = { $what ->
+    [bills] Les factures et papiers de votre boîte mail ne reviendront pas. Vos mails restent dans votre messagerie.
+   *[other] Les entreprises de votre boîte mail ne reviendront pas, sauf si elles vous écrivent de nouveau. Vos mails restent dans votre messagerie.
+ }
+import-mailed-undone = { $count } { $count ->
+    [one] fiche venue de votre boîte mail a été retirée.
+   *[other] fiches venues de votre boîte mail ont été retirées.
+ }
 import-nothing-to-undo = Ce fichier n’avait rien changé ; il n’y a rien à annuler.
 import-progress = { $percent } % lus
 import-more-skipped = Et { $count } de plus : allod import { SHELL($file) } { $is_told ->

@@ -41,6 +41,7 @@ use utoipa::ToSchema;
 
 use self::writing::hold_back;
 pub use self::{originals::is_no_bill, writing::Writing};
+use super::mailed::Mailed;
 use crate::{
     api::{
         Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter,
@@ -212,6 +213,9 @@ pub struct ImportJson {
     pub changed: u64,
     /// When it was taken back.
     pub undone: Option<String>,
+    /// `bills` or `companies`, if it holds what the mailboxes brought. Undoing it does not read those mails again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub from_mailbox: Option<String>,
 }
 
 impl From<ImportView> for ImportJson {
@@ -224,6 +228,7 @@ impl From<ImportView> for ImportJson {
             new: import.new,
             changed: import.changed,
             undone: import.undone.and_then(time),
+            from_mailbox: None,
         }
     }
 }
@@ -440,7 +445,12 @@ async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::Fie
 async fn imports(api: Api, parameters: Parameters) -> Reply<Items<ImportJson>> {
     let page = parameters.page()?;
     let (listing, _) = api.run(command::Imports { page }).await?;
-    Ok(Json(Items::of(listing)))
+    let Mailed(mut mailed) = api.row::<Mailed>().await?;
+    let mut all: Items<ImportJson> = Items::of(listing);
+    for import in &mut all.items {
+        import.from_mailbox = mailed.remove(&import.import);
+    }
+    Ok(Json(all))
 }
 
 /// Takes an import back, except what was changed since. What others have is held back until the request says `yes`.

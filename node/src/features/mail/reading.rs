@@ -20,6 +20,7 @@ use crate::{
         companies::{self, mail::SendersRequest},
         documents::{self, Attachment, Kept},
         files,
+        imports::mailed,
         mailboxes::{self, Mailbox, Service, State},
         rights::letters::replies::{self, Filed},
     },
@@ -409,6 +410,7 @@ impl Reading<'_> {
                 dry_run: false,
             };
             let imported = companies::mail::keep(api, request).await?;
+            mailed::note(api, imported.import.clone(), mailed::COMPANIES).await?;
             ledger::written(api, first, last).await?;
             import = imported.import.or(import);
             let (address, import, has_waiting) = (address.clone(), import.clone(), next.is_some());

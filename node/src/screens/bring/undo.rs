@@ -16,7 +16,8 @@ const IMPORTS_MAX: usize = 10_000;
 pub(super) async fn ask(context: PageContext, id: String) -> Shown {
     let imports: Vec<ImportJson> = context.all(&Url::new("/v1/imports"), IMPORTS_MAX).await?;
     let import = imports.into_iter().find(|import| import.import == id);
-    let Some(import) = import.filter(|import| import.undone.is_none()) else {
+    // What a mailbox brought can't be brought in again, so the page does not offer to undo it.
+    let Some(import) = import.filter(|import| import.undone.is_none() && import.from_mailbox.is_none()) else {
         return Ok(go("/import"));
     };
     let locale = &context.locale;

@@ -38,11 +38,14 @@ fn a_bill_is_checked_corrected_paid_and_found() {
     step(".needs .button[href^='/documents/']", "Allod knows of no payment");
     browser.look("bill-guessed");
     browser.fill("#amount", "much");
-    step("#correct button", "must be a decimal number");
-    browser.fill("#amount", "46.20");
+    step("#correct button", "Write the amount like 34.95");
+    browser.fill("#amount", "46,20 €");
     step("#correct button", "may have settled it");
     assert!(!browser.texts("main").concat().contains("(guessed)"));
+    assert!(browser.texts("#paid").concat().contains("I paid it"));
     step("#paid button[name=payment]", "is marked as paid");
+    let warning = browser.texts("#warnings").concat();
+    assert!(warning.contains("new payee") && !warning.contains("Before you pay"), "{warning}");
     browser.click("#warnings summary");
     step("#warnings button", "You confirmed this bill");
     browser.look("bill-paid");
