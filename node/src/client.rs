@@ -391,7 +391,6 @@ impl Download {
     }
 
     /// The rest of the file, as the body of another response. That one breaks off if this one does.
-    #[must_use]
     pub fn into_body(self) -> axum::body::Body {
         axum::body::Body::new(self.0.into_body())
     }

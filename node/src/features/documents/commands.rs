@@ -53,7 +53,7 @@ enum Action {
     Correct {
         document: String,
         #[command(flatten)]
-        values: Values,
+        values: Box<Values>,
     },
     Paid {
         document: String,
@@ -140,7 +140,7 @@ pub async fn documents(session: &Session, args: DocumentsArgs) -> Done {
         None => list(session, &args).await,
         Some(Action::Show { document }) => show(&session.screen, &session.get(&url(&document)).await?, None),
         Some(Action::Save { document, to }) => save(session, &document, &to).await,
-        Some(Action::Correct { document, values }) => correct(session, &document, values).await,
+        Some(Action::Correct { document, values }) => correct(session, &document, *values).await,
         Some(Action::Paid { document, by, undo }) => {
             let answer = session.post(&url(&document).word("paid"), json!({ "payment": by, "undo": undo })).await?;
             show(&session.screen, &answer, Some(if undo { "documents-noted-unpaid" } else { "documents-noted-paid" }))
