@@ -208,7 +208,8 @@ mod tests {
         assert_eq!(members(&[file]), Err(Stopped::Crashed));
         assert_eq!(members(&[mail, b"[18446744073709551615,0,0]"]), Err(Stopped::Crashed));
         assert_eq!(members(&[mail, b"[1,20001,0]"]), Err(Stopped::Output));
-        assert_eq!(members(&[mail, b"[1,0,1]", format!("{:?}", "x".repeat(5_000)).as_bytes()]), Err(Stopped::Output));
+        let person = format!("{:?}", "x".repeat(SENDER_MAX_BYTES));
+        assert_eq!(members(&[mail, b"[1,0,1]", person.as_bytes()]), Err(Stopped::Output));
         let long = format!(r#"{{"File":"{}"}}"#, "x".repeat(2_000));
         assert_eq!(members(&[long.as_bytes(), b"x"]), Err(Stopped::Crashed));
         assert_eq!(members(&[file, &vec![0; 17 << 20]]), Err(Stopped::Output), "no file of two bytes holds that");
