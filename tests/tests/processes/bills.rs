@@ -170,6 +170,25 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
 }
 
 #[test]
+fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected() {
+    let world = World::new(Engine::Sled);
+    let (ana, file) = (world.person("ana"), world.place().join("bill.pdf"));
+    let bill = Invoice { direct_debit: true, ..invoice("Belvoir Ltd", "W-1", "64.20", [day(-60), day(3)], "") };
+    fs::write(&file, bill.plain_pdf()).unwrap();
+    ana.does(&format!("import {} --yes", file.display()));
+    let id = id(&ana, "W-1");
+    ana.does(&format!("documents confirm {id} --yes"));
+    let news = today(&ana).concat();
+    assert!(news.starts_with("Check a bill") && news.contains("It seems that it will be taken"), "{news}");
+
+    let screen = format!("/documents/{}", &id[9..]);
+    enter(&ana).submit(&screen, &format!("{screen}/correct"), "direct_debit=false");
+    assert!(today(&ana).concat().starts_with("A bill from Belvoir Ltd is due"));
+    ana.does(&format!("documents correct {id} --direct-debit true"));
+    assert_eq!(today(&ana), [""; 0]);
+}
+
+#[test]
 fn on_four_mondays_only_mail_arrives_and_today_has_something_new_each_time() {
     let Some(server) = MailServer::start(&[ANA]).filter(|_| has_tool("faketime")) else { return };
     let first = day(0).nth_weekday(1, Weekday::Monday).unwrap();

@@ -97,6 +97,8 @@ struct Values {
     iban: Option<String>,
     #[arg(long, value_name = "CATEGORY", value_parser = CATEGORIES)]
     category: Option<String>,
+    #[arg(long, value_name = "true|false", value_parser = ["true", "false"], hide_possible_values = true)]
+    direct_debit: Option<String>,
 }
 
 /// What `documents save` wrote.
@@ -252,8 +254,9 @@ async fn save(session: &Session, document: &str, to: &Path) -> Done {
 }
 
 async fn correct(session: &Session, document: &str, values: Values) -> Done {
-    let Values { amount, payable, currency, date, due, company, author, reference, iban, category } = values;
-    let typed = [amount, payable, currency, date, due, company, author, reference, iban, category];
+    let Values { amount, payable, currency, date, due, company, author, reference, iban, category, direct_debit } =
+        values;
+    let typed = [amount, payable, currency, date, due, company, author, reference, iban, category, direct_debit];
     let typed = FIELDS.into_iter().zip(typed);
     let values = typed.filter_map(|((name, _), typed)| Some(as_taken(name, &typed?, session.screen.lang())));
     let unread = || CliError::failed(Code::Invalid, "documents-bad-amount", Facts::none());

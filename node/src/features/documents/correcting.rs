@@ -24,7 +24,7 @@ use crate::{
 };
 
 /// The fields that the person can correct.
-pub const FIELDS: [(&str, Type); 10] = [
+pub const FIELDS: [(&str, Type); 11] = [
     ("amount", Type::Decimal),
     ("payable", Type::Decimal),
     ("currency", Type::Text),
@@ -35,6 +35,7 @@ pub const FIELDS: [(&str, Type); 10] = [
     ("reference", Type::Text),
     ("iban", Type::Text),
     ("category", Type::Text),
+    ("direct_debit", Type::Boolean),
 ];
 pub const CATEGORIES: [&str; 3] = ["bill", "credit_note", "other"];
 

@@ -50,9 +50,10 @@ const MORE_DUE: [&str; 2] = ["documents-news-more-due", "documents-news-see"];
 const MORE_NEW: [&str; 2] = ["documents-news-more-new", "documents-news-see"];
 const WAITING: [&str; 2] = ["documents-news-waiting", "documents-waiting-why"];
 
-/// The days until its due day, if the person has yet to pay it.
+/// The days until its due day, unless it is sure that the person need not pay it.
 fn days_left(locale: &Locale, bill: &DocumentJson) -> Option<i64> {
-    let due = bill.due_day().filter(|_| bill.state == State::Due && !bill.direct_debit)?;
+    let is_debited = bill.direct_debit && !bill.is_guessed("direct_debit");
+    let due = bill.due_day().filter(|_| bill.state == State::Due && !is_debited)?;
     Some(days_between(locale.day_ahead(0), due))
 }
 
@@ -84,7 +85,8 @@ fn with_notice(locale: &Locale, bill: &DocumentJson, item: Item, id: &str) -> It
 
 fn due_item(reader: &Reader, bill: &DocumentJson) -> Item {
     let locale = &reader.locale;
-    if !bill.warnings.is_empty() {
+    // Calling a bill due that seems to be a direct debit could get it paid twice.
+    if !bill.warnings.is_empty() || bill.direct_debit {
         let look = html! { a.button.second href=(bill.path()) { (locale.word("documents-look")) } };
         return with_amount(locale, bill, Rank::Waits, "documents-news-check").actions(look);
     }

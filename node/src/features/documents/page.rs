@@ -247,7 +247,7 @@ fn payment(context: &PageContext, one: &DocumentJson) -> Markup {
 fn correction(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent, String)>) -> Markup {
     let (locale, has_guesses) = (&context.locale, one.guessed.iter().any(|name| name != "paid_by"));
     let is_offered = |name: &&str| match *name {
-        "category" | "iban" => false,
+        "category" | "iban" | "direct_debit" => false,
         "payable" => one.payable.is_some(),
         _ => true,
     };
@@ -255,6 +255,20 @@ fn correction(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent,
         (Some((sent, _)), _) => sent.one(name).to_owned(),
         (None, Some(amount)) if matches!(name, "amount" | "payable") => locale.amount(amount),
         (None, value) => value.unwrap_or_default().to_owned(),
+    };
+    let choice = |name: &str, options: &[&str]| {
+        html! {
+            div.field {
+                label for=(name) { (label(locale, name)) }
+                select id=(name) name=(name) {
+                    @for one in options {
+                        option value=(one) selected[value(name) == *one] {
+                            (locale.word(&format!("documents-{name}-{one}")))
+                        }
+                    }
+                }
+            }
+        }
     };
     html! {
         details #correct open[has_guesses || refused.is_some()] {
@@ -269,16 +283,8 @@ fn correction(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent,
                         (Field { kind, ..Field::text(name, label(locale, name), &value) })
                     }
                     @if CATEGORIES.contains(&one.category.as_str()) {
-                        div.field {
-                            label for="category" { (label(locale, "category")) }
-                            select #category name="category" {
-                                @for category in CATEGORIES {
-                                    option value=(category) selected[value("category") == category] {
-                                        (locale.word(&format!("documents-category-{category}")))
-                                    }
-                                }
-                            }
-                        }
+                        (choice("category", &CATEGORIES))
+                        (choice("direct_debit", &["false", "true"]))
                     }
                 }
                 @let iban = value("iban");

@@ -163,8 +163,8 @@ async fn shown(api: &Api, id: &str) -> Reply<DocumentJson> {
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(default, deny_unknown_fields)]
 pub struct DocumentCorrection {
-    /// New values of `amount`, `payable`, `currency`, `date`, `due`, `company`, `author`, `reference`, `iban` and
-    /// `category`. An empty one is removed.
+    /// New values of `amount`, `payable`, `currency`, `date`, `due`, `company`, `author`, `reference`, `iban`,
+    /// `category` and `direct_debit`. An empty one is removed.
     pub values: BTreeMap<String, String>,
     /// The other guesses are right.
     pub rest_is_right: bool,

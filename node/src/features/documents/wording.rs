@@ -82,6 +82,7 @@ impl DocumentJson {
             "author" => self.author.as_deref(),
             "reference" => self.reference.as_deref(),
             "iban" => self.iban.as_deref(),
+            "direct_debit" => Some(if self.direct_debit { "true" } else { "false" }),
             _ => Some(&self.category),
         }
     }
