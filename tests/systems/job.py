@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 """Does the whole job with one build of Allod as the person, on any system. It needs only Python 3.9.
 
-    tests/systems/job.py [--shop PROGRAM] [--kills N] WORD...
+    tests/systems/job.py [--shop PROGRAM] [--kills N] [--mail] WORD...
 
 The words start the person's program, such as `qemu-aarch64 /path/allod`. The shop runs the same, unless `--shop` names
-another.
+another. `--mail` adds a mailbox, whose server needs Linux, root, Dovecot and Postfix.
 """
 
 import argparse
@@ -19,6 +19,7 @@ import threading
 import time
 import zipfile
 
+from documents import keep_a_bill, keep_steps, use_a_mailbox
 from nodes import Node, Refused, eventually, step
 
 NAME = "Zoë Müller"
@@ -121,10 +122,13 @@ def restore(source, program, home):
         # Two nodes with the same keys must not run at once.
         source.stop()
         assert wanted and lines(copy.start()) == wanted
+        for number, bill in enumerate(copy.does("documents")):
+            copy.does("documents", "save", bill["document"], "--to", f"{home} {number}.pdf")
+            assert pathlib.Path(f"{home} {number}.pdf").read_bytes().startswith(b"%PDF")
         copy.stop()
 
 
-def job(program, shops_program, kills):
+def job(program, shops_program, kills, mail):
     """Runs in an empty working folder."""
     step("the demo")
     Node(program, None).says("demo")
@@ -136,6 +140,12 @@ def job(program, shops_program, kills):
         step("files and a letter")
         bring_in_files(person)
         write_a_letter(person)
+        step("a bill and a health export")
+        keep_a_bill(person)
+        keep_steps(person)
+        if mail:
+            step("a mailbox")
+            use_a_mailbox(person)
         step(f"{kills} kills")
         survive_kills(person, shop, NAME, kills)
         step("the doctor")
@@ -163,10 +173,11 @@ if __name__ == "__main__":
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--shop")
     parser.add_argument("--kills", type=int, default=30)
+    parser.add_argument("--mail", action="store_true")
     parser.add_argument("program", nargs="+")
     given = parser.parse_args()
     words = [*given.program[:-1], os.path.abspath(given.program[-1])]
     shops = [os.path.abspath(given.shop)] if given.shop else words
     with empty_folder():
-        job(words, shops, given.kills)
+        job(words, shops, given.kills, given.mail)
     step("all of it holds")

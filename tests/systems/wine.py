@@ -134,7 +134,7 @@ def main(folder, installer, shops_program):
     step("the installer")
     wine("msiexec", "/i", shutil.copy(installer, "allod.msi"), "/qn")
     assert "Programs\\Allod" in wine("reg", "query", r"HKCU\Environment", "/v", "Path")
-    job(program, shops_program, kills=30)
+    job(program, shops_program, kills=30, mail=True)
     # A kill leaves a process that Wine had only begun to start, and that would keep the program's file open.
     start_wine_anew()
     step("the page, from the Start menu on")

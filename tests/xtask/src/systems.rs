@@ -84,6 +84,8 @@ pub fn macos() -> Done {
 pub fn windows() -> Done {
     let tools = Tools::of("windows")?;
     tools.cargo("test", WINDOWS, "--release -p allod-platform --lib")?;
+    // The store's other tests need strace, PostgreSQL or `/proc`.
+    tools.cargo("test", WINDOWS, "-p allod-store --lib -- tests::conformance tests::damage tests::unclean")?;
     let programs = tools.build(WINDOWS)?;
     build_own()?;
     let installer = package::Out::new()?.for_windows(&programs)?;
@@ -98,7 +100,7 @@ pub fn arm() -> Done {
     let deb = package::Out::new()?.for_linux(&programs.join("allod"), &package::ARM)?.ok_or("dpkg-deb is missing.")?;
     let unpacked = deb.with_file_name("unpacked");
     shell::run(shell::command("dpkg-deb", "-x").arg(&deb).arg(&unpacked))?;
-    let mut job = tools.command("python3", "-B tests/systems/job.py --kills 5 --shop");
+    let mut job = tools.command("python3", "-B tests/systems/job.py --kills 5 --mail --shop");
     shell::run(job.arg(built("allod")).arg("qemu-aarch64").arg(unpacked.join("usr/bin/allod")))
 }
 

@@ -4,10 +4,6 @@ use std::{
     fs,
     io::{BufRead, BufReader, Write},
     net::TcpListener,
-    os::unix::{
-        fs::{MetadataExt, chown},
-        process::CommandExt,
-    },
     path::PathBuf,
     process::{Child, Command, Stdio},
     sync::{
@@ -21,9 +17,6 @@ use tokio_postgres::SimpleQueryMessage;
 
 use super::target;
 use crate::postgres::{Connection, Target};
-
-/// The user and group `nobody`. PostgreSQL refuses to run as root.
-const NOBODY: u32 = 65_534;
 
 /// Each line of input crashes the server and starts it again. The end of the input removes it.
 ///
@@ -58,12 +51,19 @@ impl Server {
         let (place, port) = (tempfile::Builder::new().prefix("allod-pg-").tempdir().unwrap().keep(), free_port());
         let mut command = Command::new("sh");
         command.args(["-c", KEEPER, "sh"]).arg(programs).arg(port.to_string()).current_dir(&place);
-        if place.metadata().unwrap().uid() == 0 {
-            chown(&place, Some(NOBODY), Some(NOBODY)).unwrap();
-            command.uid(NOBODY).gid(NOBODY);
+        #[cfg(unix)]
+        {
+            use std::os::unix::{fs::MetadataExt, process::CommandExt};
+            // PostgreSQL refuses to run as root.
+            const NOBODY: u32 = 65_534;
+            if place.metadata().unwrap().uid() == 0 {
+                std::os::unix::fs::chown(&place, Some(NOBODY), Some(NOBODY)).unwrap();
+                command.uid(NOBODY).gid(NOBODY);
+            }
+            // In a group of its own it outlives a Ctrl-C, and clears up.
+            command.process_group(0);
         }
-        // In a group of its own it outlives a Ctrl-C, and clears up.
-        let keeper = command.process_group(0).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+        let keeper = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let mut server = Self { port, keeper };
         server.await_start();
         server
@@ -131,6 +131,10 @@ fn free_port() -> u16 {
 
 /// The directory of the server's programs. Debian keeps them off the `PATH`, in one directory for each version.
 fn programs() -> Option<PathBuf> {
+    if cfg!(windows) {
+        println!("not applicable: a shell script starts PostgreSQL");
+        return None;
+    }
     let debians = fs::read_dir("/usr/lib/postgresql").into_iter().flatten().flatten().map(|one| one.path().join("bin"));
     let path = std::env::var_os("PATH").unwrap_or_default();
     let found = debians.chain(std::env::split_paths(&path)).find(|directory| directory.join("initdb").is_file());
