@@ -138,11 +138,11 @@ fn try_all(engine: EngineName, dir: &Path) -> Outcomes {
     for (life, sound) in [("closed", &sound), ("opened again", &sound), ("killed", &killed)] {
         for file in fs::read_dir(sound).unwrap().map(|entry| entry.unwrap()).filter(|entry| entry.path().is_file()) {
             for damage in Damage::all(file.metadata().unwrap().len()) {
-                let damaged = dir.join("damaged");
-                copy(sound, &damaged);
-                damage.apply(&damaged.join(file.file_name()));
-                println!("{life}, {:?}, {damage:?}: {:?}", file.file_name(), outcomes.read(engine, &damaged));
-                fs::remove_dir_all(&damaged).unwrap();
+                // A store that has failed keeps its file open, so Windows may not let its folder be used again.
+                let damaged = tempfile::tempdir_in(dir).unwrap();
+                copy(sound, damaged.path());
+                damage.apply(&damaged.path().join(file.file_name()));
+                println!("{life}, {:?}, {damage:?}: {:?}", file.file_name(), outcomes.read(engine, damaged.path()));
             }
         }
         drop(open(engine, sound, true).unwrap());
@@ -153,7 +153,7 @@ fn try_all(engine: EngineName, dir: &Path) -> Outcomes {
 
 fn in_a_child(test: &str, engine: EngineName) {
     let dir = tempfile::tempdir().unwrap();
-    let output = finish(&mut child(&["env"], test, engine, dir.path()));
+    let output = finish(&mut child(&[], test, engine, dir.path()));
     let (said, complained) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
     println!("{said}\n{complained}");
     assert!(output.status.success(), "{:?}", output.status);
@@ -201,15 +201,14 @@ fn a_redb_too_large_to_check_at_each_open_is_found_damaged_by_its_check() {
     assert!(length > 16 * 1024 * 1024);
     let mut opened = 0;
     for damage in Damage::all(length).into_iter().step_by(6) {
-        let damaged = dir.path().join("damaged");
-        copy(&sound, &damaged);
-        damage.apply(&damaged.join("store.redb"));
-        if let Ok(store) = open(EngineName::Redb, &damaged, true) {
+        let damaged = tempfile::tempdir_in(&dir).unwrap();
+        copy(&sound, damaged.path());
+        damage.apply(&damaged.path().join("store.redb"));
+        if let Ok(store) = open(EngineName::Redb, damaged.path(), true) {
             opened += 1;
             let intact = (0..1_000).all(|number| store.get(&key(number)) == Ok(Some(long(number))));
             assert!(intact || store.check().is_err(), "{damage:?}");
         }
-        fs::remove_dir_all(&damaged).unwrap();
     }
     assert!(opened > 0);
 }
