@@ -691,7 +691,7 @@ page-checked-title = { $count ->
     }
 page-checked-but-gaps = Checked just now: there is nothing for you to do
 page-checked-gaps = What this system does not protect you from
-page-checked-gaps-lead = No setting changes this. Bring in only files whose origin you know, and lock Allod before you run a program that you doubt.
+page-checked-gaps-lead = No setting changes this. Bring in only files whose origin you know: a connected mailbox or your downloads bring those of strangers too. Lock Allod before you run a program that you doubt.
 page-checked-well = fine
 page-checked-others = { $count } checks of your data, this computer and what you lend
 page-copy-title = A copy of your data

@@ -687,7 +687,7 @@ page-checked-title = { $count ->
     }
 page-checked-but-gaps = Vérifié à l’instant : vous n’avez rien à faire
 page-checked-gaps = Ce dont ce système ne protège pas
-page-checked-gaps-lead = Aucun réglage n’y change rien. N’apportez que des fichiers dont vous connaissez l’origine, et verrouillez Allod avant de lancer un programme douteux.
+page-checked-gaps-lead = Aucun réglage n’y change rien. N’apportez que des fichiers dont vous connaissez l’origine : une boîte connectée ou vos téléchargements apportent aussi ceux d’inconnus. Verrouillez Allod avant de lancer un programme douteux.
 page-checked-well = bien
 page-checked-others = { $count } vérifications de vos données, de cet ordinateur et de ce que vous prêtez
 page-copy-title = Une copie de vos données

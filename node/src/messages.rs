@@ -419,6 +419,16 @@ mod tests {
     }
 
     #[test]
+    fn a_name_in_a_suggested_command_is_quoted_once() {
+        let facts = Facts::none().text("mailbox", "l'été@post.example");
+        let (_, advice) = english("node-mail-no-smtp", &facts);
+        assert!(advice.contains(&format!(" {} ", for_shell("l'été@post.example"))), "{advice}");
+        for lang in [Lang::English, Lang::French] {
+            assert_eq!(source(lang).lines().find(|line| line.contains(" .try =") && line.contains("SHELL(")), None);
+        }
+    }
+
+    #[test]
     fn whoever_types_the_words_is_told_in_french_too_which_one_is_wrong() {
         use allod_core::failure::Failure;
         use allod_crypto::PhraseError;

@@ -44,6 +44,19 @@ pub fn make_private(file: &File, path: &Path) -> io::Result<()> {
     if file.metadata().is_ok_and(|about| about.is_file()) { system::make_private(file, path) } else { Ok(()) }
 }
 
+/// On Windows, marks a file as one from the internet, so that Office and Acrobat open it in Protected View.
+///
+/// # Errors
+/// The disk can't keep such a mark, as on a memory stick.
+pub fn mark_as_downloaded(path: &Path) -> io::Result<()> {
+    if !cfg!(windows) {
+        return Ok(());
+    }
+    let mut stream = path.as_os_str().to_owned();
+    stream.push(":Zone.Identifier");
+    std::fs::write(stream, "[ZoneTransfer]\r\nZoneId=3\r\n")
+}
+
 /// Leaves a directory to its owner alone.
 pub fn make_directory_private(dir: &Path) -> io::Result<()> {
     system::make_directory_private(dir)

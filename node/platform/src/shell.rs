@@ -5,6 +5,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use wildmatch::WildMatch;
+
 /// The program's arguments. On Windows `~\` and patterns such as `*.csv` are expanded here.
 #[must_use]
 pub fn arguments() -> Vec<OsString> {
@@ -22,25 +24,32 @@ fn expanded(word: &str) -> Vec<OsString> {
     matches(&path).filter(|found| !found.is_empty()).unwrap_or_else(|| vec![path.into()])
 }
 
-/// The files that fit a name with one `*` and an ending, in any case. Paths of records have no ending.
+/// The files that fit a name with `*` or `?`, in any case. It must have an ending or follow a backslash, which no path
+/// of a record does.
 fn matches(pattern: &Path) -> Option<Vec<OsString>> {
-    let name = pattern.file_name()?.to_str()?.to_lowercase();
-    let (start, end) = name.split_once('*').filter(|(_, end)| end.contains('.'))?;
-    let fits = |name: &OsString| {
-        name.to_string_lossy().to_lowercase().strip_prefix(start).is_some_and(|rest| rest.ends_with(end))
-    };
+    let name = pattern.file_name()?.to_str().filter(|name| name.contains(['*', '?']))?;
+    if !name.contains('.') && !pattern.to_str()?.contains('\\') {
+        return None;
+    }
+    let name = WildMatch::new_case_insensitive(name);
+    let fits = |file: &OsString| name.matches(&file.to_string_lossy());
     let names = std::fs::read_dir(pattern.with_file_name(".")).ok()?.flatten().map(|entry| entry.file_name());
     let mut found = Vec::from_iter(names.filter(fits).map(|name| pattern.with_file_name(name).into_os_string()));
     found.sort();
     Some(found)
 }
 
-/// Resolves a path that a person typed against her own folder. It may have the quotes that Explorer copies with it, or
-/// be just a drive.
+/// Resolves a path that a person typed against her own folder. It may have the quotes that Explorer copies with it,
+/// begin with a variable such as `%APPDATA%`, or be just a drive.
 #[must_use]
 pub fn typed_path(text: &str) -> PathBuf {
     let text = text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(text);
     let path = PathBuf::from(if cfg!(windows) && text.ends_with(':') { format!("{text}\\") } else { text.to_owned() });
+    let mut parts = path.iter();
+    let variable = parts.next().and_then(|first| first.to_str()?.strip_prefix('%')?.strip_suffix('%'));
+    if let Some(folder) = variable.and_then(std::env::var_os).map(PathBuf::from).filter(|it| it.is_absolute()) {
+        return folder.join(parts.as_path());
+    }
     let rest = ["~", "%USERPROFILE%"].iter().find_map(|own| path.strip_prefix(own).ok());
     std::env::home_dir().unwrap_or_default().join(rest.unwrap_or(&path))
 }
@@ -89,11 +98,15 @@ mod tests {
         }
         let of = |word: OsString| expanded(word.to_str().unwrap());
         assert_eq!(of(inside("*.csv")), [inside("a.csv"), inside("b.CSV")]);
-        for word in [inside("*"), inside("*.ofx"), "transaction/*/amount".into(), "a/b/c=5\"".into(), "~5".into()] {
+        assert_eq!(of(inside("?.*")), [inside("a.csv"), inside("a.txt"), inside("b.CSV")]);
+        assert_eq!(of(inside("b*")), [inside(if cfg!(windows) { "b.CSV" } else { "b*" })]);
+        for word in ["*".into(), inside("*.ofx"), "transaction/*/amount".into(), "a/b/c=5\"".into(), "~5".into()] {
             assert_eq!(of(word.clone()), [word]);
         }
         assert_eq!(expanded(&format!("{}\"", folder.path().display())), [folder.path()]);
         assert_eq!(expanded("~/notes"), [std::env::home_dir().unwrap().join("notes")]);
+        let variable = if cfg!(windows) { "APPDATA" } else { "HOME" };
+        assert_eq!(typed_path(&format!("%{variable}%/a")), Path::new(&std::env::var_os(variable).unwrap()).join("a"));
     }
 
     #[test]

@@ -124,6 +124,10 @@ impl CliError {
         let facts = Facts::none().text("path", path.display().to_string());
         match error.kind() {
             io::ErrorKind::NotFound => Self::failed(Code::NotFound, "cli-no-such-file", facts),
+            // Windows says this of a pattern that no file fits.
+            io::ErrorKind::InvalidFilename if path.to_string_lossy().contains('*') => {
+                Self::failed(Code::NotFound, "cli-no-such-file", facts)
+            }
             io::ErrorKind::AlreadyExists => Self::failed(Code::AlreadyExists, "cli-file-exists", facts),
             io::ErrorKind::StorageFull => Self::failed(Code::Failed, "cli-no-space", facts),
             _ => Self::failed(Code::Failed, "cli-file-failed", facts.text("why", error.to_string())),

@@ -57,6 +57,13 @@ impl NewFile {
         Ok(Self { to: to.to_owned(), former, file })
     }
 
+    /// Like [`Self::begin`], for a file that holds what strangers sent. It replaces none.
+    pub fn begin_foreign(to: &Path) -> Done<Self> {
+        let new = Self::begin(to, Former::Kept)?;
+        let _ = file::mark_as_downloaded(new.file.path());
+        Ok(new)
+    }
+
     /// Gives the file its name, durably.
     ///
     /// # Errors

@@ -41,6 +41,17 @@ const ROLES: [(Role, &str, &str); 7] = [
     (Role::Virtual, "\\Important", ""),
 ];
 
+impl Role {
+    /// The role that a folder of this name usually has.
+    #[must_use]
+    pub fn usual_for(name: &str) -> Self {
+        let name = Folder { name: name.to_owned(), role: Self::Other }.shown().to_lowercase();
+        let name = ["inbox.", "inbox/"].iter().find_map(|parent| name.strip_prefix(parent)).unwrap_or(&name);
+        let found = ROLES.iter().find(|(_, _, names)| names.split_terminator('|').any(|usual| usual == name));
+        found.map_or(Self::Other, |(role, ..)| *role)
+    }
+}
+
 impl Folder {
     /// The name for people. Servers write other letters than ASCII's in a form of UTF-7.
     #[must_use]
@@ -73,16 +84,11 @@ pub fn listed(response: &[u8]) -> Option<Folder> {
 
 /// Goes by the name for each role that no attribute gave, and puts the inbox first.
 pub fn with_roles(mut folders: Vec<Folder>) -> Vec<Folder> {
-    for (role, _, names) in ROLES {
-        if names.is_empty() || folders.iter().any(|folder| folder.role == role) {
-            continue;
-        }
-        for folder in folders.iter_mut().filter(|folder| folder.role == Role::Other) {
-            let name = folder.shown().to_lowercase();
-            let name = ["inbox.", "inbox/"].iter().find_map(|parent| name.strip_prefix(parent)).unwrap_or(&name);
-            if names.split('|').any(|usual| usual == name) {
-                folder.role = role;
-            }
+    let given = Vec::from_iter(folders.iter().map(|folder| folder.role));
+    for folder in folders.iter_mut().filter(|folder| folder.role == Role::Other) {
+        let usual = Role::usual_for(&folder.name);
+        if !given.contains(&usual) {
+            folder.role = usual;
         }
     }
     folders.sort_by_key(|folder| folder.role != Role::Inbox);

@@ -11,7 +11,10 @@ node-too-many-folders = Allod already reads { $most } folders, and can't take mo
 
 ## Output.
 
-collect-added = Allod now reads the files in { $folder }, and each new one. It changes none of them, and nothing that you lend.
+collect-added = Allod now reads the files in { $folder }, and each new one. It changes none of them, and nothing that you lend.{ SYSTEM() ->
+    [windows] {" "}On Windows, a file that succeeds in attacking Allod could read your other files and pass them on.
+   *[other] {""}
+ }
 collect-removed = Allod no longer reads { $folder }. What came from there stays.
 collect-none = Allod reads no folder. To add one: allod collect add FOLDER
 collect-unreadable = { $folder } can't be opened now. Allod reads it again when it is back.
@@ -74,7 +77,7 @@ import-how-vdirsyncer =
 import-from-mbsync = Let a copy of your mail show companies, with mbsync
 import-how-mbsync =
     For most mailboxes, allod mail add ADDRESS is simpler, and it also brings bills and replies.
-    Otherwise install isync. In ~/.mbsyncrc, have a channel only pull your inbox into a Maildir in ~/Collected/mail.
+    Otherwise install isync (on Windows, in WSL). In ~/.mbsyncrc, have a channel only pull your inbox into a Maildir in ~/Collected/mail.
     Run mbsync -a, and have your system run it each hour.
     Type: allod collect add ~/Collected
 import-from-woob = Let your payments come by themselves, with woob

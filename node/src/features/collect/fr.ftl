@@ -11,7 +11,10 @@ node-too-many-folders = Allod lit déjà { $most } dossiers et ne peut pas en su
 
 ## Output.
 
-collect-added = Allod lit désormais les fichiers de { $folder }, et ceux qui y arriveront. Il n’en modifie aucun, et ne change rien à ce que vous prêtez.
+collect-added = Allod lit désormais les fichiers de { $folder }, et ceux qui y arriveront. Il n’en modifie aucun, et ne change rien à ce que vous prêtez.{ SYSTEM() ->
+    [windows] {" "}Sous Windows, un fichier qui réussirait à attaquer Allod pourrait lire vos autres fichiers et les envoyer ailleurs.
+   *[other] {""}
+ }
 collect-removed = Allod ne lit plus { $folder }. Ce qui en est venu reste dans vos données.
 collect-none = Allod ne lit aucun dossier. Pour en ajouter un : allod collect add DOSSIER
 collect-unreadable = Impossible d’ouvrir { $folder } pour l’instant. Allod reprendra dès son retour.
@@ -74,7 +77,7 @@ import-how-vdirsyncer =
 import-from-mbsync = Trouver les entreprises dans une copie de vos e-mails, avec mbsync
 import-how-mbsync =
     Pour la plupart des boîtes, allod mail add ADRESSE est plus simple, et apporte aussi factures et réponses.
-    Sinon, installez isync. Dans ~/.mbsyncrc, faites qu’un canal ne fasse que copier votre boîte de réception vers un Maildir dans ~/Collected/mail.
+    Sinon, installez isync (sous Windows, dans WSL). Dans ~/.mbsyncrc, faites qu’un canal ne fasse que copier votre boîte de réception vers un Maildir dans ~/Collected/mail.
     Lancez mbsync -a, puis faites-le lancer chaque heure par votre système.
     Tapez : allod collect add ~/Collected
 import-from-woob = Faire venir vos paiements tout seuls, avec woob

@@ -100,7 +100,7 @@ pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
                     @for (path, id) in offered {
                         form.actions method="post" action=(context.to("/collect")) {
                             button.second name="folder" value=(path) { (locale.word(id)) }
-                            span.soft.small { "~/" (path) }
+                            span.soft.small { (format!("~/{path}").replace('/', std::path::MAIN_SEPARATOR_STR)) }
                         }
                     }
                     form.part method="post" action=(context.to("/collect")) {

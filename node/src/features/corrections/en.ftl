@@ -7,7 +7,7 @@ node-no-payment = No payment in your sums has the id "{ $id }".
 node-no-category = Allod has no category "{ $name }". It has these: { $known }.
     .try = allod companies set WHO --category groceries
 node-renames-to-a-peer = Another entry is called { $name }, and one of the two is a connection. A new name would join them, and send your requests there.
-    .try = choose another name, or if they are one company: allod companies merge { SHELL($who) } { SHELL($name) }
+    .try = choose another name, or if they are one company: allod companies merge { $who } { $name }
 
 ## What was corrected, for the terminal and the page.
 

@@ -7,7 +7,7 @@ node-no-payment = Aucun paiement de vos totaux n’a l’identifiant « { $id } 
 node-no-category = Allod n’a pas de catégorie « { $name } ». Il a celles-ci : { $known }.
     .try = allod companies set QUI --category groceries
 node-renames-to-a-peer = Une autre entrée s’appelle { $name }, et l’une des deux est une relation. Ce nom les réunirait, et vos demandes partiraient là.
-    .try = choisissez un autre nom, ou s’il s’agit de la même entreprise : allod companies merge { SHELL($who) } { SHELL($name) }
+    .try = choisissez un autre nom, ou s’il s’agit de la même entreprise : allod companies merge { $who } { $name }
 
 ## Ce qui a été corrigé, pour le terminal et la page.
 

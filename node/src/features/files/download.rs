@@ -3,10 +3,7 @@
 use std::{io::Write, path::Path};
 
 use crate::{
-    cli::{
-        CliError, Done, Session,
-        new_file::{Former, NewFile},
-    },
+    cli::{CliError, Done, Session, new_file::NewFile},
     client::Url,
 };
 
@@ -18,7 +15,7 @@ pub fn url(fingerprint: &str) -> Url {
 
 /// Writes a stored file to a new one on the disk, and returns its size.
 pub async fn save(session: &Session, fingerprint: &str, to: &Path) -> Done<u64> {
-    let (mut file, mut size_bytes) = (NewFile::begin(to, Former::Kept)?, 0);
+    let (mut file, mut size_bytes) = (NewFile::begin_foreign(to)?, 0);
     let mut download = session.client.download(&url(fingerprint)).await.map_err(|error| session.explain(error))?;
     while let Some(piece) = download.next().await.map_err(|error| session.explain(error))? {
         file.write_all(&piece).map_err(|error| CliError::file(to, &error))?;

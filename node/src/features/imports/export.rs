@@ -84,7 +84,7 @@ fn say_if_nothing(session: &Session, records: u64) {
 /// Writes the records with their originals.
 async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf>) -> Done {
     let to = to.ok_or_else(|| CliError::usage("files-zip-needs-file", Facts::none()))?;
-    let mut file = NewFile::begin(&to, Former::Kept)?;
+    let mut file = NewFile::begin_foreign(&to)?;
     let mut archive = Archive::begin(&session.client, kind).await.map_err(|error| session.explain(error))?;
     let counts = loop {
         match archive.next().await.map_err(|error| session.explain(error))? {

@@ -13,15 +13,13 @@ use allod_formats::import::{
     mail::Survey,
     opening::{Inside, Opener},
 };
+use allod_mail::Role;
 use allod_platform::sandbox::Stopped;
 
 use crate::cli::{
     CliError, Done, Screen,
     progress::{Counted, with_progress},
 };
-
-/// Mailboxes that are skipped, because they say nothing about the person's companies.
-const MAIL_ASIDE: [&str; 4] = ["Junk", "Spam", "Sent", "Drafts"];
 
 pub type Opened = Box<dyn Iterator<Item = Found> + Send>;
 
@@ -188,7 +186,9 @@ impl Found {
 /// Maildir's `tmp` holds incomplete mails.
 fn is_passed_over(path: &Path) -> bool {
     let (name, is_maildir) = (last_part(path), || path.join("cur").is_dir());
-    if MAIL_ASIDE.contains(&name.trim_start_matches('.')) && (is_maildir() || path.is_file()) {
+    // These say nothing about the person's companies. Thunderbird numbers a name that is taken, as in `Sent-1`.
+    let role = Role::usual_for(name.trim_start_matches('.').trim_end_matches(char::is_numeric).trim_end_matches('-'));
+    if matches!(role, Role::Junk | Role::Sent | Role::Drafts) && (is_maildir() || path.is_file()) {
         return true;
     }
     // Windows keeps a folder's look in these two.
@@ -198,4 +198,20 @@ fn is_passed_over(path: &Path) -> bool {
 
 pub fn last_part(path: &Path) -> String {
     path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn junk_and_sent_mail_are_passed_over_under_their_usual_names() {
+        let folder = tempfile::tempdir().unwrap();
+        let is_skipped = |name: &str| {
+            fs::write(folder.path().join(name), "").unwrap();
+            is_passed_over(&folder.path().join(name))
+        };
+        assert_eq!(["Junk", "Junk Email", "Courrier indésirable", "Sent-1"].map(is_skipped), [true; 4]);
+        assert_eq!(["INBOX", "Trash", "sent.csv", "2026"].map(is_skipped), [false; 4]);
+    }
 }

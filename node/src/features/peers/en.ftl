@@ -123,7 +123,7 @@ peer-untold = { $peer } has not heard that it no longer gets { $things }: it was
     [over] Its time to read its copy ran out on { $until }.
    *[open] It can read its copy until it hears of this.
  }
-    .try = leave Allod running, and it keeps trying; if they have moved, ask them for a new invitation, then: allod accept --moved { SHELL($peer) }
+    .try = leave Allod running, and it keeps trying; if they have moved, ask them for a new invitation, then: allod accept --moved { $peer }
 peer-state-pending = not confirmed yet
 peer-state-frozen = stopped: your histories differ
 peer-state-older = stopped: your data is an older copy

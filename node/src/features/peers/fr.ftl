@@ -123,7 +123,7 @@ peer-untold = { $peer } ne sait pas encore que vous ne lui prêtez plus { $thing
     [over] Sa copie n’était lisible que jusqu’au { $until }.
    *[open] Sa copie reste lisible tant que la nouvelle n’est pas arrivée.
  }
-    .try = laissez Allod tourner, il réessaie ; en cas de déménagement, demandez une nouvelle invitation, puis : allod accept --moved { SHELL($peer) }
+    .try = laissez Allod tourner, il réessaie ; en cas de déménagement, demandez une nouvelle invitation, puis : allod accept --moved { $peer }
 peer-state-pending = pas encore confirmé
 peer-state-frozen = à l’arrêt : vos historiques divergent
 peer-state-older = arrêté : vos données sont une copie plus ancienne

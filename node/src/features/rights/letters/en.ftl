@@ -7,7 +7,7 @@ letter-unconfirmed = This letter holds your details, so Allod writes it only to 
     [claims] Several senders write as { $peer }: { $found }.
    *[other] It has none for { $peer } that serves for this letter.
  }
-    .try = check on a bill, then allod companies add { SHELL($who) } { $about ->
+    .try = check on a bill, then allod companies add { $who } { $about ->
         [paper] --contract-address ADDRESS
         [contract] --contract-email EMAIL (or --contract-address ADDRESS)
        *[other] --email EMAIL (or --address ADDRESS)
@@ -451,7 +451,7 @@ letter-maybe-sent = Allod tried to send this letter before, and can't tell wheth
 letter-changed = Since you were shown the letter, it or its recipient changed, or Allod tried to send it. Nothing was sent now.
     .try = allod rights send { $id }
 letter-rejected = Nothing was sent. Your mail server refused the letter to { $to }, and said: “{ $said }”.
-    .try = try again later, or correct the address: allod companies add { SHELL($who) } { $about ->
+    .try = try again later, or correct the address: allod companies add { $who } { $about ->
         [contract] --contract-email
        *[other] --email
     } ADDRESS

@@ -7,7 +7,7 @@ letter-unconfirmed = Cette lettre contient vos informations : Allod ne l’écri
     [claims] Plusieurs expéditeurs signent { $peer } : { $found }.
    *[other] Il n’en a aucun pour { $peer } qui convienne à cette lettre.
  }
-    .try = vérifiez sur une facture, puis allod companies add { SHELL($who) } { $about ->
+    .try = vérifiez sur une facture, puis allod companies add { $who } { $about ->
         [paper] --contract-address ADRESSE
         [contract] --contract-email EMAIL (ou --contract-address ADRESSE)
        *[other] --email EMAIL (ou --address ADRESSE)
@@ -451,7 +451,7 @@ letter-maybe-sent = Allod a déjà essayé d’envoyer cette lettre, et ne sait 
 letter-changed = Depuis que vous avez vu la lettre, elle ou son destinataire a changé, ou Allod a essayé de l’envoyer. Rien n’a été envoyé cette fois.
     .try = allod rights send { $id }
 letter-rejected = Rien n’a été envoyé. Votre messagerie a refusé la lettre pour { $to }, en disant : « { $said } ».
-    .try = réessayez plus tard, ou corrigez l’adresse : allod companies add { SHELL($who) } { $about ->
+    .try = réessayez plus tard, ou corrigez l’adresse : allod companies add { $who } { $about ->
         [contract] --contract-email
        *[other] --email
     } ADRESSE
