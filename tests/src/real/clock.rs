@@ -33,8 +33,10 @@ const BEFORE_1970: &str = "-150y";
 /// A node looks at its clock every few seconds.
 const ENDS_WITHIN: Duration = Duration::from_secs(30);
 
-fn library() -> Option<&'static Path> {
-    LIBRARIES.iter().map(Path::new).find(|path| path.is_file())
+/// The library to preload. The program `faketime` is not asked, since it fails if a killed process had its number.
+#[must_use]
+pub fn library() -> Option<&'static str> {
+    LIBRARIES.into_iter().find(|path| Path::new(path).is_file())
 }
 
 /// Jumps of both sides, by years and by an hour.
@@ -72,7 +74,7 @@ pub fn run(plan: &Plan) -> Findings {
 pub struct Clock(PathBuf);
 
 impl Clock {
-    fn of(node: &mut Node, library: &Path) -> Self {
+    fn of(node: &mut Node, library: &str) -> Self {
         let (clock, environment) = Self::with(library, &node.home);
         node.environment = environment;
         clock
@@ -84,12 +86,12 @@ impl Clock {
         library().map(|library| Self::with(library, home))
     }
 
-    fn with(library: &Path, home: &Path) -> (Self, Vec<(String, String)>) {
+    fn with(library: &str, home: &Path) -> (Self, Vec<(String, String)>) {
         let clock = Self(home.with_extension("clock"));
         clock.set("+0");
         let set = |name: &str, value: &str| (name.to_owned(), value.to_owned());
         let environment = vec![
-            set("LD_PRELOAD", &library.display().to_string()),
+            set("LD_PRELOAD", library),
             set("FAKETIME_TIMESTAMP_FILE", &clock.0.display().to_string()),
             set("FAKETIME_NO_CACHE", "1"),
             set("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
@@ -107,7 +109,7 @@ impl Clock {
 }
 
 /// A lender and a holder that are paired; the clock is that of one of them.
-fn paired(plan: &Plan, engine: &str, dir: &Path, library: &Path, is_lender: bool) -> (Node, Node, Pair, Clock) {
+fn paired(plan: &Plan, engine: &str, dir: &Path, library: &str, is_lender: bool) -> (Node, Node, Pair, Clock) {
     let mut alice = Node::made(&plan.exe, &dir.join("alice"), "alice", engine);
     let mut shop = Node::made(&plan.exe, &dir.join("shop"), "shop", engine);
     let clock = Clock::of(if is_lender { &mut alice } else { &mut shop }, library);
@@ -125,7 +127,7 @@ fn ended(node: &mut Node) -> Findings {
     findings
 }
 
-fn one(plan: &Plan, engine: &str, dir: &Path, library: &Path, is_lender: bool, jump: &str) -> Findings {
+fn one(plan: &Plan, engine: &str, dir: &Path, library: &str, is_lender: bool, jump: &str) -> Findings {
     let (mut alice, mut shop, names, clock) = paired(plan, engine, dir, library, is_lender);
     let oracle = Mutex::new(Oracle::default());
     let mut findings = Findings::new();
@@ -173,7 +175,7 @@ fn one(plan: &Plan, engine: &str, dir: &Path, library: &Path, is_lender: bool, j
     findings
 }
 
-fn before_1970(plan: &Plan, engine: &str, dir: &Path, library: &Path, is_lender: bool) -> Findings {
+fn before_1970(plan: &Plan, engine: &str, dir: &Path, library: &str, is_lender: bool) -> Findings {
     let (mut alice, mut shop, names, clock) = paired(plan, engine, dir, library, is_lender);
     let oracle = Mutex::new(Oracle::default());
     let set = |alice: &Node| {

@@ -265,9 +265,9 @@ fn a_notification_tells_that_a_deadline_is_near() {
     let request = desktop.node.does("rights request shop erase --yes");
     let due = time_text::parse_rfc3339(request["due"].as_str().unwrap()).unwrap();
     let days = (due.as_millis() - time_text::now().as_millis()) / 86_400_000 - 1;
-    let library = output(Command::new("faketime").args(["-m", "now", "printenv", "LD_PRELOAD"]));
+    let library = allod_tests::real::clock::library().unwrap();
     for (name, value) in
-        [("LD_PRELOAD", library.trim()), ("FAKETIME", &format!("+{days}d")), ("FAKETIME_DONT_FAKE_MONOTONIC", "1")]
+        [("LD_PRELOAD", library), ("FAKETIME", &format!("+{days}d")), ("FAKETIME_DONT_FAKE_MONOTONIC", "1")]
     {
         desktop.environment.push((name.to_owned(), value.to_owned()));
     }

@@ -1,15 +1,14 @@
 //! Tests of search, SQL and sums over own records, and of what Today shows week after week.
 
-use std::{fs, process::Command};
+use std::fs;
 
 use allod_tests::process::{Engine, Node, World, eventually, has_tool, http::Http, pair, until};
 use serde_json::{Value, json};
 
 /// The variables with which a daemon starts on the morning of this day.
 pub fn clock_at(day: &str) -> Vec<(String, String)> {
-    let library = Command::new("faketime").args(["-m", "now", "printenv", "LD_PRELOAD"]).output().unwrap().stdout;
-    let (library, morning) = (String::from_utf8(library).unwrap(), format!("@{day} 09:00:00"));
-    [("LD_PRELOAD", library.trim()), ("FAKETIME", &morning), ("FAKETIME_DONT_FAKE_MONOTONIC", "1"), ("TZ", "UTC")]
+    let (library, morning) = (allod_tests::real::clock::library().unwrap(), format!("@{day} 09:00:00"));
+    [("LD_PRELOAD", library), ("FAKETIME", &morning), ("FAKETIME_DONT_FAKE_MONOTONIC", "1"), ("TZ", "UTC")]
         .map(|(name, value)| (name.to_owned(), value.to_owned()))
         .to_vec()
 }

@@ -109,6 +109,8 @@ fn a_letter_goes_once_as_it_was_shown_and_its_replies_change_nothing_until_one_i
     let mut expected = vec!["automatic thread true", "automatic thread false"];
     expected.extend(["reply reference false"; 4]);
     assert_eq!(replies(&shown(&ana, &id)), expected, "a stranger fills only the share of strangers");
+    // IMAP gives whole seconds, so a reply in the letter's own second would seem to be older than the letter.
+    std::thread::sleep(std::time::Duration::from_secs(1));
     server.put(ANA, JUNK, &mail("jo@help.perrin.example", "pass", "Ticket 88", &data));
     expected.push("reply reference true");
     assert_eq!(replies(&shown(&ana, &id)), expected);

@@ -316,10 +316,9 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
     let mut alice = world.nowhere("alice");
     alice.init(&["--passphrase-file", &passphrase]);
     alice.run_with = vec!["--passphrase-file".to_owned(), passphrase];
-    let library = Command::new("faketime").args(["-m", "now", "printenv", "LD_PRELOAD"]).output().unwrap().stdout;
     // Only the wall clock moves, as it does while a laptop sleeps.
     for (name, value) in [
-        ("LD_PRELOAD", String::from_utf8_lossy(&library).trim()),
+        ("LD_PRELOAD", allod_tests::real::clock::library().unwrap()),
         ("FAKETIME_TIMESTAMP_FILE", &clock),
         ("FAKETIME_NO_CACHE", "1"),
         ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
