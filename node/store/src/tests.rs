@@ -24,8 +24,8 @@ const ON_DISK: [EngineName; 2] = [EngineName::Sled, EngineName::Redb];
 /// The variable that marks a test as a child process, and names its directory.
 const CHILD_DIR: &str = "ALLOD_STORE_TEST_CHILD_DIR";
 const CHILD_ENGINE: &str = "ALLOD_STORE_TEST_CHILD_ENGINE";
-/// A child that takes longer than this is assumed to hang.
-const CHILD_TIME: Duration = Duration::from_secs(300);
+/// A child that takes longer than this is assumed to hang. Under Wine, the longest needs three to six minutes.
+const CHILD_TIME: Duration = Duration::from_secs(1_200);
 
 /// A store under test, in a directory of its own.
 struct Subject {
