@@ -170,9 +170,7 @@ fn columns(engine: &str, person: &Node, peer: &str) {
 fn rest(engine: &str, binary: &Path) {
     let dir = Dir::new();
     let mut person = Node::made(binary, &dir.at("alice"), "alice", engine);
-    let mut vendor = Node::made(binary, &dir.at("shop"), "shop", engine);
     person.must_start();
-    vendor.must_start();
     for start in (0..1_000).step_by(500) {
         let item = |number| {
             let record = prepared::record(number);
@@ -181,8 +179,11 @@ fn rest(engine: &str, binary: &Path) {
         let items: Vec<Value> = (start..start + 500).map(item).collect();
         person.api().post("/v1/set", &json!({ "items": items })).expect("fields are set");
     }
-    for _ in 0..PEERS {
+    for name in (0..PEERS).map(|number| format!("shop{number}")) {
+        let mut vendor = Node::made(binary, &dir.at(&name), &name, engine);
+        vendor.must_start();
         pairing::pair(&vendor, &person).expect("they pair");
+        vendor.stop().expect("it stops in order");
     }
     person.stop().expect("it stops in order");
     person.must_start();
