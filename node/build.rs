@@ -19,6 +19,12 @@ fn main() -> io::Result<()> {
         let is_microsofts = env::var("CARGO_CFG_TARGET_ENV").is_ok_and(|tools| tools == "msvc");
         println!("cargo::rustc-link-arg-bins={}8388608", if is_microsofts { "/STACK:" } else { "-Wl,--stack," });
     }
+    let is = |name: &str, value: &str| env::var(name).is_ok_and(|is| is == value);
+    if is("PROFILE", "debug") && is("CARGO_CFG_TARGET_OS", "linux") && is("CARGO_CFG_TARGET_ENV", "gnu") {
+        // An unoptimised program has half a million addresses to relocate, which takes half the time of a command. So
+        // it gets a fixed address. The shipped program keeps its random one.
+        println!("cargo::rustc-link-arg-bins=-no-pie");
+    }
     Ok(())
 }
 

@@ -35,7 +35,7 @@ jobs:
           rustup component add clippy rustfmt
           apt-get update -qq
           apt-get install -y -qq --no-install-recommends python3-pip python3-venv npm chromium chromium-driver
-      - run: .ci/run
+      - run: .ci/run --full
 
   # The tests with real processes need Linux. Here run those of the lower crates, and the whole job.
   desktop:

@@ -100,11 +100,12 @@ impl From<Vec<(&'static str, Fact)>> for Facts {
 /// One language's catalogue.
 pub struct Messages {
     lang: Lang,
-    bundle: FluentBundle<FluentResource>,
+    /// It is parsed for the first message, since a command that prints JSON needs none.
+    bundle: LazyLock<FluentBundle<FluentResource>>,
 }
 
-static ENGLISH: LazyLock<Messages> = LazyLock::new(|| Messages::load(Lang::English));
-static FRENCH: LazyLock<Messages> = LazyLock::new(|| Messages::load(Lang::French));
+static ENGLISH: Messages = Messages { lang: Lang::English, bundle: LazyLock::new(|| Messages::load(Lang::English)) };
+static FRENCH: Messages = Messages { lang: Lang::French, bundle: LazyLock::new(|| Messages::load(Lang::French)) };
 
 /// All catalogues of a language, as `build.rs` joined them.
 fn source(lang: Lang) -> String {
@@ -131,7 +132,7 @@ impl Messages {
         }
     }
 
-    fn load(lang: Lang) -> Self {
+    fn load(lang: Lang) -> FluentBundle<FluentResource> {
         let resource = FluentResource::try_new(source(lang))
             .map_err(|(_, errors)| errors)
             .expect("the catalogue is built in, and a test reads all of it");
@@ -159,7 +160,7 @@ impl Messages {
             .and_then(|()| bundle.add_function("SYSTEM", |_, _| allod_platform::SYSTEM.into()))
             .expect("each function has a name of its own");
         bundle.add_resource(resource).expect("no message stands twice, and a test reads all of them");
-        Self { lang, bundle }
+        bundle
     }
 
     /// The catalogue's language.

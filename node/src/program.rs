@@ -12,7 +12,7 @@ use allod_platform::{
     signals::{Farewell, Signals, StopSignal},
 };
 use allod_protocol::model::refusal::Code;
-use clap::{Args, FromArgMatches, Parser, Subcommand, ValueEnum};
+use clap::{ArgMatches, Args, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 
 use crate::{
     cli::{
@@ -135,14 +135,18 @@ fn print_ending(ending: &CliError, form: Form, lang: Lang) {
     };
 }
 
+fn parse(command: &mut Command, typed: &[OsString]) -> Result<(Arguments, ArgMatches), clap::Error> {
+    let matches = command.try_get_matches_from_mut(typed)?;
+    Ok((Arguments::from_arg_matches(&matches)?, matches))
+}
+
 fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
-    let mut command = if typed.iter().any(|word| word == "--help") { help::long(lang) } else { help::command(lang) };
-    let parsed = command
-        .try_get_matches_from_mut(&typed)
-        .and_then(|matches| Ok((Arguments::from_arg_matches(&matches)?, matches)));
-    let (arguments, matches) = match parsed {
-        Ok(parsed) => parsed,
-        Err(error) => return usage::refuse(&error, &typed, &command, form, lang),
+    // Formatting the help takes longer than most commands do, so only a line that needs it pays for it.
+    let Ok((arguments, matches)) = parse(&mut help::grammar(), &typed) else {
+        let mut command =
+            if typed.iter().any(|word| word == "--help") { help::long(lang) } else { help::command(lang) };
+        let error = parse(&mut command, &typed).expect_err("the texts change no rule");
+        return usage::refuse(&error, &typed, &command, form, lang);
     };
     let home = home(&arguments.global)?;
     let session = Session {

@@ -165,7 +165,7 @@ impl From<RunOptions> for Parts {
             passphrase: Ways { file: options.passphrase_file, prompt: options.prompt },
             locked: options.locked,
             page: None,
-            memory_max_bytes: allod_network::limits::MEMORY_MAX_BYTES,
+            memory_max_bytes: network::memory_max_bytes(network::program_bytes()),
             make_opener: Box::new(engine::make_opener),
         }
     }

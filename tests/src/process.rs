@@ -1,4 +1,4 @@
-//! Drives real nodes from outside, through the release binary's commands and control socket.
+//! Drives real nodes from outside, through the program's commands and control socket.
 //!
 //! A [`World`] has its own directory and loopback address, so that tests can run in parallel. It makes [`Node`]s, which
 //! run commands (`does`, `items`, `refused`) and are started, stopped and killed. A background command, such as a
@@ -6,7 +6,6 @@
 
 use std::{
     path::{Path, PathBuf},
-    process::Command,
     sync::OnceLock,
     thread,
     time::{Duration, Instant},
@@ -48,47 +47,51 @@ pub fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().expect("the tests lie in the project")
 }
 
-/// A cargo command without the variables that cargo sets for tests, which would make it rebuild ring and its
-/// dependents.
-#[must_use]
-pub fn cargo() -> Command {
-    const TOLD: [&str; 5] = ["CARGO_MANIFEST_", "CARGO_PKG_", "CARGO_CRATE_", "CARGO_BIN_", "CARGO_PRIMARY_"];
-    let mut command = Command::new(option_env!("CARGO").unwrap_or("cargo"));
-    for (name, _) in std::env::vars_os() {
-        if name.to_str().is_some_and(|name| TOLD.iter().any(|told| name.starts_with(told))) {
-            command.env_remove(name);
-        }
-    }
-    command
-}
-
-/// The binary that `ALLOD_BIN` names, or else the release binary, which is built once if need be.
+/// The program that `ALLOD_BIN` names, or else the one that cargo built beside this test.
+///
+/// # Panics
+/// If that one is missing or older than its sources. Cargo leaves it out when it is asked for one test program only.
 pub fn binary() -> &'static Path {
     static BINARY: OnceLock<PathBuf> = OnceLock::new();
     BINARY.get_or_init(|| {
         if let Some(named) = std::env::var_os("ALLOD_BIN") {
-            return named.into();
+            return root().join(named);
         }
-        let status = cargo()
-            .args(["build", "--release", "--bin", "allod", "--quiet"])
-            .current_dir(root())
-            .status()
-            .expect("cargo runs");
-        assert!(status.success(), "the binary does not build");
-        let target = std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root().join("target"), PathBuf::from);
-        target.join("release/allod")
+        let test = std::env::current_exe().expect("this test has a path");
+        let program = test.ancestors().nth(2).expect("tests lie in deps").join("allod");
+        let changed = |file: &Path| file.metadata().and_then(|file| file.modified()).ok();
+        let built = changed(&program);
+        // Only `cargo build` writes this list of the program's sources.
+        let sources = std::fs::read_to_string(program.with_extension("d")).unwrap_or_default();
+        let mut sources = sources.split_whitespace().skip(1).map(Path::new).filter(|source| source.is_file());
+        let is_current = built.is_some() && sources.all(|source| changed(source) <= built);
+        assert!(is_current, "{} is missing or out of date.\ntry: cargo build", program.display());
+        program
     })
+}
+
+/// The path of an installed program.
+#[must_use]
+pub fn find_tool(tool: &str) -> Option<PathBuf> {
+    let paths = std::env::var_os("PATH").unwrap_or_default();
+    std::env::split_paths(&paths).map(|directory| directory.join(tool)).find(|file| file.is_file())
 }
 
 /// Whether a program is installed. If not, it prints that the test is skipped.
 #[must_use]
 pub fn has_tool(tool: &str) -> bool {
-    let paths = std::env::var_os("PATH").unwrap_or_default();
-    let found = std::env::split_paths(&paths).any(|directory| directory.join(tool).is_file());
+    let found = find_tool(tool).is_some();
     if !found {
         println!("skipped: {tool} is not installed");
     }
     found
+}
+
+/// Sleeps between two polls of a wait that began at this time.
+///
+/// A poll often starts a program. The pause grows with the wait, so that a long one leaves the processors to others.
+pub fn pause(began: Instant) {
+    thread::sleep((began.elapsed() / 4).clamp(Duration::from_millis(25), Duration::from_secs(1)));
 }
 
 /// Polls `check` until it returns a value.
@@ -96,13 +99,15 @@ pub fn has_tool(tool: &str) -> bool {
 /// # Panics
 /// If the time runs out.
 pub fn eventually<T>(what: &str, seconds: u64, mut check: impl FnMut() -> Option<T>) -> T {
-    let end = Instant::now() + Duration::from_secs(seconds);
+    let began = Instant::now();
     loop {
+        // The last poll begins after the deadline, so a slow poll can't fail a wait that was over in time.
+        let is_late = began.elapsed() > Duration::from_secs(seconds);
         if let Some(found) = check() {
             return found;
         }
-        assert!(Instant::now() < end, "{what}: did not happen within {seconds} s");
-        thread::sleep(Duration::from_millis(25));
+        assert!(!is_late, "{what}: did not happen within {seconds} s");
+        pause(began);
     }
 }
 

@@ -1,6 +1,6 @@
 //! Fault injection into the real binary: kills, power cuts, bad disks, damage, clocks, hostile peers and bad networks.
 //!
-//! A [`process::Node`] is the release binary in its own home, driven only through its control socket by [`api::Api`].
+//! A [`process::Node`] is the real program in its own home, driven only through its control socket by [`api::Api`].
 //! An [`oracle::Oracle`] records what it acknowledges, and so knows after any fault what must exist, what may exist,
 //! and what must never come back. Each other module runs one family of faults in a short or a long form, and returns
 //! its [`Findings`]. No findings is a pass, unless the family was noted as [`LeftOut`].

@@ -1,6 +1,6 @@
 //! The short forms of all faults. `cargo xtask long faults` runs the long ones.
 //!
-//! The program `faults` does each to the release binary. What needs root, a tracer or a false clock is reported as
+//! The program `faults` does each to the real program. What needs root, a tracer or a false clock is reported as
 //! skipped where that is missing.
 
 use std::{

@@ -27,6 +27,15 @@ use allod_tests::bench::{
 
 const FIELD: &str = change::FIELD;
 
+/// A person who lends one field. The clocks stand still, since a report of use that became due would add its own
+/// messages and writes to those that a test counts.
+fn lending() -> Pair {
+    let mut pair = change::lent();
+    pair.person.stop_clocks();
+    pair.vendor.stop_clocks();
+    pair
+}
+
 fn get(pair: &mut Pair, path: &FieldPath) -> Outcome<Vec<command::FieldView>> {
     let paths = vec![Path::Field(path.clone())];
     pair.command(Who::Vendor, command::Get::new(paths, Some(prepared::owner())))
@@ -51,7 +60,7 @@ fn lent(pair: &mut Pair, selectors: Vec<Selector>) -> String {
 
 #[test]
 fn a_changed_field_of_twenty_bytes_takes_two_messages_of_the_smallest_size() {
-    let wire = bytes::of_one_change(&mut change::lent());
+    let wire = bytes::of_one_change(&mut lending());
     assert_eq!(wire.messages, 2);
     assert!(wire.size_bytes <= 8_400, "{wire:?}");
 }
@@ -115,7 +124,7 @@ fn a_revocation_writes_few_rows_and_none_of_anyone_else_whatever_was_lent() {
 
 #[test]
 fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
-    let mut pair = change::lent();
+    let mut pair = lending();
     let field = path(FIELD);
     assert_eq!(value(get(&mut pair, &field)), Value::text("Lyon"));
     set(&mut pair, "Brest");
@@ -151,7 +160,7 @@ fn what_is_at_hand_is_bounded_whoever_lends_how_much() {
     let columns = (0..SELECTORS_MAX).map(|number| column(&format!("contact/*/f{number}"))).collect();
     // Each of two peers first lends more than half of the cache's size, and then more than all of it.
     for (wide, kept) in [(200, 1), (300, 0)] {
-        let mut pair = change::lent();
+        let mut pair = lending();
         lent(&mut pair, Vec::clone(&columns));
         let stranger = prepared::relationships(&pair.vendor, std::iter::once(STRANGER.to_owned()));
         pair.vendor.commit(&stranger);

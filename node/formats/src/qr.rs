@@ -1,13 +1,6 @@
-//! Draws QR codes for a terminal or a file, and reads them from pictures.
-//!
-//! [`Code`] draws and [`read()`] reads. Both handle any text, and leave it to the caller to parse invitations.
-//! Uppercase letters, digits and `:`, as in `ALLOD:` and Base32, give the smallest code.
+//! QR codes, as `allod-qr` draws them. A picture is untrusted, so [`scan`] reads it in the sandbox.
 
 mod confined;
-mod detect;
-mod read;
-mod render;
 
+pub use allod_qr::{Code, Margin, PICTURE_SIZE_MAX_BYTES, Paint, ReadError};
 pub use confined::{PICTURE, scan};
-pub use read::{PICTURE_PIXELS_MAX, PICTURE_SIZE_MAX_BYTES, ReadError, read};
-pub use render::{Code, Margin, Paint, TooLong};

@@ -7,7 +7,7 @@ use std::time::Instant;
 
 use libp2p::{
     Swarm, SwarmBuilder,
-    core::{Transport, upgrade::Version},
+    core::{Transport, transport::timeout::TransportTimeout, upgrade::Version},
     memory_connection_limits, noise, ping, quic,
     swarm::NetworkBehaviour,
     tcp, yamux,
@@ -75,6 +75,9 @@ pub(super) fn swarm(
     let text = |error: &dyn std::fmt::Display| error.to_string();
     let rates = seats.rates(Instant::now());
     let (tcp_rates, quic_rates) = (rates.clone(), rates.clone());
+    // A host that never answers fails before a handshake that stalls, so that the two can be told apart. Nothing is
+    // lost by that, since TCP's last try within the ten seconds leaves after seven.
+    let accepted_within = config.pacing.connect_timeout.mul_f32(0.8);
     let swarm = SwarmBuilder::with_new_identity()
         .with_tokio()
         .with_other_transport(|key| {
@@ -82,7 +85,8 @@ pub(super) fn swarm(
             let tcp = FreshKeys::new(key, move |key| {
                 let mut yamux = yamux::Config::default();
                 yamux.set_max_num_streams(limits::YAMUX_STREAMS);
-                Throttle::new(tcp::tokio::Transport::new(tcp::Config::default()), rates.clone())
+                let tcp = Throttle::new(tcp::tokio::Transport::new(tcp::Config::default()), rates.clone());
+                TransportTimeout::with_outgoing_timeout(tcp, accepted_within)
                     .upgrade(Version::V1Lazy)
                     .authenticate(noise::Config::new(key).expect("signing with an Ed25519 key can't fail"))
                     .multiplex(yamux)

@@ -6,11 +6,14 @@
 //!
 //! A host name is resolved for each attempt. A few of its addresses take its place in the list, and the rest goes to
 //! the end. They pass the same checks as the others.
+//!
+//! A busy computer accepts a connection and then takes too long for the handshake. The engine dials a known peer again
+//! by itself, but a pairing has one attempt. So that attempt starts over if one of its dials stalled.
 
 use std::{
-    collections::{HashMap, HashSet, VecDeque},
+    collections::{HashMap, VecDeque},
     net::IpAddr,
-    time::Instant,
+    time::{Duration, Instant},
 };
 
 use allod_crypto::pairing::{DialAddress, Host};
@@ -30,9 +33,21 @@ struct Attempt {
     names_until: Instant,
     tried: Vec<Multiaddr>,
     waiting: VecDeque<Multiaddr>,
-    under_way: HashSet<ConnectionId>,
+    /// The dials in flight, each with the time at which it began.
+    under_way: HashMap<ConnectionId, Instant>,
     next_at: Instant,
     won: bool,
+    patience: Option<Patience>,
+    /// Whether a dial of this round took as long as its patience says.
+    has_stalled: bool,
+}
+
+/// When an attempt starts over instead of failing.
+#[derive(Clone, Copy)]
+struct Patience {
+    /// A dial that fails after this long has stalled. One that reaches nobody fails sooner.
+    stalled_after: Duration,
+    rounds_left: u32,
 }
 
 impl Attempt {
@@ -49,9 +64,11 @@ impl Attempt {
             names_until: now + limits::LOOKUP_TIMEOUT,
             tried: Vec::new(),
             waiting: VecDeque::new(),
-            under_way: HashSet::new(),
+            under_way: HashMap::new(),
             next_at: if is_led_by_name { now + limits::DIAL_STAGGER } else { now },
             won: false,
+            patience: None,
+            has_stalled: false,
         };
         attempt.line_up();
         attempt
@@ -84,6 +101,15 @@ impl Attempt {
     /// Whether it has no dial, address or lookup left.
     fn is_over(&self) -> bool {
         self.under_way.is_empty() && (self.won || self.waiting.is_empty()) && self.open_names().next().is_none()
+    }
+
+    /// Begins another round if this one is over, has stalled, and was not the last.
+    fn start_over_if_stalled(&mut self, now: Instant) {
+        let Some(patience) = self.patience.filter(|patience| patience.rounds_left > 0) else { return };
+        if self.has_stalled && !self.won && self.is_over() {
+            let patience = Some(Patience { rounds_left: patience.rounds_left - 1, ..patience });
+            *self = Self { patience, ..Self::new(&self.given, self.we_are_local, now) };
+        }
     }
 
     /// Whether its next address may be dialled. If it already has a dial in flight, the lower limit `beside` applies.
@@ -133,11 +159,19 @@ impl Dialling {
         Ok(())
     }
 
+    /// Gives an attempt [`limits::STALLED_DIAL_ROUNDS`] rounds, for as long as a dial of each takes `stalled_after`.
+    pub(super) fn be_patient(&mut self, outbound_id: OutboundId, stalled_after: Duration) {
+        if let Some(attempt) = self.attempts.get_mut(&outbound_id) {
+            attempt.patience = Some(Patience { stalled_after, rounds_left: limits::STALLED_DIAL_ROUNDS - 1 });
+        }
+    }
+
     /// Restarts each open attempt after a network change. Dials in flight continue, since they can't be cancelled.
     pub(super) fn restart(&mut self, we_are_local: impl Fn(&[String]) -> bool, now: Instant) {
         for attempt in self.attempts.values_mut().filter(|attempt| !attempt.won) {
-            let under_way = std::mem::take(&mut attempt.under_way);
-            *attempt = Attempt { under_way, ..Attempt::new(&attempt.given, we_are_local(&attempt.given), now) };
+            let (under_way, patience) = (std::mem::take(&mut attempt.under_way), attempt.patience);
+            *attempt =
+                Attempt { under_way, patience, ..Attempt::new(&attempt.given, we_are_local(&attempt.given), now) };
         }
     }
 
@@ -210,9 +244,9 @@ impl Dialling {
     }
 
     /// Records that a dial was handed to libp2p.
-    pub(super) fn started(&mut self, outbound_id: OutboundId, connection: ConnectionId) {
+    pub(super) fn started(&mut self, outbound_id: OutboundId, connection: ConnectionId, now: Instant) {
         if let Some(attempt) = self.attempts.get_mut(&outbound_id) {
-            attempt.under_way.insert(connection);
+            attempt.under_way.insert(connection, now);
             self.by_connection.insert(connection, outbound_id);
         }
     }
@@ -227,8 +261,11 @@ impl Dialling {
     ) -> Option<DialFailure> {
         self.by_connection.remove(&connection);
         let attempt = self.attempts.get_mut(&outbound_id)?;
-        attempt.under_way.remove(&connection);
+        if let Some((began, patience)) = attempt.under_way.remove(&connection).zip(attempt.patience) {
+            attempt.has_stalled |= now >= began + patience.stalled_after;
+        }
         attempt.next_at = now;
+        attempt.start_over_if_stalled(now);
         let (over, won) = (attempt.is_over(), attempt.won);
         if over {
             self.attempts.remove(&outbound_id);
@@ -376,7 +413,7 @@ mod tests {
         dialling.begin(outbound_id, &strings(&[NAME, TCP]), false, start).unwrap();
         let (now, connection) = (start + limits::DIAL_STAGGER, ConnectionId::new_unchecked(1));
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
-        dialling.started(outbound_id, connection);
+        dialling.started(outbound_id, connection, now);
         assert_eq!(dialling.failed(outbound_id, connection, DialFailure::Unreachable, now), None);
         assert_eq!(dialling.take_hopeless(now), []);
         let end = start + limits::LOOKUP_TIMEOUT;
@@ -392,11 +429,11 @@ mod tests {
         dialling.found("shop.example", &[], now);
         let [before, after] = [1, 2].map(ConnectionId::new_unchecked);
         assert!(dialling.due(now).is_some());
-        dialling.started(outbound_id, before);
+        dialling.started(outbound_id, before, now);
         dialling.restart(|_| false, now);
         assert_eq!(dialling.open_names().count(), 1);
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
-        dialling.started(outbound_id, after);
+        dialling.started(outbound_id, after, now);
         dialling.found("shop.example", &["127.0.0.1".parse().unwrap()], now);
         assert_eq!(dialling.due(now + limits::DIAL_STAGGER), None, "loopback was allowed only without a network");
         assert_eq!(dialling.failed(outbound_id, before, DialFailure::Unreachable, now), None);
@@ -416,13 +453,13 @@ mod tests {
         dialling.begin(outbound_id, &strings(&[TCP, QUIC]), false, now).unwrap();
         let first = ConnectionId::new_unchecked(1);
         assert_eq!(dialling.due(now), Some((outbound_id, QUIC.parse().unwrap())));
-        dialling.started(outbound_id, first);
+        dialling.started(outbound_id, first, now);
         assert_eq!(dialling.due(now), None);
         assert_eq!(dialling.next_at(), Some(now + limits::DIAL_STAGGER));
         assert_eq!(dialling.failed(outbound_id, first, DialFailure::Unreachable, now), None);
         assert_eq!(dialling.due(now), Some((outbound_id, TCP.parse().unwrap())));
         let second = ConnectionId::new_unchecked(2);
-        dialling.started(outbound_id, second);
+        dialling.started(outbound_id, second, now);
         assert_eq!(dialling.failed(outbound_id, second, DialFailure::Busy, now), Some(DialFailure::Busy));
         assert_eq!(dialling.next_at(), None);
         assert!(dialling.attempts.is_empty() && dialling.by_connection.is_empty());
@@ -434,7 +471,7 @@ mod tests {
         dialling.begin(outbound_id, &strings(&[TCP, QUIC]), false, now).unwrap();
         for id in [1, 2] {
             assert!(dialling.due(now + Duration::from_secs(id)).is_some());
-            dialling.started(outbound_id, ConnectionId::new_unchecked(id as usize));
+            dialling.started(outbound_id, ConnectionId::new_unchecked(id as usize), now);
         }
         assert_eq!(dialling.established(ConnectionId::new_unchecked(2)), Established::Won(outbound_id));
         assert_eq!(dialling.established(ConnectionId::new_unchecked(1)), Established::TooLate);
@@ -455,7 +492,7 @@ mod tests {
         for _ in 0..limits::DIAL_ADDRESSES {
             while let Some((outbound_id, _)) = dialling.due(now) {
                 let id = ids.next().unwrap();
-                dialling.started(outbound_id, id);
+                dialling.started(outbound_id, id, now);
                 tried.push((outbound_id, id));
             }
             now += limits::DIAL_STAGGER;
@@ -470,7 +507,7 @@ mod tests {
             let over = dialling.failed(outbound_id, id, DialFailure::Unreachable, now);
             while let Some((outbound_id, _)) = dialling.due(now) {
                 let id = ids.next().unwrap();
-                dialling.started(outbound_id, id);
+                dialling.started(outbound_id, id, now);
                 tried.push((outbound_id, id));
                 count += 1;
             }
@@ -491,7 +528,7 @@ mod tests {
             let mut tried = 0;
             while let Some((outbound_id, dialled)) = dialling.due(now) {
                 assert_eq!(dialled.to_string(), address);
-                dialling.started(outbound_id, ids.next().unwrap());
+                dialling.started(outbound_id, ids.next().unwrap(), now);
                 tried += 1;
             }
             assert_eq!(tried, peers, "{address}");

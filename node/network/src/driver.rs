@@ -71,6 +71,8 @@ pub(super) struct SwarmLoop {
     is_hidden: bool,
     /// The addresses that the user typed last. They may be on this machine.
     expected: Vec<String>,
+    /// Whether those have not been dialled yet. Their first dial is a pairing's, which nobody repeats.
+    is_expected_new: bool,
     routes: Routes,
     watch: Watch,
     /// Links that may be dead and have a session request pending, each with its deadline for an answer.
@@ -124,6 +126,7 @@ impl SwarmLoop {
             listens_locally,
             is_hidden: false,
             expected: Vec::new(),
+            is_expected_new: false,
             routes: Routes::now(),
             watch: Watch::new(Instant::now()),
             on_trial: HashMap::new(),
@@ -204,6 +207,9 @@ impl SwarmLoop {
                 let we_are_local = self.may_dial_itself()(&addresses);
                 if let Err(reason) = self.dialling.begin(outbound_id, &addresses, we_are_local, now) {
                     self.dial_failed(outbound_id, reason);
+                } else if self.is_expected_new && addresses.iter().any(|address| self.expected.contains(address)) {
+                    self.is_expected_new = false;
+                    self.dialling.be_patient(outbound_id, self.pacing.connect_timeout);
                 }
                 self.dial_due(now);
             }
@@ -240,7 +246,7 @@ impl SwarmLoop {
                     behaviour.session.set_proven(&peer);
                 }
             }
-            NetworkCommand::Expect { addresses } => self.expected = addresses,
+            NetworkCommand::Expect { addresses } => (self.expected, self.is_expected_new) = (addresses, true),
             NetworkCommand::Admit { is_open } => self.swarm.behaviour_mut().admission.is_open = is_open,
             // The caller may have stopped waiting.
             NetworkCommand::Listen { addresses, done } => drop(done.send(self.listen_instead(&addresses))),
@@ -317,7 +323,7 @@ impl SwarmLoop {
             }
             let options = DialOpts::unknown_peer_id().address(address).allocate_new_port().build();
             let connection = options.connection_id();
-            self.dialling.started(outbound_id, connection);
+            self.dialling.started(outbound_id, connection, now);
             // An error here raises no event.
             if let Err(error) = self.swarm.dial(options)
                 && let Some(reason) = self.dialling.failed(outbound_id, connection, dial_failure(&error), now)

@@ -146,7 +146,8 @@ pub enum NetworkCommand {
     Subscribe { topics: Vec<u8> },
     /// The peer proved that it is paired with us, so the limits for strangers stop applying to it.
     Protect { link: Link },
-    /// Allows dialling these addresses even if they are on this machine, because a person typed them.
+    /// Allows dialling these addresses even if they are on this machine, because a person typed them. Their next dial
+    /// is repeated if the other side accepts the connection and is too busy for the handshake.
     Expect { addresses: Vec<String> },
     /// Whether new connections of others are taken. One that is not fails its dial, which goes on to the next address.
     Admit { is_open: bool },

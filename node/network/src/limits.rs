@@ -120,6 +120,9 @@ pub(crate) const NEGOTIATING_STREAMS: usize = YAMUX_STREAMS;
 
 /// The time for connecting, including the handshake. It is libp2p's default.
 pub const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
+/// How often a pairing dials a computer that is too busy for the handshake. Together they take the 30 s that the engine
+/// allows for a step.
+pub const STALLED_DIAL_ROUNDS: u32 = 3;
 /// How often a link is pinged.
 pub(crate) const PING_INTERVAL: Duration = Duration::from_secs(30);
 /// How long a ping may stay unanswered.
@@ -227,6 +230,8 @@ mod tests {
         PENDING_OUT ["dials"] "DialFailed(Busy)": "a_dial_more_than_the_limit_fails_at_once";
         PENDING_IN ["handshakes"] "cut": "a_handshake_more_than_the_limit_is_cut_and_those_before_it_stay";
         CONNECT_TIMEOUT ["ms"] "DialFailed(Unreachable)": "a_peer_that_accepts_and_never_speaks_is_unreachable_after_the_deadline";
+        STALLED_DIAL_ROUNDS ["rounds"] "DialFailed(Unreachable)":
+            "only_the_first_dial_of_typed_addresses_is_repeated_and_only_if_it_stalls";
         MEMORY_MAX_BYTES ["bytes"] "no connection is taken or made": "a_process_over_its_memory_neither_takes_a_connection_nor_makes_one";
         STRANGERS_IN ["connections"] "established, then closed": "a_node_full_of_strangers_closes_the_next_and_takes_a_new_one_when_one_is_proven";
         ADDRESS_CONNECTIONS_BURST ["connections"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";

@@ -38,17 +38,34 @@ const HEADINGS: [(&str, &str); 10] = [
     ("help-group-tools", "keys systems mirror store agent mcp completions man"),
 ];
 
+/// The whole command without any text. It is enough to parse a correct line, and needs no catalogue.
+#[must_use]
+pub fn grammar() -> Command {
+    let version = Arg::new("version").short('V').long("version").action(ArgAction::Version);
+    with_rules(Arguments::command().version(env!("CARGO_PKG_VERSION")).disable_version_flag(true).arg(version))
+}
+
+/// Adds `--help` to a command and to those below it, and refuses empty names.
+fn with_rules(command: Command) -> Command {
+    let help = Arg::new("help").short('h').long("help").action(ArgAction::Help);
+    let command = command.disable_help_flag(true).disable_help_subcommand(true).arg(help);
+    command.mut_subcommands(with_rules).mut_args(|arg| {
+        // Free text may be empty. Every other argument names something, and so do options that take a name.
+        let names_something = !arg.is_hide_set()
+            && arg.get_value_parser().type_id() == ValueParser::string().type_id()
+            && arg.get_value_names().is_some_and(|names| match names[0].as_str() {
+                "PATH" | "PEER" | "PETNAME" => true,
+                "TEXT" | "LINK" => false,
+                _ => arg.is_positional(),
+            });
+        if names_something { arg.value_parser(NonEmptyStringValueParser::new()) } else { arg }
+    })
+}
+
 /// The whole command with its texts in that language.
 #[must_use]
 pub fn command(lang: Lang) -> Command {
-    let messages = Messages::of(lang);
-    let command = Arguments::command().version(env!("CARGO_PKG_VERSION")).disable_version_flag(true).arg(
-        Arg::new("version")
-            .short('V')
-            .long("version")
-            .action(ArgAction::Version)
-            .help(messages.word("help-any-version")),
-    );
+    let (command, messages) = (grammar(), Messages::of(lang));
     let verbs: Vec<String> = command.get_subcommands().map(|verb| verb.get_name().to_owned()).collect();
     let template = overview(&command, messages);
     let mut command = texts(command, "allod", messages)
@@ -72,7 +89,7 @@ pub fn command(lang: Lang) -> Command {
     command
 }
 
-/// Like [`command`], with the details that `--help` and the manual add. They take too long to build at every start.
+/// Like [`command`], with the details that `--help` and the manual add.
 pub fn long(lang: Lang) -> Command {
     command(lang).mut_subcommands(|verb| {
         let after = after_help(verb.get_name(), Messages::of(lang));
@@ -100,13 +117,7 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
         "{{about-with-newline}}\n{} {{usage}}\n\n{{all-args}}{{after-help}}",
         messages.word("help-heading-usage")
     );
-    let help = Arg::new("help").short('h').long("help").action(ArgAction::Help).help(messages.word("help-any-help"));
-    let command = command
-        .about(messages.word(&format!("help-{id}")))
-        .help_template(template)
-        .disable_help_flag(true)
-        .disable_help_subcommand(true)
-        .arg(help);
+    let command = command.about(messages.word(&format!("help-{id}"))).help_template(template);
     let mut place = 0;
     command.mut_args(|arg| {
         if arg.is_hide_set() {
@@ -124,14 +135,6 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
         let own = format!("help-{id}-{}", arg.get_id().as_str().replace('_', "-"));
         let shared = format!("help-any-{}", arg.get_id().as_str().replace('_', "-"));
         let text = messages.word(if messages.has(&own) { &own } else { &shared });
-        // Free text may be empty. Every other argument names something, and so do options that take a name.
-        let names_something = arg.get_value_parser().type_id() == ValueParser::string().type_id()
-            && arg.get_value_names().is_some_and(|names| match names[0].as_str() {
-                "PATH" | "PEER" | "PETNAME" => true,
-                "TEXT" | "LINK" => false,
-                _ => arg.is_positional(),
-            });
-        let arg = if names_something { arg.value_parser(NonEmptyStringValueParser::new()) } else { arg };
         arg.help(text)
             .help_heading(heading)
             .display_order(order + place)

@@ -64,7 +64,10 @@ fn a_node_that_a_person_starts_makes_no_connection_over_the_limit_of_memory() {
         lang: Lang::English,
         first_visit: false,
     };
-    assert_eq!(Parts::from(options).memory_max_bytes, allod_network::limits::MEMORY_MAX_BYTES);
+    let (limit, program) = (allod_network::limits::MEMORY_MAX_BYTES, network::program_bytes());
+    assert_eq!(Parts::from(options).memory_max_bytes, network::memory_max_bytes(program));
+    assert_eq!(network::memory_max_bytes(52_000_000), limit, "the shipped program gets no more");
+    assert_eq!(network::memory_max_bytes(300 << 20), 500 << 20, "a large program leaves 200 MiB for data");
 }
 
 #[test]

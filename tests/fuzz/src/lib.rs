@@ -1,19 +1,18 @@
-//! The targets of `allod-tests`, built here for a fuzzer: the same files, so that what is fuzzed is what is replayed.
+//! The fuzz targets.
 //!
-//! They are included by path, since `allod-tests` depends on the whole node, and most targets need none of it.
+//! Each takes any bytes, must not panic, and checks that what it decodes encodes to the same bytes. The programs in
+//! `fuzz_targets` call them for libFuzzer, which needs a nightly toolchain. An ordinary test replays the saved corpora
+//! through the same functions. `docs/FUZZING.md` has the commands and the numbers.
 
-#[path = "../../src/fuzz"]
-pub mod fuzz {
-    pub mod engines;
-    #[cfg(feature = "node")]
-    pub mod files;
-    #[cfg(feature = "node")]
-    pub mod frames;
-    #[cfg(feature = "node")]
-    pub mod gossip;
-    #[cfg(feature = "node")]
-    pub mod provider;
-    pub mod wire;
-}
-
-pub use fuzz::*;
+#[cfg(all(test, feature = "node"))]
+mod corpus;
+pub mod engines;
+#[cfg(feature = "node")]
+pub mod files;
+#[cfg(feature = "node")]
+pub mod frames;
+#[cfg(feature = "node")]
+pub mod gossip;
+#[cfg(feature = "node")]
+pub mod provider;
+pub mod wire;

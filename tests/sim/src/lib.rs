@@ -7,6 +7,7 @@
 //! - [`story`] adds the methods that scenarios are written in, and [`inspect`] reads a node's home.
 //! - [`life`] is one random run, made of [`action`]s, [`fault`]s and [`mischief`] by an [`evil`] peer.
 //! - [`invariant`], [`listing`] and [`marks`] check the nodes, with [`model`] as the reference.
+//! - [`attacker`] decrypts all that it can of a stolen home or of recorded traffic.
 //!
 //! A scenario in which Alice lends her city to a shop, and takes it back:
 //!
@@ -29,6 +30,7 @@
 
 pub mod action;
 pub mod attack;
+pub mod attacker;
 pub mod connector;
 pub mod disk;
 pub mod evil;

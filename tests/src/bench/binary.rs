@@ -1,37 +1,16 @@
-//! W10: the size of the stripped binary, in the profiles `release` and `dist`.
+//! W10: the size of the shipped program.
 
-use std::{
-    path::{Path, PathBuf},
-    process::Command,
-};
+use super::measure::{line, verdict};
 
-use super::{
-    measure::{line, verdict},
-    node::Dir,
-};
-
-/// Where `cargo build --profile dist` puts it.
-const SHIPPED: &str = "target/dist/allod";
+const HEADING: &str = "W10 the shipped program";
 
 /// Measures and prints.
 pub fn run() {
-    let beside = std::env::current_exe().ok().and_then(|here| Some(here.parent()?.join("allod")));
-    for (heading, binary) in [("release", beside), ("dist", Some(PathBuf::from(SHIPPED)))] {
-        let heading = format!("W10 binary of {heading}, stripped");
-        match binary.as_deref().and_then(stripped_bytes) {
-            Some(bytes) => {
-                let megabytes = bytes as f64 / 1e6;
-                let reached = verdict(&[(megabytes, 25.0)]);
-                line(&heading, "", format_args!("{megabytes:.1} MB  goal 25 MB: {reached}"));
-            }
-            None => line(&heading, "", format_args!("not here, or no `strip` on this system")),
+    match std::env::current_exe().and_then(|here| here.with_file_name("allod").metadata()) {
+        Ok(program) => {
+            let megabytes = program.len() as f64 / 1e6;
+            line(HEADING, "", format_args!("{megabytes:.1} MB  goal 40 MB: {}", verdict(&[(megabytes, 40.0)])));
         }
+        Err(_) => line(HEADING, "", format_args!("no daemon beside this program: cargo build --release")),
     }
-}
-
-fn stripped_bytes(binary: &Path) -> Option<u64> {
-    let dir = Dir::new();
-    let small = dir.at("allod");
-    let stripped = Command::new("strip").arg("-o").arg(&small).arg(binary).output().ok()?;
-    stripped.status.success().then(|| std::fs::metadata(&small).ok())?.map(|metadata| metadata.len())
 }

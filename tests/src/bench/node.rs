@@ -47,6 +47,8 @@ pub struct Node {
     started: Instant,
     /// How far both clocks are ahead, so that what is limited by time can be prepared without waiting.
     ahead: Duration,
+    /// What its clocks show, if they were stopped.
+    stopped_at: Option<Now>,
     next_ticket: u64,
     /// The outcomes of commands that were not taken yet.
     replies: Vec<(Ticket, Outcome)>,
@@ -91,6 +93,7 @@ impl Node {
             settings,
             started,
             ahead,
+            stopped_at: None,
             next_ticket: 0,
             replies: Vec::new(),
             last_commit: Rows::default(),
@@ -151,11 +154,17 @@ impl Node {
     /// Advances both clocks.
     pub fn let_pass(&mut self, span: Duration) {
         self.ahead += span;
+        self.stopped_at = self.stopped_at.map(|now| Now { wall: now.wall.after(span), running: now.running + span });
+    }
+
+    /// Stops its clocks, so that nothing becomes due while a slow machine works.
+    pub fn stop_clocks(&mut self) {
+        self.stopped_at = Some(self.now());
     }
 
     /// Both clocks.
     pub fn now(&self) -> Now {
-        now(self.started, self.ahead)
+        self.stopped_at.unwrap_or_else(|| now(self.started, self.ahead))
     }
 
     /// Handles and commits one event, and returns its effects.

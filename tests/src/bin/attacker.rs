@@ -12,7 +12,8 @@
 use std::{collections::BTreeMap, fs, path::PathBuf, process::ExitCode};
 
 use allod_protocol::{model::codec::Coded, wire::body::CellContent};
-use allod_tests::attacker::{Loot, Way, carve, holds, loot_home};
+use allod_sim::attacker::{Loot, carve, holds};
+use allod_tests::stolen_home::{Way, loot_home};
 
 struct Wanted {
     home: PathBuf,

@@ -1,4 +1,4 @@
-//! The benchmark's command line: `cargo run --release -p allod-tests --bin bench [W1 W2 ...]`.
+//! The benchmark's command line: `bench [W1 W2 ...]`. `docs/BENCHMARKS.md` says how to build it.
 
 use std::process::ExitCode;
 

@@ -101,7 +101,7 @@ fn main() -> ExitCode {
     if strict && not_run + parts > 0 { ExitCode::FAILURE } else { ExitCode::SUCCESS }
 }
 
-/// The release binary lies in the same directory.
+/// The program lies in the same directory.
 fn beside_us(name: &str) -> PathBuf {
     let us = std::env::current_exe().unwrap_or_default();
     us.parent().unwrap_or(Path::new(".")).join(name)

@@ -13,7 +13,7 @@ use std::{
 
 use serde_json::{Value, json};
 
-use super::{Running, has_tool, http::Http};
+use super::{Running, find_tool, has_tool, http::Http, pause};
 
 const TAB: char = '\u{e004}';
 const ENTER: char = '\u{e007}';
@@ -81,7 +81,7 @@ impl Browser {
             Running::start(Command::new("chromedriver").arg("--port=0").env("TMPDIR", place).env("HOME", place));
         let port: String = driver.line_with("successfully").chars().filter(char::is_ascii_digit).collect();
         let camera = place.join("camera.mjpeg");
-        let options = json!({
+        let mut options = json!({
             "args": [
                 "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--hide-scrollbars",
                 "--no-proxy-server",
@@ -94,9 +94,14 @@ impl Browser {
                 "profile.managed_default_content_settings.javascript": if habits.scripts { 1 } else { 2 },
                 "credentials_enable_service": false,
                 "autofill.profile_enabled": false,
-
             },
         });
+        // The headless shell has the same engine without the windows around it, and takes far less processor time. It
+        // has no settings, so the whole browser is needed to turn scripts off.
+        if let Some(shell) = find_tool("chromium-headless-shell").filter(|_| habits.scripts) {
+            options["binary"] = json!(shell);
+            options["prefs"] = json!({});
+        }
         let (host, session) = (format!("127.0.0.1:{port}"), "/session".to_owned());
         let mut browser =
             Self { habits, audits: false, camera, findings: RefCell::default(), host, session, _driver: driver };
@@ -158,7 +163,7 @@ impl Browser {
                     self.run("return [location.href, document.body.innerText]")
                 ),
             }
-            std::thread::sleep(Duration::from_millis(50));
+            pause(began);
         }
     }
 

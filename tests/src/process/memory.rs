@@ -1,9 +1,35 @@
-//! Searches another process's memory, as a thief with access to it could.
+//! Measures another process's memory, and searches it as a thief with access to it could.
 
 use std::{
     fs,
     io::{Read, Seek, SeekFrom},
 };
+
+/// The resident pages of the shipped program's own files, as they were measured on a node at rest.
+const SHIPPED_FILES_BYTES: u64 = 42 << 20;
+
+/// The resident memory of a process, as if it ran the shipped program. It is 0 if the process is gone.
+///
+/// An unoptimised program has three times as many pages of its own, which say nothing about what it holds.
+#[must_use]
+pub fn resident_bytes(process: u32) -> u64 {
+    as_if_shipped(process, "VmRSS:").unwrap_or_default()
+}
+
+/// The most that [`resident_bytes`] has been.
+///
+/// # Panics
+/// If the process is gone.
+#[must_use]
+pub fn peak_bytes(process: u32) -> u64 {
+    as_if_shipped(process, "VmHWM:").expect("the process runs")
+}
+
+fn as_if_shipped(process: u32, key: &str) -> Option<u64> {
+    let status = fs::read_to_string(format!("/proc/{process}/status")).ok()?;
+    let bytes = |key: &str| Some(status.split_once(key)?.1.split_whitespace().next()?.parse::<u64>().ok()? * 1024);
+    Some(bytes(key)?.saturating_sub(bytes("RssFile:")?.saturating_sub(SHIPPED_FILES_BYTES)))
+}
 
 /// All that a process can write to, as it was at one moment.
 pub struct Memory(Vec<(String, u64, Vec<u8>)>);

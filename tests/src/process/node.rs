@@ -1,10 +1,18 @@
 //! A real node under test, with its home, its commands and its daemon.
 
-use std::{fs, path::PathBuf, process::Command};
+use std::{
+    fs,
+    path::PathBuf,
+    process::Command,
+    time::{Duration, Instant},
+};
 
 use serde_json::Value;
 
-use super::{Engine, Outcome, Refused, Running, binary, words::words};
+use super::{Engine, Outcome, Refused, Running, binary, pause, words::words};
+
+/// How long a value or a refusal is waited for.
+const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A node, whether it runs or not.
 pub struct Node {
@@ -136,14 +144,14 @@ impl Node {
     /// # Panics
     /// When it does not come.
     pub fn awaits(&self, path: &str, peer: &str, value: &str) {
-        let mut last = None;
-        for _ in 0..800 {
+        let (began, mut last) = (Instant::now(), None);
+        while began.elapsed() < PATIENCE {
             let seen = self.reads(path, peer);
             if matches!(&seen, Ok(seen) if seen.as_str() == Some(value)) {
                 return;
             }
             last = Some(seen);
-            std::thread::sleep(std::time::Duration::from_millis(25));
+            pause(began);
         }
         panic!("{}: {path} of {peer} did not become {value}; last: {last:?}", self.name);
     }
@@ -153,13 +161,13 @@ impl Node {
     /// # Panics
     /// When it is not.
     pub fn awaits_refusal(&self, path: &str, peer: &str, code: &str) -> Refused {
-        let mut last = None;
-        for _ in 0..800 {
+        let (began, mut last) = (Instant::now(), None);
+        while began.elapsed() < PATIENCE {
             match self.reads(path, peer) {
                 Err(refused) if refused.code == code => return refused,
                 other => last = Some(other),
             }
-            std::thread::sleep(std::time::Duration::from_millis(25));
+            pause(began);
         }
         panic!("{}: {path} of {peer} was not refused with {code}; last: {last:?}", self.name);
     }

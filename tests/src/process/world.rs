@@ -1,9 +1,13 @@
 //! The directory and loopback address of one test's nodes, so that their ports collide with nobody else's.
 
 use std::{
+    collections::VecDeque,
     net::Ipv4Addr,
     path::Path,
-    sync::atomic::{AtomicU16, Ordering},
+    sync::{
+        LazyLock, Mutex, PoisonError,
+        atomic::{AtomicU16, Ordering},
+    },
 };
 
 use tempfile::TempDir;
@@ -39,6 +43,10 @@ pub struct World {
 /// The first port; each node takes the next.
 const PORT_FIRST: u16 = 4_001;
 
+/// The last bytes of the addresses that no world has, those that have been free longest first. A slow test keeps its
+/// address while hundreds of others begin and end.
+static FREE_HOSTS: LazyLock<Mutex<VecDeque<u8>>> = LazyLock::new(|| Mutex::new((1..=250).collect()));
+
 impl World {
     /// A world with nothing in it.
     ///
@@ -47,9 +55,8 @@ impl World {
     #[must_use]
     pub fn new(engine: Engine) -> Self {
         // 127.0.0.0/8 is this machine: process and count choose one of its addresses.
-        static NEXT: AtomicU16 = AtomicU16::new(0);
         let [_, _, high, low] = std::process::id().to_be_bytes();
-        let count = (NEXT.fetch_add(1, Ordering::Relaxed) % 250 + 1) as u8;
+        let count = FREE_HOSTS.lock().unwrap_or_else(PoisonError::into_inner).pop_front().expect("an address is free");
         let host = Ipv4Addr::new(127, 64 | (high & 0x3f), low, count);
         let place = tempfile::Builder::new().prefix("allod-world-").tempdir().expect("a temporary directory");
         Self { place, engine, host, next_port: AtomicU16::new(PORT_FIRST) }
@@ -89,5 +96,11 @@ impl World {
         let port = self.next_port.fetch_add(1, Ordering::Relaxed);
         let listen = vec![format!("/ip4/{}/udp/{port}/quic-v1", self.host), format!("/ip4/{}/tcp/{port}", self.host)];
         Node::at(name, self.place().join(name), listen, self.engine)
+    }
+}
+
+impl Drop for World {
+    fn drop(&mut self) {
+        FREE_HOSTS.lock().unwrap_or_else(PoisonError::into_inner).push_back(self.host.octets()[3]);
     }
 }

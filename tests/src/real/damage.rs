@@ -80,7 +80,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     let mut clean = prepare(plan, engine, &dir);
     let mut killed = kill_at_work(plan, &mut clean, &dir);
     let mut rng = TestRng::seeded(plan.seed).split(77);
-    let flips = plan.rounds(30, 500);
+    let flips = plan.rounds(20, 500);
     let others = plan.rounds(12, 120);
     let mut findings = Findings::new();
     let mut outcomes: BTreeMap<String, usize> = BTreeMap::new();

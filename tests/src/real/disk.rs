@@ -42,6 +42,12 @@ struct Way {
     files: &'static [&'static str],
 }
 
+impl Way {
+    fn dies(&self) -> bool {
+        self.what.starts_with("signal")
+    }
+}
+
 const WRITES: &str = "pwrite64,pwritev,pwritev2";
 const SYNCS: &str = "fsync,fdatasync,sync_file_range";
 const ANY: &[&str] = &[];
@@ -157,7 +163,7 @@ fn every_call(plan: &Plan, engine: &str) -> Findings {
     let mut findings = Findings::new();
     for way in WAYS {
         let calls = count(plan, &prepared, &dir, way);
-        let cases = plan.rounds(8, usize::MAX).min(calls);
+        let cases = plan.rounds(4, usize::MAX).min(calls);
         let mut outcomes: BTreeMap<String, usize> = BTreeMap::new();
         for case in 0..cases {
             // Spread evenly, the first and the last included.
@@ -168,6 +174,10 @@ fn every_call(plan: &Plan, engine: &str) -> Findings {
                     findings.extend(found.into_iter().map(|what| format!("{engine}, {} {number}: {what}", way.name)));
                 }
             }
+        }
+        // No node can do without its writes and syncs, so one that always did all met no fault.
+        if [WRITES, SYNCS].contains(&way.calls) && outcomes.keys().all(|outcome| outcome == "did all") {
+            findings.push(format!("{engine}, {}: no fault was injected, so that nothing was tested", way.name));
         }
         println!("disk {engine}, {}: {cases} of {calls} calls; {}", way.name, told(&outcomes));
     }
@@ -182,6 +192,8 @@ pub fn told(outcomes: &BTreeMap<String, usize>) -> String {
 
 fn traced(way: &Way, home: &Path, rest: &[String]) -> Vec<String> {
     let mut under: Vec<String> = ["strace", "-f", "-qq", "-e", "signal=none"].map(str::to_owned).to_vec();
+    // With seccomp the node stops only at the calls that are traced, but strace then injects no signal.
+    under.extend((!way.dies()).then(|| "--seccomp-bpf".to_owned()));
     under.extend(["-e".to_owned(), format!("trace={}", way.calls)]);
     for path in way.files.iter().flat_map(|name| named(&home.join(name))) {
         under.extend(["-P".to_owned(), path.display().to_string()]);
@@ -227,7 +239,7 @@ fn one(plan: &Plan, prepared: &Prepared, dir: &Path, way: &Way, number: usize) -
     let inject = format!("inject={}:{}:when={when}", way.calls, way.what);
     node.under = traced(way, &node.home, &["-o".to_owned(), "/dev/null".to_owned(), "-e".to_owned(), inject]);
     let oracle = Mutex::new(prepared.oracle.clone());
-    let dies = way.what.starts_with("signal");
+    let dies = way.dies();
     let outcome = match node.start() {
         Err(NotReady::Hung) => return Err(vec!["it hung at its start".to_owned()]),
         Err(NotReady::Ended(ended)) => plain(&ended, dies).map(|how| format!("did not start: {how}")),

@@ -37,8 +37,10 @@ use super::{
 
 /// Resident memory of a node under attack. Bytes.
 pub(super) const RSS_MAX_BYTES: u64 = 256 << 20;
-/// Calm again by then.
-const RECOVERED_WITHIN: Duration = Duration::from_secs(10);
+/// Calm again by then. The short form shares the machine with other work, so it only asks that calm returns at all.
+const fn recovered_within(form: Form) -> Duration {
+    Duration::from_secs(form.pick(120, 10) as u64)
+}
 /// How much slower than normal the honest 99th percentile may be.
 const SLOWER_MAX: f64 = 2.0;
 pub(super) const PATH: &str = "contact/me/city";
@@ -105,7 +107,8 @@ fn on(plan: &Plan, engine: &str) -> Findings {
             findings.push(format!("{name}: honest work is slower by {ratios:.2?}"));
         }
         if let Err(still) = recovered {
-            findings.push(format!("{name}: not as before within {RECOVERED_WITHIN:?}: {still} after {calm}"));
+            findings
+                .push(format!("{name}: not as before within {:?}: {still} after {calm}", recovered_within(plan.form)));
         }
         if watch.most() > RSS_MAX_BYTES {
             findings.push(format!("{name}: {} MiB resident", watch.most() >> 20));

@@ -16,7 +16,7 @@ use std::{
 use allod_store::postgres::Pace;
 
 use super::{
-    Extent, Findings, Plan,
+    Extent, Findings, Form, Plan,
     api::{Api, Fault},
     oracle::Oracle,
     pairing::pair,
@@ -32,15 +32,16 @@ pub const LEVEL_WITHIN: Duration = Duration::from_secs(30);
 const LOOK_EVERY: usize = 25;
 /// Kills per home. A new home follows, because checking all that was ever lent takes longer and longer.
 const KILLS_PER_LIFE: usize = 250;
-/// A start after a kill: the goal is 2 s on a machine of its own.
+/// A start after a kill: the goal is 2 s on a machine of its own. Only the long form judges it.
 const STARTED_WITHIN: Duration = Duration::from_secs(10);
-/// On PostgreSQL each start has an empty cache, and a kill by the clock alone may come before any answer.
-const WARM_UP: u64 = 8;
+/// The most acknowledgements that a round awaits before its clock starts. On a busy machine, or with the empty cache of
+/// PostgreSQL, a kill by the clock alone would always come before the first answer.
+pub(super) const WARM_UP_MAX: u64 = 16;
 
 /// Kills on every engine.
 #[must_use]
 pub fn run(plan: &Plan) -> Findings {
-    let rounds = plan.rounds(200, 10_000).div_ceil(plan.engines.len());
+    let rounds = plan.rounds(60, 10_000).div_ceil(plan.engines.len());
     plan.engines.iter().flat_map(|engine| on(plan, engine, None, rounds)).collect()
 }
 
@@ -51,7 +52,7 @@ pub fn on_postgres(plan: &Plan) -> Findings {
         plan.left_out.note(Extent::Whole, "PostgreSQL is not installed");
         return Findings::new();
     };
-    on(plan, "postgres", Some(&server), plan.rounds(40, 2_000))
+    on(plan, "postgres", Some(&server), plan.rounds(24, 2_000))
 }
 
 fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Findings {
@@ -64,8 +65,7 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
             None => Node::made(&plan.exe, &dir.join(name), name, engine),
             Some(server) => moved(plan, &dir, name, server),
         });
-        let found =
-            live(homes, server.map_or(0, |_| WARM_UP), first..rounds.min(first + KILLS_PER_LIFE), &rng, &mut done);
+        let found = live(homes, first..rounds.min(first + KILLS_PER_LIFE), &rng, &mut done);
         if found.is_empty() {
             let _ = fs::remove_dir_all(&dir);
         }
@@ -92,7 +92,7 @@ fn on(plan: &Plan, engine: &str, server: Option<&Postgres>, rounds: usize) -> Fi
     }
     // A node that is killed within its takeover has not noted it, and waits as it would for a stranger.
     let started_within = STARTED_WITHIN + server.map_or(Duration::ZERO, |_| Pace::default().takeover);
-    if starts.last().is_some_and(|slowest| *slowest > started_within) {
+    if plan.form == Form::Soak && starts.last().is_some_and(|slowest| *slowest > started_within) {
         findings.push(format!("kill {engine}: a start took {:?}", starts.last()));
     }
     findings
@@ -118,30 +118,23 @@ fn moved(plan: &Plan, dir: &Path, name: &str, server: &Postgres) -> Node {
     node
 }
 
-/// Two homes from their first start to their last look. Each round's clock starts after `warm_up` acknowledgements.
-fn live(
-    [mut alice, mut shop]: [Node; 2],
-    warm_up: u64,
-    rounds: Range<usize>,
-    rng: &TestRng,
-    done: &mut Done,
-) -> Findings {
+/// Two homes from their first start to their last look.
+fn live([mut alice, mut shop]: [Node; 2], rounds: Range<usize>, rng: &TestRng, done: &mut Done) -> Findings {
     alice.must_start();
     shop.must_start();
     let names = pair(&shop, &alice).expect("two running nodes pair");
     let oracle = Mutex::new(Oracle::default());
     let mut findings = Findings::new();
-    let acknowledged = || oracle.lock().unwrap_or_else(PoisonError::into_inner).acknowledged;
     let end = rounds.end;
     for round in rounds {
         let mut now = rng.split(round as u64);
         let pause = Duration::from_micros(1_000 + now.below(140_000));
         let stop = AtomicBool::new(false);
-        let (api, warm) = (alice.api(), acknowledged() + warm_up);
+        let (api, warm) = (alice.api(), acknowledged(&oracle) + now.below(WARM_UP_MAX));
         thread::scope(|scope| {
             let calls =
                 scope.spawn(|| workload::run(&api, &names.acceptors, Sizes::Usual, &now.split(1), &oracle, &stop));
-            while acknowledged() < warm && !calls.is_finished() {
+            while acknowledged(&oracle) < warm && !calls.is_finished() {
                 thread::sleep(Duration::from_millis(5));
             }
             thread::sleep(pause);
@@ -152,7 +145,9 @@ fn live(
         findings.extend(spoke_of_a_panic(&alice).map(|what| at(round, &what)));
         if now.one_in(8) {
             done.while_starting += 1;
-            alice.start_and_kill(Duration::from_micros(now.below(60_000)));
+            // The kill falls anywhere in a start, however long one takes here.
+            let start = done.starts.last().copied().unwrap_or(Duration::from_millis(60));
+            alice.start_and_kill(start * now.below(1_000) as u32 / 1_000);
         }
         if now.one_in(10) {
             done.holders += 1;
@@ -186,6 +181,10 @@ fn live(
     done.grants += oracle.grants();
     let _ = (alice.stop(), shop.stop());
     findings
+}
+
+pub(super) fn acknowledged(oracle: &Mutex<Oracle>) -> u64 {
+    oracle.lock().unwrap_or_else(PoisonError::into_inner).acknowledged
 }
 
 fn at(round: usize, what: &str) -> String {

@@ -19,7 +19,7 @@ use std::{
 
 use super::{
     Extent, Findings, Plan, has_program, is_root,
-    kill::{LEVEL_WITHIN, begin, dishonest, spoke_of_a_panic, verified},
+    kill::{LEVEL_WITHIN, WARM_UP_MAX, acknowledged, begin, dishonest, spoke_of_a_panic, verified},
     oracle::Oracle,
     pairing::pair,
     process::Node,
@@ -150,9 +150,12 @@ impl Life {
         }
         let pause = Duration::from_millis(30 + rng.split(7).below(700));
         let stop = AtomicBool::new(false);
-        let api = self.alice.api();
+        let (api, warm) = (self.alice.api(), acknowledged(&self.oracle) + 1 + rng.split(8).below(WARM_UP_MAX));
         thread::scope(|scope| {
             let calls = scope.spawn(|| workload::run(&api, &self.acceptors, sizes, rng, &self.oracle, &stop));
+            while acknowledged(&self.oracle) < warm && !calls.is_finished() {
+                thread::sleep(Duration::from_millis(5));
+            }
             thread::sleep(pause);
             self.alice.kill();
             self.disk.cut();

@@ -1,4 +1,4 @@
-//! Starts and kills the release binary, optionally under a tracer, with a false clock or in another network.
+//! Starts and kills the real program, optionally under a tracer, with a false clock or in another network.
 
 #![allow(unsafe_code, reason = "the standard library kills one process, and a traced one is two")]
 
@@ -9,6 +9,7 @@ use std::{
     path::{Path, PathBuf},
     process::{Child, Command, ExitStatus, Stdio},
     sync::{
+        LazyLock,
         atomic::{AtomicU16, Ordering},
         mpsc,
     },
@@ -361,7 +362,13 @@ pub fn free_port() -> u16 {
     const FIRST: u16 = 10_000;
     const OF_A_PROCESS: u16 = 100;
     static NEXT: AtomicU16 = AtomicU16::new(0);
-    let first = FIRST + (std::process::id() % 220) as u16 * OF_A_PROCESS;
+    // A process owns its hundred for as long as it holds the first, so suites that run side by side share none.
+    static OWN: LazyLock<(u16, std::net::TcpListener)> = LazyLock::new(|| {
+        let hold = |first| Some((first, std::net::TcpListener::bind(("127.0.0.1", first)).ok()?));
+        let hundreds = (0..220).map(|number| ((std::process::id() + number) % 220) as u16);
+        hundreds.map(|hundred| FIRST + hundred * OF_A_PROCESS).find_map(hold).expect("a hundred ports are free")
+    });
+    let first = OWN.0;
     let is_free = |port: &u16| {
         std::net::TcpListener::bind(("127.0.0.1", *port)).is_ok()
             && std::net::UdpSocket::bind(("127.0.0.1", *port)).is_ok()

@@ -1,4 +1,4 @@
-//! Two paired nodes of the release binary.
+//! Two paired nodes of the real program.
 
 use std::{
     path::Path,

@@ -5,10 +5,13 @@
 
 use allod_crypto::Vault;
 use allod_protocol::step::table::Table;
-use allod_sim::World;
+use allod_sim::{
+    World,
+    attacker::{Loot, Search, carve, plunder, simulated::Exposed},
+};
 use allod_tests::{
-    attacker::{Loot, Search, Way, carve, loot_home, plunder, simulated::Exposed},
     real::process::Node,
+    stolen_home::{Way, loot_home},
 };
 use serde_json::json;
 

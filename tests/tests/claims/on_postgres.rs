@@ -4,11 +4,9 @@ use std::{collections::HashMap, fs, path::Path};
 
 use allod_crypto::Vault;
 use allod_protocol::{sharing::mirror::DatabaseUrl, step::table::Table};
+use allod_sim::attacker::{Loot, Search, plunder};
 use allod_store::postgres::{Database, Secret, Target};
-use allod_tests::{
-    attacker::{Loot, Search, plunder},
-    process::{Company, Engine, Outcome, Postgres, World, canary, eventually, until},
-};
+use allod_tests::process::{Company, Engine, Outcome, Postgres, World, canary, eventually, until};
 use data_encoding::HEXLOWER;
 use serde_json::json;
 

@@ -16,7 +16,7 @@ type Imports = BTreeMap<String, BTreeMap<String, String>>;
 const FOLDERS: [&str; 11] =
     ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
 
-pub const CRATES: [&str; 11] = [
+pub const CRATES: [&str; 12] = [
     "crypto",
     "protocol",
     "node",
@@ -27,6 +27,7 @@ pub const CRATES: [&str; 11] = [
     "node/market",
     "node/network",
     "node/platform",
+    "node/qr",
     "node/store",
 ];
 

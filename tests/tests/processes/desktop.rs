@@ -4,7 +4,7 @@ use std::{fs, path::Path, process::Command, time::Duration};
 
 use allod_formats::time_text;
 use allod_tests::process::{
-    Engine, Running, World, binary, cargo, desktop::Desktop, eventually, has_tool, http::Http, pair, root, until,
+    Engine, Running, World, binary, desktop::Desktop, eventually, has_tool, http::Http, pair, root, until,
 };
 use dbus::{Message, blocking::Connection, channel::Channel};
 
@@ -80,11 +80,8 @@ fn the_package_installs_upgrades_and_leaves_the_home_when_it_is_removed() {
     let world = World::new(Engine::Sled);
     let (place, system) = (world.place(), world.place().join("system"));
     let shell = |script: &str| output(Command::new("sh").args(["-ec", script]).current_dir(place).env("LC_ALL", "C"));
-    shell(&format!(
-        "mkdir -p release unpacked system/var/lib/dpkg system/home; ln -s '{}' release/allod",
-        binary().display()
-    ));
-    output(cargo().args(["xtask", "package", "--no-build"]).current_dir(root()).env("CARGO_TARGET_DIR", place));
+    shell("mkdir -p unpacked system/var/lib/dpkg system/home");
+    allod_xtask::package::make(binary(), &place.join("package"), 1).unwrap();
     assert_eq!(shell("cd package; sha256sum -c SHA256SUMS").matches("OK").count(), 2);
     assert!(shell("tar -xzf package/*.tar.gz -C unpacked; unpacked/bin/allod --version").starts_with("allod"));
 

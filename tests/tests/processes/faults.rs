@@ -1,9 +1,6 @@
 //! Tests of faults that a user meets: kills at any moment, an empty snapshot, a clock that jumps, and Ctrl-C.
 
-use std::{
-    fs, thread,
-    time::{Duration, Instant},
-};
+use std::{fs, thread, time::Duration};
 
 use allod_tests::process::{Engine, Node, World, eventually, until};
 
@@ -176,9 +173,8 @@ fn a_clock_that_was_turned_back_makes_no_lease_longer(engine: Engine) {
     alice.does("grant shop contact/me/city --purpose care --lease 10s --yes");
     shop.awaits("contact/me/city", &from, "Paris");
     alice.kill();
-    let silent_since = Instant::now();
-    shop.awaits_refusal("contact/me/city", &from, "lease_over");
-    assert!(silent_since.elapsed() < Duration::from_secs(16));
+    // The last read begins after these seconds, so a slow machine only gives the lease more time to end.
+    until("the lease is over", 15, || shop.reads("contact/me/city", &from).is_err_and(|why| why.code == "lease_over"));
     // An hour back: the node knows when it last heard, and does not begin to read again because of it.
     shop.stop();
     start_at(&mut shop, &library, "-1h");
@@ -188,18 +184,23 @@ fn a_clock_that_was_turned_back_makes_no_lease_longer(engine: Engine) {
 }
 
 fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records(engine: Engine) {
+    /// Enough for many commits.
+    const ROWS: u32 = 10_000;
     let world = World::new(engine);
     let alice = world.person("alice");
     let file = world.place().join("many.csv");
     let mut text = "date;amount;text\n".to_owned();
-    for row in 0..60_000 {
+    for row in 0..ROWS {
         text.push_str(&format!("2026-01-{:02};-{row},50;payment {row}\n", row % 28 + 1));
     }
     fs::write(&file, text).unwrap();
     let line = format!("import {} --kind transaction", file.display());
     let mut importing = alice.begins(&format!("{line} --json"));
-    until("some of it is in", 60, || !importing.is_alive() || alice.does("status")["records"].as_u64() > Some(0));
-    importing.signal("INT");
+    until("some of it is in", 180, || !importing.is_alive() || alice.does("status")["records"].as_u64() > Some(0));
+    // On a busy machine the import may be over, and a process whose end was seen takes no signal.
+    if importing.is_alive() {
+        importing.signal("INT");
+    }
     let (exit, _) = importing.end();
     assert!(exit == 130 || exit == 0, "{exit}: {}", importing.complaints());
     // Imported records are complete, and repeating the import adds the rest without duplicates.
@@ -207,6 +208,6 @@ fn ctrl_c_in_the_middle_of_an_import_leaves_whole_records(engine: Engine) {
         assert_eq!(record["fields"].as_array().map(Vec::len), Some(3), "{record}");
     }
     let again = alice.does(&line);
-    assert_eq!(again["records"], 60_000, "{again}");
-    assert_eq!(alice.does("status")["records"], 60_000);
+    assert_eq!(again["records"], ROWS, "{again}");
+    assert_eq!(alice.does("status")["records"], ROWS);
 }

@@ -117,7 +117,6 @@ fn long_readings_with_long_meters_take_little_memory() {
     ana.does(&format!("import {}", file.display()));
     assert!(read(&mut enter(&ana), "/").contains("Electricity: about the same"));
     assert!(ana.types("insights energy").good().said().contains("54 records are in none of these figures"));
-    let status = fs::read_to_string(format!("/proc/{}/status", ana.process())).unwrap();
-    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")).unwrap();
-    assert!(peak.trim_end_matches("kB").trim().parse::<u64>().unwrap() < 300_000, "{peak}");
+    let peak = allod_tests::process::memory::peak_bytes(ana.process());
+    assert!(peak < 300_000 * 1024, "{peak}");
 }

@@ -1,4 +1,4 @@
-//! End-to-end tests with real processes of the release binary, on both storage engines.
+//! End-to-end tests with real processes of the real program, on both storage engines.
 
 /// Makes a test of each story on each engine.
 macro_rules! on_both_engines {

@@ -140,7 +140,6 @@ fn hostile_pdfs_are_kept_and_stop_no_other_file() {
     assert_eq!(bills, [json!({"file_name": "exact-bomb.pdf"}), json!({"file_name": "z.pdf"})]);
     assert_eq!(ana.does(&format!("import {}/z.pdf", folder.display()))["new"], 0);
 
-    let status = fs::read_to_string(format!("/proc/{}/status", ana.process())).unwrap();
-    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.trim().strip_suffix(" kB")?.parse().ok());
-    assert!(peak.is_some_and(|kib: u64| kib < 400 * 1024), "the node itself unpacked a bomb: {peak:?}");
+    let peak = allod_tests::process::memory::peak_bytes(ana.process());
+    assert!(peak < 400 << 20, "the node itself unpacked a bomb: {peak}");
 }

@@ -16,7 +16,8 @@ pub fn run() -> Done {
         return Err("cargo-deny is not installed.\ntry: cargo install --locked cargo-deny".into());
     }
     shell::run(&mut cargo("deny --log-level error check bans licenses sources"))?;
-    shell::run(&mut cargo("clippy --quiet --workspace --all-targets --release -- -D warnings"))
+    // The feature adds the fuzzers' programs, which nothing else compiles.
+    shell::run(&mut cargo("clippy --quiet --workspace --all-targets --features allod-fuzz/libfuzzer -- -D warnings"))
 }
 
 fn check_width() -> Done {

@@ -6,8 +6,8 @@ use std::{
 };
 
 use crate::{
-    models,
-    shell::{self, Done, built, cargo, command, root},
+    models, planted,
+    shell::{self, Done, build_shipped, built, cargo, command, root},
     systems,
 };
 
@@ -29,7 +29,7 @@ pub static PARTS: [Part; 12] = [
     Part { name: "wasm", about: "Checks the vectors in WebAssembly.", run: systems::wasm },
     Part { name: "lives", about: "Simulates 10,000 new lives.", run: lives },
     Part { name: "faults", about: "Runs the long form of each fault.", run: || ours("faults", "--soak") },
-    Part { name: "planted", about: "Checks that the tests catch each planted bug.", run: || ours("planted", "") },
+    Part { name: "planted", about: "Checks that the tests catch each planted bug.", run: || planted::run(&[]) },
     Part { name: "models", about: "Checks the models of the protocol with Verifpal.", run: models::run },
 ];
 
@@ -49,7 +49,7 @@ pub fn run(names: &[&str]) -> Done {
 }
 
 fn links() -> Done {
-    shell::run(cargo("doc --workspace --no-deps --document-private-items --release").env("RUSTDOCFLAGS", "-D warnings"))
+    shell::run(cargo("doc --workspace --no-deps --document-private-items").env("RUSTDOCFLAGS", "-D warnings"))
 }
 
 /// The kept binary is built from the commit that `tests/older` names.
@@ -65,30 +65,28 @@ fn older() -> Done {
         fs::copy(folder.join("release/allod"), &kept)?;
     }
     println!("The kept binary is {}", kept.display());
-    build()?;
+    build_shipped()?;
     let story = root().join("../shared/checks/story");
     ["ALLOD_SHOP", "ALLOD_ALICE"].iter().try_for_each(|side| shell::run(command(&story, "").env(side, &kept)))
 }
 
 fn properties() -> Done {
     let line = "test --release --workspace --lib --test import --test import_messages --test claims";
-    shell::run(cargo(line).env("PROPTEST_CASES", "20000"))
+    // Optimising each test program as a whole would take longer than its cases.
+    let settings = [("CARGO_PROFILE_RELEASE_LTO", "off"), ("PROPTEST_CASES", "20000")];
+    shell::run(cargo(line).envs(settings))
 }
 
 fn browser() -> Done {
-    shell::run(&mut cargo("test --release --workspace --test processes -- --ignored browser::"))
+    shell::run(cargo("test --workspace --test processes -- --ignored browser::").env("ALLOD_BIN", build_shipped()?))
 }
 
 fn lives() -> Done {
     ours("simulate", &format!("--seeds 10000 --from {}", SystemTime::UNIX_EPOCH.elapsed()?.as_secs() * 10_000))
 }
 
-/// Builds our programs, and runs one of them.
+/// Builds one of our programs beside the optimised `allod`, and runs it.
 fn ours(program: &str, line: &str) -> Done {
-    build()?;
+    shell::run(&mut cargo(&format!("build --release --workspace --bin allod --bin {program}")))?;
     shell::run(&mut command(built(program), line))
-}
-
-fn build() -> Done {
-    shell::run(&mut cargo("build --release --workspace --bins"))
 }

@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::shell::{self, Done, built, cargo, command, output};
+use crate::shell::{self, Done, cargo, command, output, root};
 
 /// The project's files that are shipped, each with its path below `/usr`.
 const SHIPPED: [(&str, &str); 7] = [
@@ -45,8 +45,11 @@ const PATH_QUERIES: [&str; 4] = [
     "INSERT INTO `InstallExecuteSequence` (`Action`, `Sequence`) VALUES ('WriteEnvironmentStrings', 5200)",
 ];
 
+/// The level of gzip with which packages are shipped.
+pub(crate) const SMALLEST: u8 = 9;
+
 /// A processor for which Linux packages are made.
-pub struct Machine {
+pub(crate) struct Machine {
     /// Its name for `uname`.
     name: &'static str,
     /// Its name for Debian, unless it is this computer's.
@@ -54,30 +57,41 @@ pub struct Machine {
     strip: &'static str,
 }
 
-pub const OWN: Machine = Machine { name: env::consts::ARCH, debian: None, strip: "strip" };
-pub const ARM: Machine = Machine { name: "aarch64", debian: Some("arm64"), strip: "aarch64-linux-gnu-strip" };
+pub(crate) const OWN: Machine = Machine { name: env::consts::ARCH, debian: None, strip: "strip" };
+pub(crate) const ARM: Machine = Machine { name: "aarch64", debian: Some("arm64"), strip: "aarch64-linux-gnu-strip" };
 
-/// Makes the packages for this computer.
-pub fn run() -> Done {
-    let out = Out::new()?;
-    out.for_linux(&built("allod"), &OWN)?;
+/// Makes the packages of a program for this computer, in a folder that is emptied first. `gzip_level` is from 1, the
+/// quickest, to 9, the smallest.
+///
+/// # Errors
+/// If a tool is missing or fails.
+pub fn make(program: &Path, folder: &Path, gzip_level: u8) -> Done {
+    let out = Out { gzip_level, ..Out::new(program, folder)? };
+    out.for_linux(program, &OWN)?;
     out.finish()
 }
 
-/// The folder `target/package`, while packages are made in it.
-pub struct Out {
+/// The folder in which the tasks make packages.
+pub(crate) fn folder() -> PathBuf {
+    shell::target().join("package")
+}
+
+/// A folder, while packages are made in it.
+pub(crate) struct Out {
     folder: PathBuf,
+    /// This computer's own program, which writes the manual for all.
+    own: PathBuf,
     version: String,
+    gzip_level: u8,
 }
 
 impl Out {
-    /// Empties the folder. This computer's own program must be built, since it writes the manual for all.
-    pub fn new() -> Done<Self> {
-        let folder = shell::target().join("package");
-        shell::empty_folder(&folder)?;
-        let version = output(&mut command(built("allod"), "--version"))?;
+    /// Empties the folder.
+    pub fn new(own: &Path, folder: &Path) -> Done<Self> {
+        shell::empty_folder(folder)?;
+        let version = output(&mut command(own, "--version"))?;
         let version = version.split_whitespace().nth(1).ok_or("allod does not tell its version.")?.to_owned();
-        Ok(Self { folder, version })
+        Ok(Self { folder: folder.to_owned(), own: own.to_owned(), version, gzip_level: SMALLEST })
     }
 
     /// Makes a `.tar.gz`, and a `.deb` if the tool for it is there. Returns that one's path.
@@ -85,13 +99,14 @@ impl Out {
         let (tree, usr) = (self.folder.join("tree"), self.folder.join("tree/usr"));
         install(program, usr.join("bin/allod"))?;
         shell::run(command(machine.strip, "").arg(usr.join("bin/allod")))?;
-        install_manual(&usr)?;
+        install_manual(&self.own, &usr)?;
         install_files(&usr)?;
         // The modes must not depend on the umask of whoever makes the package.
         shell::run(command("chmod", "-R u=rwX,go=rX").arg(&tree))?;
         let archive = self.folder.join(format!("allod-{}-{}.tar.gz", self.version, machine.name));
-        shell::run(command("tar", "--owner=0 --group=0 --sort=name -czf").arg(archive).arg(".").current_dir(usr))?;
-        let deb = shell::has_tool("dpkg-deb").then(|| make_deb(&self.folder, &self.version, machine)).transpose()?;
+        let mut tar = command("tar", "--owner=0 --group=0 --sort=name -I");
+        shell::run(tar.arg(format!("gzip -{}", self.gzip_level)).arg("-cf").arg(archive).arg(".").current_dir(usr))?;
+        let deb = shell::has_tool("dpkg-deb").then(|| make_deb(self, machine)).transpose()?;
         if deb.is_none() {
             println!("dpkg-deb is not installed, so only the .tar.gz was made.");
         }
@@ -131,8 +146,8 @@ impl Out {
 }
 
 /// Installs the manual pages and completions that the program writes.
-fn install_manual(usr: &Path) -> Done {
-    let allod = |line: &str| command(built("allod"), &format!("--lang en {line}"));
+fn install_manual(program: &Path, usr: &Path) -> Done {
+    let allod = |line: &str| command(program, &format!("--lang en {line}"));
     let manual = usr.join("share/man/man1");
     fs::create_dir_all(&manual)?;
     output(allod("man --to").arg(&manual))?;
@@ -147,7 +162,9 @@ fn install_files(usr: &Path) -> Done {
     SHIPPED.iter().try_for_each(|(from, to)| install(from, usr.join(to)))?;
     let documents = usr.join("share/doc/allod");
     // The guide keeps its path, so that the README's links to it work.
-    shell::files(Path::new("docs/guide"))?.iter().try_for_each(|page| install(page, documents.join(page)))?;
+    for page in shell::files(&root().join("docs/guide"))? {
+        install(&page, documents.join(page.strip_prefix(root())?))?;
+    }
     let Licences { libdbus, font } = licences()?;
     install(libdbus, documents.join("LICENSE-libdbus"))?;
     install(font, documents.join("LICENSE-DejaVu"))
@@ -160,14 +177,15 @@ struct Licences {
 }
 
 fn licences() -> Done<Licences> {
-    let metadata = output(&mut cargo("metadata --format-version 1 --locked --filter-platform host-tuple"))?;
+    let metadata =
+        output(cargo("metadata --format-version 1 --locked --filter-platform host-tuple").current_dir(root()))?;
     let fonts = shell::files(&source_of("dejavu", &metadata)?.join("assets"))?;
     let font = fonts.into_iter().find(|file| file.ends_with("LICENSE")).ok_or("The font has no licence file.")?;
     Ok(Licences { libdbus: source_of("libdbus-sys", &metadata)?.join("vendor/dbus/COPYING"), font })
 }
 
 /// Makes a `.deb` of the folder `tree` in `out`.
-fn make_deb(out: &Path, version: &str, machine: &Machine) -> Done<PathBuf> {
+fn make_deb(Out { folder: out, version, gzip_level, .. }: &Out, machine: &Machine) -> Done<PathBuf> {
     let own = || output(&mut command("dpkg", "--print-architecture"));
     let machine = machine.debian.map_or_else(own, |name| Ok(name.to_owned()))?;
     let size = output(command("du", "-sk tree/usr").current_dir(out))?;
@@ -195,7 +213,8 @@ Description: Records about yourself, lent field by field, until you say stop
     shell::run(command("chmod", "755 tree/DEBIAN tree/DEBIAN/postrm").current_dir(out))?;
     shell::run(command("chmod", "644 tree/DEBIAN/control").current_dir(out))?;
     let name = format!("allod_{version}_{machine}.deb");
-    output(command("dpkg-deb", "-Zgzip --root-owner-group --build tree").arg(&name).current_dir(out))?;
+    let line = format!("-Zgzip -z{gzip_level} --root-owner-group --build tree {name}");
+    output(command("dpkg-deb", &line).current_dir(out))?;
     Ok(out.join(name))
 }
 
@@ -210,8 +229,9 @@ fn source_of<'a>(package: &str, metadata: &'a str) -> Done<&'a Path> {
     Ok(found.ok_or_else(|| format!("{package} is not among the dependencies."))?)
 }
 
+/// Copies a file. A relative path begins at the project's root.
 fn install(from: impl AsRef<Path>, to: PathBuf) -> Done {
-    fs::copy(&from, with_folder(to)?).map_err(|error| format!("{}: {error}", from.as_ref().display()))?;
+    fs::copy(root().join(&from), with_folder(to)?).map_err(|error| format!("{}: {error}", from.as_ref().display()))?;
     Ok(())
 }
 

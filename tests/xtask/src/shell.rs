@@ -27,6 +27,12 @@ pub fn built(program: &str) -> PathBuf {
     target().join("release").join(program).with_extension(env::consts::EXE_EXTENSION)
 }
 
+/// Builds the optimised program, and returns its path.
+pub fn build_shipped() -> Done<PathBuf> {
+    run(&mut cargo("build --release --bin allod"))?;
+    Ok(built("allod"))
+}
+
 /// A command whose arguments are the words of `line`.
 ///
 /// It lacks the variables that cargo set for this program. Some build scripts watch those, and would run again.
@@ -45,6 +51,11 @@ pub fn command(program: impl AsRef<OsStr>, line: &str) -> Command {
 /// A command for the cargo that started this program.
 pub fn cargo(line: &str) -> Command {
     command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()), line)
+}
+
+/// The first text with this key in a line of cargo's JSON, unless it is `null`.
+pub fn json_text<'a>(line: &'a str, key: &str) -> Option<&'a str> {
+    line.split_once(&format!("\"{key}\":\""))?.1.split('"').next()
 }
 
 /// Runs a command, which must succeed, and lets it print.

@@ -9,7 +9,7 @@ use std::{
 
 use crate::{
     package,
-    shell::{self, Done, built, cargo, output},
+    shell::{self, Done, build_shipped, output},
 };
 
 const WINDOWS: &str = "x86_64-pc-windows-gnu";
@@ -62,10 +62,10 @@ pub fn check() -> Done {
 /// Makes the packages for all systems, and their checksums.
 pub fn release() -> Done {
     let tools = Tools::of("windows arm")?;
-    build_own()?;
+    let own = build_shipped()?;
     let (arm, windows) = (tools.build(ARM)?, tools.build(WINDOWS)?);
-    let out = package::Out::new()?;
-    out.for_linux(&built("allod"), &package::OWN)?;
+    let out = package::Out::new(&own, &package::folder())?;
+    out.for_linux(&own, &package::OWN)?;
     out.for_linux(&arm.join("allod"), &package::ARM)?;
     out.for_windows(&windows)?;
     out.finish()
@@ -87,23 +87,20 @@ pub fn windows() -> Done {
     // The store's other tests need strace, PostgreSQL or `/proc`.
     tools.cargo("test", WINDOWS, "-p allod-store --lib -- tests::conformance tests::damage tests::unclean")?;
     let programs = tools.build(WINDOWS)?;
-    build_own()?;
-    let installer = package::Out::new()?.for_windows(&programs)?;
-    shell::run(tools.command("python3", "-B tests/systems/wine.py").arg(installer).arg(built("allod")))
+    let own = build_shipped()?;
+    let installer = package::Out::new(&own, &package::folder())?.for_windows(&programs)?;
+    shell::run(tools.command("python3", "-B tests/systems/wine.py").arg(installer).arg(own))
 }
 
 /// It runs the program from the package.
 pub fn arm() -> Done {
     let tools = Tools::of("arm")?;
     let programs = tools.build(ARM)?;
-    build_own()?;
-    let deb = package::Out::new()?.for_linux(&programs.join("allod"), &package::ARM)?.ok_or("dpkg-deb is missing.")?;
+    let own = build_shipped()?;
+    let out = package::Out::new(&own, &package::folder())?;
+    let deb = out.for_linux(&programs.join("allod"), &package::ARM)?.ok_or("dpkg-deb is missing.")?;
     let unpacked = deb.with_file_name("unpacked");
     shell::run(shell::command("dpkg-deb", "-x").arg(&deb).arg(&unpacked))?;
     let mut job = tools.command("python3", "-B tests/systems/job.py --kills 5 --mail --shop");
-    shell::run(job.arg(built("allod")).arg("qemu-aarch64").arg(unpacked.join("usr/bin/allod")))
-}
-
-fn build_own() -> Done {
-    shell::run(&mut cargo("build --release --bin allod"))
+    shell::run(job.arg(own).arg("qemu-aarch64").arg(unpacked.join("usr/bin/allod")))
 }

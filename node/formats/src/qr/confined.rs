@@ -1,10 +1,10 @@
-//! Runs [`read`](super::read()) in the sandbox, since anybody may have made the picture.
+//! Runs [`read`](allod_qr::read()) in the sandbox, since anybody may have made the picture.
 
 use std::io::{self, Cursor};
 
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
 
-use super::ReadError;
+use allod_qr::ReadError;
 
 /// The largest code holds 7,089 digits, and JSON may write six bytes for one character.
 const ANSWER_MAX_BYTES: usize = 64 * 1024;
@@ -26,5 +26,5 @@ pub fn scan(file: &[u8]) -> Result<Result<String, ReadError>, Stopped> {
 }
 
 fn work(parent: &Parent) -> io::Result<()> {
-    parent.send_json(&super::read(&parent.whole_file()?).map(|text| text.to_string()))
+    parent.send_json(&allod_qr::read(&parent.whole_file()?).map(|text| text.to_string()))
 }

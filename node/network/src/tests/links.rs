@@ -77,6 +77,29 @@ async fn a_peer_that_accepts_and_never_speaks_is_unreachable_after_the_deadline(
 }
 
 #[tokio::test]
+async fn only_the_first_dial_of_typed_addresses_is_repeated_and_only_if_it_stalls() {
+    let mute = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    mute.set_nonblocking(true).unwrap();
+    let addresses = vec![format!("/ip4/127.0.0.1/tcp/{}", mute.local_addr().unwrap().port())];
+    let connections = || std::iter::from_fn(|| mute.accept().ok()).count();
+    let pacing = Pacing { connect_timeout: Duration::from_secs(1), ..Pacing::default() };
+    let mut node = Node::start(NetworkConfig { pacing, ..NetworkConfig::default() }).await;
+    node.send(NetworkCommand::Expect { addresses: addresses.clone() }).await;
+    assert_eq!(node.dial(&addresses).await, Err(DialFailure::Unreachable));
+    assert_eq!(connections(), limits::STALLED_DIAL_ROUNDS as usize);
+    assert_eq!(node.dial(&addresses).await, Err(DialFailure::Unreachable));
+    assert_eq!(connections(), 1, "the engine repeats later dials by itself");
+
+    let rude = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let addresses = vec![format!("/ip4/127.0.0.1/tcp/{}", rude.local_addr().unwrap().port())];
+    let mut node = Node::listening(&[]).await;
+    node.send(NetworkCommand::Expect { addresses: addresses.clone() }).await;
+    let (outcome, ()) = tokio::join!(node.dial(&addresses), async { drop(rude.accept().await) });
+    assert_eq!(outcome, Err(DialFailure::Unreachable));
+    assert!(futures::FutureExt::now_or_never(rude.accept()).is_none(), "whoever hangs up is not dialled again");
+}
+
+#[tokio::test]
 async fn a_dead_address_before_a_live_one_is_no_obstacle() {
     let mute = std::net::UdpSocket::bind("127.0.0.1:0").unwrap();
     let dead = format!("/ip4/127.0.0.1/udp/{}/quic-v1", mute.local_addr().unwrap().port());

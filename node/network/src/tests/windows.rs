@@ -191,7 +191,8 @@ async fn large_frames_of_strangers_wait_for_room_and_a_hello_passes_them_by() {
     for transport in [TCP, QUIC] {
         let (mut node, _, greedy) = node_and_raw(transport).await;
         let fits = limits::STRANGER_BUDGET_BYTES / (1 << 20);
-        for _ in 0..fits + 4 {
+        // A fourth frame that waits could fill QUIC's window for the whole connection, and hold up the hello itself.
+        for _ in 0..fits + 3 {
             greedy.request(Channel::Session, vec![1; 1 << 20]).await;
         }
         let mut asked = Vec::new();

@@ -16,13 +16,13 @@ use super::{
         Findings, Form,
         api::{Api, Fault},
         oracle::read,
-        process::rss_bytes,
     },
-    PATH, RECOVERED_WITHIN, SLOWER_MAX,
+    PATH, SLOWER_MAX, recovered_within,
 };
+use crate::process::memory::resident_bytes;
 
 /// Generous, since only a node that never answers is a finding.
-const HONEST_DEADLINE: Duration = Duration::from_secs(20);
+const HONEST_DEADLINE: Duration = Duration::from_secs(60);
 /// How often an honest caller calls for one answer.
 const TRIES_MAX: u32 = 3;
 
@@ -122,7 +122,7 @@ impl Honest {
 
     /// Waits until the median and the 99th percentile are back to normal, within the tolerance of `form`.
     pub(super) fn recovers(&self, calm: &Times, form: Form) -> Result<(), Times> {
-        let until = Instant::now() + RECOVERED_WITHIN;
+        let until = Instant::now() + recovered_within(form);
         loop {
             self.take();
             // A percentile needs enough samples, and deliveries are the slower ones.
@@ -182,7 +182,7 @@ impl Watch {
         let (highest, stopped) = (Arc::clone(&most), Arc::clone(&stop));
         thread::spawn(move || {
             while !stopped.load(Relaxed) {
-                highest.fetch_max(rss_bytes(process), Relaxed);
+                highest.fetch_max(resident_bytes(process), Relaxed);
                 thread::sleep(Duration::from_millis(50));
             }
         });
@@ -190,7 +190,7 @@ impl Watch {
     }
 
     pub(in super::super) fn now(&self) -> u64 {
-        rss_bytes(self.process)
+        resident_bytes(self.process)
     }
 
     pub(in super::super) fn reset(&self) {

@@ -216,7 +216,7 @@ impl Visit {
         let (browser, home) = (&self.browser, self.browser.run("return location.pathname"));
         self.step("a[href$='public=yes']", "wish-no-market");
         browser.find("a[href='/settings/markets']");
-        let port = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
+        let port = allod_tests::real::process::free_port();
         let (url, listen) = (format!("http://127.0.0.1:{port}"), format!("127.0.0.1:{port}"));
         let serve = ["market", "serve", "--json", "--url", &url, "--listen", &listen];
         // A market refuses a wish whose last day is far from its own clock.

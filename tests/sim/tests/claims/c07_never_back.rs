@@ -19,8 +19,8 @@ use allod_protocol::{
         session::{SessionAnswer, Sync},
     },
 };
+use allod_sim::attacker::{Search, plunder, simulated::Exposed};
 use allod_sim::{World, disk::SimDisk, network::NodeId, story::Terms};
-use allod_tests::attacker::{Search, plunder, simulated::Exposed};
 
 /// What a node knows of a peer's log: (next, newest head).
 fn their_log(world: &mut World, node: NodeId, peer: &str) -> (u64, Option<(u64, Timestamp)>) {

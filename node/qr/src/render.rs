@@ -155,7 +155,7 @@ mod tests {
     use image::{GenericImageView, GrayImage};
 
     use super::*;
-    use crate::qr::read;
+    use crate::read;
 
     /// Invitations of 120, 160 and 250 bytes look like this.
     fn invitations() -> [String; 3] {

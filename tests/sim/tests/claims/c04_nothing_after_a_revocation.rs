@@ -10,8 +10,8 @@ use allod_protocol::step::{
     command::{Mode, Purge},
     table::Table,
 };
+use allod_sim::attacker::{Loot, Search, plunder, simulated::Exposed};
 use allod_sim::{World, network::NodeId, rng::TestRng, story::Terms};
-use allod_tests::attacker::{Loot, Search, plunder, simulated::Exposed};
 
 const LENT: [&str; 3] = ["contact/me/city", "contact/me/street", "transaction/*/amount"];
 

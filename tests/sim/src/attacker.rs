@@ -11,7 +11,6 @@
 
 mod carving;
 mod entries;
-mod home;
 mod sessions;
 pub mod simulated;
 
@@ -35,7 +34,6 @@ use allod_protocol::{
 };
 pub use carving::{Carved, carve};
 use entries::Entries;
-pub use home::{HomeError, Way, loot_home};
 
 /// All that fell into the attacker's hands.
 #[derive(Default)]

@@ -20,8 +20,8 @@ use allod_protocol::{
         session::{SessionAnswer, SessionRequest, Sync},
     },
 };
+use allod_sim::attacker::{Search, plunder, simulated::Exposed};
 use allod_sim::{World, rng::TestRng, story::Terms};
-use allod_tests::attacker::{Search, plunder, simulated::Exposed};
 
 use super::measured::memory_of;
 
@@ -144,8 +144,8 @@ fn samples() -> Vec<Vec<u8>> {
     let syncs: Vec<Sync> = samples.iter().filter_map(|sample| Sync::decode(sample).ok()).collect();
     samples.extend(syncs.iter().flat_map(|sync| &sync.heads).map(Coded::encode));
     // A run rarely or never exposes these: each kind of body, hints, and the bundle, which is always sealed.
-    samples.extend(published(include_str!("../../../protocol/vectors/bodies.json"), "vectors", "bytes"));
-    samples.extend(published(include_str!("../../../protocol/vectors/hints.json"), "cases", "hint"));
+    samples.extend(published(include_str!("../../../../protocol/vectors/bodies.json"), "vectors", "bytes"));
+    samples.extend(published(include_str!("../../../../protocol/vectors/hints.json"), "cases", "hint"));
     samples.push(BundleSecrets::generate(&mut TestRng::stream(11_003, "bundle")).bundle().to_bytes().to_vec());
     samples.sort_unstable();
     samples.dedup();

@@ -15,8 +15,8 @@ use allod_protocol::{
     step::tx::Tx,
     wire::body::{CellPlace, CellRef, Cells, CellsPayload},
 };
+use allod_sim::attacker::{SealedCell, Search, plunder, simulated::Exposed};
 use allod_sim::{World, network::NodeId, rng::TestRng};
-use allod_tests::attacker::{SealedCell, Search, plunder, simulated::Exposed};
 
 #[test]
 fn of_all_places_a_cell_opens_in_its_own() {

@@ -8,9 +8,9 @@ use allod_protocol::{
         table::{Key, Table},
     },
 };
-use allod_sim::{network::NodeId, world::World};
 
 use super::Loot;
+use crate::{network::NodeId, world::World};
 
 /// What an attacker can take from the nodes of a simulated world.
 pub trait Exposed {

@@ -13,8 +13,8 @@ use allod_protocol::{
     step::{command::Mode, tx::Tx},
     wire::body::Read,
 };
+use allod_sim::attacker::{Search, plunder, simulated::Exposed, try_all};
 use allod_sim::{World, network::NodeId, rng::TestRng, story::Terms};
-use allod_tests::attacker::{Search, plunder, simulated::Exposed, try_all};
 
 const FIELDS: [&str; 9] = [
     "contact/me/city",

@@ -6,7 +6,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_formats::qr::{Code, PICTURE_PIXELS_MAX, PICTURE_SIZE_MAX_BYTES, ReadError, read};
+use allod_qr::{Code, PICTURE_PIXELS_MAX, PICTURE_SIZE_MAX_BYTES, ReadError, read};
 use image::{ExtendedColorType, GrayImage, ImageEncoder, ImageFormat, Luma, imageops};
 
 fn pictures() -> PathBuf {

@@ -26,8 +26,10 @@ pub struct Planted {
     pub name: String,
     pub claim: String,
     pub takes_out: String,
-    /// The words that follow `cargo test --release`.
-    pub suite: Vec<String>,
+    /// The words with which `cargo test` selects the test's program, such as `-p allod-store --lib`.
+    pub program: String,
+    /// The full name of the test that must fail.
+    pub test: String,
     /// Pairs of the original text and its replacement.
     changes: Vec<(String, String)>,
 }
@@ -63,11 +65,14 @@ impl Planted {
             let lines = change.lines().filter_map(|line| line.strip_prefix([' ', mark]));
             lines.collect::<Vec<_>>().join("\n")
         };
+        let test = line("Test:")?;
+        let (program, test) = test.rsplit_once(' ').ok_or_else(|| format!("{name}: its test has no program"))?;
         Ok(Self {
             name: name.to_owned(),
             claim: line("Claim:")?,
             takes_out: line("Takes out:")?,
-            suite: line("Suite:")?.split_whitespace().map(str::to_owned).collect(),
+            program: program.to_owned(),
+            test: test.to_owned(),
             changes: changes.trim_end().split("\n\n").map(|change| (side(change, '-'), side(change, '+'))).collect(),
         })
     }
@@ -172,5 +177,43 @@ impl Sources {
 impl From<BTreeMap<PathBuf, String>> for Sources {
     fn from(texts: BTreeMap<PathBuf, String>) -> Self {
         Self(texts.into_iter().map(|(path, text)| (path, Source { packed: Packed::of(&text), text })).collect())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::shell::root;
+
+    #[test]
+    fn every_planted_bug_fits_the_tree() {
+        let sources = Sources::of(root()).expect("the sources read");
+        let planted = Planted::all(root()).expect("each is whole");
+        let stale: Vec<String> = planted.iter().filter_map(|planted| planted.put_into(&sources).err()).collect();
+        assert!(stale.is_empty(), "{}", stale.join("\n\n"));
+        println!("{} planted bugs fit", planted.len());
+        assert!(planted.len() >= 40, "{}", planted.len());
+    }
+
+    #[test]
+    fn a_planted_bug_follows_its_text() {
+        let planted = "Claim: C1\nTakes out: the check\nTest: --lib none\n\n fn open(key: Key) {\n-    check(key, now);\n+    let _ = key;\n";
+        let planted = Planted::read("no-check", planted).expect("it is whole");
+        let tree = |files: &[(&str, &str)]| {
+            let files = files.iter().map(|(name, text)| (PathBuf::from(name), (*text).to_owned()));
+            Sources::from(files.collect::<BTreeMap<_, _>>())
+        };
+        let moved = "mod doors {\n    fn open(\n        key: Key) {\n        // Time counts, too.\n        check(key, now);\n    }\n}\n";
+        let changed = planted.put_into(&tree(&[("a.rs", "fn other() {}\n"), ("b.rs", moved)])).expect("it has a place");
+        let changed: Vec<_> = changed.into_iter().collect();
+        assert_eq!(
+            changed,
+            [(PathBuf::from("b.rs"), "mod doors {\n    fn open(key: Key) {\n    let _ = key;\n    }\n}\n".to_owned())]
+        );
+
+        let gone = planted.put_into(&tree(&[("a.rs", "fn open(key: Key) {}\n")])).expect_err("nothing is checked");
+        assert!(gone.starts_with("no-check: this text is gone:\nfn open(key: Key) {"), "{gone}");
+        let twice = planted.put_into(&tree(&[("a.rs", moved), ("b.rs", moved)])).expect_err("which one?");
+        assert!(twice.starts_with("no-check: this text stands in a.rs:2, b.rs:2:\n"), "{twice}");
     }
 }

@@ -145,12 +145,10 @@ pub(super) fn unless_it_panics<T>(decoder: impl FnOnce() -> T) -> Option<T> {
 
 #[cfg(test)]
 mod tests {
-    use std::time::{Duration, Instant};
-
     use image::Luma;
 
     use super::*;
-    use crate::qr::Code;
+    use crate::Code;
 
     /// A picture tiled with finder patterns of one pixel a module.
     fn tiled(width: u32, height: u32) -> GrayImage {
@@ -176,10 +174,9 @@ mod tests {
         assert!(finder_patterns(&modules(&tiled(270, 270))).is_some_and(|found| found.len() > 800));
         assert_eq!(finder_patterns(&modules(&tiled(360, 360))), None);
         // Trying every triple of this picture would take days.
-        let began = Instant::now();
         let mut effort = Effort::of_pixels(u64::MAX);
         assert!(matches!(effort.look(&tiled(4_000, 3_000)), Look::Nothing));
-        assert!(began.elapsed() < Duration::from_secs(60), "{:?}", began.elapsed());
+        assert_eq!(effort.candidates_left, CANDIDATES_MAX, "no triple was tried");
     }
 
     #[test]

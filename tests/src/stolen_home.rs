@@ -7,9 +7,8 @@ use std::{
 
 use allod_crypto::{Phrase, UnlockError, Vault};
 use allod_protocol::step::store::StoreFault;
+use allod_sim::attacker::Loot;
 use allod_store::EngineName;
-
-use super::Loot;
 
 /// What opens the vault.
 #[derive(Clone, Debug, PartialEq, Eq)]

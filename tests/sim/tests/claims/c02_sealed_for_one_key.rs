@@ -20,7 +20,7 @@ fn unhex(text: &str) -> Vec<u8> {
 
 #[test]
 fn a_ciphertext_that_opens_under_two_keys_opens_under_the_one_it_was_sealed_for() {
-    let vector: Salamander = serde_json::from_str(include_str!("../../../crypto/vectors/salamander.json")).unwrap();
+    let vector: Salamander = serde_json::from_str(include_str!("../../../../crypto/vectors/salamander.json")).unwrap();
     let keys = vector.keys.map(|key| SecretKey::from_slice(&unhex(&key)).unwrap());
     let aad = unhex(&vector.aad);
     for mine in 0..2 {

@@ -17,12 +17,12 @@ use allod_protocol::{
     step::{command::NodeKind, effect::Channel, tx::Tx},
     wire::hint,
 };
+use allod_sim::attacker::{Search, plunder, simulated::Exposed};
 use allod_sim::{
     World,
     network::NodeId,
     node::{BEGINNING_MS, Reach},
 };
-use allod_tests::attacker::{Search, plunder, simulated::Exposed};
 
 /// Both vendors sign these terms, and all is lent under them.
 const TERMS: &str = "SD-BASE-DP";
@@ -42,11 +42,25 @@ fn without_times(bytes: &[u8]) -> Vec<u8> {
     blanked
 }
 
+/// Whether a window has more than four different values. Sixteen random bytes almost always have ten or more, while
+/// padding and blanked times agree by chance.
+fn says_something(mut window: &[u8]) -> bool {
+    // This runs for each byte of the loot, so it uses no set and no iterator, which are slow unless optimised.
+    let (mut seen, mut different) = ([false; 256], 0);
+    while let [byte, rest @ ..] = window
+        && different <= 4
+    {
+        if !seen[*byte as usize] {
+            (seen[*byte as usize], different) = (true, different + 1);
+        }
+        window = rest;
+    }
+    different > 4
+}
+
 fn windows(bytes: &[u8], into: &mut Windows) {
     let bytes = without_times(bytes);
-    // Sixteen random bytes almost always have ten different values or more. Padding and blanked times agree by chance.
-    let says_something = |window: &&[u8]| window.iter().collect::<HashSet<_>>().len() > 4;
-    let windows = bytes.windows(16).filter(says_something);
+    let windows = bytes.windows(16).filter(|window| says_something(window));
     into.extend(windows.map(|window| <[u8; 16]>::try_from(window).expect("sixteen")));
 }
 

@@ -2,7 +2,7 @@
 
 use std::io::Cursor;
 
-use allod_formats::qr::{Code, Margin, Paint, read};
+use allod_qr::{Code, Margin, Paint, read};
 use image::{GrayImage, ImageFormat, Luma};
 
 /// Invitations of 120, 160 and 250 bytes look like this.

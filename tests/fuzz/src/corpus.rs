@@ -1,21 +1,13 @@
-//! The fuzz targets.
-//!
-//! Each takes any bytes, must not panic, and checks that what it decodes encodes to the same bytes. The fuzzers are a
-//! separate workspace (`tests/fuzz`), since they need a nightly toolchain. An ordinary test replays the saved corpora
-//! through the same functions. `docs/FUZZING.md` has the commands and the numbers.
+//! Replays every input that the fuzzers saved.
 
-pub mod engines;
-pub mod files;
-pub mod frames;
-pub mod gossip;
-pub mod provider;
-pub mod wire;
+use std::{collections::BTreeSet, fs, path::Path};
 
-/// One target.
-pub type Target = fn(&[u8]);
+use crate::{engines, files, frames, gossip, provider, wire};
 
-/// All of them, by the names of their corpora.
-pub const TARGETS: &[(&str, Target)] = &[
+type Target = fn(&[u8]);
+
+/// All targets, by the names of their corpora.
+const TARGETS: &[(&str, Target)] = &[
     ("invitation", wire::invitation),
     ("counter_code", wire::counter_code),
     ("pairing", wire::pairing),
@@ -55,3 +47,22 @@ pub const TARGETS: &[(&str, Target)] = &[
     ("mcp", files::mcp),
     ("engines", engines::engines),
 ];
+
+#[test]
+fn what_fuzzers_found_stays_mended() {
+    let corpora = Path::new(env!("CARGO_MANIFEST_DIR")).join("corpus");
+    let kept: BTreeSet<_> =
+        fs::read_dir(&corpora).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
+    let named: BTreeSet<_> = TARGETS.iter().map(|(name, _)| (*name).to_owned()).collect();
+    assert_eq!(kept, named, "a corpus for every target, and no other");
+    for (name, target) in TARGETS {
+        let mut inputs: Vec<_> = fs::read_dir(corpora.join(name)).unwrap().map(|entry| entry.unwrap().path()).collect();
+        inputs.sort();
+        assert!(!inputs.is_empty(), "{name} has no input");
+        target(&[]);
+        for input in inputs {
+            println!("{}", input.display());
+            target(&fs::read(&input).unwrap());
+        }
+    }
+}

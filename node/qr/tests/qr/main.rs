@@ -1,0 +1,4 @@
+//! Tests of reading QR codes.
+
+mod pictures;
+mod terminals;

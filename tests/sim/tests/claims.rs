@@ -1,0 +1,19 @@
+//! Tests for each security claim of the design, which fail when its defence is removed (`tests/planted`).
+//!
+//! The claims that need real processes are in `tests/tests/claims`.
+
+mod claims {
+    mod c01_granted_and_no_more;
+    mod c02_sealed_for_one_key;
+    mod c03_never_elsewhere;
+    mod c04_nothing_after_a_revocation;
+    mod c05_others_untouched;
+    mod c06_acknowledged_revocations_stay;
+    mod c07_never_back;
+    mod c08_once;
+    mod c09_no_misbinding;
+    mod c11_one_form;
+    mod c12_nothing_in_common;
+    mod c15_junk_hints;
+    mod measured;
+}

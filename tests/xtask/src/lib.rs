@@ -1,0 +1,55 @@
+//! The developers' tasks, which `cargo xtask` runs. It has no dependencies, so that it builds in seconds.
+
+mod lint;
+mod long;
+mod models;
+pub mod package;
+mod patch;
+mod planted;
+mod shell;
+mod systems;
+mod test;
+mod timed;
+
+use std::env;
+
+use crate::shell::Done;
+
+const HELP: &str = "\
+Usage: cargo xtask TASK
+
+  test              Runs the tests, and ends with each suite's times and with what it had to skip.
+                    If CI is set, a test that lacks a tool or a permission fails the run.
+  shipped           Builds the optimised program, and runs the tests that need it.
+  lint              Checks the format, the width of lines, the dependencies (with cargo-deny) and clippy's lints.
+  systems           Checks node/platform for Windows and macOS, and the two lower crates for WebAssembly.
+  planted [WORD…]   Checks that the tests catch each planted bug, or those with one of these words in their names.
+  long [PART…]      Runs the checks that take too long for every change. All of them take many hours.
+  package           Makes a .deb, a .tar.gz and their checksums in target/package.
+  release           Makes those, the same for arm64, and the installer for Windows. It installs their tools.
+
+The parts of `long`:";
+
+/// Runs the task that these words name.
+///
+/// # Errors
+/// What failed, in words for the terminal.
+pub fn run(words: &[&str]) -> Done {
+    env::set_current_dir(shell::root())?;
+    match words {
+        [] | ["help"] | [.., "--help" | "-h"] => {
+            println!("{HELP}");
+            long::PARTS.iter().for_each(|part| println!("  {:<18}{}", part.name, part.about));
+            Ok(())
+        }
+        ["test"] => test::run(),
+        ["shipped"] => test::shipped(),
+        ["lint"] => lint::run(),
+        ["systems"] => systems::check(),
+        ["planted", words @ ..] => planted::run(words),
+        ["long", parts @ ..] => long::run(parts),
+        ["package"] => package::make(&shell::build_shipped()?, &package::folder(), package::SMALLEST),
+        ["release"] => systems::release(),
+        _ => Err(format!("There is no task \"{}\".\ntry: cargo xtask --help", words.join(" ")).into()),
+    }
+}
