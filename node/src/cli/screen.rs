@@ -83,7 +83,7 @@ impl Table {
 
     /// Adds a row. Its cells are stripped of what could move a cursor.
     pub fn row<const N: usize>(&mut self, cells: [String; N]) {
-        debug_assert_eq!(N, self.headers.len());
+        assert_eq!(N, self.headers.len(), "a row has a cell for each header");
         self.rows.push(cells.iter().map(|cell| plain(cell)).collect());
     }
 

@@ -18,7 +18,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{Link, OutboundId, RelationshipId},
-        limits::{HEAD_ASKED_EVERY, MESSAGE_MAX_BYTES, USED_REPORTS_AT_ONCE},
+        limits::{HEAD_ASKED_EVERY, USED_REPORTS_AT_ONCE},
         time::Timestamp,
     },
     peer::{incarnation::Incarnation, log, relationship::Relationship},
@@ -483,7 +483,8 @@ impl Sessions {
             sync.encode()
         };
         let plain = allod_crypto::Zeroizing::new(plain);
-        debug_assert!(plain.len() <= MESSAGE_MAX_BYTES, "a sync message of {} bytes", plain.len());
+        #[cfg(test)]
+        assert!(plain.len() <= crate::model::limits::MESSAGE_MAX_BYTES, "a sync message of {} bytes", plain.len());
         let message = match answers {
             Some(counter) => {
                 let sealed = session.keys.seal_message(counter, MessageKind::Answer, &plain, &mut *tx.rng);

@@ -105,7 +105,8 @@ impl Batch {
 
     /// Stores `value` under `key`.
     pub fn put(&mut self, key: Vec<u8>, value: Vec<u8>) {
-        debug_assert!(key.len() <= KEY_MAX_BYTES, "a key of {} bytes", key.len());
+        #[cfg(test)]
+        assert!(key.len() <= KEY_MAX_BYTES, "a key of {} bytes", key.len());
         self.size_bytes += key.len() + value.len();
         self.writes.insert(key, Some(value));
     }

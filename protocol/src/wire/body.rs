@@ -486,7 +486,8 @@ impl CellPlace<'_> {
 
     /// The same, from the selector's text in one or more pieces.
     pub(crate) fn aad_of(&self, selector: &[&[u8]]) -> Vec<u8> {
-        debug_assert_eq!(selector.concat(), self.selector.text().as_bytes(), "it is this selector's");
+        #[cfg(test)]
+        assert_eq!(selector.concat(), self.selector.text().as_bytes(), "it is this selector's");
         let record = self.record.map_or([0; 16], |record| *record.as_bytes());
         Aad::new(b"cell")
             .hash(self.relationship)

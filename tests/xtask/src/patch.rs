@@ -28,7 +28,7 @@ pub struct Planted {
     pub takes_out: String,
     /// The words with which `cargo test` selects the test's program, such as `-p allod-store --lib`.
     pub program: String,
-    /// The full name of the test that must fail.
+    /// The name of the test that must fail, without its modules.
     pub test: String,
     /// Pairs of the original text and its replacement.
     changes: Vec<(String, String)>,

@@ -32,6 +32,14 @@ allod-node.workspace = true
 allod-tests.workspace = true
 "#;
 
+/// Most bugs are planted in the engine, and one test is too short to repay its optimisation.
+const SETTINGS: &str = r#"
+[profile.dev.package.allod-protocol]
+opt-level = 0
+codegen-units = 256
+incremental = true
+"#;
+
 /// How a test ended.
 enum Verdict {
     Passed,
@@ -45,10 +53,11 @@ struct Scratch {
     target: PathBuf,
 }
 
-/// Plants the bugs that have one of these words in their names, or all if there is none.
+/// Plants the bugs that have one of these words in their names or test programs, or all if there is none.
 pub fn run(words: &[&str]) -> Done {
     let mut bugs = Planted::all(root())?;
-    bugs.retain(|bug| words.is_empty() || words.iter().any(|word| bug.name.contains(word)));
+    let is_named = |bug: &Planted| words.iter().any(|word| bug.name.contains(word) || bug.program.contains(word));
+    bugs.retain(|bug| words.is_empty() || is_named(bug));
     if bugs.is_empty() {
         return Err("No planted bug has such a name.\ntry: ls tests/planted".into());
     }
@@ -60,6 +69,7 @@ pub fn run(words: &[&str]) -> Done {
     // Bugs of one file and one test program follow each other, so that each build has little to redo.
     changes.sort_by_key(|(bug, files)| (&bug.program, files.keys().next().cloned()));
     for (program, test) in BTreeSet::from_iter(bugs.iter().map(|bug| (&bug.program, &bug.test))) {
+        println!("without a bug: {test}");
         if let Verdict::Failed(why) = scratch.test(program, test)? {
             return Err(format!("{test} fails without any bug: {why}").into());
         }
@@ -98,6 +108,8 @@ impl Scratch {
                 fs::remove_file(file)?;
             }
         }
+        let settings = scratch.tree.join(".cargo/config.toml");
+        fs::write(&settings, fs::read_to_string(&settings)? + SETTINGS)?;
         let manifest = fs::read_to_string(scratch.tree.join("Cargo.toml"))?;
         fs::write(scratch.tree.join("Cargo.toml"), manifest.replacen("members = [", "members = [\"everything\",", 1))?;
         fs::create_dir_all(scratch.tree.join("everything/src"))?;
@@ -152,6 +164,6 @@ impl Scratch {
 
     fn inside<'a>(&self, command: &'a mut Command) -> &'a mut Command {
         command.current_dir(&self.tree).env("CARGO_TARGET_DIR", &self.target).env("RUST_BACKTRACE", "0");
-        command.env_remove("ALLOD_BIN").stdin(Stdio::null())
+        command.env_remove("ALLOD_BIN").env_remove("CARGO_INCREMENTAL").stdin(Stdio::null())
     }
 }
