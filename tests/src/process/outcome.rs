@@ -10,8 +10,9 @@ use std::{
 
 use serde_json::Value;
 
-/// No command of the program takes longer, however busy the machine is.
-const LONGEST: Duration = Duration::from_secs(90);
+/// A command that takes longer hangs. An import of hostile files uses up each reader's processor time, half a minute in
+/// all, and beside the other suites it gets a sixth of a core.
+const LONGEST: Duration = Duration::from_secs(400);
 
 /// How a command ended.
 #[derive(Clone, Debug)]
