@@ -29,7 +29,7 @@ edition = "2024"
 
 [dependencies]
 allod-node.workspace = true
-allod-tests.workspace = true
+allod-tests.path = "../tests"
 "#;
 
 /// Most bugs are planted in the engine, and one test is too short to repay its optimisation.
