@@ -10,8 +10,8 @@ use std::{
 
 use serde_json::Value;
 
-/// A command that takes longer hangs. An import of hostile files uses up each reader's processor time, half a minute in
-/// all, and beside the other suites it gets a sixth of a core.
+/// A command that takes longer is taken to hang. An import of hostile files can use up each reader's processor time,
+/// which took over 90 seconds beside the other suites.
 const LONGEST: Duration = Duration::from_secs(400);
 
 /// How a command ended.
