@@ -33,6 +33,11 @@ impl Phrase {
         Phrase(SecretKey::random(rng))
     }
 
+    /// Five random words for a person to use as a passphrase, which hold 55 bits.
+    pub fn suggest_passphrase(rng: &mut dyn CryptoRng) -> String {
+        Self::random(rng).words()[..5].join(" ")
+    }
+
     pub(crate) fn from_root(root: &[u8; 32]) -> Phrase {
         Phrase(SecretKey::from_bytes(*root))
     }

@@ -26,6 +26,7 @@ page-serve-values = What { $peer } lends you
 page-serve-values-only = Use it only for this: <b>{ $purpose }</b>.
 page-serve-values-none = Nothing can be read for this now, so no use was counted.
 page-serve-values-counted = This counted as one use, and { $peer } is told of it. Allod can’t take back what you copy from here: you must drop that yourself when the loan ends.
+page-serve-values-as-of = Lent once ({ $day }), without later changes: { $things }.
 page-serve-values-cut = They lend more than this screen can show.
 page-serve-values-live = Not shown, because you have no copy: { $things }.
 page-serve-ended = No longer lent

@@ -26,6 +26,7 @@ page-serve-values = Ce que vous prête { $peer }
 page-serve-values-only = À n’utiliser que pour ceci : <b>{ $purpose }</b>.
 page-serve-values-none = Rien n’est lisible pour cet usage en ce moment. Aucune utilisation n’a été comptée.
 page-serve-values-counted = Cela compte pour une utilisation, et { $peer } le saura. Allod ne peut pas reprendre ce que vous recopiez d’ici : à la fin du prêt, ce sera à vous de le supprimer.
+page-serve-values-as-of = Prêt sans suivi des changements ({ $day }) : { $things }.
 page-serve-values-cut = Ce client prête plus que cet écran ne peut montrer.
 page-serve-values-live = N’apparaît pas ici, faute de copie chez vous : { $things }.
 page-serve-ended = Ce qui n’est plus prêté

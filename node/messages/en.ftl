@@ -123,6 +123,8 @@ node-bad-passphrase = { $fault ->
    *[lines] A passphrase is a single line.
  }
     .try = a sentence that you can remember
+node-weak-passphrase = That passphrase is too easy to guess. Use at least ten characters, ideally several words, and no common password.
+    .try = a sentence of your own, or these random words: { $suggestion }
 node-no-passphrase-set = You have not set a passphrase.
     .try = allod passphrase
 node-clock-before-1970 = The clock of this computer shows a time before 1970, so Allod cannot run.
@@ -313,7 +315,6 @@ ask-passphrase = Passphrase for your data in { $home }:{" "}
 ask-new-passphrase = New passphrase:{" "}
 ask-passphrase-again = Type it again:{" "}
 ask-phrase = Your 24 words:{" "}
-passphrase-weak = That passphrase is easy to guess. A sentence of several words is safer: allod passphrase
 passphrase-file-open = Others on this computer can read the passphrase: { HIDE($bare-path) }
 
 ## Naming things.

@@ -124,6 +124,8 @@ node-bad-passphrase = { $fault ->
    *[lines] Une phrase de passe tient sur une seule ligne.
  }
     .try = une phrase dont vous vous souviendrez
+node-weak-passphrase = Cette phrase de passe est trop facile à deviner. Il faut au moins dix caractères, de préférence plusieurs mots, et pas un mot de passe courant.
+    .try = une phrase à vous, ou ces mots tirés au hasard : { $suggestion }
 node-no-passphrase-set = Vous n’avez pas de phrase de passe.
     .try = allod passphrase
 node-clock-before-1970 = L’horloge de cet ordinateur indique une date d’avant 1970 ; Allod ne peut pas fonctionner ainsi.
@@ -314,7 +316,6 @@ ask-passphrase = Phrase de passe de vos données dans { $home } :{" "}
 ask-new-passphrase = Nouvelle phrase de passe :{" "}
 ask-passphrase-again = Retapez-la :{" "}
 ask-phrase = Vos 24 mots :{" "}
-passphrase-weak = Cette phrase de passe est facile à deviner. Une phrase de plusieurs mots est plus sûre : allod passphrase
 passphrase-file-open = D’autres utilisateurs de cet ordinateur peuvent lire la phrase de passe : { HIDE($bare-path) }
 
 ## Nommer les informations.

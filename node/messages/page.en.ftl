@@ -73,6 +73,7 @@ page-kind-account = Accounts
 page-kind-measurement = Measurements
 page-kind-request = Your letters
 page-kind-answer_file = Answers from companies
+page-kind-answer = Computed answers
 page-kind-intent = Wishes
 
 page-for-RequestedServiceProvision = to provide what you asked for
@@ -155,7 +156,8 @@ page-asks-title = { $count ->
 page-who-has-what = Who has what
 page-companies-none = You lend nothing.
 page-all-companies = All { $count } companies
-page-moving = Moving? <a href="/move">Change your address once</a>, and each company that has it gets the new one.
+page-moving = Moving? <a href="/move">Change your address once</a>, and each company that you keep up to date gets the new one.
+page-address-as-lent = Address when you lent it
 page-begin-title = Welcome{ $named ->
         [0] {""}
        *[other] , { $name }
@@ -676,7 +678,7 @@ page-moved-waits = waiting
 page-moved-away = It can’t be reached { $since }. It gets your new address only if it can be reached again while this computer is on.
 
 page-settings-well = All is well
-page-settings-copy-first = All is well, but save a copy
+page-settings-copy-first = You have no recent backup
 page-settings-doing = How Allod is doing
 page-settings-runs = Allod runs on this computer
 page-settings-companies = Companies that can be reached now
@@ -705,10 +707,12 @@ page-passphrase-now = Current passphrase
 page-passphrase-new = New passphrase
 page-passphrase-again = Type it again
 page-passphrase-none = The passphrase is empty.
+page-passphrase-weak = That passphrase is too easy to guess. Use at least ten characters, ideally several words, and no common password.
+page-passphrase-suggestion = Need an idea? These random words make a good one:
 page-passphrase-differs = The two are not the same. Type them once more.
 page-passphrase-changed = Your passphrase is changed.
 page-words-word = Your 24 words
-page-words-what = They open Allod when you forget the passphrase or lose this computer. Keep the paper where you keep your passport.
+page-words-what = They open Allod if you forget the passphrase. If you lose this computer, you also need a backup. Keep the paper where you keep your passport.
 page-words-check = Check that you still have them
 page-words-right = All 24 words are right.
 page-lock-what = This page closes itself after 30 minutes; Allod keeps running. If you lock Allod, companies can’t reach you until you open it again.
@@ -785,7 +789,7 @@ page-notice-no-answer = There is no answer yet.
 page-notice-ends = A loan to { $peer } ends on { $day }
 page-notice-ends-then = You don’t have to do anything. You may be asked again.
 page-first-words = Write these 24 words on paper
-page-first-words-why = They open Allod when you forget your passphrase or lose this computer.
+page-first-words-why = They open Allod if you forget your passphrase. They hold none of your data: if you lose this computer, you also need a backup.
 page-first-words-once = You can’t see them again later
 page-first-words-care = Allod shows them until you have typed three of them back, then it forgets them. Whoever reads them can open all that you have here, so don’t photograph them or send them by email.
 page-first-words-done = I wrote them down

@@ -73,6 +73,7 @@ page-kind-account = Comptes
 page-kind-measurement = Mesures
 page-kind-request = Vos lettres
 page-kind-answer_file = Réponses des entreprises
+page-kind-answer = Réponses calculées
 page-kind-intent = Souhaits
 
 page-for-RequestedServiceProvision = pour vous fournir ce que vous avez demandé
@@ -154,7 +155,8 @@ page-asks-title = { $count ->
 page-who-has-what = Qui a quoi
 page-companies-none = Vous ne prêtez rien.
 page-all-companies = Les { $count } entreprises
-page-moving = Vous déménagez ? <a href="/move">Changez d’adresse une seule fois</a> : chaque entreprise qui l’a reçoit la nouvelle.
+page-moving = Vous déménagez ? <a href="/move">Changez d’adresse une seule fois</a> : chaque entreprise que vous tenez à jour reçoit la nouvelle.
+page-address-as-lent = Adresse au moment du prêt
 page-begin-title = Bienvenue{ $named ->
         [0] {""}
        *[other] {" "}{ $name }
@@ -672,7 +674,7 @@ page-moved-waits = en attente
 page-moved-away = Injoignable { $since }. Elle ne recevra votre nouvelle adresse que si elle redevient joignable pendant que cet ordinateur est allumé.
 
 page-settings-well = Tout va bien
-page-settings-copy-first = Tout va bien, mais enregistrez une copie
+page-settings-copy-first = Vous n’avez pas de sauvegarde récente
 page-settings-doing = Comment va Allod
 page-settings-runs = Allod tourne sur cet ordinateur
 page-settings-companies = Entreprises joignables maintenant
@@ -701,10 +703,12 @@ page-passphrase-now = Phrase de passe actuelle
 page-passphrase-new = Nouvelle phrase de passe
 page-passphrase-again = Retapez-la
 page-passphrase-none = La phrase de passe est vide.
+page-passphrase-weak = Cette phrase de passe est trop facile à deviner. Il faut au moins dix caractères, de préférence plusieurs mots, et pas un mot de passe courant.
+page-passphrase-suggestion = Besoin d’une idée ? Ces mots anglais tirés au hasard conviennent :
 page-passphrase-differs = Les deux ne sont pas les mêmes. Tapez-les encore une fois.
 page-passphrase-changed = Votre phrase de passe est changée.
 page-words-word = Vos 24 mots
-page-words-what = Ils ouvrent Allod si vous oubliez la phrase de passe ou perdez cet ordinateur. Gardez le papier là où vous gardez votre passeport.
+page-words-what = Ils ouvrent Allod si vous oubliez la phrase de passe. Si vous perdez cet ordinateur, il vous faudra aussi une sauvegarde. Gardez le papier là où vous gardez votre passeport.
 page-words-check = Vérifier que vous les avez toujours
 page-words-right = Les 24 mots sont justes.
 page-lock-what = Cette page se ferme au bout de 30 minutes ; Allod continue. Si vous verrouillez Allod, les entreprises ne peuvent pas vous joindre tant que vous ne l’ouvrez pas.
@@ -781,7 +785,7 @@ page-notice-no-answer = Pas encore de réponse.
 page-notice-ends = Un prêt à { $peer } se termine le { $day }
 page-notice-ends-then = Vous n’avez rien à faire. Vous recevrez peut-être une nouvelle demande.
 page-first-words = Recopiez ces 24 mots sur papier
-page-first-words-why = Ils ouvrent Allod si vous oubliez votre phrase de passe ou perdez cet ordinateur. Ils sont en anglais, lettre pour lettre.
+page-first-words-why = Ils ouvrent Allod si vous oubliez votre phrase de passe. Ils ne contiennent pas vos données : si vous perdez cet ordinateur, il vous faudra aussi une sauvegarde. Ils sont en anglais, lettre pour lettre.
 page-first-words-once = Vous ne pourrez pas les revoir
 page-first-words-care = Allod les montre jusqu’à ce que vous en ayez retapé trois, puis il les oublie. Qui les lit peut ouvrir tout ce que vous avez ici : ni photo, ni e-mail.
 page-first-words-done = Je les ai recopiés

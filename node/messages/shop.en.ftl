@@ -13,7 +13,7 @@ page-place-downloads = Downloads
 page-first-who = Who is this Allod for?
 page-first-who-person-how = You keep your own data, lend it to companies, and take it back.
 page-first-who-person-do = For myself
-page-first-who-company-how = Your customers lend you their details and keep them up to date. Other computers can reach this one, so that customers can connect.
+page-first-who-company-how = Your customers lend you their details and keep them up to date. They must be able to reach this computer, at a public address or through a market.
 page-first-who-company-do = For a shop or company
 page-first-who-final = This can’t be changed once Allod is set up.
 page-first-step-shop = Step { $number } of 4
@@ -21,13 +21,15 @@ page-first-name-shop = What is your company called?
 page-first-your-name-shop = The company’s name
 page-first-name-where-shop = As it stands on your sign and your invoices. Customers see it when they connect.
 page-first-check-right-shop = <span class="best">All three are right.</span> Keep the paper with the company’s most important documents.
-page-words-what-shop = They open Allod when you forget the passphrase or lose this computer. Keep the paper with the company’s most important documents.
+page-words-what-shop = They open Allod if you forget the passphrase. If you lose this computer, you also need a backup. Keep the paper with the company’s most important documents.
 page-restart-what-shop = Allod stays locked until you type your passphrase. Until then customers can’t reach you, and what they change or take back has to wait.
 page-lock-what-shop = This page closes itself after 30 minutes; Allod keeps running. If you lock Allod, customers can’t reach you until you open it again.
 page-locked-lead-shop = Your data is closed, and customers can’t reach you until you open it.
 page-notice-locked-shop = Customers can’t reach you until you open it.
 page-trouble-away-shop = The customer can’t be reached now
 
+page-settings-out-of-reach = Customers outside your network can’t reach you
+page-settings-nearby-only = only on your own network
 page-settings-companies-shop = Other computers can reach it
 page-settings-firm = Your company
 page-settings-firm-terms = Terms

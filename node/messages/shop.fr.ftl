@@ -13,7 +13,7 @@ page-place-downloads = Téléchargements
 page-first-who = Pour qui est cet Allod ?
 page-first-who-person-how = Vous gardez vos données, vous les prêtez à des entreprises et vous les reprenez.
 page-first-who-person-do = Pour moi
-page-first-who-company-how = Vos clients vous prêtent leurs coordonnées et les tiennent à jour. D’autres ordinateurs peuvent joindre celui-ci, pour que vos clients s’y relient.
+page-first-who-company-how = Vos clients vous prêtent leurs coordonnées et les tiennent à jour. Ils doivent pouvoir joindre cet ordinateur, à une adresse publique ou par un marché.
 page-first-who-company-do = Pour un commerce ou une entreprise
 page-first-who-final = Ce choix ne se change plus une fois Allod installé.
 page-first-step-shop = Étape { $number } sur 4
@@ -21,13 +21,15 @@ page-first-name-shop = Comment s’appelle votre entreprise ?
 page-first-your-name-shop = Le nom de l’entreprise
 page-first-name-where-shop = Comme sur votre enseigne et vos factures. Vos clients le voient quand ils se relient à vous.
 page-first-check-right-shop = <span class="best">Les trois sont justes.</span> Rangez le papier avec les documents importants de l’entreprise.
-page-words-what-shop = Ils ouvrent Allod si vous oubliez la phrase de passe ou perdez cet ordinateur. Rangez le papier avec les documents importants de l’entreprise.
+page-words-what-shop = Ils ouvrent Allod si vous oubliez la phrase de passe. Si vous perdez cet ordinateur, il vous faudra aussi une sauvegarde. Rangez le papier avec les documents importants de l’entreprise.
 page-restart-what-shop = Allod reste verrouillé tant que vous n’avez pas tapé votre phrase de passe. D’ici là, vos clients ne peuvent pas vous joindre, et ce qu’ils changent ou reprennent doit attendre.
 page-lock-what-shop = Cette page se ferme après 30 minutes ; Allod continue de tourner. Si vous verrouillez Allod, vos clients ne peuvent pas vous joindre tant que vous ne l’ouvrez pas.
 page-locked-lead-shop = Vos données sont fermées, et vos clients ne peuvent pas vous joindre tant que vous n’ouvrez pas Allod.
 page-notice-locked-shop = Vos clients ne peuvent pas vous joindre tant que vous ne l’ouvrez pas.
 page-trouble-away-shop = Ce client n’est pas joignable pour le moment
 
+page-settings-out-of-reach = Hors de votre réseau, vos clients ne peuvent pas vous joindre
+page-settings-nearby-only = seulement sur votre réseau
 page-settings-companies-shop = D’autres ordinateurs peuvent le joindre
 page-settings-firm = Votre entreprise
 page-settings-firm-terms = Conditions

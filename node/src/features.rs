@@ -25,6 +25,7 @@ pub mod gifts;
 pub mod grants;
 pub mod imports;
 pub mod insights;
+pub mod limits;
 pub mod log;
 pub mod mail;
 pub mod mailboxes;
@@ -38,6 +39,7 @@ pub mod payments;
 pub mod peers;
 pub mod records;
 pub mod relationships;
+pub mod review;
 pub mod rights;
 pub mod rules;
 pub mod store;
@@ -106,7 +108,8 @@ macro_rules! features {
         }
 
         pub fn routes() -> OpenApiRouter<Api> {
-            files::routes::routes().merge(mailboxes::routes::routes())$(.merge($feature::routes::routes()))+
+            let own = files::routes::routes().merge(mailboxes::routes::routes()).merge(limits::routes::routes());
+            own$(.merge($feature::routes::routes()))+
         }
     };
 }
@@ -147,4 +150,5 @@ features! {
     events,
     backup,
     backups + page,
+    review + page,
 }

@@ -19,9 +19,6 @@ use crate::{
     run::{Daemon, Parts},
 };
 
-/// A memory limit that is never reached. All tests share one process, which may exceed a node's real limit.
-pub const SHARED_MEMORY_MAX_BYTES: usize = 1 << 40;
-
 impl TestHome {
     /// The inputs for starting a daemon in this home, on loopback ports.
     pub fn parts(&self, script: &Arc<Script>, passphrase: Option<&str>) -> Parts {
@@ -41,7 +38,6 @@ impl TestHome {
             locked: false,
             standby: false,
             waits: None,
-            memory_max_bytes: SHARED_MEMORY_MAX_BYTES,
             make_opener: {
                 let script = Arc::clone(script);
                 Box::new(move |_| make_opener(&script))

@@ -127,7 +127,9 @@ fn print_ending(ending: &CliError, form: Form, lang: Lang) {
         (CliError::Interrupted | CliError::Terminated(_), Form::Text) => {
             writeln!(err, "\n{}", Messages::of(lang).word("interrupted"))
         }
-        (CliError::Failed(failure), Form::Json) => writeln!(err, "{}", failure.json()),
+        (CliError::Failed(failure), Form::Json) => {
+            writeln!(err, "{}", allod_formats::text::plain_json(&failure.json().to_string()))
+        }
         (CliError::Failed(failure), Form::Text) => {
             let (what, attempt) = failure.two_lines(lang);
             writeln!(err, "{what}\n{}{attempt}", Messages::of(lang).word("label-try"))

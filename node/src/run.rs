@@ -145,8 +145,6 @@ pub struct Parts {
     pub waits: Option<Box<dyn FnOnce() + Send + Sync>>,
     /// The page, if it is already open for a first visit.
     pub page: Option<Page>,
-    /// While resident memory exceeds this, the network makes and accepts no connection.
-    pub memory_max_bytes: usize,
     pub make_opener: Box<dyn FnOnce(&Settings) -> MakeOpener + Send>,
 }
 
@@ -165,7 +163,6 @@ impl From<RunOptions> for Parts {
             passphrase: Ways { file: options.passphrase_file, prompt: options.prompt },
             locked: options.locked,
             page: None,
-            memory_max_bytes: network::memory_max_bytes(network::program_bytes()),
             make_opener: Box::new(engine::make_opener),
         }
     }
@@ -174,7 +171,7 @@ impl From<RunOptions> for Parts {
 impl Daemon {
     /// Starts a node, and returns when it can answer callers. After a failure nothing is left running.
     pub async fn start(parts: Parts) -> Result<Self, Failure> {
-        let Parts { home: dir, listen, announce, gateway, passphrase, locked, page, memory_max_bytes, .. } = parts;
+        let Parts { home: dir, listen, announce, gateway, passphrase, locked, page, .. } = parts;
         if init::is_half_made(&dir) {
             return Err(NodeRefusal::HomeHalfMade { home: dir.display().to_string() }.into());
         }
@@ -200,7 +197,7 @@ impl Daemon {
 
         let listen = allod_network::ports::servable(if listen.is_empty() { settings.listens() } else { listen });
         let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
-        let wanted = network_config(&settings, listen, memory_max_bytes);
+        let wanted = network_config(&settings, listen);
         let background = Background::start()
             .map_err(|error| NodeRefusal::Internal { what: format!("no threads can be started: {error}") })?;
         let (network, listen) = start_network(background.handle(), &dir, &settings, &wanted, &events_in)?;

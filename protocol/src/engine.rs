@@ -28,6 +28,7 @@ mod incoming;
 mod intake;
 mod jobs;
 mod kept;
+mod limits;
 mod links;
 mod moving;
 #[cfg(test)]
@@ -69,9 +70,11 @@ use crate::{
         invariants,
         keeper::{Keeper, REST},
         session::Sessions,
+        shares::{self, Shares},
     },
     model::{
         id::{Link, OutboundId, RelationshipId},
+        limit::Limit,
         time::{Now, Timestamp},
     },
     operations::{listing, shared},
@@ -185,6 +188,10 @@ struct Live {
     next_bucket: Option<Duration>,
     /// Until then no session is dismissed, since those in line were busy.
     dismisses_from: Duration,
+    /// What each peer has made us send in sessions through markets.
+    frame_shares: Shares,
+    /// When each of our limits was last reached, and by whom.
+    reached: BTreeMap<Limit, (Timestamp, Option<RelationshipId>)>,
     /// `None` until the counts are first needed.
     census: Option<Census>,
 }
@@ -245,6 +252,8 @@ impl Engine {
             next_rekey: now.running + rekey::LOOK_EVERY,
             next_bucket: None,
             dismisses_from: Duration::ZERO,
+            frame_shares: Shares::new(shares::FRAMES),
+            reached: BTreeMap::new(),
             census: None,
         };
         let mut engine = Self { vault, live };
@@ -303,15 +312,18 @@ impl Engine {
         view: &dyn View,
     ) -> Result<Option<Vec<u8>>, StoreFault> {
         let mut tx = Tx::new(view, &self.vault, rng, now);
-        match message {
-            Message::Bytes(bytes) => Ok(Some(bytes)),
-            Message::Sync { session, outbound_id } => {
-                self.live.sessions.message(&mut tx, session, None, Some(outbound_id))
-            }
-            Message::SyncAnswer { session, counter } => {
-                self.live.sessions.message(&mut tx, session, Some(counter), None)
-            }
+        let (session, answers, outbound_id) = match message {
+            Message::Bytes(bytes) => return Ok(Some(bytes)),
+            Message::Sync { session, outbound_id } => (session, None, Some(outbound_id)),
+            Message::SyncAnswer { session, counter } => (session, Some(counter), None),
+        };
+        let bytes = self.live.sessions.message(&mut tx, session, answers, outbound_id)?;
+        if let Some(bytes) = bytes.as_ref().filter(|_| session.link.is_through_market())
+            && let Some(peer) = self.live.sessions.peer_of(session)
+        {
+            self.live.frame_shares.charge(peer, bytes.len(), now.running);
         }
+        Ok(bytes)
     }
 
     /// How long the driver may wait for other events before it sends [`Event::Tick`]. `None` means that no tick is

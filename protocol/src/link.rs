@@ -6,3 +6,4 @@ pub mod invariants;
 pub(crate) mod keeper;
 pub(crate) mod outgoing;
 pub mod session;
+pub(crate) mod shares;

@@ -4,6 +4,7 @@ pub mod address;
 pub mod answer;
 pub mod codec;
 pub mod id;
+pub mod limit;
 pub mod limits;
 pub mod market;
 pub mod path;

@@ -7,6 +7,7 @@ pub mod import;
 pub(crate) mod listing;
 pub(crate) mod migrate_ids;
 pub mod restore;
+pub mod review;
 pub mod scan;
 pub mod shared;
 pub mod view;

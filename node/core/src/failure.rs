@@ -59,6 +59,7 @@ allod_protocol::refusals! {
     NoPassphrase { } = "node-no-passphrase", Locked;
     PassphraseFile { path: Text, detail: Text } = "node-passphrase-file", Locked;
     /// `fault` is `empty`, `long` or `lines`.
+    WeakPassphrase { suggestion: Text } = "node-weak-passphrase", Usage;
     BadPassphrase { fault: Text, most: Number } = "node-bad-passphrase", Usage;
     NoPassphraseSet { } = "node-no-passphrase-set", Conflict;
     TooLittleMemory { kib: Number } = "node-too-little-memory", Failed;

@@ -8,6 +8,7 @@
 //! get their records, leaves them out.
 
 mod books;
+mod budget;
 mod encoding;
 pub mod links;
 pub(crate) mod query;
@@ -25,16 +26,12 @@ use serde_json::Value as Json;
 
 pub use self::{books::LazyBooks, search::Found};
 use self::{
+    budget::Budgets,
     encoding::{Record, as_str},
     table::{Pages, Table},
 };
 use crate::finance::row::Row;
 
-/// The total size of the unaccepted values that are indexed, since a giver chooses how much it sends. Further records
-/// are listed by their id alone.
-const WAITING_MAX_BYTES: usize = 16 << 20;
-/// The most that a field takes besides its texts.
-const FIELD_BYTES: usize = 20;
 /// The room that is kept for encoding a record. Few are larger.
 const ENCODED_BYTES: usize = 16 << 10;
 
@@ -48,9 +45,7 @@ pub struct Index {
     are_books_stale: bool,
     /// How many records were put so far.
     revision: u64,
-    waiting_bytes: usize,
-    /// Whether values that wait for a yes were left out, because they took too much room.
-    is_incomplete: bool,
+    budgets: Budgets,
     /// Where each record is encoded. It is zeroed after each.
     encoded: Vec<u8>,
 }
@@ -63,8 +58,7 @@ impl Index {
             books: None,
             are_books_stale: false,
             revision: 0,
-            waiting_bytes: 0,
-            is_incomplete: false,
+            budgets: Budgets::default(),
             encoded: Vec::with_capacity(ENCODED_BYTES),
         }
     }
@@ -78,14 +72,17 @@ impl Index {
         self.revision += 1;
         table.revision = self.revision;
         let old = table.get(record.id);
-        self.waiting_bytes -= old.map_or(0, waiting_bytes);
+        old.into_iter().for_each(|old| self.budgets.remove(old));
         if !record.fields.is_empty() {
-            let has_room = self.waiting_bytes < WAITING_MAX_BYTES;
-            self.is_incomplete |= !has_room && record.fields.iter().any(|field| field.waits);
-            encoding::encode(record, has_room, &mut self.encoded);
+            encoding::encode(record, true, &mut self.encoded);
+        }
+        if Record::first(&self.encoded).is_some_and(|whole| !self.budgets.admit(whole)) {
+            self.encoded.fill(0);
+            self.encoded.clear();
+            encoding::encode(record, false, &mut self.encoded);
+            Record::first(&self.encoded).into_iter().for_each(|lean| self.budgets.add(lean));
         }
         let new = Record::first(&self.encoded);
-        self.waiting_bytes += new.map_or(0, waiting_bytes);
         self.are_books_stale =
             self.are_books_stale || self.books.as_ref().is_some_and(|books| books.depend_on(record.kind, old, new));
         if old.is_some() {
@@ -101,11 +98,10 @@ impl Index {
         self.encoded.shrink_to(ENCODED_BYTES);
     }
 
-    /// Whether values were left out for which there is room now.
-    ///
-    /// Half of the room must be free, so that a giver can't force a refill with each small change.
-    const fn is_worth_refilling(&self) -> bool {
-        self.is_incomplete && self.waiting_bytes < WAITING_MAX_BYTES / 2
+    /// Whether it lacks some of what others gave or mailed, because that exceeds their budget.
+    #[must_use]
+    pub fn is_over_budget(&self) -> bool {
+        self.budgets.is_reached()
     }
 
     /// The memory that its records take.
@@ -207,10 +203,4 @@ fn page<'a>(
         records[start..].sort_unstable_by(&order);
     }
     records.into_iter().skip(start)
-}
-
-/// What a record counts towards [`WAITING_MAX_BYTES`].
-fn waiting_bytes(record: Record<'_>) -> usize {
-    let waiting = record.fields().filter(|field| field.waits);
-    waiting.map(|one| FIELD_BYTES + one.name.len() + one.source.len() + one.text.len() + one.searched.len()).sum()
 }

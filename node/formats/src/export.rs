@@ -129,7 +129,10 @@ impl<W: Write> Document<W> {
             return Ok(rest.is_empty() || self.add(&json!({ "record": record["record"], "fields": rest }))?);
         }
         match self.format {
-            ExportFormat::Json => write!(self.out, "{}\n{record}", if self.records == 0 { "" } else { "," })?,
+            ExportFormat::Json => {
+                let comma = if self.records == 0 { "" } else { "," };
+                write!(self.out, "{comma}\n{}", crate::text::plain_json(&record.to_string()))?;
+            }
             ExportFormat::Vcard => self.out.write_all(lines::card(record).as_bytes())?,
             ExportFormat::Csv => self.table.add(record),
             ExportFormat::Ics => match lines::event(record, &self.exported) {

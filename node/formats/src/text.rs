@@ -19,6 +19,20 @@ pub fn plain_lines(text: &str) -> String {
     text.chars().filter(|character| matches!(character, '\n' | '\t') || !is_unsafe(*character)).collect()
 }
 
+/// Escapes in a line of JSON all that [`plain`] strips, so that it is safe to print and still reads the same.
+#[must_use]
+pub fn plain_json(json: &str) -> String {
+    let mut escaped = String::with_capacity(json.len());
+    for character in json.chars() {
+        if is_unsafe(character) {
+            escaped.extend(character.encode_utf16(&mut [0; 2]).iter().map(|unit| format!("\\u{unit:04x}")));
+        } else {
+            escaped.push(character);
+        }
+    }
+    escaped
+}
+
 fn is_unsafe(character: char) -> bool {
     character.is_control()
         || matches!(character,
@@ -32,4 +46,15 @@ fn is_unsafe(character: char) -> bool {
 #[must_use]
 pub fn registered_domain(host: &str) -> Option<&str> {
     psl::domain_str(host)
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn json_that_is_printed_has_no_character_that_a_terminal_obeys_and_reads_the_same() {
+        let value = serde_json::json!({ "name": "a\u{9b}31m\u{202e}b\u{e0041}\u{7f}é" });
+        let printed = super::plain_json(&value.to_string());
+        assert_eq!(printed, super::plain(&printed));
+        assert_eq!(serde_json::from_str::<serde_json::Value>(&printed).unwrap(), value);
+    }
 }

@@ -30,10 +30,18 @@ listed! {
     BYTES_A_DAY: "bytes_a_day" = 256 << 20;
     /// The frames among them. Others can make a node answer frames, and must not use up what its revocations need.
     FRAME_BYTES_A_DAY: "frame_bytes_a_day" = 192 << 20;
+    /// The short frames of one address to one box, in one minute and in one UTC day. Each costs the box's owner an
+    /// answer, and only the market can tell callers apart. A link that is idle all day needs about 4,000.
+    SHORT_FRAMES_A_MINUTE: "short_frames_a_minute" = 120;
+    SHORT_FRAMES_A_DAY: "short_frames_a_day" = 8_000;
+    /// The pairing requests among the frames of one address to one box in one UTC day. A pairing has four at most.
+    PAIRING_FRAMES_A_DAY: "pairing_frames_a_day" = 200;
     /// All that is posted from one IPv6 /48, which a single customer can get.
     NETWORK_BYTES_A_DAY: "network_bytes_a_day" = 1 << 30;
     /// The items that one address reads in one minute, by their size in the answer.
     READ_BYTES_A_MINUTE: "read_bytes_a_minute" = 256 << 20;
+    /// What is read of each box in a minute beyond that, so that a flood at one box keeps no revocation in another.
+    SPARE_READ_BYTES_A_MINUTE: "spare_read_bytes_a_minute" = 64 << 10;
     /// The domains' files that one address makes the market fetch in one UTC day.
     CHECKS_A_DAY: "checks_a_day" = 100;
     /// The fetches from the hosts below one registered domain in one minute, and again those from that domain itself,
@@ -74,7 +82,10 @@ pub const SIZE_BYTES: &str = "size_bytes";
 pub const SHARES: u64 = 8;
 /// A stored message or a frame weighs at least this, which bounds their number too.
 pub const WEIGHT_MIN_BYTES: usize = 512;
-/// A kept message may be this much larger than the room that its slot was given, since it may be a taking back.
+/// A frame below this size holds no message of a session, since those are padded.
+pub const SHORT_FRAME_BYTES: usize = 4_096;
+/// A kept message may be this much larger than the room that its slot was given, since it may be a taking back. The
+/// first one in a box may have this size even if the market is full.
 pub const KEPT_GRACE_BYTES: usize = 32 * 1_024;
 /// The items in the answer to one read.
 pub const ITEMS_AN_ANSWER: usize = 256;

@@ -1,6 +1,6 @@
 //! Builds the swarm and its behaviours.
 //!
-//! Admission and memory come first in the struct because libp2p asks the fields in order. A connection must be refused
+//! Admission comes first in the struct because libp2p asks the fields in order. A connection must be refused
 //! before the other behaviours allocate for it.
 
 use std::time::Instant;
@@ -8,7 +8,7 @@ use std::time::Instant;
 use libp2p::{
     Swarm, SwarmBuilder,
     core::{Transport, transport::timeout::TransportTimeout, upgrade::Version},
-    memory_connection_limits, noise, ping, quic,
+    noise, ping, quic,
     swarm::NetworkBehaviour,
     tcp, yamux,
 };
@@ -28,7 +28,6 @@ use crate::{
 #[derive(NetworkBehaviour)]
 pub(super) struct Behaviour {
     pub(super) admission: Admission,
-    memory: memory_connection_limits::Behaviour,
     ping: ping::Behaviour,
     pub(super) pair: Exchanges,
     pub(super) session: Exchanges,
@@ -57,7 +56,6 @@ impl Behaviour {
         let exchanges = |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
         Ok(Self {
             admission,
-            memory: memory_connection_limits::Behaviour::with_max_bytes(config.memory_max_bytes),
             ping: ping::Behaviour::new(ping),
             pair: exchanges("/allod/pair/1", PAIR_BOUNDS, limits::PAIR_STREAMS),
             session: exchanges("/allod/session/1", SESSION_BOUNDS, limits::SESSION_STREAMS),

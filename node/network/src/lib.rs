@@ -76,7 +76,7 @@ pub enum DialFailure {
     BadAddress,
     /// The address is our own.
     Ourselves,
-    /// One of our own limits was reached, on dials, connections or memory.
+    /// One of our own limits was reached, on dials or connections.
     Busy,
     /// Nobody answered, or the handshake failed.
     Unreachable,
@@ -206,7 +206,7 @@ impl Default for Pacing {
 }
 
 /// The configuration of the network.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct NetworkConfig {
     /// Multiaddrs to listen on, or none for a node that only dials. With port 0 the system chooses, and
     /// [`NetworkEvent::Listening`] reports the port.
@@ -218,22 +218,7 @@ pub struct NetworkConfig {
     pub shares_ports: bool,
     /// Subscribe to all mailbox topics, and forward hints to their subscribers.
     pub carry_for_others: bool,
-    /// While the process's resident memory exceeds this, no connection is made or accepted.
-    pub memory_max_bytes: usize,
     pub pacing: Pacing,
-}
-
-impl Default for NetworkConfig {
-    fn default() -> Self {
-        Self {
-            listen: Vec::new(),
-            dials_itself: false,
-            shares_ports: false,
-            carry_for_others: false,
-            memory_max_bytes: limits::MEMORY_MAX_BYTES,
-            pacing: Pacing::default(),
-        }
-    }
 }
 
 /// Why the network did not start.

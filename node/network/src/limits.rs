@@ -99,8 +99,6 @@ pub(crate) const STRANGERS_ALL: usize = 200;
 pub(crate) const CONNECTIONS_ALL: usize = 512;
 /// Connections of one peer. With only one, two nodes that dial each other could both lose theirs.
 pub(crate) const CONNECTIONS_PER_PEER: usize = 3;
-/// Resident memory of the process over which no new connection is made.
-pub const MEMORY_MAX_BYTES: usize = 256 << 20;
 /// A connection without a proven peer and without a request is closed after this.
 pub const STRANGER_IDLE: Duration = Duration::from_secs(60);
 /// libp2p's own idle limit. Gossip keeps a stream open on every connection, so in practice it is never reached.
@@ -180,15 +178,13 @@ const _: () = {
     // The largest frame fits its budget, so that none waits for ever.
     assert!(SESSION_FRAME_MAX_BYTES <= STRANGER_BUDGET_BYTES && PAIR_FRAME_MAX_BYTES <= PAIR_OWN_BYTES);
     assert!(HINT_BYTES + 64 <= HINT_ENCODED_MAX_BYTES && HINT_ENCODED_MAX_BYTES < GOSSIP_RPC_MAX_BYTES);
-    // Frames and connections take at most three fifths of the memory, which leaves the rest to the engine.
+    // Frames and connections take at most 150 MiB, whatever else the node holds.
     let each = SESSION_OWN_BYTES + PAIR_OWN_BYTES + 122 * 1024;
-    assert!(SESSION_BUDGET_BYTES + STRANGER_BUDGET_BYTES + CONNECTIONS_ALL * each <= MEMORY_MAX_BYTES / 5 * 3);
+    assert!(SESSION_BUDGET_BYTES + STRANGER_BUDGET_BYTES + CONNECTIONS_ALL * each <= 150 << 20);
 };
 
 // Bounds that a user would notice.
 const _: () = {
-    // A small machine keeps memory for other programs.
-    assert!(MEMORY_MAX_BYTES <= 1 << 30);
     // A dead connection is detected within two minutes, by two unanswered pings.
     assert!(2 * (PING_INTERVAL.as_secs() + PING_TIMEOUT.as_secs()) <= 120);
 };
@@ -232,7 +228,6 @@ mod tests {
         CONNECT_TIMEOUT ["ms"] "DialFailed(Unreachable)": "a_peer_that_accepts_and_never_speaks_is_unreachable_after_the_deadline";
         STALLED_DIAL_ROUNDS ["rounds"] "DialFailed(Unreachable)":
             "only_the_first_dial_of_typed_addresses_is_repeated_and_only_if_it_stalls";
-        MEMORY_MAX_BYTES ["bytes"] "no connection is taken or made": "a_process_over_its_memory_neither_takes_a_connection_nor_makes_one";
         STRANGERS_IN ["connections"] "established, then closed": "a_node_full_of_strangers_closes_the_next_and_takes_a_new_one_when_one_is_proven";
         ADDRESS_CONNECTIONS_BURST ["connections"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";
         ADDRESS_CONNECTIONS_PER_SECOND ["connections/s"] "cut": "an_address_has_a_burst_of_connections_and_then_so_many_a_second";

@@ -32,12 +32,6 @@ struct Node {
     outbound_ids: u64,
 }
 
-/// Lifts the default memory limit, since the process also runs other tests. A limit that the test set is kept.
-fn in_company(config: NetworkConfig) -> NetworkConfig {
-    let shared = config.memory_max_bytes == limits::MEMORY_MAX_BYTES;
-    NetworkConfig { memory_max_bytes: if shared { 1 << 40 } else { config.memory_max_bytes }, ..config }
-}
-
 /// Lifts the rate limits and the limit for each address, since all peers of a test share one address.
 fn from_everywhere() -> Seats {
     let endless = Pace { burst: u32::MAX, per_second: 0 };
@@ -52,7 +46,7 @@ impl Node {
     async fn seated(config: NetworkConfig, seats: Seats) -> Self {
         let (sender, events) = mpsc::channel(256);
         let listens = config.listen.len();
-        let commands = driver::start(in_company(config), seats, sender).expect("starts");
+        let commands = driver::start(config, seats, sender).expect("starts");
         let mut node = Self { commands, events, unread: VecDeque::new(), addresses: Vec::new(), outbound_ids: 0 };
         if listens > 0 {
             node.addresses = node

@@ -192,7 +192,7 @@ pub(crate) fn read_mode(word: &str) -> Result<Mode, Failure> {
     Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
 }
 
-/// Reads the mode for these selectors. With a computed answer among them it is `once`, and no other can be named.
+/// Reads the mode for these selectors. For computed answers alone it is `once`, and no other can be named.
 pub(crate) fn read_mode_for(word: Option<&str>, selectors: [&[Selector]; 2]) -> Result<Mode, Failure> {
     let usual = Mode::usual_for(selectors.into_iter().flatten());
     match word.map_or(Ok(usual), read_mode)? {

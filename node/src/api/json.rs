@@ -120,6 +120,9 @@ pub struct AskJson {
     pub declined_because: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub grant: Option<String>,
+    /// A second grant, which has the computed answers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answers_grant: Option<String>,
 }
 
 /// A selector that is asked for.

@@ -404,17 +404,17 @@ async fn a_locked_node_answers_status_and_nothing_else_until_it_is_unlocked() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_passphrase_is_changed_whether_the_node_is_locked_or_not() {
-    let node = Running::new(Some("one")).await;
+    let node = Running::new(Some("the first one")).await;
     let change = |old: &str, new: Value| json!({ "old": old, "new": new });
-    let (status, body) = node.call("POST", "/v1/passphrase", change("wrong", json!("two"))).await;
+    let (status, body) = node.call("POST", "/v1/passphrase", change("wrong", json!("the second one"))).await;
     assert_eq!((status, &body["error"]["id"]), (423, &json!("node-wrong-passphrase")));
-    assert_eq!(node.call("POST", "/v1/passphrase", change("one", json!("two"))).await.0, 200);
+    assert_eq!(node.call("POST", "/v1/passphrase", change("the first one", json!("the second one"))).await.0, 200);
     node.call("POST", "/v1/lock", Value::Null).await;
-    assert_eq!(node.call("POST", "/v1/unlock", json!({ "passphrase": "one" })).await.0, 423);
-    assert_eq!(node.call("POST", "/v1/passphrase", change("two", json!("three"))).await.0, 200);
-    assert_eq!(node.call("POST", "/v1/unlock", json!({ "passphrase": "three" })).await.0, 200);
+    assert_eq!(node.call("POST", "/v1/unlock", json!({ "passphrase": "the first one" })).await.0, 423);
+    assert_eq!(node.call("POST", "/v1/passphrase", change("the second one", json!("the third one"))).await.0, 200);
+    assert_eq!(node.call("POST", "/v1/unlock", json!({ "passphrase": "the third one" })).await.0, 200);
     assert_eq!(
-        node.call("POST", "/v1/passphrase", change("three", Value::Null)).await.1,
+        node.call("POST", "/v1/passphrase", change("the third one", Value::Null)).await.1,
         json!({ "protection": "none" })
     );
     node.call("POST", "/v1/lock", Value::Null).await;

@@ -4,7 +4,6 @@
 //! stay free for data. Each prompt runs on its own thread, so that Ctrl-C can end the command while it waits.
 
 use std::{
-    collections::BTreeSet,
     fs::File,
     io::{self, BufRead, IsTerminal, Read, Write},
     path::{Path, PathBuf},
@@ -180,17 +179,8 @@ impl Source {
         if matches!(self, Self::Terminal) && hidden(screen.word("ask-passphrase-again")).await? != new {
             return Err(CliError::failed(Code::Locked, "cli-passphrases-differ", Facts::none()));
         }
-        if is_weak(&new) {
-            screen.remark("passphrase-weak", &Facts::none());
-        }
         Ok(new)
     }
-}
-
-/// Whether it is short or repetitive. A thief of the vault's file tries those first.
-fn is_weak(passphrase: &str) -> bool {
-    let letters: BTreeSet<char> = passphrase.chars().collect();
-    passphrase.chars().count() < 10 || letters.len() < 5
 }
 
 /// Warns if other users can read this passphrase file.

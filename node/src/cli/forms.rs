@@ -208,9 +208,9 @@ pub fn names_an_answer(selectors: &[String]) -> bool {
     selectors.iter().any(|text| text.parse::<Selector>().is_ok_and(|selector| selector.kind().is_computed()))
 }
 
-/// Refuses a mode other than `once` if a computed answer is among the selectors.
+/// Refuses a mode other than `once` if the selectors are computed answers alone.
 pub fn check_answer_mode(mode: Option<&str>, selectors: &[String]) -> Done {
-    if names_an_answer(selectors) && mode.is_some_and(|mode| mode != "once") {
+    if !selectors.is_empty() && selectors.chunks(1).all(names_an_answer) && mode.is_some_and(|mode| mode != "once") {
         return Err(Refusal::AnswersOnce {}.into());
     }
     Ok(())

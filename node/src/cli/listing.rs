@@ -89,7 +89,7 @@ impl<'a> Pages<'a> {
         let (mut text, mut separator) = (String::from("{\"items\":["), "");
         while let Some(page) = self.next().await? {
             for item in page {
-                text.push_str(&format!("{separator}{item}"));
+                text.push_str(&format!("{separator}{}", allod_formats::text::plain_json(&item.to_string())));
                 separator = ",";
             }
             self.session.screen.write(std::mem::take(&mut text).as_bytes())?;

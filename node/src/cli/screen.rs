@@ -225,7 +225,7 @@ impl Screen {
 
     /// Prints one JSON document on a line of stdout, and flushes it.
     pub fn json(&self, value: &Value) -> Done {
-        self.print(&value.to_string())
+        self.print(&allod_formats::text::plain_json(&value.to_string()))
     }
 
     /// Prints the answer unchanged for a program. For a person it returns the answer, to be put into words.

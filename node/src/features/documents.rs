@@ -6,7 +6,7 @@
 pub mod commands;
 mod correcting;
 mod document;
-mod keeping;
+pub mod keeping;
 pub mod news;
 pub mod page;
 mod room;

@@ -39,6 +39,8 @@ pub enum Stage {
     Words {
         asked: [usize; 3],
         keyring: bool,
+        /// The backup folder that was typed beside a wrong word.
+        folder: String,
         home: Unfinished,
         shown: Initialised,
         passphrase: Zeroizing<String>,

@@ -36,7 +36,11 @@ impl<'f> Field<'f> {
     pub fn new_passphrase(locale: &Locale, label: &str, is_wrong: bool) -> Markup {
         let field =
             |name, id| Field { name, label: locale.word(id), kind: "password", complete: "new-password", value: "" };
-        html! { (field("p1", label).checked(is_wrong)) (field("p2", "page-passphrase-again")) }
+        let words = allod_core::daemon::passphrase::suggestion();
+        html! {
+            (field("p1", label).checked(is_wrong)) (field("p2", "page-passphrase-again"))
+            p.soft { (locale.word("page-passphrase-suggestion")) " " b lang="en" { (words) } }
+        }
     }
 
     /// Renders the field. If it is wrong, it gets the focus and refers to the error message `#said`.

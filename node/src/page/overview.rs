@@ -76,7 +76,8 @@ impl PageContext {
             None => Overview::read(self).await?,
         };
         if overview.asks_revision != Some(changes.asks) {
-            let asks: Vec<AskJson> = self.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
+            let asks: Vec<AskJson> =
+                self.all(&Url::new("/v1/asks").with("direction", "in").with("open", "true"), usize::MAX).await?;
             overview.asks = asks.into_iter().filter(|ask| ask.state == "open").collect();
             overview.asks_revision = Some(changes.asks);
         }

@@ -65,6 +65,7 @@ impl Sent {
     pub fn new_passphrase(&self) -> Result<&str, &'static str> {
         match self.exact("p1") {
             "" => Err("page-passphrase-none"),
+            typed if allod_core::daemon::passphrase::is_weak(typed) => Err("page-passphrase-weak"),
             typed if typed != self.exact("p2") => Err("page-passphrase-differs"),
             typed => Ok(typed),
         }

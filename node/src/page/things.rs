@@ -278,6 +278,12 @@ pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<T
         .collect()
 }
 
+/// Whether a selector names a line of an address.
+#[must_use]
+pub fn is_of_address(selector: &str) -> bool {
+    ADDRESS.contains(&parts(selector).2)
+}
+
 /// The things that these fields of the API make up.
 pub fn of_fields<'f>(locale: &Locale, fields: impl IntoIterator<Item = &'f FieldJson>) -> Vec<Thing> {
     gather(locale, fields.into_iter().map(|field| (field.path.as_str(), Some(field))).collect())

@@ -34,7 +34,7 @@ const HEADINGS: [(&str, &str); 10] = [
     ("help-group-watch", "access used downloads log watch breaches breach"),
     ("help-group-rights", "companies rights terms agreements receipt"),
     ("help-group-trade", "intent offer intents offers"),
-    ("help-group-safe", "backup backups restore resume passphrase"),
+    ("help-group-safe", "backup backups restore review resume passphrase"),
     ("help-group-tools", "keys systems mirror store agent mcp completions man"),
 ];
 

@@ -7,7 +7,7 @@ use allod_core::{
     daemon::{disk_reserve::Reserve, limits::GOODBYE, not_listening},
     failure::{Failure, NodeRefusal},
 };
-use allod_network::{NetworkCommand, NetworkConfig, StartError, limits::MEMORY_MAX_BYTES};
+use allod_network::{NetworkCommand, NetworkConfig, StartError};
 use allod_platform::rng;
 use tokio::{
     runtime::Handle,
@@ -15,25 +15,9 @@ use tokio::{
     time::timeout,
 };
 
-/// The share of [`MEMORY_MAX_BYTES`] that the program's own code may take. The shipped program is smaller.
-const PROGRAM_SHARE_BYTES: usize = 56 << 20;
-
-/// The resident memory over which the network makes no connection.
-///
-/// Resident memory includes the pages of the program, and an unoptimised one alone can be larger than the limit.
-pub fn memory_max_bytes(program_bytes: usize) -> usize {
-    MEMORY_MAX_BYTES.saturating_add(program_bytes.saturating_sub(PROGRAM_SHARE_BYTES))
-}
-
-/// The size of this program's file, or 0 if the system does not tell.
-pub fn program_bytes() -> usize {
-    let file = std::env::current_exe().and_then(std::fs::metadata);
-    file.ok().and_then(|file| file.len().try_into().ok()).unwrap_or_default()
-}
-
 /// The network that these settings ask for.
-pub fn network_config(settings: &Settings, listen: Vec<String>, memory_max_bytes: usize) -> NetworkConfig {
-    NetworkConfig { listen, carry_for_others: settings.carries(), memory_max_bytes, ..NetworkConfig::default() }
+pub fn network_config(settings: &Settings, listen: Vec<String>) -> NetworkConfig {
+    NetworkConfig { listen, carry_for_others: settings.carries(), ..NetworkConfig::default() }
 }
 
 /// Starts the network on the remembered ports, and saves any that were newly chosen. Returns it with its addresses.

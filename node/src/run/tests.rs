@@ -49,33 +49,11 @@ fn files(dir: &Path) -> BTreeMap<String, (Vec<u8>, std::time::SystemTime)> {
 }
 
 #[test]
-fn a_node_that_a_person_starts_makes_no_connection_over_the_limit_of_memory() {
-    let options = RunOptions {
-        home: "home".into(),
-        listen: Vec::new(),
-        announce: Vec::new(),
-        gateway: Default::default(),
-        passphrase_file: None,
-        prompt: None,
-        locked: false,
-        standby: false,
-        warn: None,
-        json: false,
-        lang: Lang::English,
-        first_visit: false,
-    };
-    let (limit, program) = (allod_network::limits::MEMORY_MAX_BYTES, network::program_bytes());
-    assert_eq!(Parts::from(options).memory_max_bytes, network::memory_max_bytes(program));
-    assert_eq!(network::memory_max_bytes(52_000_000), limit, "the shipped program gets no more");
-    assert_eq!(network::memory_max_bytes(300 << 20), 500 << 20, "a large program leaves 200 MiB for data");
-}
-
-#[test]
 fn hints_of_others_are_carried_where_the_settings_say_so_and_nowhere_else() {
     let mut settings = Settings::new("0123abcd".to_owned(), "alice".to_owned(), KindWord::Person, 0);
     for carries in [false, true] {
         settings.carry = Some(carries);
-        assert_eq!(network_config(&settings, Vec::new(), 0).carry_for_others, carries);
+        assert_eq!(network_config(&settings, Vec::new()).carry_for_others, carries);
     }
 }
 
@@ -374,24 +352,24 @@ async fn a_node_that_cannot_write_its_last_words_does_not_say_that_all_is_well()
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_is_changed() {
-    let home = TestHome::new(Some("first"));
-    let daemon = home.start(&script(), Some("first")).await;
+    let home = TestHome::new(Some("the first one"));
+    let daemon = home.start(&script(), Some("the first one")).await;
     let node = daemon.node();
     node.lock().await.unwrap();
     let typed = |text: &str| Key::Passphrase(text.to_owned().into());
     // A phrase opens the vault at once, and a passphrase takes a while. Without the mutex the engine would get the old
     // vault.
     let phrase = Key::Phrase(home.phrase.clone().into());
-    let changing = node.change_passphrase(phrase, Some("second".to_owned().into()));
-    let (changed, _) = tokio::join!(changing, node.unlock(typed("first")));
+    let changing = node.change_passphrase(phrase, Some("the second one".to_owned().into()));
+    let (changed, _) = tokio::join!(changing, node.unlock(typed("the first one")));
     changed.unwrap();
-    node.unlock(typed("second")).await.unwrap();
+    node.unlock(typed("the second one")).await.unwrap();
     let path = "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
     node.engine().run(command::Remove { path }).await.unwrap();
     // The vault is replaced by now.
     node.engine().run(command::Status {}).await.unwrap();
-    assert_eq!(node.vault_file().open(&typed("first")).err().unwrap().id, "node-wrong-passphrase");
-    node.vault_file().open(&typed("second")).unwrap();
+    assert_eq!(node.vault_file().open(&typed("the first one")).err().unwrap().id, "node-wrong-passphrase");
+    node.vault_file().open(&typed("the second one")).unwrap();
     stopped(daemon).await;
 }
 
@@ -401,7 +379,7 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
     let daemon = home.start(&script(), None).await;
     let node = daemon.node();
     node.lock().await.unwrap();
-    let new = Some("second".to_owned().into());
+    let new = Some("the second one".to_owned().into());
     let changing = node.to_its_end(|node| async move { node.change_passphrase(Key::None, new).await });
     assert!(timeout(Duration::ZERO, changing).await.is_err(), "it takes a while");
     let changed = async {
@@ -412,7 +390,7 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
     timeout(PATIENCE, changed)
         .await
         .expect("else what is left of it could replace the vault of an engine that was opened since");
-    node.unlock(Key::Passphrase("second".to_owned().into())).await.unwrap();
+    node.unlock(Key::Passphrase("the second one".to_owned().into())).await.unwrap();
     stopped(daemon).await;
 }
 
@@ -432,7 +410,7 @@ async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
         phrase: home.phrase.clone().into(),
         passphrase: None,
     };
-    let restored = restore(restore::read_backup(made.file, "backup").unwrap(), options).unwrap();
+    let (restored, _) = restore(restore::read_backup(made.file, "backup").unwrap(), options).unwrap();
     assert_eq!(restored.name, "alice");
     assert!(Settings::load(&other).unwrap().carries(), "what its owner said of hints is forgotten");
     fs::remove_dir_all(other.join(init::STORE)).unwrap();

@@ -8,7 +8,7 @@ use maud::{Markup, html};
 use serde_json::json;
 
 use crate::{
-    api::json::{AskJson, GrantJson, PeerJson, Text, UsedJson},
+    api::json::{AskJson, FieldJson, GrantJson, PeerJson, Text, UsedJson},
     client::Url,
     features::{
         agents::page as assistants,
@@ -206,7 +206,7 @@ async fn one(context: PageContext, name: String) -> Shown {
     let ended_early = ended_early(&context, &name, holding.as_ref()).await?;
     let values = values(&context, &lent).await?;
     let locale = &context.locale;
-    let values = gather(locale, values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref())).collect());
+    let values = apart_by_age(locale, &lent, &values);
     let count = values.len();
     let heard = time(&peer.last_seen).map(|at| locale.moment(at)).unwrap_or_default();
     let since = locale.day(&peer.since);
@@ -340,6 +340,27 @@ fn why(locale: &Locale, lent: &Lent, holding: &Holding) -> Markup {
     }
     let until = locale.until(holding.until);
     locale.say("page-company-why", [("until", until.into()), ("purposes", locale.list(&purposes).into())])
+}
+
+/// Gathers the values, but never joins the current part of an address with a part that was lent once.
+fn apart_by_age(locale: &Locale, lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<things::Thing> {
+    let (following, mut groups) = (lent.following(), BTreeMap::<_, Vec<_>>::new());
+    for (selector, value) in values {
+        let is_fixed = things::is_of_address(selector) && following.holders(selector).is_empty();
+        let loans = lent.grants.iter().filter(|grant| is_fixed && grant.selectors.contains(selector));
+        let latest = loans.max_by_key(|grant| time(&grant.from)).filter(|grant| grant.mode == "once");
+        let lent_at = latest.and_then(|grant| time(&grant.from));
+        groups.entry(lent_at).or_default().push((selector.as_str(), value.as_ref()));
+    }
+    let of_group = |(lent_at, fields): (Option<_>, _)| {
+        let label = lent_at.map(|_| locale.text("page-address-as-lent", []));
+        let named = move |thing: things::Thing| match label.clone().filter(|_| thing.selectors.len() > 1) {
+            Some(label) => things::Thing { label, ..thing },
+            None => thing,
+        };
+        gather(locale, fields).into_iter().map(named)
+    };
+    groups.into_iter().flat_map(of_group).collect()
 }
 
 fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[UsedJson]) -> Markup {

@@ -280,12 +280,12 @@ async fn show_values(mut context: PageContext, id: String, sent: Sent) -> Shown 
     let read = context.try_post_for(&url, json!({ "purpose": wanted, "reason": why })).await;
     let ReadLentJson { values, live, is_cut } = read.map_err(|error| context.refused(&here, &error))?;
     let is_cut = is_cut || values.len() > VALUES_SHOWN;
-    let mut fields: Vec<FieldJson> = Vec::new();
+    let (mut fields, mut lent_once) = (Vec::new(), std::collections::BTreeMap::<_, Vec<String>>::new());
     for one in values.into_iter().take(VALUES_SHOWN) {
-        // Two loans may hold the same value.
-        if fields.iter().all(|field| (&field.path, &field.value) != (&one.path, &one.value)) {
-            fields.push(FieldJson { path: one.path, r#type: one.r#type, value: one.value, ..FieldJson::default() });
+        if let Some(at) = one.as_of.as_ref().and_then(time) {
+            lent_once.entry(at).or_default().push(one.path.clone());
         }
+        fields.push(FieldJson { path: one.path, r#type: one.r#type, value: one.value, ..FieldJson::default() });
     }
     let things = of_fields(locale, &things::in_order(&fields));
     let content = html! {
@@ -298,6 +298,11 @@ async fn show_values(mut context: PageContext, id: String, sent: Sent) -> Shown 
             p { (locale.word("page-serve-values-none")) }
         } @else {
             dl.record { @for thing in &things { (lent_row(&thing.label, &things::shortened(&thing.value))) } }
+            @for (at, paths) in &lent_once {
+                @let things = mention_theirs(locale, &texts(paths));
+                @let facts = [("things", things.into()), ("day", locale.date(*at).into())];
+                p { (locale.say("page-serve-values-as-of", facts)) }
+            }
             @if fields.iter().any(|field| parts(&field.path).0 == "answer") { p { (locale.word("answers-held")) } }
             p { (locale.about("page-serve-values-counted", &peer.peer)) }
         }

@@ -327,7 +327,8 @@ async fn record(context: PageContext, path: String) -> Shown {
         (bill)
         dl.record {
             @for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
-                (one_field(&context, [&lent, &following], register::holders(&others, field), place, field, versions))
+                @let holders = register::holders(&others, &as_changed(field, versions));
+                (one_field(&context, [&lent, &following], holders, place, field, versions))
             }
         }
         (context.pager(fields.len()))
@@ -375,6 +376,12 @@ async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJs
     // If the history can't be read, the record is still shown.
     let versions: Option<Items<FieldJson>> = context.get_if_any(&url).await?;
     Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
+}
+
+/// The field with the number of its own values as its version. Versions count a whole record's changes, so a first
+/// value may have a high one.
+fn as_changed(field: &FieldJson, versions: &[FieldJson]) -> FieldJson {
+    FieldJson { version: versions.len() as u64, ..field.clone() }
 }
 
 fn one_field(

@@ -28,7 +28,7 @@ use zeroize::Zeroizing;
 
 use crate::{
     client::Url,
-    features::node::routes::StatusJson,
+    features::{backups, node::routes::StatusJson},
     messages::{Facts, Lang, Messages},
     page::{
         Field, Locale, Page, PageContext, Sent, Shown, back,
@@ -246,7 +246,15 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
     let options = InitOptions { home, name, kind, passphrase: Some(passphrase.clone()) };
     let (unfinished, shown) = init::begin(options)?;
     if let Stage::Asking { made, .. } = std::mem::take(&mut *stage) {
-        *stage = Stage::Words { asked: three_of_24(), keyring, home: unfinished, shown, passphrase, made };
+        *stage = Stage::Words {
+            asked: three_of_24(),
+            keyring,
+            folder: String::new(),
+            home: unfinished,
+            shown,
+            passphrase,
+            made,
+        };
     }
     Ok(())
 }
@@ -280,8 +288,8 @@ async fn words(context: PageContext) -> Response {
 }
 
 async fn check(context: PageContext) -> Response {
-    let asked = match &*context.page.first().stage() {
-        Stage::Words { asked, .. } => *asked,
+    let (asked, folder) = match &*context.page.first().stage() {
+        Stage::Words { asked, folder, .. } => (*asked, folder.clone()),
         Stage::Asking { .. } => return go("/first"),
         Stage::Over => return go("/"),
     };
@@ -307,6 +315,11 @@ async fn check(context: PageContext) -> Response {
                     }
                 }
             }
+            section.part {
+                h2 { (locale.word("backups-first-title")) }
+                p { (locale.word("backups-first-why")) }
+                (Field::text("folder", locale.word("backups-first-which"), &folder))
+            }
             div.actions { button { (locale.word("page-check")) } }
         }
     };
@@ -316,7 +329,8 @@ async fn check(context: PageContext) -> Response {
 async fn checked(context: PageContext, sent: Sent) -> Response {
     let passed = {
         let mut stage = context.page.first().stage();
-        let Stage::Words { asked, shown, .. } = &*stage else { return go("/") };
+        let Stage::Words { asked, shown, folder, .. } = &mut *stage else { return go("/") };
+        sent.one("folder").clone_into(folder);
         let words: Vec<&str> = shown.phrase.split(' ').collect();
         let right = asked.iter().all(|place| sent.one(&format!("w{}", place + 1)).eq_ignore_ascii_case(words[*place]));
         right.then(|| std::mem::take(&mut *stage))
@@ -333,8 +347,10 @@ async fn checked(context: PageContext, sent: Sent) -> Response {
         Some(upload) => Some(super::bring::bring_tried(&context, upload).await),
         None => None,
     };
+    let backups = backups::page::begin(&context, sent.some("folder")).await;
     context.say_next(html! {
         (context.locale.word("page-first-check-right"))
+        (backups)
         @if brought == Some(true) { " " (context.locale.word("page-first-try-kept")) }
         @if brought == Some(false) { " " (late(context.locale.word("page-first-try-not-in"))) }
         @if failed { " " span.late { (context.locale.word("page-keyring-failed")) } }

@@ -17,6 +17,8 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
             features::collect::page::news(reader).boxed(),
             features::backups::page::news(reader).boxed(),
             features::offers::page::news::news(reader).boxed(),
+            features::limits::page::news(reader).boxed(),
+            features::review::page::news(reader).boxed(),
         ];
     }
     vec![
@@ -34,6 +36,7 @@ pub fn sources(reader: &Reader) -> Vec<BoxFuture<'_, Result<Vec<Item>, ClientErr
         features::mailboxes::page::news(reader).boxed(),
         features::collect::page::news(reader).boxed(),
         features::backups::page::news(reader).boxed(),
+        features::limits::page::news(reader).boxed(),
         features::companies::page::news(reader).boxed(),
         features::companies::page::newsletters::news(reader).boxed(),
         features::corrections::news(reader).boxed(),

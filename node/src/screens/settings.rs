@@ -28,9 +28,6 @@ use crate::{
     page::{Field, Page, PageContext, Sent, Shown, Tab, auth::Sleeper, back, document::bare, get, go, late, post},
 };
 
-/// A backup counts as old after this many days.
-const COPY_OLD_DAYS: u64 = 30;
-
 pub fn routes() -> Router<Page> {
     Router::new()
         .route("/settings", get(settings))
@@ -52,9 +49,9 @@ async fn settings(context: PageContext) -> Shown {
     let copied = backups.last.clone().or_else(|| context.page.place().copied.clone());
     let copied = copied.and_then(|at| time_text::parse_rfc3339(&at));
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
-    let is_old = days.is_none_or(|days| days >= COPY_OLD_DAYS);
+    let is_old = days.is_none_or(|days| days >= crate::features::backups::routes::RECENT_DAYS.into());
     let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
-    let is_reached = status.is_reached();
+    let is_out_of_reach = context.is_company() && status.reach == "none";
     let (online, paired) = status.peers.map_or((0, 0), |peers| (peers.online, peers.paired));
     let problem = status
         .last_problem
@@ -66,10 +63,13 @@ async fn settings(context: PageContext) -> Shown {
             h1 {
                 @if problem.is_some() {
                     (locale.say("page-checked-title", [("count", 1_u64.into())]))
+                } @else if is_out_of_reach {
+                    (locale.word("page-settings-out-of-reach"))
                 } @else {
                     (locale.word(if is_old { "page-settings-copy-first" } else { "page-settings-well" }))
                 }
             }
+            @if is_out_of_reach { p.lead { (locale.word("page-markets-needed-shop")) } }
             @if is_old {
                 p.lead {
                     @match days {
@@ -95,7 +95,11 @@ async fn settings(context: PageContext) -> Shown {
                         span { (locale.word("page-settings-companies")) }
                         span.end {
                             @if context.is_company() {
-                                (locale.word(if is_reached { "page-yes" } else { "page-no" }))
+                                @match (is_out_of_reach, status.reachable) {
+                                    (false, _) => (locale.word("page-yes")),
+                                    (true, true) => (locale.word("page-settings-nearby-only")),
+                                    (true, false) => (locale.word("page-no")),
+                                }
                             } @else {
                                 @let counts = [("online", online.into()), ("count", paired.into())];
                                 (locale.say("page-settings-online", counts))

@@ -27,11 +27,14 @@ pub async fn today(context: PageContext) -> Shown {
         news::items(&reader, &known),
         collect::page::news(&reader),
         crate::features::backups::page::news(&reader),
+        crate::features::limits::page::news(&reader),
+        crate::features::review::page::news(&reader),
         offers::page::news::today(&reader)
     );
-    let (mut items, mut of_folders, of_backups, (wishes, selling)) =
+    let (mut items, mut of_folders, of_backups, of_limits, of_review, (wishes, selling)) =
         waiting.map_err(|error| context.trouble(&error))?;
-    of_folders.extend(of_backups);
+    of_folders.extend(of_review.into_iter().chain(of_limits).chain(of_backups));
+    let no_backup = crate::features::backups::page::reminder(&context).await;
     let (mut asks, mut doubted) = (Vec::<AskJson>::new(), Vec::<(Option<u8>, PeerJson)>::new());
     for id in &known.asks {
         asks.push(from_its_shard(&context, "/v1/asks", id).await?.1);
@@ -63,6 +66,7 @@ pub async fn today(context: PageContext) -> Shown {
                 (crate::features::markets::page::suggestion(locale))
             }
         }
+        (no_backup)
         @if is_new {
             (ways(locale))
         } @else {

@@ -55,9 +55,10 @@ async fn today(context: PageContext) -> Shown {
     news.sort_by_key(|item| item.rank);
     let is_alone = lent.grants.is_empty() && events.is_empty();
     let ways = if is_alone { ways(&context).await? } else { Markup::default() };
+    let no_backup = crate::features::backups::page::reminder(&context).await;
     if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
         let screen = if has_address { what_now } else { begin };
-        return Ok(screen(&context, &first_name, &ways));
+        return Ok(screen(&context, &first_name, &html! { (ways) (no_backup) }));
     }
     let locale = &context.locale;
     let greeting = [
@@ -78,6 +79,7 @@ async fn today(context: PageContext) -> Shown {
             h2 { (locale.say("page-today-also", [("count", others.len().into())])) }
         }
         (listed(locale, others))
+        (no_backup)
         @if !is_complete {
             p.soft { (locale.word("page-today-incomplete")) " " a href="/" { (locale.word("page-look-again")) } }
         }

@@ -434,7 +434,7 @@ fn a_line_below_what_was_done_says_that_somebody_waits_for_an_answer() {
 }
 
 #[test]
-fn a_weak_passphrase_is_warned_of_and_a_wrong_one_refused_before_a_new_one_is_typed() {
+fn a_weak_passphrase_is_refused_and_a_wrong_one_refused_before_a_new_one_is_typed() {
     if !has_script() {
         return;
     }
@@ -443,12 +443,12 @@ fn a_weak_passphrase_is_warned_of_and_a_wrong_one_refused_before_a_new_one_is_ty
     fs::write(&file, "a\n").unwrap();
     fs::set_permissions(&file, fs::Permissions::from_mode(0o644)).unwrap();
     let line = format!("--home {} init --name Ana --passphrase-file {}", home.display(), file.display());
-    let made = fake.run(&mut fake.command(&words(&line), "C.UTF-8"), b"");
-    let said = String::from_utf8(made.stderr).unwrap();
-    assert!(
-        made.status.success() && said.contains("Others on this computer can read") && said.contains("easy to guess"),
-        "{said}"
-    );
+    let init = || fake.run(&mut fake.command(&words(&line), "C.UTF-8"), b"");
+    let said = String::from_utf8(init().stderr).unwrap();
+    assert!(said.contains("Others on this computer can read") && said.contains("easy to guess"), "{said}");
+    assert!(!home.exists());
+    fs::write(&file, "five quiet herons\n").unwrap();
+    assert!(init().status.success());
     let talk = talk(&[], &format!("--home {} passphrase", home.display()), &[(": ", "b")]);
     assert!(talk.status == 6 && !talk.screen.contains("New passphrase"), "{}", talk.screen);
 }
@@ -484,8 +484,10 @@ fn two_passphrases_that_differ_are_none() {
     }
     let order = ("POST", "/v1/passphrase");
     let changed = answer(order, r#"{"protection": "passphrase"}"#);
-    for (again, status, sent) in [("secund", 6, None), ("second", 0, Some(r#"{"new":"second","old":"first"}"#))] {
-        let typed = [(": ", "first"), ("New passphrase: ", "second"), ("Type it again: ", again)];
+    for (again, status, sent) in
+        [("the secund one", 6, None), ("the second one", 0, Some(r#"{"new":"the second one","old":"first"}"#))]
+    {
+        let typed = [(": ", "first"), ("New passphrase: ", "the second one"), ("Type it again: ", again)];
         let talk = talk(std::slice::from_ref(&changed), "passphrase", &typed);
         assert_eq!((talk.status, talk.asked(order)), (status, sent), "{}", talk.screen);
     }

@@ -61,6 +61,15 @@ pub(super) fn dial_inviter(
     Ok(())
 }
 
+/// Calls a person who chose an offer. Anybody can choose, so only her boxes at our own markets are called.
+pub(super) fn dial_chooser(tx: &mut Tx<'_>, outbound_id: OutboundId, scanned: &Scanned) -> Result<(), StoreFault> {
+    let (ours, mut named) = (markets::ours(tx)?, scanned.boxes());
+    named.retain(|its| ours.iter().any(|market| market.url == its.market));
+    let routes = boxes::routes_to(tx, &ours, &named);
+    tx.effect(dial(outbound_id, Vec::new(), routes));
+    Ok(())
+}
+
 /// Opens and closes a relationship's boxes, so that they fit our markets and its state.
 pub(super) fn tend(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StoreFault> {
     if relationship.boxes.is_needed {

@@ -10,7 +10,7 @@ mod revoking;
 
 use super::{Live, waits::Telling};
 use crate::{
-    exchanges::rekey,
+    exchanges::{rekey, wishes},
     model::{
         id::RelationshipId,
         path::{Path, Selector},
@@ -33,7 +33,7 @@ use crate::{
         delivery, gift, give_back,
         grant::{self, Grant, Terms},
         grant_history,
-        lending::give,
+        lending::{give, split},
         reading, suspended,
         terms::{AgreementId, choice::agreement_for},
         usage,
@@ -90,6 +90,7 @@ impl Live {
             AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..) => {
                 return Err(Refusal::TooManyAgents { most: 0 }.into());
             }
+            AnyCommand::LimitsReached {} => command::LimitsReached::output(self.limits_reached(tx)?),
             AnyCommand::Status {} => return Ok(self.status(tx, ticket)?),
             AnyCommand::Set { items, about } => return self.set(tx, ticket, &items, about),
             AnyCommand::Import { page } => command::Import::output(self.import(tx, page)?),
@@ -117,6 +118,7 @@ impl Live {
             AnyCommand::Export { kind, page } => {
                 let mut listing = record::export(tx, kind.as_ref(), &page)?;
                 listing.items.iter_mut().try_for_each(|exported| gift::acceptance::mark(tx, exported))?;
+                wishes::add_to_export(tx, kind.as_ref(), &mut listing)?;
                 command::Export::output(listing)
             }
             AnyCommand::Invite { lifetime, account } => {
@@ -359,7 +361,7 @@ impl Live {
         }
         let relationship = Relationship::paired(tx, peer)?;
         for terms in suspended {
-            going.push(self.lend(tx, &relationship, terms)?);
+            going.push(self.lend(tx, &relationship, terms)?.0);
         }
         let mut views = Vec::new();
         for grant in going {
@@ -395,7 +397,8 @@ impl Live {
         relationship: &Relationship,
         terms: Terms,
     ) -> Result<(), StepError> {
-        let row = self.lend(tx, relationship, terms)?;
+        let selectors = terms.selectors.clone();
+        let (row, answers) = self.lend(tx, relationship, terms)?;
         let sequence = log::own(tx, relationship)?.next - 1;
         let lease_until = row.lease_until(Some((tx.wall(), Timestamp::NEVER)));
         let view = GrantedView {
@@ -404,7 +407,8 @@ impl Live {
             mode: row.mode,
             grant: row.id.to_string(),
             peer: relationship.petname.clone(),
-            selectors: row.selectors.iter().map(|lent| lent.selector.clone()).collect(),
+            selectors,
+            answers_grant: answers.map(|grant| grant.id.to_string()),
             until: row.not_after,
             lease_until,
         };
@@ -413,17 +417,28 @@ impl Live {
         Ok(())
     }
 
-    /// Makes a grant, and delivers as much as possible now.
+    /// Makes a grant, and a second one for computed answers that are lent beside other fields.
     pub(super) fn lend(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         terms: Terms,
+    ) -> Result<(Grant, Option<Grant>), StepError> {
+        let (terms, answers) = split(tx, relationship, terms)?;
+        let mut lend_one = |terms| {
+            let row = give(tx, relationship, terms)?;
+            self.deliver_new(tx, relationship, row)
+        };
+        Ok((lend_one(terms)?, answers.map(lend_one).transpose()?))
+    }
+
+    /// Delivers as much of a new grant as is possible now.
+    fn deliver_new(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        mut row: Grant,
     ) -> Result<Grant, StepError> {
-        if relationship.doubts.paused_until.is_some() {
-            return Err(Refusal::PeerPaused { peer: relationship.petname.clone() }.into());
-        }
-        let mut row = give(tx, relationship, terms)?;
         if let Some(ask) = row.ask {
             ask::answered_by(tx, relationship, ask, &row)?;
         }

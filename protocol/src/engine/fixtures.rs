@@ -205,7 +205,8 @@ impl Ours {
         let (replies, happened, lines) = (Vec::new(), Vec::new(), BTreeMap::new());
         let (late, links) = (Duration::ZERO, 0);
         let mut ours = Self { memory, engine, side, rng, links, late, replies, happened, lines, hints: 0 };
-        for peer in &mut made {
+        // Further peers are paired, and have not called yet.
+        for peer in made.iter_mut().take(crate::model::limits::SESSIONS_MAX) {
             ours.greeted_by(peer);
             if state == PeerState::Paired {
                 let first = peer.entries(1..=1);

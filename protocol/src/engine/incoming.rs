@@ -93,6 +93,7 @@ impl Live {
                         self.sessions.prefer_direct(session);
                         self.part(tx, session)?;
                         self.see_off(session);
+                        self.end_if_spent(tx, session);
                     }
                     Err(_) => self.drop_session(tx, session),
                 },
@@ -100,6 +101,12 @@ impl Live {
             }
         }
         Ok(())
+    }
+
+    fn end_if_spent(&mut self, tx: &mut Tx<'_>, session: SessionRef) {
+        if self.sessions.peer_of(session).is_some_and(|peer| !self.has_share(tx, session.link, peer)) {
+            self.sessions.remove(session);
+        }
     }
 
     pub(super) fn failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> Result<(), StepError> {
@@ -133,7 +140,7 @@ impl Live {
             SessionRequest::Hello { route, generation, session, noise } => {
                 let session = SessionRef { id: session, link };
                 let answer = match Relationship::routed(tx, route)? {
-                    Some(peer) if self.may_greet(tx, link, peer.id)? => {
+                    Some(peer) if self.may_greet(tx, link, peer.id)? && self.has_share(tx, link, peer.id) => {
                         match restore::keys_to_answer(tx, &peer, generation)?
                             .and_then(|set| self.sessions.answer_hello(tx, &peer, session, &set, &noise))
                         {
@@ -151,6 +158,7 @@ impl Live {
             }
             SessionRequest::Sealed { session, counter, sealed } => {
                 let session = SessionRef { id: session, link };
+                self.end_if_spent(tx, session);
                 if self.sessions.get_mut(session).is_none() {
                     let message = Message::Bytes(SessionAnswer::Unknown.encode());
                     tx.effect(Effect::Answer { exchange, message });

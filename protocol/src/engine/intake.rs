@@ -7,10 +7,12 @@ use crate::{
     dispatch::admission,
     model::{
         id::RelationshipId,
-        limits::{ALL_QUOTAS_BYTES, QUOTA_BYTES},
+        limit::Limit,
+        limits::{ALL_QUOTAS_BYTES, MESSAGE_HEAVY_BYTES, MESSAGE_WRITES_MAX, QUOTA_BYTES, QUOTA_RESERVED_BYTES},
     },
     operations::restore::claim,
     peer::{
+        budget,
         case::Case,
         concern::{Noted, Quota},
         log::{
@@ -25,7 +27,7 @@ use crate::{
         command::{Concern, NodeKind, PeerState},
         effect::SessionRef,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{Note, StepError, Tx},
     },
     wire::{doubt::Doubt, header::SignedHead, session::Sync},
 };
@@ -89,7 +91,9 @@ impl Live {
             expiry::confirm(tx, &relationship, head.at, session.and(sync.heads.last()).map(SignedHead::at))?;
         }
         noted.save(tx, &relationship, &noted_before);
-        self.quotas_used_bytes += noted.quota.used_bytes.saturating_sub(noted_before.quota.used_bytes);
+        // One small entry can write far more than a quota, and must not use up those of the others.
+        let [now, before] = [noted, noted_before].map(|noted| noted.quota.used_bytes.min(QUOTA_BYTES));
+        self.quotas_used_bytes += now.saturating_sub(before);
         let Some(session) = session else { return Ok(()) };
         self.dialler.reached(id, tx.now.running);
         let newest = self.sessions.of(id).unwrap_or(session);
@@ -112,9 +116,15 @@ impl Live {
         if !has_quota {
             noted.quota = Quota::default();
         }
+        let heavy_before = tx.heavy_bytes();
         for entry in &sync.entries {
+            // Everybody waits for this step. The sender resends the rest, since it sees progress.
+            if tx.heavy_bytes() - heavy_before > MESSAGE_HEAVY_BYTES || tx.written().0 > MESSAGE_WRITES_MAX {
+                break;
+            }
             let (size, written) = (entry.size_bytes() as u64, tx.written().1);
-            let fits = noted.quota.used_bytes + size <= QUOTA_BYTES && self.quotas_used_bytes < ALL_QUOTAS_BYTES;
+            let quota = if self.quotas_used_bytes < ALL_QUOTAS_BYTES { QUOTA_BYTES } else { QUOTA_RESERVED_BYTES };
+            let fits = noted.quota.used_bytes + size <= quota;
             if has_quota && (!fits || noted.quota.is_exceeded) {
                 noted.quota.is_exceeded = true;
                 if let Some(known) = session.and_then(|session| self.sessions.get_mut(session)) {
@@ -124,6 +134,10 @@ impl Live {
             }
             // The previous entry may have erased a pending relationship.
             let Some(mut relationship) = Relationship::find(tx, id)? else { break };
+            if log::theirs(tx, &relationship)?.size_bytes > budget::log_max_bytes(tx, &relationship)? {
+                tx.note(Note::Reached(Limit::PeerLog, Some(id)));
+                break;
+            }
             let received = log::receive(tx, &relationship, entry)?;
             // A fork triggers no new request, or the two sides would sync for ever.
             wanted |= !matches!(received, Received::Fork);

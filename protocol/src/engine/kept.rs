@@ -131,7 +131,7 @@ impl Live {
         Ok(is_whole)
     }
 
-    /// Appends what a session would send at its beginning, as far as a post has room. It starts no change of keys.
+    /// Appends what a session would send at its beginning, as far as a post has room.
     fn gather(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
         let relationship = Relationship::load(tx, id)?;
         for mut grant in delivery::due_to(tx, id)? {
@@ -150,8 +150,11 @@ impl Live {
                 Postings::change(tx, id, |row| row.reported_at = now)?;
             }
         }
+        // A copy of the holder's keys opens every post until they change, so that must not wait for a session.
+        rekey::start_if_due(tx, &mut Relationship::load(tx, id)?)?;
+        rekey::reply_if_due(tx, &mut Relationship::load(tx, id)?)?;
         capability_entries::tell_if_changed(tx, &relationship)?;
-        self.tell_profile(tx, relationship)
+        self.tell_profile(tx, Relationship::load(tx, id)?)
     }
 
     fn post(

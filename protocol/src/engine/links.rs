@@ -48,6 +48,9 @@ impl Live {
             self.dialled.entry(link).or_default();
         }
         if let Some(id) = self.dialler.dialled(outbound_id) {
+            if !self.has_share(tx, link, id) {
+                return self.not_welcome(tx, id, link);
+            }
             if let Some(relationship) = Relationship::find(tx, id)? {
                 self.hello(tx, &relationship, link)?;
             }

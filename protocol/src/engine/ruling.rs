@@ -23,7 +23,7 @@ impl Live {
         }
         let Some((rule, terms)) = rules::decide(tx, &peer, &ask)? else { return Ok(()) };
         let answered = tx.attempt(|tx| match terms {
-            Some(terms) => self.lend(tx, &peer, terms).map(|grant| ("rule_lent", grant.shown.to_string())),
+            Some(terms) => self.lend(tx, &peer, terms).map(|(grant, _)| ("rule_lent", grant.shown.to_string())),
             None => {
                 ask::end(tx, &peer, &mut ask, AskEnd::Declined, None).map(|_| ("rule_refused", ask.shown.to_string()))
             }

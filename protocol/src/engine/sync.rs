@@ -255,6 +255,7 @@ impl Live {
                     wishes::tend(tx, self, id)?;
                     self.read_notes(tx)?;
                 }
+                Note::Reached(limit, peer) => drop(self.reached.insert(limit, (tx.wall(), peer))),
                 Note::Uninvited(id) => self.uninvite(tx, id)?,
                 Note::Ended(id) => self.press_end(tx, &Relationship::load(tx, id)?)?,
                 Note::Served { peer, body, value } => {
@@ -284,6 +285,7 @@ impl Live {
         relationship.state = PeerState::Paired;
         relationship.since = tx.wall();
         relationship.save(tx);
+        self.sessions.paired(relationship.id);
         self.heard.push(Heard::Paired(relationship.id));
         self.hints.learn(&relationship, tx);
         self.keep_in_touch(tx, &relationship);

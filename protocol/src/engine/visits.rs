@@ -37,6 +37,8 @@ impl Live {
 
     /// Ends the idle sessions that are too many.
     pub(super) fn dismiss(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        self.sessions.drop_spares();
+        self.follow_ended(tx)?;
         let surplus = self.sessions.surplus(self.protected.len());
         let leaving = self.sessions.next_to_leave(surplus, tx.now.running, |peer| guest_of(tx, peer))?;
         self.dismisses_from = tx.now.running + if leaving.len() < surplus { LOOK_AGAIN } else { Duration::ZERO };

@@ -8,6 +8,7 @@ use crate::{
         case::Case,
         domain,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        log,
         relationship::Relationship,
         watch_event,
     },
@@ -101,7 +102,7 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
         relationship.erase(tx)?;
         return Ok(());
     }
-    let was_closed = relationship.state == PeerState::Closed;
+    let (was_closed, written) = (relationship.state == PeerState::Closed, log::own(tx, relationship)?.next);
     for mut grant in Grant::with(tx, relationship.id)? {
         match grant.direction {
             Direction::Held if grant.ended.is_none() => {
@@ -123,7 +124,10 @@ fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp)
     relationship.save(tx);
     crate::exchanges::rights::parcel::release(tx, relationship)?;
     crate::exchanges::wishes::closed(tx, relationship)?;
-    tx.note(Note::Ended(relationship.id));
+    // The post of an end is not limited by the peer's share, so repeating `Closed` must not cause another.
+    if !was_closed || log::own(tx, relationship)?.next > written {
+        tx.note(Note::Ended(relationship.id));
+    }
     if !was_closed {
         watch_event::of_peer(tx, relationship, "closed");
     }

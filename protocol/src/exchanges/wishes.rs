@@ -6,6 +6,7 @@
 
 mod compared;
 mod deal;
+mod exported;
 mod plan;
 mod publication;
 mod row;
@@ -15,6 +16,7 @@ use std::time::Duration;
 
 pub use compared::{AddOffer, Blocked, OfferView, Offers, Origin, RemoveOffer, TermsFor};
 pub(crate) use deal::{Means, choose, closed, heard_from, repeat_choices, restored, tend};
+pub(crate) use exported::add_to_export;
 pub use plan::{Plan, Preview};
 pub use publication::{BoxState, ChoicePost, Errands, Publish, Report, TakeQuotes, WishBox};
 use row::WishRow;

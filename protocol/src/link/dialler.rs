@@ -401,14 +401,14 @@ fn backoff(failures: u32, rng: &mut dyn CryptoRng) -> Duration {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use std::convert::Infallible;
 
     use rand_core::{TryCryptoRng, TryRng};
 
     use super::*;
 
-    struct Counting(u64);
+    pub struct Counting(pub u64);
 
     impl TryRng for Counting {
         type Error = Infallible;

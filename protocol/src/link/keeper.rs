@@ -9,6 +9,7 @@ use std::{
 };
 
 use crate::{
+    link::shares::{self, Shares},
     model::{
         id::{OutboundId, RelationshipId},
         time::Timestamp,
@@ -22,11 +23,6 @@ pub(crate) const REST: Duration = Duration::from_secs(5);
 const RETRIED_WITHIN: Duration = Duration::from_secs(900);
 /// Posts in flight to all peers. Each may have most of a megabyte.
 const IN_FLIGHT_MAX: usize = 8;
-/// What each KiB that is stored for a peer costs of its share. That allows 17 MiB a day, of the 256 that a market gives
-/// our address, so a peer that never acknowledges can't use up what revocations to others need.
-const SHARE_PER_KIB: Duration = Duration::from_secs(5);
-/// How far a peer may draw on its share in advance, which is about 4 MiB.
-const SHARE_AHEAD: Duration = Duration::from_secs(6 * 3_600);
 
 /// A post in flight.
 #[derive(Clone, Copy, Debug)]
@@ -56,14 +52,14 @@ pub(crate) struct Keeper {
     /// The times of the plans that have no post in flight.
     queue: BTreeSet<(Duration, RelationshipId)>,
     flights: BTreeMap<OutboundId, Flight>,
-    /// Until when each peer's share is spent.
-    spent: BTreeMap<RelationshipId, Duration>,
+    /// A peer that never acknowledges must not use up what revocations to others need.
+    shares: Shares,
 }
 
 impl Keeper {
     pub(crate) fn new(running: Duration) -> Self {
-        let (plans, flights, spent) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
-        Self { started: running, plans, queue: BTreeSet::new(), flights, spent }
+        let (plans, flights, shares) = (BTreeMap::new(), BTreeMap::new(), Shares::new(shares::KEPT));
+        Self { started: running, plans, queue: BTreeSet::new(), flights, shares }
     }
 
     /// Looks at a peer by this time, or when its rest is over.
@@ -114,8 +110,7 @@ impl Keeper {
         let flight = self.flights.remove(&outbound_id)?;
         let failures = if is_stored { 0 } else { self.plans.get(&flight.peer)?.failures.saturating_add(1) };
         if is_stored {
-            let spent = self.spent.entry(flight.peer).or_default();
-            *spent = running.max(*spent) + SHARE_PER_KIB * u32::try_from(flight.size_bytes / 1_024).unwrap_or(u32::MAX);
+            self.shares.charge(flight.peer, flight.size_bytes, running);
         }
         self.change(flight.peer, |plan| (plan.is_in_flight, plan.failures) = (false, failures));
         self.plan(flight.peer, running + (REST * (1 << failures.min(9)) / 2).min(RETRIED_WITHIN));
@@ -132,7 +127,7 @@ impl Keeper {
     }
 
     fn rests_until(&self, peer: RelationshipId) -> Duration {
-        let has_share = self.spent.get(&peer).map_or(Duration::ZERO, |spent| spent.saturating_sub(SHARE_AHEAD));
+        let has_share = self.shares.free_at(peer);
         self.plans.get(&peer).map_or(Duration::ZERO, |plan| plan.rests_until).max(self.started + REST).max(has_share)
     }
 

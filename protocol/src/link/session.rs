@@ -75,7 +75,9 @@ pub struct Session {
     pub lacks_head: bool,
     /// When we last signed a head here.
     pub renewed: Duration,
-    /// When it began.
+    /// The peer's pairing is not confirmed yet.
+    is_pending: bool,
+    /// When it began, or the peer's session that it followed.
     since: Duration,
     /// It uses the restore keys, and carries nothing until a restored side has offered its new log.
     pub resuming: bool,
@@ -141,6 +143,17 @@ impl Sessions {
         let session = self.live.get_mut(&id)?;
         self.stirred.push(id);
         Some(session)
+    }
+
+    /// Whose session this is.
+    pub(crate) fn peer_of(&self, id: SessionRef) -> Option<RelationshipId> {
+        self.live.get(&id).map(|session| session.relationship)
+    }
+
+    /// Notes that both sides have confirmed a pairing.
+    pub(crate) fn paired(&mut self, peer: RelationshipId) {
+        let its = self.live.values_mut().filter(|session| session.relationship == peer);
+        its.for_each(|session| session.is_pending = false);
     }
 
     /// Asks for a sync request in this session.

@@ -78,7 +78,7 @@ impl ComputedAnswer {
     }
 }
 
-/// Whether any of these selectors is of the kind `answer`. All of them are then lent `once`.
+/// Whether any of these selectors is of the kind `answer`.
 pub fn names_an_answer<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> bool {
     selectors.into_iter().any(|selector| selector.kind().is_computed())
 }

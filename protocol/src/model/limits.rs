@@ -108,6 +108,8 @@ pub const SESSIONS_MAX: usize = 448;
 /// Most sessions that a company keeps once they are idle. The rest up to [`SESSIONS_MAX`] is for those who pair or call
 /// while others are being dismissed.
 pub const SESSIONS_KEPT: usize = 384;
+/// Most sessions of peers whose pairing is not confirmed yet. They fit beside the sessions that a company keeps.
+pub const PENDING_SESSIONS_MAX: usize = SESSIONS_MAX - SESSIONS_KEPT;
 /// The longest time that a dismissed customer stays away, if a quarter of its lease is not shorter.
 pub const VISIT_WITHIN: Duration = Duration::from_secs(6 * 3_600);
 /// Most customers of a company that reseals a bucket at once. Each revocation reseals the rows of a 128th of them.
@@ -123,6 +125,8 @@ pub(crate) const UNHEARD_LIFETIME: Duration = Duration::from_secs(30 * 86_400);
 pub const INVITATION_LIFETIME: Duration = Duration::from_secs(120);
 /// Longest lifetime of an invitation.
 pub const INVITATION_LIFETIME_MAX: Duration = Duration::from_secs(3_600);
+/// How long accepting a code may take on a bad line. Connecting and each of the handshake's steps have half a minute.
+pub const ACCEPT_WITHIN: Duration = Duration::from_secs(180);
 /// The longest loan that an ask can name by its length: a hundred years, so that its end is a date that can be shown.
 pub const LASTS_MAX: Duration = Duration::from_secs(36_525 * 86_400);
 /// Default lease of a grant in mode follow.
@@ -144,6 +148,23 @@ pub(crate) const FALSE_CLAIM_SHOWN_FOR: Duration = Duration::from_secs(30 * 86_4
 pub(crate) const QUOTA_BYTES: u64 = 32 * 1024;
 /// The quota of all peers together in one run: an eighth of the smallest reserve that is kept for the owner.
 pub(crate) const ALL_QUOTAS_BYTES: u64 = 2 * 1024 * 1024;
+/// The first part of each peer's quota, which others can't use up: two revocations.
+pub(crate) const QUOTA_RESERVED_BYTES: u64 = 4 * 1024;
+/// What one peer may make us store of each of its grants, asks, requests, spare keys and use reports, ended ones
+/// included. It holds about 3,000 loans of an address, and loads in a few hundredths of a second.
+pub const PEER_BUDGET_BYTES: u64 = 4 << 20;
+/// The size of one customer's log at a company. A million lent values take about 150 MB.
+pub(crate) const CUSTOMER_LOG_BYTES: u64 = 256 << 20;
+/// The size of one peer's log at a person. It holds the largest answer to a rights request.
+pub(crate) const PEER_LOG_BYTES: u64 = 4 << 30;
+/// Each of these budgets grows by this fraction in every [`REKEY_EVERY`] since the pairing, so that none ends an old
+/// relationship. A rule that lends every day as often as it may uses about that much.
+pub(crate) const BUDGET_GROWTH: u64 = 8;
+/// What a read or a write of a row may have before it counts as heavy work. Packs and usual rows stay below it.
+pub(crate) const LIGHT_ROWS_BYTES: usize = 8 * 1024;
+/// The heavy work, and the rows written, after which the rest of a message's entries wait to be resent.
+pub(crate) const MESSAGE_HEAVY_BYTES: usize = 2 << 20;
+pub(crate) const MESSAGE_WRITES_MAX: usize = 16_384;
 /// Most assistants in one home. Each has an engine in memory and a socket.
 pub(crate) const AGENTS_MAX: usize = 16;
 /// The longest loan to an assistant unless the person names an end: enough for one task.

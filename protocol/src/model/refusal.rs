@@ -332,6 +332,12 @@ refusals! {
     NotAsked { selector: Text } = "not-asked", Usage;
     /// The limit of open asks to this peer is reached.
     TooManyAsks { peer: Text, most: Number } = "too-many-asks", Conflict;
+    /// The peer would not store another grant of ours.
+    TooManyGrants { peer: Text } = "too-many-grants", Conflict;
+    /// The company was restored, and has not said yet which systems hold data.
+    SystemsUnreviewed { } = "review-first", Conflict;
+    /// Nothing of this name waits for review after a restore.
+    NothingToReview { id: Text } = "review-unknown", NotFound;
     /// A round of asking all customers has not ended yet, and has asked this many.
     StillAskingEverybody { count: Number } = "ask-everybody-busy", Conflict;
     /// The peer lends nothing there.
@@ -359,7 +365,7 @@ refusals! {
     /// The customer gave back a gift of this kind.
     GiftRefused { peer: Text, kind: Text } = "give-refused", Conflict;
     /// Adding a field to the standing gift would also give it of the record `other`.
-    GiftSpreads { record: Text, other: Text } = "give-spreads", Conflict;
+    GiftOwnDetails { record: Text } = "give-own-details", Conflict;
     /// An ask cannot use mode give.
     GiftAsked { } = "gift-asked", Usage;
     /// Records of this kind can't be asked for, lent or given.

@@ -7,9 +7,20 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use crate::model::value::{Moment, Scalar, Value};
+
 /// Milliseconds since 1970-01-01T00:00:00Z.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, Default)]
 pub struct Timestamp(u64);
+
+impl From<Timestamp> for Value {
+    /// A peer can put any date on its entries, and one that is out of range becomes the start of 1970.
+    fn from(at: Timestamp) -> Self {
+        let micros = i64::try_from(at.as_millis()).ok().and_then(|millis| millis.checked_mul(1_000));
+        let moment = micros.and_then(Moment::from_micros).or(Moment::from_micros(0));
+        Self::Scalar(Scalar::Instant(moment.expect("1970 is a moment")))
+    }
+}
 
 impl Timestamp {
     /// A time that never comes.

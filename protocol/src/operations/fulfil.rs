@@ -8,12 +8,15 @@ pub mod parts;
 
 use self::{holdings::Holding, parts::Parts};
 use crate::{
-    exchanges::rights::{
-        Answered, Contents, Covered, Item, Outcome, Place, Reply, Request, Right, Step, SystemOutcome, Tally, Transfer,
-        View, names,
-        parcel::{self, Parcel},
-        rows::Slot,
-        tasks::{is_in_doubt, view},
+    exchanges::{
+        offers::Personal,
+        rights::{
+            Answered, Contents, Covered, Item, Outcome, Place, Reply, Request, Right, Step, SystemOutcome, Tally,
+            Transfer, View, names,
+            parcel::{self, Parcel},
+            rows::Slot,
+            tasks::{is_in_doubt, view},
+        },
     },
     model::{
         limits::TEXT_MAX_BYTES,
@@ -23,7 +26,7 @@ use crate::{
         value::Value,
     },
     operations::customer_list,
-    peer::{case::Case, log, relationship::Relationship},
+    peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
     record::{self, SOURCE_TYPED},
     sharing::{give_back, grant::Grant, systems::System},
     step::{
@@ -58,6 +61,7 @@ pub struct Plan {
     /// Each record with the fields to erase. `None` erases the whole record.
     erase: Vec<(RecordPath, Option<Vec<FieldName>>)>,
     give_back: Vec<Grant>,
+    erase_shopping: Vec<Personal>,
 }
 
 impl Plan {
@@ -69,9 +73,11 @@ impl Plan {
             return Ok(Self { is_only_words: true, ..plan });
         }
         let (own, loans) = (holdings::own(tx, peer)?, holdings::lent(tx, peer)?);
+        let shopping = holdings::shopping(tx, peer)?;
         // A typing mistake must not erase what was to be kept.
         for path in keep {
-            let mut all = own.iter().chain(loans.iter().flat_map(|(_, copies)| copies)).chain(theirs.iter().flatten());
+            let all = own.iter().chain(loans.iter().flat_map(|(_, copies)| copies)).chain(theirs.iter().flatten());
+            let mut all = all.chain(shopping.iter().map(|(_, one)| one));
             let has = |one: &Holding| {
                 one.names().any(|field| names(path, one.record.kind.as_str(), one.record.id.as_str(), field.as_str()))
             };
@@ -86,6 +92,7 @@ impl Plan {
                 let all: Vec<String> = own.iter().map(|one| one.record.kind.to_string()).collect();
                 plan.erase_own(own, paths, if step == Step::Partly && keep.is_empty() { &all } else { keep });
                 loans.into_iter().for_each(|(grant, copies)| plan.erase_loan(grant, &copies, paths, keep));
+                shopping.into_iter().for_each(|(thing, one)| plan.erase_whole(thing, one, paths, keep));
             }
             Right::Rectify => {
                 let Contents(mut items) = tx.get(&Slot::Corrections.key(request.key(), 0))?.unwrap_or_default();
@@ -125,6 +132,10 @@ impl Plan {
                         plan.give.extend(holdings::as_copy(peer, &grant, copy).items(None));
                     }
                 }
+                for (_, one) in shopping {
+                    let chosen = plan.choose(one, false, paths, keep);
+                    plan.give.extend(chosen.into_iter().flat_map(|one| one.items(None)));
+                }
                 if is_access && paths.is_empty() {
                     plan.enclose(holdings::log(tx, peer)?);
                 }
@@ -156,6 +167,18 @@ impl Plan {
                 let only = (one.fields.len() < fields).then(|| one.names().cloned().collect());
                 self.erase.push((one.record, only));
             }
+        }
+    }
+
+    /// A quote request or a choice can only go whole. It does if the request touches it and nothing of it is kept.
+    fn erase_whole(&mut self, thing: Personal, one: Holding, paths: &[String], keep: &[String]) {
+        let (kind, id) = (one.record.kind.as_str(), one.record.id.as_str());
+        let touches =
+            |paths: &[String]| one.names().any(|field| paths.iter().any(|path| names(path, kind, id, field.as_str())));
+        if paths.is_empty() || touches(paths) {
+            let list = if touches(keep) { &mut self.outcome.kept } else { &mut self.outcome.done };
+            count(list, &one.record.kind, false, one.names());
+            self.erase_shopping.extend((!touches(keep)).then_some(thing));
         }
     }
 
@@ -207,6 +230,7 @@ impl Plan {
             }
             tx.removed.push(Gone { record, whose: Whose::Peer(peer.id), fields });
         }
+        self.erase_shopping.into_iter().try_for_each(|thing| thing.erase(tx))?;
         for mut grant in self.give_back {
             give_back::end(tx, peer, &mut grant)?;
         }
@@ -263,6 +287,9 @@ impl Task for Fulfil {
         let (right, step, id) = (request.body.right, reply.step, request.shown.to_string());
         if (step != Step::Partly || !right.is_about_records()) && (!keep.is_empty() || until.is_some()) {
             return Err(Refusal::KeepsOnlyPartly { id }.into());
+        }
+        if matches!(step, Step::Done | Step::Partly) && Unreviewed::of(tx)?.systems {
+            return Err(Refusal::SystemsUnreviewed {}.into());
         }
         let systems = System::all(tx)?;
         let is_only_words = !right.is_about_records() && !systems.iter().any(|system| system.answers_rights);

@@ -136,6 +136,9 @@ pub fn begin(
         tx.delete_all(&Key::table(Table::Invitations))?;
         crate::operations::listing::restored(&mut tx)?;
         crate::exchanges::wishes::restored(&mut tx)?;
+        if kind == NodeKind::Vendor {
+            crate::operations::review::begin(&mut tx)?;
+        }
     }
     let page = Relationship::page(&tx, after, AT_ONCE)?;
     let next = if page.len() == AT_ONCE { page.last().map(|relationship| relationship.id) } else { None };

@@ -89,9 +89,12 @@ pub(crate) fn page_of_peers(
     after: Option<RelationshipId>,
     limit: usize,
 ) -> Result<Vec<Relationship>, StoreFault> {
-    use Table::{Arrivals, Chosen, Grants, OwnLogs, TheirLogs, Vocabularies};
+    use Table::{Arrivals, Chosen, Concerns, Grants, OwnLogs, TheirLogs, Vocabularies};
     let page = Relationship::page(tx, after, limit)?;
-    tx.prefetch([OwnLogs, TheirLogs, Grants, Chosen, Arrivals, Vocabularies], page.iter().map(|peer| peer.id))?;
+    tx.prefetch(
+        [OwnLogs, TheirLogs, Grants, Chosen, Arrivals, Vocabularies, Concerns],
+        page.iter().map(|peer| peer.id),
+    )?;
     Ok(page)
 }
 
@@ -343,7 +346,27 @@ pub fn grant(tx: &Tx<'_>, row: &Grant) -> Result<Option<GrantView>, StoreFault> 
 
 /// Lists the asks of one direction or of both, oldest first.
 pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> Result<Listing<AskView>, StoreFault> {
-    let mut found = Ask::all(tx)?;
+    listed_asks(tx, Ask::all(tx)?, direction, of)
+}
+
+/// Lists the open asks alone, without reading the ended ones. Those of a closed relationship show as withdrawn.
+#[derive(Debug)]
+pub struct OpenAsks(pub Option<AskDirection>, pub Page);
+
+impl Task for OpenAsks {
+    type Output = Listing<AskView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        Ok(listed_asks(tx, Ask::all_open(tx)?, self.0, &self.1)?)
+    }
+}
+
+fn listed_asks(
+    tx: &Tx<'_>,
+    mut found: Vec<Ask>,
+    direction: Option<AskDirection>,
+    of: &Page,
+) -> Result<Listing<AskView>, StoreFault> {
     found.sort_by_key(|ask| (ask.at, ask.id));
     found.retain(|ask| direction.is_none_or(|wanted| wanted == ask.direction));
     let Listing { items, next } = of.of(found, |ask| ask.shown.long());

@@ -11,7 +11,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{self, RelationshipId, SHOWN_LETTERS},
-        path::{FieldPath, RecordPath},
+        path::{FieldName, FieldPath, RecordPath},
         refusal::Refusal,
         time::Timestamp,
     },
@@ -36,8 +36,11 @@ struct AboutRow(Option<RelationshipId>);
 impl Coded for AboutRow {}
 
 /// An index entry: it lets a `*` find the records about one peer, or about everybody, without a full scan.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub(crate) struct AmongRow;
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct AmongRow {
+    /// The fields that an act has given to this very recipient. They go with the row when the record changes hands.
+    given: Vec<FieldName>,
+}
 
 impl Coded for AmongRow {}
 
@@ -222,12 +225,34 @@ pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> Result<(
     match among(tx, record, now) {
         Some(key) => {
             let peer = if let Whose::Peer(peer) = now { Some(peer) } else { None };
-            tx.put(&key, &AmongRow);
+            tx.put(&key, &AmongRow::default());
             tx.put(&about, &AboutRow(peer));
         }
         None => tx.delete(&about),
     }
     Ok(())
+}
+
+/// The fields of a record that were given, one by one, to whom it is about.
+pub(crate) fn given(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldName>, StoreFault> {
+    let row: Option<AmongRow> = among(tx, record, whose(tx, record)?).map_or(Ok(None), |key| tx.get(&key))?;
+    Ok(row.unwrap_or_default().given)
+}
+
+/// Notes that these fields of a record are given to whom it is about. Returns those that were not before.
+pub(crate) fn note_given(
+    tx: &mut Tx<'_>,
+    record: &RecordPath,
+    mut fields: Vec<FieldName>,
+) -> Result<Vec<FieldName>, StoreFault> {
+    let mut given = given(tx, record)?;
+    fields.retain(|field| !given.contains(field));
+    if let Some(key) = among(tx, record, whose(tx, record)?).filter(|_| !fields.is_empty()) {
+        given.extend(fields.iter().cloned());
+        tx.put(&key, &AmongRow { given });
+        tx.note_changed(record);
+    }
+    Ok(fields)
 }
 
 /// Makes the records about an erased peer records about nobody.

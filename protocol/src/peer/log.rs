@@ -17,7 +17,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{capabilities, relationship::Relationship},
+    peer::{budget, capabilities, relationship::Relationship},
     step::{
         secret::StoredKey,
         store::StoreFault,
@@ -60,6 +60,8 @@ pub struct TheirLog {
     pub last_seen: Option<Timestamp>,
     /// How far its newest entry acknowledges a log of ours.
     receipt: Option<(LogId, u64)>,
+    /// What its entries have counted towards the size that a peer's log may have.
+    pub size_bytes: u64,
 }
 
 impl TheirLog {
@@ -142,6 +144,7 @@ pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, the
         next: 1,
         last: [0; 32],
         chain: theirs,
+        size_bytes: 0,
         head: None,
         last_seen: None,
         receipt: None,
@@ -167,7 +170,7 @@ pub(crate) fn begin_theirs(
 ) -> Result<(), StoreFault> {
     let last_seen = theirs(tx, relationship)?.last_seen;
     let chain = StoredKey::from_bytes(chain);
-    let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen, receipt: None };
+    let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen, receipt: None, size_bytes: 0 };
     tx.put(&Key::their_log(relationship.id), &their);
     Ok(())
 }
@@ -372,6 +375,7 @@ pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) 
         last: header.hash(),
         chain: StoredKey::from_bytes(&chain.to_bytes()),
         receipt,
+        size_bytes: their.size_bytes.saturating_add(budget::ROW_BYTES + entry.size_bytes() as u64),
         ..their
     };
     tx.put(&Key::their_log(relationship.id), &their);

@@ -32,7 +32,7 @@ use std::{
     time::Duration,
 };
 
-use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, SecretKey, open, seal};
+use allod_crypto::{Aad, Domain, KeySchedule, Padding, Role, SecretKey, hmac16, open, seal};
 
 use self::{
     counter::Counter,
@@ -202,6 +202,8 @@ impl Pairings {
         let pairing = self.pairings.get_mut(id).expect("the caller holds this pairing");
         let wished = chosen.name.clone().or(by_offer::petname(tx, id)?).unwrap_or_else(|| their_profile.name.clone());
         let petname = free_petname(tx, &wished)?;
+        let decline_key = keys.profile_key.derive(b"allod/decline-key/1");
+        pairing.decline_tags = Some([paired.role, paired.role.other()].map(|by| hmac16(&decline_key, &[&[by.byte()]])));
         let new = NewRelationship {
             side: Side::of(paired.role),
             petname: petname.clone(),
@@ -352,7 +354,7 @@ impl Pairings {
             // It is too late. The other side is paired or about to be, and would be left paired alone.
             return Ok(None);
         }
-        let tell = pairing.link.zip(pairing.attempt);
+        let tell = pairing.decline();
         // Before the words are shown, this cancels the invitation.
         let why = match pairing.stage {
             _ if pairing.code.is_some() => Refusal::CodeDeclined {},
@@ -361,15 +363,15 @@ impl Pairings {
         };
         self.cancel(tx, id)?;
         self.abandon(tx, id, why)?;
-        Ok(tell.map(|(link, attempt)| (link, PairRequest::Declined { attempt })))
+        Ok(tell)
     }
 
     /// Cancels the pairing of a pending relationship. Returns the decline to send.
     pub fn forgotten(&mut self, tx: &mut Tx<'_>, relationship: RelationshipId) -> Option<(Link, PairRequest)> {
         let id = self.pairings.of(relationship)?;
-        let tell = self.pairings.get(id).and_then(|pairing| pairing.link.zip(pairing.attempt));
+        let tell = self.pairings.get(id).and_then(Pairing::decline);
         self.end(tx, id, Refusal::PairingCancelled {});
-        tell.map(|(link, attempt)| (link, PairRequest::Declined { attempt }))
+        tell
     }
 
     /// Ends the pairing of an erased relationship.
@@ -383,9 +385,7 @@ impl Pairings {
     /// Queues a decline, since the other person may have confirmed and be waiting for ours.
     fn tell_late(&mut self, id: InvitationId) {
         let under_way = self.pairings.get(id).filter(|pairing| pairing.is_under_way());
-        if let Some((link, attempt)) = under_way.and_then(|pairing| pairing.link.zip(pairing.attempt)) {
-            self.late.push((link, PairRequest::Declined { attempt }));
-        }
+        self.late.extend(under_way.and_then(Pairing::decline));
     }
 
     /// Takes the declines to send for pairings that nobody confirmed in time.

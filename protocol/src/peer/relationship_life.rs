@@ -81,6 +81,7 @@ impl Relationship {
         }
         Arrival::erase(tx, self.id)?;
         tx.delete(&Key::concerns(self.id));
+        tx.delete(&Key::budgets(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::relationship(self.id));
         tx.erased(self.id);

@@ -15,6 +15,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
+    peer::unreviewed::Unreviewed,
     sharing::feed::Head,
     step::{
         shared::{self, Sort, UNREADABLE},
@@ -156,6 +157,13 @@ fn rows(tx: &Tx<'_>) -> Result<Vec<(Key, ApiKey)>, StoreFault> {
     tx.scan(&Key::table(Table::ApiKeys), None, usize::MAX)
 }
 
+/// All keys, by name.
+pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<ApiKey>, StoreFault> {
+    let mut all = Vec::from_iter(rows(tx)?.into_iter().map(|(_, key)| key));
+    all.sort_by(|one, other| (&one.name, one.id).cmp(&(&other.name, other.id)));
+    Ok(all)
+}
+
 fn remove(tx: &mut Tx<'_>, place: &Key) {
     tx.delete(place);
     SHARED.changed(tx, &shared_id(place));
@@ -223,9 +231,7 @@ impl Task for ListKeys {
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Vec<ApiKey>, StepError> {
         Head::of(tx)?;
-        let mut all = Vec::from_iter(rows(tx)?.into_iter().map(|(_, key)| key));
-        all.sort_by(|one, other| (&one.name, one.id).cmp(&(&other.name, other.id)));
-        Ok(all)
+        Ok(all(tx)?)
     }
 }
 
@@ -254,7 +260,7 @@ impl Task for RemoveKey {
 /// Finds the key of a secret, and notes its use.
 ///
 /// # Errors
-/// [`Refusal::Unauthorized`] if there is none, or its time is over.
+/// [`Refusal::Unauthorized`] if there is none, its time is over, or it waits for the review after a restore.
 #[derive(Debug)]
 pub struct UseKey(pub SecretHash);
 
@@ -267,6 +273,9 @@ impl Task for UseKey {
         let (place, now) = (Key::api_key(self.0.0), tx.wall());
         let found = tx.get::<ApiKey>(&place)?.filter(|key| key.until.is_none_or(|until| now < until));
         let mut key = found.ok_or(Refusal::Unauthorized {})?;
+        if Unreviewed::of(tx)?.has(key.id) {
+            return Err(Refusal::Unauthorized {}.into());
+        }
         if key.last_use.is_none_or(|last| !(last..last.after(USE_NOTED_EVERY)).contains(&now)) {
             key.last_use = Some(now);
             tx.put(&place, &key);

@@ -8,7 +8,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
-        answer::names_an_answer,
         codec::Coded,
         id::{AskId, GrantId, RelationshipId},
         limits::{OPEN_ASKS_MAX, TEXT_MAX_BYTES},
@@ -20,6 +19,7 @@ use crate::{
     },
     peer::{
         arrival::{Arrival, PlannedAsk},
+        budget::{self, Budget},
         case::{Case, Shelf},
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
@@ -65,6 +65,8 @@ pub struct Ask {
     pub terms: Option<AskTerms>,
     /// The id that people see. It differs from `id` only if the peer chose an id that was already in use here.
     pub shown: AskId,
+    /// The shown id of a second grant, which has the computed answers.
+    pub answers_grant: Option<GrantId>,
 }
 
 impl Coded for Ask {}
@@ -121,6 +123,7 @@ impl Ask {
             state: self.state,
             declined_because: text(&self.end_reason),
             grant: self.grant.map(|grant| grant.to_string()),
+            answers_grant: self.answers_grant.map(|grant| grant.to_string()),
         }
     }
 }
@@ -227,6 +230,7 @@ pub(crate) fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: Planne
         state: AskState::Open,
         end_reason: String::new(),
         grant: None,
+        answers_grant: None,
         terms: planned.clauses.map(|clauses| sets::salted(tx, clauses)),
     };
     let sequence = ask.send(tx, relationship)?;
@@ -301,14 +305,24 @@ pub(crate) fn answered_by(
     grant: &Grant,
 ) -> Result<(), StoreFault> {
     let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else { return Ok(()) };
-    if ask.is_ours() != (grant.direction == Direction::Held) || ask.state != AskState::Open {
+    if ask.is_ours() != (grant.direction == Direction::Held) {
         return Ok(());
     }
-    let granted = ask.selectors().filter(|asked| grant.selectors.iter().any(|lent| lent.selector == **asked)).count();
-    ask.state = if granted < ask.selectors().count() { AskState::Partly } else { AskState::Granted };
-    ask.grant = Some(grant.shown);
+    let mut lent = Vec::from_iter(grant.selectors.iter().map(|lent| lent.selector.clone()));
+    match ask.state {
+        AskState::Open => ask.grant = Some(grant.shown),
+        AskState::Partly if ask.answers_grant.is_none() && Mode::usual_for(&lent) == Mode::Once => {
+            let first = Grant::open_with(tx, relationship.id)?.into_iter().find(|one| Some(one.shown) == ask.grant);
+            lent.extend(first.into_iter().flat_map(|first| first.selectors).map(|lent| lent.selector));
+            ask.answers_grant = Some(grant.shown);
+        }
+        _ => return Ok(()),
+    }
+    ask.state = if ask.selectors().all(|asked| lent.contains(asked)) { AskState::Granted } else { AskState::Partly };
     ask.save(tx);
-    tell(tx, relationship, &ask, "answered");
+    if ask.answers_grant.is_none() {
+        tell(tx, relationship, &ask, "answered");
+    }
     Ok(())
 }
 
@@ -412,11 +426,17 @@ impl EntryHandler for Asked {
             state: AskState::Open,
             end_reason: String::new(),
             grant: None,
+            answers_grant: None,
             terms: said.extras().get(),
         };
         // An older program asks for an answer as for any field. The person is shown the mode in which it would leave.
-        if names_an_answer(ask.selectors()) && peer.their_profile.kind != NodeKind::Agent {
+        if Mode::usual_for(ask.selectors()) == Mode::Once && peer.their_profile.kind != NodeKind::Agent {
             ask.mode = Mode::Once;
+        }
+        let terms_bytes = ask.terms.as_ref().map_or(0, |terms| Extras::of(Some(terms)).behind(Vec::new()).len());
+        let weight = budget::weight(ask.selectors(), &[&ask.reason, &ask.benefit]) + terms_bytes as u64;
+        if Budget::Asks.charge(tx, peer, weight)?.is_none() {
+            return Ok(());
         }
         ask.begin(tx)?;
         tell(tx, peer, &ask, "asked");

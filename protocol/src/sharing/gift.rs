@@ -220,7 +220,7 @@ pub(crate) fn keep_answer(
 }
 
 /// Whether a selector of our grant must leave out this record. A `*` leaves out fields that were given or accepted
-/// after the grant began, or never accepted.
+/// after the grant began, or never accepted. In a gift of single records it leaves out all that no act has named.
 pub(crate) fn is_withheld(
     tx: &Tx<'_>,
     grant: &Grant,
@@ -228,8 +228,9 @@ pub(crate) fn is_withheld(
     record: &RecordPath,
 ) -> Result<bool, StoreFault> {
     let Selector::Column { field, .. } = selector else { return Ok(false) };
-    Ok(is_given(record)
-        && (arrival(tx, record, field)? > grant.gifts_before || !acceptance::counts_for(tx, grant, record, field)?))
+    Ok(is_unnamed(tx, grant, record, field)?
+        || is_given(record)
+            && (arrival(tx, record, field)? > grant.gifts_before || !acceptance::counts_for(tx, grant, record, field)?))
 }
 
 /// Whether [`is_withheld`] has been true since the grant began. If not, the borrower may hold a value and must be told
@@ -241,8 +242,14 @@ pub(crate) fn was_always_withheld(
     record: &RecordPath,
 ) -> Result<bool, StoreFault> {
     let Selector::Column { field, .. } = selector else { return Ok(false) };
-    Ok(is_given(record)
-        && (arrival(tx, record, field)? > grant.gifts_before || !acceptance::counted_for(tx, grant, record, field)?))
+    Ok(is_unnamed(tx, grant, record, field)?
+        || is_given(record)
+            && (arrival(tx, record, field)? > grant.gifts_before
+                || !acceptance::counted_for(tx, grant, record, field)?))
+}
+
+fn is_unnamed(tx: &Tx<'_>, grant: &Grant, record: &RecordPath, field: &FieldName) -> Result<bool, StoreFault> {
+    Ok(grant.is_record_by_record && !about::given(tx, record)?.contains(field))
 }
 
 /// The delivery that brought a field, or else its record; 0 if neither was given.

@@ -79,6 +79,10 @@ pub struct Grant {
     pub kept: Kept,
     /// When we last left a head at a market that renews its lease. The holder may have taken it without a word.
     pub posted_at: Option<Timestamp>,
+    /// Whether its `*` covers only the fields that were given one by one, each with its record and recipient.
+    pub is_record_by_record: bool,
+    /// Orders the grants that we hold as their lender's log does. It is 0 in the rows of earlier releases.
+    pub order: u64,
 }
 
 /// Whether a system of the holder keeps a grant's values, and whether the lender was told so.
@@ -158,6 +162,8 @@ impl Grant {
             gifts_before: 0,
             given_back: false,
             posted_at: None,
+            is_record_by_record: false,
+            order: 0,
             kept: Kept::No,
             relationship,
             direction,

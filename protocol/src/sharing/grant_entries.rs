@@ -60,10 +60,10 @@ impl EntryHandler for KeysChanged {
     fn apply(
         said: &Authorized<Self>,
         mut grant: Grant,
-        _: &mut Relationship,
+        peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> Result<(), StepError> {
-        holding::keys(tx, &mut grant, said)
+        holding::keys(tx, peer, &mut grant, said)
     }
 
     fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {

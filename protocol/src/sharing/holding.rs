@@ -12,7 +12,13 @@ use crate::{
         path::Selector,
         time::Timestamp,
     },
-    peer::{case::Case, entry_handler::Authorized, incarnation, relationship::Relationship},
+    peer::{
+        budget::{self, Budget},
+        case::Case,
+        entry_handler::Authorized,
+        incarnation,
+        relationship::Relationship,
+    },
     sharing::{
         ask,
         cell::{HeldCell, open_cell},
@@ -34,15 +40,23 @@ use crate::{
     wire::body::{Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
 };
 
-/// Stores a received grant and its keys. A gift from a peer that is not a company is ignored.
+/// The keys of one selector that cost nothing: the present one and the next.
+const FREE_KEYS: usize = 2;
+
+/// Stores a received grant and its keys. It is ignored if it exceeds the peer's budget, or is a gift from a peer that
+/// is not a company.
 pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Granted>) -> Result<(), StepError> {
     let body = order.body();
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
         return Ok(());
     }
+    let Some(position) = Budget::TheirGrants.charge(tx, relationship, budget::weight(&body.selectors, &[]))? else {
+        return Ok(());
+    };
     let [least, most] = [LEASE_MIN, LEASE_MAX].map(|lease| lease.as_secs() * 1_000);
     let lease_ms = body.lease_ms.map(|lease| lease.clamp(least, most));
     let mut grant = Grant::new(relationship.id, Direction::Held, Granted { lease_ms, ..body.clone() });
+    grant.order = position;
     if let Some(payload) = order.payload() {
         let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
         if payload.keys.len() != grant.selectors.len() {
@@ -80,7 +94,12 @@ pub(crate) struct Readable(pub(crate) u16);
 impl Coded for Readable {}
 
 /// Stores the new keys of a `KeysChanged` entry.
-pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>) -> Result<(), StepError> {
+pub fn keys(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    grant: &mut Grant,
+    order: &Authorized<KeysChanged>,
+) -> Result<(), StepError> {
     let Some(payload) = order.payload() else { return Ok(()) };
     let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
     if payload.keys.len() != order.body().keys.len() {
@@ -95,7 +114,10 @@ pub fn keys(tx: &mut Tx<'_>, grant: &mut Grant, order: &Authorized<KeysChanged>)
             lent.epoch = *epoch;
             let row = Key::field_key(grant.scoped(), *place, *epoch);
             // A stored key is never replaced, or the cells under it would look like damage.
-            if !tx.has(&row)? {
+            if !tx.has(&row)?
+                && (tx.scan_raw(&Key::field_keys_of(grant.scoped(), *place), None, FREE_KEYS)?.len() < FREE_KEYS
+                    || Budget::SpareKeys.charge(tx, peer, budget::SELECTOR_BYTES)?.is_some())
+            {
                 tx.put(&row, &FieldKeyRow(StoredKey::from_bytes(key)));
             }
         }
@@ -216,7 +238,7 @@ pub fn revoked(
     let (places, selectors): (Vec<u16>, Vec<u16>) = known.into_iter().partition(here);
     // After a restore the lender may have lost our `Purged`. It asks for it again by repeating the revocation.
     if !selectors.is_empty() && incarnation::is_resumed(tx, relationship)? {
-        Job::Purge { relationship: relationship.id, grant: grant.id, selectors, announce: Announce::Tell }.start(tx);
+        Job::purge_again(tx, relationship.id, grant.id, selectors)?;
     }
     if places.is_empty() {
         return Ok(());

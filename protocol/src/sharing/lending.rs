@@ -10,7 +10,13 @@ use crate::{
         path::Selector,
         refusal::Refusal,
     },
-    peer::{about, case::Case, log, relationship::Relationship},
+    peer::{
+        about,
+        budget::{self, Budget},
+        case::Case,
+        log,
+        relationship::Relationship,
+    },
     record,
     sharing::{
         agent::Agent,
@@ -35,6 +41,9 @@ use crate::{
 /// # Errors
 /// [`StepError::Refused`] if the terms are invalid, or a named field is missing or is about another peer.
 pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, StepError> {
+    if relationship.doubts.paused_until.is_some() {
+        return Err(Refusal::PeerPaused { peer: relationship.petname.clone() }.into());
+    }
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
     crate::sharing::agent::check_terms(tx, relationship, &terms)?;
     if terms.mode == Mode::Give && !about::is_companys(tx)? {
@@ -51,6 +60,9 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     };
     let agreement =
         terms.agreement.map_or_else(|| agreement_for(tx, relationship, &terms.purpose, terms.ask, None), Ok)?;
+    if Budget::OurGrants.charge(tx, relationship, budget::weight(&terms.selectors, &[]))?.is_none() {
+        return Err(Refusal::TooManyGrants { peer: relationship.petname.clone() }.into());
+    }
     let body = Granted {
         grant: GrantId::random(&mut *tx.rng),
         ask: terms.ask,
@@ -85,6 +97,23 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     grant.begin(tx)?;
     receipt::sign(tx, relationship, &grant)?;
     Ok(grant)
+}
+
+/// Moves computed answers into terms of their own, which lend them once, so that the rest can follow changes. An
+/// assistant reads all of it live, under one grant.
+pub(crate) fn split(tx: &Tx<'_>, peer: &Relationship, terms: Terms) -> Result<(Terms, Option<Terms>), StepError> {
+    if !names_an_answer(&terms.selectors) || Agent::is(tx, peer)? {
+        return Ok((terms, None));
+    }
+    check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
+    let (computed, rest): (Vec<_>, Vec<_>) = terms.selectors.iter().cloned().partition(|one| one.kind().is_computed());
+    let answers = Terms { selectors: computed, mode: Mode::Once, lease: None, ..terms.clone() };
+    Ok(match (rest.is_empty(), terms.ask) {
+        (false, _) => (Terms { selectors: rest, ..terms }, Some(answers)),
+        // The ask's mode was for the fields that were left out.
+        (true, Some(_)) => (answers, None),
+        (true, None) => (terms, None),
+    })
 }
 
 /// Refuses a named field that has no value, or that is about another peer.

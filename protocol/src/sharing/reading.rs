@@ -6,6 +6,7 @@
 mod cache;
 mod choice;
 pub(crate) mod loans;
+mod overlap;
 
 use std::collections::BTreeMap;
 
@@ -240,16 +241,16 @@ pub fn list(
         view.at = view.at.max(at);
     };
     if may_be_listed(tx, relationship)? {
-        for grant in Grant::open_with(tx, relationship.id)? {
-            if grant.direction != Direction::Held || purpose.is_some_and(|purpose| *purpose != grant.purpose) {
-                continue;
-            }
-            for place in grant.live_selectors() {
+        let mut grants = Grant::open_with(tx, relationship.id)?;
+        grants.retain(|grant| {
+            grant.direction == Direction::Held
+                && purpose.is_none_or(|purpose| *purpose == grant.purpose)
+                && grant.live_selectors().first().is_some_and(|place| why_not(grant, *place, now, their.head).is_none())
+        });
+        for (grant, places) in grants.iter().zip(overlap::current(&Vec::from_iter(&grants))) {
+            for place in places {
                 let selector = &grant.selectors[usize::from(place)].selector;
                 if kind.is_some_and(|kind| kind != selector.kind()) {
-                    continue;
-                }
-                if why_not(&grant, place, now, their.head).is_some() {
                     continue;
                 }
                 let at = grant.last_delivery.unwrap_or(grant.not_before);

@@ -13,7 +13,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    peer::{case::Case, log, relationship::Relationship},
+    peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
     sharing::{
         api_keys::{self, ApiKey, KeyId, Scope, SecretHash},
         feed::{self, Cursor, Head, Listed},
@@ -176,7 +176,7 @@ pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) 
 }
 
 fn have_followed(tx: &Tx<'_>, systems: &[System], person: RelationshipId) -> Result<bool, StoreFault> {
-    systems.iter().try_fold(true, |all, system| Ok(all && system.has_followed(tx, person)?))
+    systems.iter().try_fold(!Unreviewed::of(tx)?.systems, |all, system| Ok(all && system.has_followed(tx, person)?))
 }
 
 fn say(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> Result<(), StepError> {
@@ -195,7 +195,7 @@ pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
 }
 
 /// Starts, or starts again, the one job that sends the confirmations which need wait no longer.
-fn plan_release(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(crate) fn plan_release(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
     if !tx.scan_raw(&Key::table(Table::HeldPurges), None, 1)?.is_empty() {
         let key = Key::job([1; 16]);
         let job = match tx.get(&key)? {

@@ -20,6 +20,7 @@ use crate::{
         value::month_of,
     },
     peer::{
+        budget::Budget,
         case::Case,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
@@ -242,7 +243,7 @@ pub(crate) fn answered(
 /// Counts the uses of each month, from reports with their month, their path, purpose and reason, and their count.
 ///
 /// One look at a name and an address is reported for each field. So the fields of one record that were used for the
-/// same purpose and reason count as often as the most used of them.
+/// same purpose and reason count as often as the most used of them. Computed answers are seen in the same look.
 pub fn by_month<'r, M: Copy + Ord>(reports: impl Iterator<Item = (M, [&'r str; 3], u64)>) -> BTreeMap<M, u64> {
     let mut records = BTreeMap::<_, BTreeMap<&str, u64>>::new();
     for (month, [path, purpose, reason], count) in reports.filter(|(.., count)| *count > 0) {
@@ -250,10 +251,19 @@ pub fn by_month<'r, M: Copy + Ord>(reports: impl Iterator<Item = (M, [&'r str; 3
         let sum = records.entry((month, record, purpose, reason)).or_default().entry(field).or_default();
         *sum = sum.saturating_add(count);
     }
+    let mut looks = BTreeMap::<_, (u64, u64)>::new();
+    for ((month, record, purpose, reason), fields) in records {
+        let ((others, answers), most) =
+            (looks.entry((month, purpose, reason)).or_default(), fields.into_values().max());
+        match record.starts_with("answer/") {
+            true => *answers = most.unwrap_or(0).max(*answers),
+            false => *others = others.saturating_add(most.unwrap_or(0)),
+        }
+    }
     let mut months = BTreeMap::<M, u64>::new();
-    for ((month, ..), fields) in records {
+    for ((month, ..), (others, answers)) in looks {
         let sum = months.entry(month).or_default();
-        *sum = sum.saturating_add(fields.into_values().max().unwrap_or(0));
+        *sum = sum.saturating_add(others.max(answers));
     }
     months
 }
@@ -323,6 +333,10 @@ impl EntryHandler for Used {
     }
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        // A line counts as little as it takes to name it, so that years of hourly reports fit.
+        if Budget::UseReports.charge(tx, peer, 8 * said.body().lines.len() as u64)?.is_none() {
+            return Ok(());
+        }
         let mut lines = Vec::new();
         let mut notes = said.extras().get::<UseNotes>().unwrap_or_default().0.into_iter();
         let downloaded = said.extras().get::<DownloadedLines>().unwrap_or_default().0;

@@ -382,6 +382,8 @@ commands! {
     /// A company's customers, each with what it lends for these purposes, or for any. The output follows `people`, and
     /// ends early once it is large, though never before the first. An unknown id is listed as closed.
     ReadPeople { people: Vec<RelationshipId>, purposes: Option<Vec<Purpose>>, usage: Usage } -> Vec<PersonView>;
+    /// Our limits that others have reached in the last day of this run.
+    LimitsReached {} -> Vec<ReachedView>;
     /// Counts one use of each field, durably, without reading it. It is refused unless all are lent for this purpose.
     ReportUse { peer: String, paths: Vec<FieldPath>, purpose: Purpose, reason: String } -> ();
     /// Chooses an offer for a wish, and returns whether all is lent already. If not, the choice waits for the seller or

@@ -80,6 +80,24 @@ impl Job {
         tx.note_job();
     }
 
+    /// Confirms again that these selectors were purged. A grant has one such job, however often its lender asks.
+    pub(crate) fn purge_again(
+        tx: &mut Tx<'_>,
+        relationship: RelationshipId,
+        grant: GrantId,
+        mut selectors: Vec<u16>,
+    ) -> Result<(), StoreFault> {
+        let key = Key::job(*relationship.scope(grant).as_bytes());
+        if let Some(Self::Purge { selectors: earlier, .. }) = tx.get(&key)? {
+            selectors.extend(earlier);
+        }
+        selectors.sort_unstable();
+        selectors.dedup();
+        tx.put(&key, &Self::Purge { relationship, grant, selectors, announce: Announce::Tell });
+        tx.note_job();
+        Ok(())
+    }
+
     /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable. A large company
     /// leaves it to its [`Round`].
     pub(crate) fn reseal(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {

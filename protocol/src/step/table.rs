@@ -151,7 +151,7 @@ tables! {
     Backlogs = b'1', Tight;
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
-    /// Warnings about a peer that do not end the relationship.
+    /// Warnings about a peer that do not end the relationship, and what it has used of its budgets (0).
     Concerns = b'f', Tight;
     /// The session keys that a peer's restore replaced.
     FormerKeys = b'j', Tight;
@@ -422,6 +422,7 @@ keys! {
     backlog(id: RelationshipId) = Backlogs[id.as_bytes()];
     backlog_payload(id: RelationshipId, sequence: u64) = BacklogPayloads[id.as_bytes(), &sequence.to_be_bytes()];
     concerns(id: RelationshipId) = Concerns[id.as_bytes()];
+    budgets(id: RelationshipId) = Concerns[id.as_bytes(), &[0]];
 
     // Lending.
     grant(relationship: RelationshipId, grant: GrantId) = Grants[relationship.as_bytes(), grant.as_bytes()];

@@ -6,7 +6,7 @@
 pub(crate) mod packs;
 
 use std::{
-    cell::{OnceCell, RefCell},
+    cell::{Cell, OnceCell, RefCell},
     collections::{BTreeMap, BTreeSet},
     rc::Rc,
     sync::{Arc, OnceLock},
@@ -20,6 +20,8 @@ use crate::{
     model::{
         codec::Coded,
         id::{AskId, GrantId, InvitationId, RelationshipId},
+        limit::Limit,
+        limits::LIGHT_ROWS_BYTES,
         market::IntentId,
         path::{FieldName, Kind, RecordPath, Selector},
         refusal::Refusal,
@@ -104,6 +106,8 @@ pub enum Note {
     MarketsChanged,
     /// The relationship or a grant of ours has ended, and the peer is to be dialled until it has our entries.
     Ended(RelationshipId),
+    /// One of our limits was reached, by this peer if it is known.
+    Reached(Limit, Option<RelationshipId>),
     /// Something may be due for this wish.
     Wish(IntentId),
     /// A choice no longer wants this invitation.
@@ -153,6 +157,7 @@ pub struct Tx<'a> {
     /// Plaintext of rows that this step wrote.
     wrote: InClear,
     packs: OpenPacks,
+    heavy_bytes: Cell<usize>,
     /// Caches whether this is a company's home, which is checked for every record that is sent.
     pub(crate) companys: OnceCell<bool>,
 }
@@ -207,6 +212,7 @@ impl<'a> Tx<'a> {
             stood: InClear::default(),
             wrote: InClear::default(),
             packs: OpenPacks::default(),
+            heavy_bytes: Cell::new(0),
             companys: OnceCell::new(),
         }
     }
@@ -268,6 +274,16 @@ impl<'a> Tx<'a> {
         (self.batch.len() + self.packs.written.0, self.batch.size_bytes() + self.packs.written.1)
     }
 
+    /// The bytes by which single reads and writes of this step exceeded [`LIGHT_ROWS_BYTES`]. A small entry can cause
+    /// such work again and again, once its sender has made the rows large or many.
+    pub(crate) fn heavy_bytes(&self) -> usize {
+        self.heavy_bytes.get()
+    }
+
+    fn weigh(&self, bytes: usize) {
+        self.heavy_bytes.update(|heavy| heavy.saturating_add(bytes.saturating_sub(LIGHT_ROWS_BYTES)));
+    }
+
     /// The wall clock.
     #[must_use]
     pub fn wall(&self) -> Timestamp {
@@ -309,7 +325,8 @@ impl<'a> Tx<'a> {
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
     pub fn get<T: Coded>(&self, key: &Key) -> Result<Option<T>, StoreFault> {
-        self.opened(key)?.map(|plain| decode(key.as_bytes(), &plain)).transpose()
+        let plain = self.opened(key)?.inspect(|plain| self.weigh(plain.len()));
+        plain.map(|plain| decode(key.as_bytes(), &plain)).transpose()
     }
 
     fn opened(&self, key: &Key) -> Result<Option<Plain>, StoreFault> {
@@ -361,6 +378,7 @@ impl<'a> Tx<'a> {
     /// Writes a row.
     pub fn put<T: Coded>(&mut self, key: &Key, row: &T) {
         let plain = Zeroizing::new(row.encode());
+        self.weigh(plain.len());
         self.seal(key, &plain);
         self.wrote.keep(key, Rc::new(plain));
     }
@@ -401,6 +419,7 @@ impl<'a> Tx<'a> {
     /// Rows under a prefix as they are stored.
     pub fn scan_raw(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> Result<Vec<(Key, Vec<u8>)>, StoreFault> {
         let rows = Overlay::new(self.view, &self.batch).scan(prefix.as_bytes(), after.map(Key::as_bytes), limit)?;
+        self.weigh(rows.iter().map(|(key, stored)| key.len() + stored.len()).sum());
         Ok(rows.into_iter().map(|(key, stored)| (Key::from_stored(key), stored)).collect())
     }
 

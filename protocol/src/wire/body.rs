@@ -85,9 +85,11 @@ words! {
 }
 
 impl Mode {
-    /// The mode in which these selectors are lent unless another is named: `once` if an answer is among them.
+    /// The mode in which these selectors are lent unless another is named: `once` if all are computed answers.
     pub fn usual_for<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> Self {
-        if crate::model::answer::names_an_answer(selectors) { Self::Once } else { Self::Follow }
+        let mut selectors = selectors.into_iter().peekable();
+        let has_any = selectors.peek().is_some();
+        if has_any && selectors.all(|selector| selector.kind().is_computed()) { Self::Once } else { Self::Follow }
     }
 
     /// Whether later versions are delivered too.

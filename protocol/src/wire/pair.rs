@@ -33,7 +33,7 @@ pub enum PairRequest {
         #[serde(with = "serde_bytes")]
         profile: Vec<u8>,
     },
-    /// The person on this side said that the words differ.
+    /// The person on this side said that the words differ. Once there are keys, a MAC stands for the attempt.
     Declined { attempt: Attempt },
     /// `First` for an invitation that has a name, by which the inviter finds it among thousands.
     Named {

@@ -17,6 +17,7 @@ use std::{collections::BTreeSet, time::Duration};
 
 use allod_protocol::{
     model::{
+        limits::ACCEPT_WITHIN,
         path::{FieldPath, Path, RecordPath, Selector},
         purpose::Purpose,
         time::Timestamp,
@@ -36,7 +37,7 @@ use crate::{
     node::BEGINNING_MS,
     rng::TestRng,
     story::{all, set, text_of},
-    world::{Came, World, typed},
+    world::{Came, PATIENCE, World, typed},
 };
 
 /// Fields that people keep, and lend one by one.
@@ -207,13 +208,16 @@ impl Actors<'_> {
     /// Submits commands without waiting, so that a node may handle all of them in one commit.
     fn commands<const N: usize>(&mut self, node: NodeId, commands: [AnyCommand; N]) -> [Done<AnyOutput>; N] {
         let begun_us = self.world.now_us;
-        let given =
-            commands.map(|command| (matches!(command, AnyCommand::Get { .. }), self.world.give_any(node, command)));
-        let answers = given.map(|(is_read, ticket)| {
-            let answer = match self.world.awaited(ticket) {
+        let given = commands.map(|command| {
+            let is_read = matches!(command, AnyCommand::Get { .. });
+            let patience = if matches!(command, AnyCommand::Accept { .. }) { ACCEPT_WITHIN } else { PATIENCE };
+            (is_read, patience, self.world.give_any(node, command))
+        });
+        let answers = given.map(|(is_read, patience, ticket)| {
+            let answer = match self.world.awaited_within(ticket, patience) {
                 Came::Answer(outcome) => Some(outcome),
                 Came::NodeStopped => None,
-                Came::Nothing => panic!("{} did not answer in a minute", self.world.name(node)),
+                Came::Nothing => panic!("{} did not answer within {patience:?}", self.world.name(node)),
             };
             if is_read && let Some(Ok((output, _))) = &answer {
                 let output: &dyn std::any::Any = &**output;

@@ -16,12 +16,17 @@ use std::{
 use allod_protocol::{
     engine::Engine,
     model::id::{Exchange, Link, OutboundId},
-    operations::restore,
+    operations::{
+        restore,
+        review::{self, Waiting},
+    },
     step::{
         command::{Answer, AnyCommand, AnyOutput, Command, NodeKind, Outcome, Output, Ticket, WatchEvent, downcast},
         effect::Channel,
         event::Event,
         store::StoreFault,
+        task::Task,
+        tx::Tx,
     },
 };
 use turn::Together;
@@ -325,6 +330,21 @@ impl World {
     /// # Panics
     /// If the backup is inconsistent.
     pub fn restore(&mut self, id: NodeId, backup: SimDisk) {
+        self.restore_unreviewed(id, backup);
+        let node = &mut self.nodes[id.0];
+        let (vault, now) = (node.vault(), node.now(self.now_us));
+        let mut tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
+        let Waiting { systems, keys, codes } = review::waiting(&tx).expect("a backup holds together");
+        let ids = keys.iter().map(|key| key.id.long()).chain(codes.iter().map(|(code, _)| code.long()));
+        for id in ids.chain(systems.map(|_| review::SYSTEMS.to_owned())) {
+            review::Approve(id).run(&mut tx).expect("it waits for review");
+        }
+        let (writes, _) = tx.finish();
+        node.disk.commit(&writes).expect("the disk is whole");
+    }
+
+    /// Like [`Self::restore`], but a company has not approved its keys, codes and systems yet.
+    pub fn restore_unreviewed(&mut self, id: NodeId, backup: SimDisk) {
         assert!(!self.runs(id), "a home in use is not put back");
         self.note_fault("restore");
         let now_us = self.now_us;
@@ -574,7 +594,12 @@ impl World {
 
     /// Waits for what comes of a command that was given, a minute at most.
     pub fn awaited<T>(&mut self, ticket: Given<T>) -> Came<T> {
-        let end = self.now_us + 60_000_000;
+        self.awaited_within(ticket, PATIENCE)
+    }
+
+    /// Like [`Self::awaited`], for a command that may take longer.
+    pub fn awaited_within<T>(&mut self, ticket: Given<T>, patience: Duration) -> Came<T> {
+        let end = self.now_us + micros(patience);
         loop {
             match self.came_of(ticket) {
                 Came::Nothing if self.now_us <= end => {
@@ -592,6 +617,9 @@ impl World {
         self.nodes[id.0].disk.set_mood(mood);
     }
 }
+
+/// How long a node may take to answer a command.
+pub const PATIENCE: Duration = Duration::from_secs(60);
 
 /// A duration in microseconds, rounded up so that no node is woken too early.
 #[must_use]

@@ -8,6 +8,7 @@ mod scenarios {
     mod asking;
     mod asking_everybody;
     mod assistants;
+    mod budgets;
     mod calling;
     mod choosing;
     mod clocks;
@@ -32,6 +33,7 @@ mod scenarios {
     mod lives;
     mod lying;
     mod once;
+    mod overlapping;
     mod overstepping;
     mod pairing;
     mod parts;
@@ -42,6 +44,7 @@ mod scenarios {
     mod reading;
     mod removing;
     mod restoring;
+    mod reviewing;
     mod revoking;
     mod rights;
     mod rules;

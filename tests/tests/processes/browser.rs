@@ -154,7 +154,7 @@ fn type_the_words_back(browser: &Browser) -> Vec<String> {
     let words = browser.texts(".words li");
     browser.follow(BUTTON);
     browser.look("first-check");
-    for label in browser.texts("label") {
+    for label in browser.texts("label[for^=w]") {
         let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
         browser.fill(&format!("#w{number}"), &words[number - 1]);
     }

@@ -59,7 +59,7 @@ fn an_answer_that_has_left_is_the_same_for_everybody_until_the_month_ends() {
 }
 
 #[test]
-fn an_ask_with_an_answer_is_lent_once_and_income_needs_its_own_yes() {
+fn an_answer_in_an_ask_gets_its_own_loan_and_income_needs_its_own_yes() {
     let world = World::new(Engine::Sled);
     let Some(ana) = household(&world) else { return };
     let shop = shop_of(&world, &ana, "shop");
@@ -84,7 +84,8 @@ fn an_ask_with_an_answer_is_lent_once_and_income_needs_its_own_yes() {
 
     ana.does("set contact/me/birthday=2013-01-01");
     let lent = ana.does(&answer);
-    assert_eq!((&lent["mode"], &lent["selectors"]), (&json!("once"), &json!(["contact/me/city", ADULT])));
+    assert_eq!((&lent["mode"], &lent["selectors"]), (&json!("follow"), &json!(["contact/me/city", ADULT])));
+    assert_eq!(ana.does(&format!("grants show {}", lent["answers_grant"].as_str().unwrap()))["mode"], "once");
     assert_eq!(held(&shop, ADULT), true);
     let fixed = ana.items("answers").into_iter().filter(|item| item["fixed"] == true);
     assert_eq!(Vec::from_iter(fixed.map(|item| item["path"].clone())), [ADULT]);

@@ -23,7 +23,11 @@ fn enter(desktop: &Desktop) -> Http {
 fn begin_first_visit(desktop: &Desktop, choices: &str) -> Vec<String> {
     let mut page = enter(desktop);
     page.submit("/first/name", "/first/name", "name=Ana");
-    page.submit("/first/passphrase", "/first/passphrase", &format!("p1=mine&p2=mine{choices}"));
+    page.submit(
+        "/first/passphrase",
+        "/first/passphrase",
+        &format!("p1=mine-and-only-mine&p2=mine-and-only-mine{choices}"),
+    );
     page.get("/first/words").body.split("<li>").skip(1).map(|rest| rest.split('<').next().unwrap().to_owned()).collect()
 }
 
@@ -212,11 +216,17 @@ fn the_keyring_opens_allod_after_a_restart_for_as_long_as_the_person_wants() {
     let mut desktop = Desktop::new(&world, "ana");
     let Some(session) = Session::begin(&mut desktop) else { return };
     end_first_visit(&desktop, &begin_first_visit(&desktop, "&auto=yes"));
-    assert_eq!(in_keyring(&desktop), "mine");
-    enter(&desktop).submit("/settings", "/settings/passphrase", "old=mine&p1=new&p2=new");
+    assert_eq!(in_keyring(&desktop), "mine-and-only-mine");
+    enter(&desktop).submit(
+        "/settings",
+        "/settings/passphrase",
+        "old=mine-and-only-mine&p1=a-new-and-long-one&p2=a-new-and-long-one",
+    );
     restart(&desktop);
     until("it opens", 60, || desktop.node.does("status")["vault"] == "open");
-    for (form, kept) in [("", ""), ("auto=yes&pass=wrong", ""), ("auto=yes&pass=new", "new"), ("", "")] {
+    for (form, kept) in
+        [("", ""), ("auto=yes&pass=wrong", ""), ("auto=yes&pass=a-new-and-long-one", "a-new-and-long-one"), ("", "")]
+    {
         enter(&desktop).submit("/settings", "/settings/restart", form);
         assert_eq!(in_keyring(&desktop), kept, "{form}");
     }

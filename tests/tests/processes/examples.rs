@@ -119,7 +119,9 @@ impl Tryton {
     /// All names, addresses and means of contact, as one text.
     fn all(&self) -> String {
         let tables = ["party?f=name", "address?f=street&f=city", "contact_mechanism?f=value"];
-        self.curl(&tables.map(|table| format!("{}/party.{table}", self.url)))
+        // A read can fail while the connector writes, and is safe to repeat.
+        let again = ["--retry", "5", "--retry-all-errors"].map(str::to_owned);
+        self.curl(&[again, tables.map(|table| format!("{}/party.{table}", self.url))].concat())
     }
 
     fn add(&self, table: &str, row: &str) {

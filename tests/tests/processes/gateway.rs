@@ -274,8 +274,7 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
     for (person, record, fields, expected) in [
         (&*his, "invoice/7", json!({ "total": "1" }), refusal(409, "give-taken")),
         (&hers, "invoice/1", json!({ "total": "1" }), refusal(409, "give-taken")),
-        ("everybody", "contact/me", json!({ "city": "Brest" }), refusal(409, "give-taken")),
-        (&hers, "invoice/9", json!({ "margin": "1" }), refusal(409, "give-spreads")),
+        ("everybody", "contact/me", json!({ "city": "Brest" }), refusal(409, "give-own-details")),
         (&hers, "transaction/9", json!({ "description": "Tea", "amount": "much" }), refusal(400, "bad-value")),
         (&hers, "rule/9", json!({ "who": "shop" }), refusal(400, "reserved-kind")),
         (&hers, "invoice/9", json!({}), refusal(400, "give-empty")),
@@ -285,12 +284,15 @@ fn a_record_reaches_its_customer_alone_once_and_takes_nothing_else_along() {
     }
     assert_eq!([has(&shop.node, "invoice"), has(&shop.node, "transaction")], [3, 0]);
 
-    // The shop's own note about Ana stays here, although another note is given to her.
+    // The margin of one invoice and the shop's own note stay here, although she is given another of each.
+    give(&hers, "invoice/7", json!({ "margin": "1" }));
     give(&hers, "note/2", json!({ "text": "Thank you" }));
     assert_eq!(give("everybody", "price/tea", json!({ "amount": 3.5 })), json!({ "told": [] }));
     until("the note", 30, || has(&ana, "note") > 0);
     assert_eq!([has(&ana, "note"), has(&ana, "price"), has(&ben, "invoice")], [1, 0, 0]);
     assert_eq!(ana.get(&format!("{}/text", text(&ana.items("list note")[0]["id"]))), "Thank you");
+    let margin = |record: &Value| ana.tries(&format!("get {}/margin", text(&record["id"])));
+    assert_eq!(ana.items("list invoice").iter().flat_map(margin).count(), 1);
 
     ana.does("gifts refuse shop invoice");
     until("the refusal", 30, || shop.node.items("grants --given").iter().any(|gift| gift["given_back"] == true));

@@ -312,7 +312,7 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
     let [clock, passphrase] = ["clock", "passphrase"].map(|name| world.place().join(name).display().to_string());
     let minutes = |minutes: u32| std::fs::write(&clock, format!("+{minutes}m\n")).unwrap();
     minutes(0);
-    std::fs::write(&passphrase, "mine").unwrap();
+    std::fs::write(&passphrase, "mine-and-only-mine").unwrap();
     let mut alice = world.nowhere("alice");
     alice.init(&["--passphrase-file", &passphrase]);
     alice.run_with = vec!["--passphrase-file".to_owned(), passphrase];
@@ -337,7 +337,7 @@ fn an_idle_page_closes_for_old_and_new_sessions_while_the_node_goes_on() {
     assert_eq!(page.get("/live").status, 403);
     assert!(page.submit("/open", "/me", "city=Lyon").head.contains("location: /open"));
     assert_eq!(alice.refused("get contact/me/city").code, "not_found");
-    for (form, then) in [("pass=", 303), ("pass=other", 303), ("pass=mine", 200)] {
+    for (form, then) in [("pass=", 303), ("pass=other", 303), ("pass=mine-and-only-mine", 200)] {
         page.submit("/open", "/open", form);
         assert_eq!(page.get("/").status, then, "{form}");
     }

@@ -52,7 +52,8 @@ fn joined(carrier: &Node, shop: &Node, carrier_at_shop: &str) {
     shop.does("set thing/shelf/a=1");
     shop.does(&format!("grant {carrier_at_shop} thing/shelf/a --purpose care --yes"));
     until_online(shop, carrier_at_shop);
-    assert_eq!(carrier.does("status")["peers"]["online"].as_u64(), Some(2), "alice and the shop");
+    // The side that was called counts a session one message later than the caller.
+    until("the carrier has alice and the shop", 20, || carrier.does("status")["peers"]["online"] == 2);
     // The gossip of a new neighbour begins with its next heartbeat.
     thread::sleep(Duration::from_millis(2_500));
 }

@@ -11,12 +11,13 @@ use std::{
 };
 
 /// The directories in which bugs are planted.
-const SOURCES: [&str; 8] = [
+const SOURCES: [&str; 9] = [
     "crypto/src",
     "protocol/src",
     "node/src",
     "node/core/src",
     "node/formats/src",
+    "node/market/src",
     "node/network/src",
     "node/platform/src",
     "node/store/src",

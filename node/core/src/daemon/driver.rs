@@ -21,6 +21,7 @@
 mod exit;
 mod snapshot;
 mod trace;
+mod turns;
 
 use std::{
     collections::HashMap,
@@ -52,6 +53,7 @@ use tokio::{
 use zeroize::Zeroizing;
 
 pub use self::exit::ThreadExit;
+use self::turns::Turns;
 use super::{
     bridge::Bridge,
     clock::Clock,
@@ -71,6 +73,8 @@ use crate::{
 
 /// The longest sleep. It bounds how late a clock change or a resume from suspend is noticed.
 const SLEEP_MAX: Duration = Duration::from_secs(30);
+/// A batch takes no further event after this long, since all its answers wait for its end.
+const BATCH_WITHIN: Duration = Duration::from_millis(250);
 /// How often a shard that is behind its company looks whether it has caught up.
 const BEHIND_PAUSE: Duration = Duration::from_millis(50);
 /// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire,
@@ -112,6 +116,7 @@ impl Driver {
                 stirred: Duration::ZERO,
                 rests: 0,
                 deferred: None,
+                turns: Turns::default(),
             };
             // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
             let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
@@ -155,6 +160,7 @@ struct Running {
     /// What came just as the shard fell behind its company. It is boxed, since the unused bytes of a large `None` would
     /// carry what was on the stack past a lock.
     deferred: Option<Box<Input>>,
+    turns: Turns,
 }
 
 enum Input {
@@ -221,7 +227,10 @@ impl Running {
         self.look_at_room(&mut together)?;
         let mut count = 0;
         let mut control = None;
+        let began = self.driver.clock.now().running;
+        let mut stepped = began;
         while let Some(input) = next {
+            let link = if let Input::Network(event) = &input { turns::link_of(event) } else { None };
             let event = match input {
                 Input::Order(Order::Command { command, told }) => self.ticketed(command, told),
                 Input::Order(order) => {
@@ -239,7 +248,10 @@ impl Running {
                 self.step(event, &mut together)?;
             }
             count += 1;
-            let more = count < BATCH_EVENTS_MAX && !together.is_full() && control.is_none();
+            let before = std::mem::replace(&mut stepped, self.driver.clock.now().running);
+            self.turns.took(link, stepped - before);
+            let has_room = count < BATCH_EVENTS_MAX && stepped - began < BATCH_WITHIN && !together.is_full();
+            let more = has_room && control.is_none();
             next = if more { self.waiting() } else { None };
         }
         self.finish(together)?;
@@ -461,10 +473,19 @@ impl Running {
             self.source = (self.source + 1) % 3;
             match self.source {
                 0 => self.orders.try_recv().ok().map(Input::Order),
-                1 => self.driver.network.try_recv().ok().map(Input::Network),
+                1 => self.waiting_from_network().map(Input::Network),
                 _ => self.driver.bridge.waiting_from_courier().map(Input::Courier),
             }
         })
+    }
+
+    fn waiting_from_network(&mut self) -> Option<NetworkEvent> {
+        while self.turns.has_room()
+            && let Ok(event) = self.driver.network.try_recv()
+        {
+            self.turns.push(event);
+        }
+        self.turns.pop()
     }
 
     fn is_behind(&self) -> bool {

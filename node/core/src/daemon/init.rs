@@ -288,7 +288,7 @@ mod tests {
         let dir = outside.path().join("allod");
         init_now(|| options(&dir, None)).unwrap();
         let before = fs::read(dir.join("vault")).unwrap();
-        let failure = init_now(|| options(&dir, Some("x"))).err().unwrap();
+        let failure = init_now(|| options(&dir, Some("five quiet herons"))).err().unwrap();
         assert_eq!((failure.id, failure.code.as_str()), ("node-home-exists", "already_exists"));
         assert_eq!(fs::read(dir.join("vault")).unwrap(), before);
     }

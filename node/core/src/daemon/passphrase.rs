@@ -4,6 +4,7 @@
 //! If no source is available, the start fails at once instead of waiting for input.
 
 use std::{
+    collections::BTreeSet,
     fs::File,
     io::{self, Read},
     path::{Path, PathBuf},
@@ -95,12 +96,36 @@ fn read_bytes(path: &Path) -> io::Result<Zeroizing<Vec<u8>>> {
 }
 
 /// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which nobody could type.
+/// Nor may it be easy to guess.
 pub fn checked(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
-    if has_valid_length(&passphrase) && !passphrase.contains(['\n', '\r']) {
-        Ok(passphrase)
-    } else {
+    if !has_valid_length(&passphrase) || passphrase.contains(['\n', '\r']) {
         Err(bad(&passphrase))
+    } else if is_weak(&passphrase) {
+        Err(NodeRefusal::WeakPassphrase { suggestion: suggestion() }.into())
+    } else {
+        Ok(passphrase)
     }
+}
+
+/// Whether it is short, repetitive, or little more than one of the commonest choices. A thief of the vault's file tries
+/// those first.
+#[must_use]
+pub fn is_weak(passphrase: &str) -> bool {
+    const COMMON: [&str; 8] =
+        ["password", "passphrase", "motdepasse", "qwerty", "azerty", "abcdef", "123456", "654321"];
+    let lower = Zeroizing::new(passphrase.to_lowercase());
+    let without = |rest: Zeroizing<String>, word: &&str| Zeroizing::new(rest.replace(word, ""));
+    let rest = COMMON.iter().fold(lower.clone(), without);
+    let is_sequence = lower.as_bytes().windows(2).all(|pair| pair[0].abs_diff(pair[1]) == 1);
+    let is_common = rest.len() < lower.len() && rest.chars().count() < 6;
+    let is_number = lower.len() < 20 && lower.bytes().all(|letter| letter.is_ascii_digit());
+    lower.chars().count() < 10 || BTreeSet::from_iter(lower.chars()).len() < 5 || is_sequence || is_common || is_number
+}
+
+/// A good passphrase, drawn anew each time.
+#[must_use]
+pub fn suggestion() -> String {
+    allod_crypto::Phrase::suggest_passphrase(&mut allod_platform::rng())
 }
 
 fn has_valid_length(passphrase: &str) -> bool {
@@ -136,6 +161,22 @@ mod tests {
         }
         // An existing vault may have such a passphrase, and must still open.
         assert_eq!(read_file(file(b"two\nlines\n").path()).unwrap().as_str(), "two\nlines");
+    }
+
+    #[test]
+    fn a_weak_passphrase_is_refused_and_the_suggested_one_is_not() {
+        for weak in [
+            "1",
+            "bonjour",
+            "aaaaaaaaaaaaaaaaaaaa",
+            "Password123",
+            "12345678901234",
+            "passwordpassword",
+            "abcdefghijklmn",
+        ] {
+            assert_eq!(checked(weak.to_owned().into()).unwrap_err().id, "node-weak-passphrase", "{weak}");
+        }
+        assert!(checked(suggestion().into()).is_ok() && suggestion() != suggestion());
     }
 
     #[test]

@@ -8,7 +8,7 @@ use allod_protocol::{
         address::{any_is_open_to_all, any_is_public},
         market::MarketUrl,
     },
-    peer::markets::Markets,
+    peer::markets::{Market, Markets},
     step::command::{PeerState, PeerView},
 };
 use tokio::task::JoinSet;
@@ -20,12 +20,15 @@ const KNOWN_FOR: Duration = Duration::from_secs(30);
 /// How long `status` waits for a market.
 const ASKED_FOR: Duration = Duration::from_secs(3);
 
+/// A market's limit is reported for this long after it last refused us.
+const LIMIT_KNOWN_FOR: Duration = Duration::from_secs(3_600);
+
 /// The way by which somebody in another network can call this node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reach {
     /// It gives out a public address. Nobody has tried whether a firewall lets calls in.
     Direct,
-    /// One of its markets answers.
+    /// One of its markets answers, and takes its posts.
     Market,
     None,
 }
@@ -79,7 +82,16 @@ impl Node {
         }
         let mut silent: Vec<_> = asked.join_all().await.into_iter().flatten().collect();
         silent.sort();
-        (Reach::of(&self.listening.told(), silent.len() < ours.len()), silent)
+        let limited = self.limited_markets().await;
+        let works = |url: &MarketUrl| !silent.contains(url) && !limited.contains(url);
+        (Reach::of(&self.listening.told(), ours.iter().any(|market| works(&market.url))), silent)
+    }
+
+    /// Our markets that have refused us lately, for one of their limits.
+    pub async fn limited_markets(&self) -> Vec<MarketUrl> {
+        let ours = self.engine.run(Markets::List).await.map(|(ours, _)| ours).unwrap_or_default();
+        let is_limited = |market: &Market| self.markets.get(&market.access()).was_limited_within(LIMIT_KNOWN_FOR);
+        ours.into_iter().filter(is_limited).map(|market| market.url).collect()
     }
 }
 

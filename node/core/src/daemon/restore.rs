@@ -13,8 +13,14 @@ use allod_crypto::{Phrase, UnlockError, Vault, VaultError};
 use allod_network::ports;
 use allod_platform::{home::replace_file, rng};
 use allod_protocol::{
-    operations::restore as incarnation,
-    step::store::{Batch, Store, StoreFault, View},
+    operations::{
+        restore as incarnation,
+        review::{self, Waiting},
+    },
+    step::{
+        store::{Batch, Store, StoreFault, View},
+        tx::Tx,
+    },
 };
 use allod_store::EngineName;
 use rand_core::CryptoRng;
@@ -51,7 +57,7 @@ pub fn read_backup<R: Read>(input: R, path: &str) -> Result<ClosedBackup<R>, Fai
 }
 
 /// Restores a home, and returns the backup's metadata. It blocks, and leaves nothing behind if it fails.
-pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Result<About, Failure> {
+pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Result<(About, Waiting), Failure> {
     clock::confirm()?;
     let RestoreOptions { home: dir, engine, path, phrase, passphrase } = options;
     let passphrase = passphrase.map(passphrase::checked).transpose()?;
@@ -68,20 +74,22 @@ pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Resu
     })?;
     let unfinished = Unfinished::begin(&dir)?;
     let rng = &mut rng();
-    let made = fill(&dir, engine, &about, &mut rows, &vault, &unread, rng).and_then(|()| {
+    let made = fill(&dir, engine, &about, &mut rows, &vault, &unread, rng).and_then(|waiting| {
         protect(&mut vault, passphrase.as_ref(), rng);
         vault.set_store_created();
-        replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).map_err(|error| Failure::io(&dir, &error))
+        replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).map_err(|error| Failure::io(&dir, &error))?;
+        Ok(waiting)
     });
-    if let Err(failure) = made {
-        unfinished.give_up();
-        return Err(failure);
+    match made {
+        Ok(waiting) => unfinished.finish().map(|()| (about, waiting)),
+        Err(failure) => {
+            unfinished.give_up();
+            Err(failure)
+        }
     }
-    unfinished.finish()?;
-    Ok(about)
 }
 
-/// Creates the whole home except its vault.
+/// Creates the whole home except its vault. Returns what a company has to review.
 fn fill(
     dir: &Path,
     engine: EngineName,
@@ -90,7 +98,7 @@ fn fill(
     vault: &Vault,
     unread: &impl Fn(ReadError) -> Failure,
     rng: &mut dyn CryptoRng,
-) -> Result<(), Failure> {
+) -> Result<Waiting, Failure> {
     Unfinished::furnish(dir, &settings_of(about, engine)).map_err(|error| Failure::io(dir, &error))?;
     let mut store = allod_store::open(engine, &dir.join(STORE), false)?;
     let mut batch = Batch::new();
@@ -104,7 +112,8 @@ fn fill(
     store.commit(&batch).and_then(|()| store.check())?;
     // With all rows stored and checked, a new log begins with each peer and the grants are suspended.
     let (kind, now) = (about.kind.into_kind(), Clock::start().now());
-    Ok(step_by_step(&mut *store, |view, after| incarnation::begin(view, vault, kind, now, rng, after))?)
+    step_by_step(&mut *store, |view, after| incarnation::begin(view, vault, kind, now, rng, after))?;
+    Ok(review::waiting(&Tx::new(&*store, vault, rng, now))?)
 }
 
 /// The settings from the backup, with this machine's store engine.

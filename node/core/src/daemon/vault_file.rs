@@ -312,7 +312,7 @@ mod tests {
 
     #[test]
     fn a_passphrase_opens_the_vault_however_its_accents_are_typed() {
-        let (composed, apart) = ("\u{e9}t\u{e9}", "e\u{301}te\u{301}");
+        let (composed, apart) = ("un bel \u{e9}t\u{e9} chaud", "un bel e\u{301}te\u{301} chaud");
         for set in [composed, apart] {
             let home = TestHome::new(Some(set));
             let file = VaultFile::of(&home.dir());

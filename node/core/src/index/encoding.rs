@@ -18,10 +18,11 @@ use allod_protocol::{
         value::{Scalar, Type, Value},
     },
     operations::scan::{Scanned, ScannedField},
+    sharing::gift::ID_PREFIX,
 };
 use serde_json::{Value as Json, json};
 
-use super::words;
+use super::{budget::MAIL_FIELDS, words};
 
 /// Only this much of a text is searched, and kept of a value that waits for a yes.
 pub(super) const TEXT_MAX_BYTES: usize = 4_096;
@@ -58,7 +59,8 @@ const WAITS: u8 = 16;
 const HAS_ORIGIN: u8 = 32;
 const HAS_SEARCHED: u8 = 64;
 
-/// Appends a record without its files, and without the values that wait unless there is room for them.
+/// Appends a record without its files. Without room it also lacks the values that wait, long values that were given,
+/// and the text of a mail's file.
 pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
     let start = into.len();
     into.extend([0; FLAGS_AT]);
@@ -66,8 +68,8 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
     into.extend(record.giver.iter().flat_map(RelationshipId::as_bytes));
     put_text(record.id, into);
     let (mut origin, mut best_name, mut written) = (None, NAMES.len(), String::new());
-    for field in record.fields.iter().filter(|field| field.value.kind_of() != Type::Bytes && (has_room || !field.waits))
-    {
+    let is_given = record.id.starts_with(ID_PREFIX);
+    for field in record.fields.iter().filter(|field| field.value.kind_of() != Type::Bytes) {
         let text = match &*field.value {
             Value::Scalar(Scalar::Text(text)) => text,
             other => {
@@ -76,6 +78,11 @@ pub(super) fn encode(record: &Scanned<'_>, has_room: bool, into: &mut Vec<u8>) {
                 &written
             }
         };
+        let is_charged =
+            field.waits || if is_given { text.len() > LABEL_MAX_BYTES } else { field.name == MAIL_FIELDS[0] };
+        if is_charged && !has_room {
+            continue;
+        }
         if field.name == "date" {
             into[start + DAY_AT..][..8].copy_from_slice(&day_of(text).to_le_bytes());
         }

@@ -38,7 +38,7 @@ impl Index {
         while !stale.is_empty() {
             (ReadAgain { index, stale }, _) = node.engine().run(ReadAgain { index, stale }).await?;
         }
-        if index.is_worth_refilling() {
+        if index.budgets.is_worth_refilling() {
             drop(index);
             return Self::filled(node).await;
         }

@@ -157,19 +157,23 @@ fn books_that_are_being_made_keep_their_snapshot_while_the_index_changes() {
 #[test]
 fn a_gift_that_is_removed_gives_its_room_back() {
     let mut index = Index::new("");
-    index.put(&waiting(record("note/1", &[("text", "Chloé")])));
-    assert!(index.waiting_bytes > 0);
-    index.put(&record("note/1", &[]));
-    assert_eq!((index.waiting_bytes, index.gifts().len()), (0, 0));
+    index.put(&waiting(record("note/given-1", &[("text", "Chloé")])));
+    assert!(index.budgets.bytes() > 0);
+    index.put(&record("note/given-1", &[]));
+    assert_eq!((index.budgets.bytes(), index.gifts().len()), (0, 0));
 }
 
 #[test]
 fn a_little_free_room_does_not_make_a_refill_worth_it() {
-    let mut index = Index { waiting_bytes: WAITING_MAX_BYTES, ..Index::new("") };
-    index.put(&waiting(record("note/1", &[("text", "Chloé")])));
-    for (waiting_bytes, is_worth_it) in [(WAITING_MAX_BYTES - 1, false), (WAITING_MAX_BYTES / 2 - 1, true)] {
-        index.waiting_bytes = waiting_bytes;
-        assert_eq!(index.is_worth_refilling(), is_worth_it);
+    let (mut index, long) = (Index::new(""), "x".repeat(1_000));
+    let mut paths = Vec::new();
+    while !index.is_over_budget() {
+        paths.push(format!("note/given-{}", paths.len()));
+        index.put(&waiting(record(&paths[paths.len() - 1], &[("text", &long)])));
+    }
+    for (removed, is_worth_it) in [(10, false), (paths.len() / 2 + 10, true)] {
+        paths[..removed].iter().for_each(|path| index.put(&record(path, &[])));
+        assert_eq!(index.budgets.is_worth_refilling(), is_worth_it);
     }
 }
 
@@ -184,7 +188,33 @@ fn what_waits_for_a_yes_is_found_but_never_visited_and_takes_bounded_room() {
     index.each("note", &mut |row| visited.push(row.id.clone())).unwrap();
     assert_eq!((visited, paths(&index, "lamp").len()), (vec!["own".to_owned()], 10));
     assert_eq!((index.gifts(), index.text("note/given-0", "a")), (vec![(GIVER, "note".to_owned(), 5_000)], None));
-    assert!(index.bytes() < WAITING_MAX_BYTES as u64);
+    assert!(index.bytes() < 2 * budget::Class::Waiting.max_bytes()[0] as u64);
+}
+
+#[test]
+fn junk_mail_takes_its_own_room_and_the_next_senders_bill_is_still_found() {
+    let (mut index, long) = (Index::new(""), "junk ".repeat(13_000));
+    let junk = |number: usize| format!("document/{number}");
+    for number in 0..500 {
+        index.put(&record(&junk(number), &[("title", "offer"), ("text", &long), ("received_at", "2027")]));
+    }
+    assert!(index.is_over_budget() && index.bytes() < 2 * budget::Class::Mail.max_bytes()[0] as u64);
+    assert_eq!(index.text(&junk(499), "title").as_deref(), Some("offer"));
+    index.put(&record("document/bill", &[("text", "meter"), ("received_at", "2027"), ("sender", "ondelle.fr")]));
+    assert_eq!(paths(&index, "meter"), ["document/bill/text"]);
+    assert!(!index.budgets.is_worth_refilling());
+    (0..450).for_each(|number| index.put(&record(&junk(number), &[])));
+    assert!(index.budgets.is_worth_refilling());
+}
+
+#[test]
+fn a_huge_answer_takes_bounded_room_and_its_short_values_still_count() {
+    let (mut index, long) = (Index::new(""), "a".repeat(250_000));
+    for number in 0..300 {
+        index.put(&record(&format!("note/given-{number}"), &[("amount", "12"), ("body", &long)]));
+    }
+    assert!(index.bytes() < budget::Class::Given.max_bytes()[1] as u64);
+    assert_eq!(index.text("note/given-299", "amount").as_deref(), Some("12"));
 }
 
 fn field(name: &str, value: Value) -> ScannedField<'_> {

@@ -33,6 +33,9 @@ const POSTS_AT_ONCE: usize = 32;
 /// The slowest line that is waited for, which is 260 kbit/s.
 const BYTES_PER_MILLISECOND: u64 = 32;
 
+/// The limits at which a market stops taking our posts or boxes, whoever they are for.
+const SILENCING: [&str; 5] = ["frame_bytes_a_day", "bytes_a_day", "network_bytes_a_day", "boxes_a_day", "size_bytes"];
+
 /// Why a call failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MarketError {
@@ -86,6 +89,8 @@ struct Shared {
     posts: Semaphore,
     /// When the last call ended, and whether a market answered it.
     last: Mutex<Option<(Instant, bool)>>,
+    /// When the market last refused a call for one of the limits in [`SILENCING`].
+    limit: Mutex<Option<Instant>>,
     lease: Lease,
 }
 
@@ -108,7 +113,8 @@ impl Client {
     /// A client whose calls wait for this lease. A node that was replaced must neither post nor empty the boxes.
     pub(super) fn under(access: &MarketAccess, lease: Lease) -> Self {
         let (idle_readers, last, posts) = (Mutex::default(), Mutex::default(), Semaphore::new(POSTS_AT_ONCE));
-        Self(Arc::new(Shared { access: access.clone(), agent: agent(access), idle_readers, posts, last, lease }))
+        let (agent, limit) = (agent(access), Mutex::default());
+        Self(Arc::new(Shared { access: access.clone(), agent, idle_readers, posts, last, limit, lease }))
     }
 
     /// Cuts its connections. Every later call of it and its clones fails.
@@ -128,6 +134,12 @@ impl Client {
     pub fn answered_within(&self, time: Duration) -> Option<bool> {
         let last = *lock(&self.0.last);
         last.filter(|(at, _)| at.elapsed() <= time).map(|(_, answered)| answered)
+    }
+
+    /// Whether the market refused a call within this time, for a limit that stops all our posts or boxes.
+    #[must_use]
+    pub fn was_limited_within(&self, time: Duration) -> bool {
+        lock(&self.0.limit).is_some_and(|at| at.elapsed() <= time)
     }
 
     /// Like [`Client::about`], but a market that takes longer than this counts as unreachable.
@@ -223,6 +235,11 @@ impl Client {
     fn noted<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
         let answered = matches!(outcome, Ok(_) | Err(MarketError::Refused { .. }));
         *lock(&self.0.last) = Some((Instant::now(), answered));
+        if let Err(MarketError::Refused { code: ProblemCode::Limit, limit: Some(name) }) = &outcome
+            && SILENCING.contains(&name.as_str())
+        {
+            *lock(&self.0.limit) = Some(Instant::now());
+        }
         outcome
     }
 }

@@ -35,6 +35,9 @@ pub struct Sender {
     /// Its registrable domain, its whole address if it writes from a mail provider, or `NAME via @DOMAIN` if it
     /// writes through a mailing service.
     pub sender: String,
+    /// The whole host of one mail's address, where that is below the domain. A brand may relay its users' mail there.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub host: String,
     pub name: String,
     /// Whether the person's mail provider confirmed the sender.
     pub proven: bool,

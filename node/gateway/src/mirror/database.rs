@@ -95,6 +95,11 @@ impl Database {
         self.connection.closed().await;
     }
 
+    /// Returns once the server hangs, if the URL names others.
+    pub(super) fn hung(&self) -> impl Future<Output = ()> + use<> {
+        self.connection.hung()
+    }
+
     /// Creates the schema and runs every kind of statement, and then takes all of that back.
     pub(super) async fn try_out(&mut self) -> Result<(), Fault> {
         let tx = begin(&mut self.connection.client).await?;

@@ -345,7 +345,11 @@ impl<'a> Writer<'a> {
     async fn commit(&mut self, people: &[Person]) -> Result<Written, Fault> {
         let next = self.progress.fence.saturating_add(1);
         self.health.sent.fetch_max(next, Ordering::Relaxed);
-        let written = self.database.write(self.progress.fence, people).await?;
+        let hung = self.database.hung();
+        let written = tokio::select! {
+            written = self.database.write(self.progress.fence, people) => written?,
+            () = hung => return Err(Fault::Silent),
+        };
         if matches!(written, Written::Committed) {
             self.progress.fence = next;
             if !self.except.is_empty() {

@@ -9,7 +9,7 @@ use allod_protocol::{
         market::{Board, BoxName, BoxSecret},
     },
     peer::domain::Found,
-    wire::post::Post,
+    wire::{frame::Frame, post::Post},
 };
 use axum::http::{HeaderMap, Method, Request};
 use data_encoding::HEXLOWER;
@@ -71,14 +71,18 @@ impl Server {
     async fn post(&self, to: BoxName, body: Held, from: Address) -> Answer<Held> {
         let id = Post::id(&body.bytes);
         // The sealed bytes are stored from the body, so their copy is dropped.
+        let mut part = None;
         let post = match notice::read(&body.bytes)? {
-            Post::Frame(_) => Post::Frame(Vec::new()),
+            Post::Frame(frame) => {
+                part = Frame::read(&frame).ok().map(|frame| frame.part);
+                Post::Frame(Vec::new())
+            }
             Post::Kept { slot, .. } => Post::Kept { slot, sealed: Vec::new() },
             post => post,
         };
         if matches!(post, Post::Frame(_)) {
             let Held { bytes, shares: _shares } = body;
-            self.context.store.look(move |ledger| ledger.post_frame(to, from, id, bytes)).await?;
+            self.context.store.look(move |ledger| ledger.post_frame(to, from, part, (id, bytes))).await?;
         } else {
             self.proving(from, move |ledger| ledger.post(to, from, &post, body.as_ref())).await?;
         }

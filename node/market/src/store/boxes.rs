@@ -8,7 +8,10 @@ use std::{
 use allod_core::market::json::{ANSWER_BODIES_BYTES, BoxPage, Item, Mail};
 use allod_protocol::{
     model::{market::BoxName, time::Timestamp},
-    wire::post::{Post, Quote},
+    wire::{
+        frame::Part,
+        post::{Post, Quote},
+    },
 };
 use data_encoding::{BASE64, HEXLOWER};
 use rusqlite::params;
@@ -18,7 +21,7 @@ use super::ledger::{Ledger, millis, registered};
 use crate::{
     limits::{
         BOX_BYTES, CHOICE_LIFE, ITEMS_AN_ANSWER, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE, QUOTES_A_BOX, QUOTES_A_WISH,
-        SLOTS_A_BOX, WEIGHT_MIN_BYTES,
+        SHORT_FRAME_BYTES, SLOTS_A_BOX, WEIGHT_MIN_BYTES,
     },
     notice::claim,
     quota::{Address, locked},
@@ -60,10 +63,25 @@ impl Ledger {
         Ok(())
     }
 
-    pub(crate) fn post_frame(&mut self, to: BoxName, from: Address, id: [u8; 16], body: Vec<u8>) -> Answer<()> {
+    /// Passes on a frame. `part` is `None` if this program can't read it.
+    pub(crate) fn post_frame(
+        &mut self,
+        to: BoxName,
+        from: Address,
+        part: Option<Part>,
+        (id, body): ([u8; 16], Vec<u8>),
+    ) -> Answer<()> {
         self.check_not_of_a_wish(to)?;
         self.check_box(to)?;
         let (now, follows) = (self.now(), self.last_seq()?);
+        let is_pairing = matches!(part, Some(Part::PairRequest(_)));
+        if body.len() < SHORT_FRAME_BYTES || is_pairing {
+            self.daily.short_frames_this_minute.charge((from, to), 1, now)?;
+            self.daily.short_frames.charge((from, to), 1, now)?;
+        }
+        if is_pairing {
+            self.daily.pairing_frames.charge((from, to), 1, now)?;
+        }
         self.daily.frame_bytes.charge(from, body.len() as u64, now)?;
         self.daily.charge_bytes(from, body.len(), now)?;
         self.frames.add((to, from), (id, body), follows, now)?;
@@ -100,6 +118,11 @@ impl Ledger {
             (Ok(()), _) => weight,
             // A replacement may be a taking back. It keeps the weight that had room, so it can't grow step by step.
             (Err(Refusal::Limit(_)), Some((.., had))) if weight <= had + KEPT_GRACE_BYTES as i64 => had,
+            (Err(Refusal::Limit(_)), None)
+                if kind == KEPT && weight <= KEPT_GRACE_BYTES as i64 && !self.keeps_any(to)? =>
+            {
+                WEIGHT_MIN_BYTES as i64
+            }
             (Err(refusal), _) => return Err(refusal),
         };
         if let Post::Quote(quote) = post {
@@ -112,10 +135,12 @@ impl Ledger {
         Ok(())
     }
 
-    /// Reads boxes after their cursors.
+    /// Reads boxes after their cursors. Strangers can use up an address's allowance by filling one of its boxes, so
+    /// each box still gets a few small items beyond it.
     pub(crate) fn read(&mut self, boxes: &[(BoxName, String)], by: Address) -> Answer<Mail> {
-        self.reads.check(by, 0, self.now())?;
-        let (mut mail, mut room) = (Mail::default(), Room { bytes: ANSWER_BODIES_BYTES, items: ITEMS_AN_ANSWER });
+        let is_spent = self.reads.check(by, 0, self.now()).is_err();
+        let (mut mail, mut room) =
+            (Mail::default(), Room { bytes: ANSWER_BODIES_BYTES, items: ITEMS_AN_ANSWER, is_spent });
         for (name, after) in boxes {
             if !self.touch(*name)? {
                 mail.missing.push(HEXLOWER.encode(&name.0));
@@ -137,16 +162,20 @@ impl Ledger {
         let mut items = Vec::new();
         while room.is_left() {
             let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
-            let (id, body) = if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
-                frame_seq = frame.seq;
-                (frame.id, frame.body.clone())
+            let (id, body, cursor) = if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
+                (frame.id, frame.body.clone(), [stored_seq, frame.seq])
             } else if let Some((seq, id)) = stored.next() {
-                stored_seq = seq;
-                (id, self.value("SELECT body FROM messages WHERE seq = ?", [seq])?.unwrap_or_default())
+                let body = self.value("SELECT body FROM messages WHERE seq = ?", [seq])?;
+                (id, body.unwrap_or_default(), [seq, frame_seq])
             } else {
                 break;
             };
-            *room = Room { bytes: room.bytes.saturating_sub(body.len()), items: room.items - 1 };
+            let weight = body.len().max(WEIGHT_MIN_BYTES) as u64;
+            if room.is_spent && self.spare_reads.charge(name, weight, now).is_err() {
+                break;
+            }
+            [stored_seq, frame_seq] = cursor;
+            (room.bytes, room.items) = (room.bytes.saturating_sub(body.len()), room.items - 1);
             items.push(item(id, &body));
         }
         let page =
@@ -156,6 +185,11 @@ impl Ledger {
 
     pub(super) fn check_box(&self, name: BoxName) -> Answer<()> {
         self.value::<i64>("SELECT read_day FROM boxes WHERE name = ?", [name.0])?.map(drop).ok_or(NO_BOX)
+    }
+
+    fn keeps_any(&self, name: BoxName) -> Answer<bool> {
+        let kept = "SELECT count(*) FROM messages WHERE box = ? AND kind = ? AND until > ?";
+        Ok(self.number(kept, params![name.0, KEPT, millis(self.now())])? > 0)
     }
 
     /// The answer is the same whether the wish is open or closed.
@@ -210,6 +244,8 @@ impl Ledger {
 struct Room {
     bytes: usize,
     items: usize,
+    /// The reader's allowance for this minute is used up.
+    is_spent: bool,
 }
 
 impl Room {

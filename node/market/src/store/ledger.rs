@@ -54,6 +54,8 @@ pub(crate) struct Ledger {
     pub(super) daily: Daily,
     /// What each address has read in this minute.
     pub(super) reads: Tally,
+    /// What was read of each box beyond its reader's allowance.
+    pub(super) spare_reads: Tally,
     /// Is notified when a notice was stored.
     pub(crate) news: Arc<Notify>,
 }
@@ -64,6 +66,10 @@ pub(super) struct Daily {
     pub(super) choices: Tally,
     pub(super) boxes: Tally,
     pub(super) frame_bytes: Tally,
+    /// These three count by address and box.
+    pub(super) short_frames: Tally,
+    pub(super) short_frames_this_minute: Tally,
+    pub(super) pairing_frames: Tally,
     bytes: Tally,
     network_bytes: Tally,
 }
@@ -106,6 +112,9 @@ impl Ledger {
             choices: Tally::new(limits::CHOICES_A_DAY, DAY),
             boxes: Tally::new(limits::BOXES_A_DAY, DAY),
             frame_bytes: Tally::new(limits::FRAME_BYTES_A_DAY, DAY),
+            short_frames: Tally::new(limits::SHORT_FRAMES_A_DAY, DAY),
+            short_frames_this_minute: Tally::new(limits::SHORT_FRAMES_A_MINUTE, Duration::from_secs(60)),
+            pairing_frames: Tally::new(limits::PAIRING_FRAMES_A_DAY, DAY),
             bytes: Tally::new(limits::BYTES_A_DAY, DAY),
             network_bytes: Tally::new(limits::NETWORK_BYTES_A_DAY, DAY),
         };
@@ -123,6 +132,7 @@ impl Ledger {
             touched: HashSet::new(),
             daily,
             reads: Tally::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
+            spare_reads: Tally::new(limits::SPARE_READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             news: Arc::default(),
         }))
     }

@@ -5,9 +5,11 @@ use std::{sync::Arc, time::Duration};
 use allod_protocol::{model::market::BoxName, peer::domain::Found, wire::post::Post};
 use tempfile::TempDir;
 
+use data_encoding::HEXLOWER;
+
 use super::Ledger;
 use crate::{
-    limits::{BYTES_A_DAY, DAY, FRAME_BYTES_A_DAY, READ_BYTES_A_MINUTE},
+    limits::{BYTES_A_DAY, DAY, FRAME_BYTES_A_DAY, READ_BYTES_A_MINUTE, SHORT_FRAME_BYTES},
     notice::{Content, Statement},
     quota::Address,
     refusal::{Answer, Refusal},
@@ -53,19 +55,35 @@ fn the_slots_of_a_box_the_items_of_an_answer_and_the_reading_of_an_address_are_b
     assert_eq!(ledger.post(BOX, ONE, &more, b""), Err(Refusal::Limit("slots_a_box")));
     post(&mut ledger, ONE, &kept(0, b"b")).unwrap();
     post(&mut ledger, ONE, &choice(0)).unwrap();
-    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.most, START);
     let first = ledger.read(&[(BOX, String::new())], ONE).unwrap().boxes.remove(0);
     let rest = [(BOX, first.next)];
-    assert_eq!(ledger.read(&rest, ONE), Err(Refusal::Limit("read_bytes_a_minute")));
-    world.pass(Duration::from_secs(60));
     assert_eq!((first.items.len(), ledger.read(&rest, ONE).unwrap().boxes[0].items.len()), (256, 1));
+
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.most + 1, START);
+    let spare = ledger.read(&[(BOX, String::new())], ONE).unwrap().boxes.remove(0);
+    let rest = [(BOX, spare.next)];
+    assert!(ledger.read(&rest, ONE).unwrap().boxes.is_empty());
+    world.pass(Duration::from_secs(60));
+    assert_eq!((spare.items.len(), ledger.read(&rest, ONE).unwrap().boxes[0].items.len()), (128, 129));
+}
+
+#[test]
+fn a_flood_at_one_box_keeps_no_revocation_in_another() {
+    let (_, mut ledger, _home) = ledger();
+    let counter = BoxName([77; 16]);
+    ledger.open_box(counter, ONE).unwrap();
+    ledger.post_frame(counter, Address::V4(2), None, ([0; 16], vec![0; 1 << 20])).unwrap();
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.most + 1, START);
+    post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
+    let mail = ledger.read(&[(counter, String::new()), (BOX, String::new())], ONE).unwrap();
+    assert_eq!(Vec::from_iter(mail.boxes.iter().map(|page| page.name.clone())), [HEXLOWER.encode(&BOX.0)]);
 }
 
 #[test]
 fn an_address_that_was_made_to_answer_frames_all_day_can_still_take_something_back() {
     let (_, mut ledger, _home) = ledger();
     ledger.daily.frame_bytes.add(ONE, FRAME_BYTES_A_DAY.most, START);
-    assert_eq!(ledger.post_frame(BOX, ONE, [0; 16], vec![0; 99]), Err(Refusal::Limit("frame_bytes_a_day")));
+    assert_eq!(ledger.post_frame(BOX, ONE, None, ([0; 16], vec![0; 99])), Err(Refusal::Limit("frame_bytes_a_day")));
     post(&mut ledger, ONE, &kept(0, b"a")).unwrap();
 }
 
@@ -84,7 +102,7 @@ fn a_tiny_message_counts_its_weight_and_a_48_has_four_addresses_worth() {
 #[test]
 fn one_address_leaves_room_for_the_frames_of_others() {
     let (_, mut ledger, _home) = ledger();
-    let mut frame = |from| ledger.post_frame(BOX, from, [0; 16], Vec::new());
+    let mut frame = |from| ledger.post_frame(BOX, from, None, ([0; 16], vec![0; SHORT_FRAME_BYTES]));
     (0..128).for_each(|_| frame(ONE).unwrap());
     assert_eq!((frame(ONE), frame(Address::V4(2))), (Err(Refusal::Limit("sender_frames")), Ok(())));
 }

@@ -196,6 +196,41 @@ async fn a_full_market_keeps_what_it_has_and_still_takes_what_ends_something() {
 }
 
 #[tokio::test]
+async fn a_full_market_takes_the_first_small_kept_message_of_each_box() {
+    let (_, mut market, mine) = with_a_box().await;
+    market.stop().await;
+    market.config.size_max_bytes = 1;
+    market.start().await;
+    assert_eq!(market.post(&mine, &kept(1, &vec![0; 40_000]), HOME).await, refused("size_bytes"));
+    market.post(&mine, &kept(1, b"taken back"), HOME).await.unwrap();
+    assert_eq!(market.post(&mine, &kept(2, b"more"), HOME).await, refused("size_bytes"));
+    assert_eq!(market.read(&mine, "").await.0, [kept(1, b"taken back")]);
+}
+
+#[tokio::test]
+async fn one_address_calls_and_pairs_at_a_box_only_so_often_and_others_still_can() {
+    use allod_protocol::wire::frame::{Frame, LinkEnd, Part};
+
+    use crate::limits::{PAIRING_FRAMES_A_DAY, SHORT_FRAMES_A_MINUTE};
+
+    let (world, market, counter) = with_a_box().await;
+    let (to, from, reply) = (LinkEnd([1; 16]), LinkEnd([2; 16]), secret(1).name());
+    let [ping, fetch] = [Part::Ping, Part::PairRequest(1)]
+        .map(|part| frame(&Frame { to, from, reply, part, body: Vec::new() }.encode()));
+    for _ in 0..SHORT_FRAMES_A_MINUTE.most {
+        market.post(&counter, &ping, HOME).await.unwrap();
+    }
+    assert_eq!(market.post(&counter, &ping, HOME).await, refused("short_frames_a_minute"));
+    for _ in 0..PAIRING_FRAMES_A_DAY.most {
+        world.pass(Duration::from_secs(60));
+        market.post(&counter, &fetch, HOME).await.unwrap();
+    }
+    assert_eq!(market.post(&counter, &fetch, HOME).await, refused("pairing_frames_a_day"));
+    market.post(&counter, &ping, HOME).await.unwrap();
+    market.post(&counter, &fetch, "192.0.2.2").await.unwrap();
+}
+
+#[tokio::test]
 async fn a_quote_goes_only_to_the_box_of_its_open_wish_within_the_limits() {
     let (world, market, other) = with_a_box().await;
     let (mine, wished) = (secret(1), wish(1, &["one"]));

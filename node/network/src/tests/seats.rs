@@ -213,12 +213,11 @@ async fn one_peer_has_three_connections_and_they_are_one_link() {
 }
 
 #[tokio::test]
-async fn a_process_over_its_memory_neither_takes_a_connection_nor_makes_one() {
-    let listen = vec![TCP.to_owned()];
-    let mut full = Node::start(NetworkConfig { listen, memory_max_bytes: 1, ..NetworkConfig::default() }).await;
-    let mut roomy = Node::listening(&[TCP]).await;
-    assert_eq!(roomy.dial(&full.addresses.clone()).await, Err(DialFailure::Unreachable));
-    assert_eq!(full.dial(&roomy.addresses.clone()).await, Err(DialFailure::Busy));
+async fn a_large_process_still_takes_connections_and_makes_them() {
+    let resident = std::hint::black_box(vec![1_u8; 300 << 20]);
+    let (mut one, other) = (Node::listening(&[TCP]).await, Node::listening(&[TCP]).await);
+    one.dial(&other.addresses).await.unwrap();
+    drop(resident);
 }
 
 #[tokio::test]

@@ -352,7 +352,7 @@ async fn commands_wait_in_a_channel_that_ends() {
 async fn an_engine_that_takes_no_events_is_listened_to_and_strangers_are_turned_away_meanwhile() {
     let (sender, mut events) = mpsc::channel(1);
     let config = NetworkConfig { listen: vec![TCP.to_owned()], ..NetworkConfig::default() };
-    let commands = start(in_company(config), sender).unwrap();
+    let commands = start(config, sender).unwrap();
     let Some(NetworkEvent::Listening { addresses }) = events.recv().await else { panic!("listens") };
     // Each of these causes an event that must not be dropped.
     let count = (limits::EVENTS_KEPT + limits::COMMANDS_WAITING * 2) as u64;
@@ -379,7 +379,7 @@ async fn an_engine_that_is_behind_costs_peers_a_refusal_and_no_link() {
     let (sender, mut events) = mpsc::channel(3);
     let listen = vec![TCP.to_owned()];
     let config = NetworkConfig { listen, ..NetworkConfig::default() };
-    let commands = start(in_company(config), sender).unwrap();
+    let commands = start(config, sender).unwrap();
     let Some(NetworkEvent::Listening { addresses }) = events.recv().await else { panic!("listens") };
     let mut raw = Raw::connected(&addresses[0]).await;
     // The engine takes no events, so its channel fills up and further requests are declined.

@@ -10,7 +10,7 @@ use tokio::time::{Instant, sleep, timeout};
 
 use crate::{
     api::reply::known_time,
-    fixtures::{SHARED_MEMORY_MAX_BYTES, TestHome, call},
+    fixtures::{TestHome, call},
     run::{Daemon, Parts},
 };
 
@@ -32,7 +32,6 @@ async fn started(home: &TestHome) -> Daemon {
         locked: false,
         standby: false,
         waits: None,
-        memory_max_bytes: SHARED_MEMORY_MAX_BYTES,
         make_opener: Box::new(engine::make_opener),
     };
     Daemon::start(parts).await.unwrap()

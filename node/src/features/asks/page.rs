@@ -320,7 +320,11 @@ async fn lent(context: PageContext, id: String) -> Shown {
     let ask: AskJson = context.get(&Url::new("/v1/asks").part(&id)).await?;
     let Some(grant) = &ask.grant else { return Ok(go(&format!("/asks/{id}"))) };
     let grant: GrantJson = context.get(&Url::new("/v1/grants").part(grant)).await?;
-    let selectors = texts(&grant.selectors);
+    let answers: Option<GrantJson> = match &ask.answers_grant {
+        Some(answers) => Some(context.get(&Url::new("/v1/grants").part(answers)).await?),
+        None => None,
+    };
+    let selectors = Vec::from_iter([&grant].into_iter().chain(&answers).flat_map(|one| texts(&one.selectors)));
     let peer = &ask.peer;
     let values = context.preview(peer, &selectors).await?;
     let context = context.about(peer).await;

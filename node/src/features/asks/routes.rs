@@ -80,6 +80,7 @@ impl From<AskView> for AskJson {
             state: ask.state.as_str().into(),
             declined_because: ask.declined_because,
             grant: ask.grant,
+            answers_grant: ask.answers_grant,
         }
     }
 }
@@ -126,11 +127,15 @@ async fn ask(api: Api, Body(request): Body<AskRequest>) -> Reply<AskedJson> {
 
 /// Asks both ways.
 #[utoipa::path(get, path = "/v1/asks", responses((status = 200, body = Items<AskJson>)),
-    params(("direction" = Option<String>, Query, description = "`in` or `out`"), Paged))]
+    params(("direction" = Option<String>, Query, description = "`in` or `out`"),
+        ("open" = Option<bool>, Query, description = "Leaves out those that were answered or withdrawn"), Paged))]
 async fn asks(api: Api, parameters: Parameters) -> Reply<Items<AskJson>> {
     let direction = parameters.word("direction", &[("in", AskDirection::Incoming), ("out", AskDirection::Outgoing)])?;
     let page = parameters.page()?;
-    let (listing, _) = api.run(command::Asks { direction, page }).await?;
+    let (listing, _) = match parameters.flag("open")? {
+        true => api.run(allod_protocol::operations::view::OpenAsks(direction, page)).await?,
+        false => api.run(command::Asks { direction, page }).await?,
+    };
     Ok(Json(Items::of(listing)))
 }
 

@@ -9,7 +9,10 @@ use std::{
     sync::{Arc, atomic::AtomicU64},
 };
 
-use allod_core::daemon::{self, RestoreOptions, restore::read_backup};
+use allod_core::{
+    config::KindWord,
+    daemon::{self, RestoreOptions, restore::read_backup},
+};
 use allod_store::EngineName;
 use clap::{Args, ValueEnum};
 use serde_json::json;
@@ -21,6 +24,7 @@ use crate::{
         asking::{self, Source},
         progress::{Counted, with_progress},
     },
+    features::review::{self, routes::ReviewJson},
     messages::Facts,
 };
 
@@ -86,13 +90,18 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         passphrase,
     };
     let work = blocking(move || Ok(daemon::restore(opened, options)?));
-    let restored = with_progress(screen, work, &read, size_bytes).await?;
+    let (restored, waiting) = with_progress(screen, work, &read, size_bytes).await?;
+    let (is_company, waiting) = (restored.kind == KindWord::Vendor, ReviewJson::from(waiting));
     let (home, at) = (session.home.display().to_string(), known_time(restored.at));
     if screen.is_json() {
-        return screen.json(&json!({
+        let mut answer = json!({
             "home": home, "node": restored.node, "name": restored.name, "at": at,
             "records": restored.records, "peers": restored.peers,
-        }));
+        });
+        if is_company {
+            answer["review"] = json!(waiting);
+        }
+        return screen.json(&answer);
     }
     let facts = Facts::none()
         .text("name", &restored.name)
@@ -106,8 +115,9 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         screen.say("restore-suspended", &facts)?;
     }
     screen.say("restore-old-node", &facts)?;
+    review::commands::say(screen, &waiting)?;
     screen.print("")?;
-    screen.say("init-next", &Facts::none())
+    screen.say(if is_company { "init-next-vendor" } else { "init-next" }, &Facts::none())
 }
 
 /// Runs `work` on its own thread, so that Ctrl-C can still end the command.

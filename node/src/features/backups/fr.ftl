@@ -25,8 +25,21 @@ backups-column-file = Fichier
 backups-column-at = Enregistrée
 backups-column-until = Gardée jusqu’au
 
+doctor-backup-none = aucune sauvegarde n’a été faite sur cet ordinateur, et vos 24 mots seuls ne restaurent rien
+    .try = allod backups set DOSSIER
+doctor-backup-old = Dernière sauvegarde : { $at }. Si cet ordinateur est perdu, tout ce qui a suivi le sera aussi.
+    .try = allod backups set DOSSIER
+doctor-backup-recent = la dernière : { $at }
+
 ## The page.
 
+backups-first-title = Gardez aussi une sauvegarde
+backups-first-why = Sans sauvegarde, les 24 mots ne peuvent pas vous rendre vos données. Allod peut en faire une chaque jour.
+backups-first-which = Dossier de sauvegarde <span class="hint">Facultatif. Tapez son chemin complet. De préférence sur un autre disque ou une clé USB.</span>
+backups-first-failed = Choisissez un autre dossier de sauvegarde dans les réglages.
+backups-today-none = Aucune sauvegarde n’a été faite sur cet ordinateur. S’il est perdu, vos 24 mots seuls ne vous rendront pas vos données.
+backups-today-old = Dernière sauvegarde : { $day }. Si cet ordinateur est perdu, tout ce qui a suivi le sera aussi.
+backups-today-link = Mettre en place les sauvegardes
 backups-page-offer = Allod peut enregistrer tout seul une copie par jour, et garder les { $days } dernières.
 backups-page-choose = Choisir un dossier
 backups-page-change = Choisir un autre dossier

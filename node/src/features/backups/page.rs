@@ -7,7 +7,7 @@ use serde_json::json;
 
 use super::{
     folder::DAY,
-    routes::{BackupsJson, KEEP_DAYS},
+    routes::{BackupsJson, KEEP_DAYS, RECENT_DAYS},
 };
 use crate::{
     client::{ClientError, Url},
@@ -68,6 +68,36 @@ async fn set(context: PageContext, sent: Sent) -> Shown {
     let chosen = context.try_post(&url, json!({ "folder": folder.display().to_string(), "keep": keep })).await;
     chosen.map_err(|error| context.refused("/settings", &error))?;
     Ok(context.done("/settings", context.locale.word("backups-page-saved")))
+}
+
+/// Takes the folder that was typed during setup, if one was, and says what became of it.
+pub async fn begin(context: &PageContext, typed: Option<&str>) -> Markup {
+    let Some(folder) = typed.map(allod_platform::shell::typed_path) else { return Markup::default() };
+    let request = json!({ "folder": folder.display().to_string(), "keep": KEEP_DAYS });
+    let locale = &context.locale;
+    match context.try_post_for::<BackupsJson>(&Url::new("/v1/backups"), request).await {
+        Ok(backups) => html! {
+            " " (locale.word("backups-page-saved"))
+            @if backups.same_disk { " " (locale.word("backups-same-disk")) }
+        },
+        Err(error) => html! {
+            " " span.late { (context.refusal(&error).unwrap_or_default()) " " (locale.word("backups-first-failed")) }
+        },
+    }
+}
+
+/// Today's note that there is no recent backup. A company's database has backups of its own.
+pub async fn reminder(context: &PageContext) -> Markup {
+    let backups = context.try_get::<BackupsJson>(&Url::new("/v1/backups")).await.ok();
+    let last = backups.filter(|_| !context.page.is_of_shard()).map(|backups| backups.last.as_ref().and_then(time));
+    let said = match last {
+        Some(None) => context.locale.word("backups-today-none"),
+        Some(Some(at)) if time_text::now().since(at) > DAY * RECENT_DAYS => {
+            context.locale.say("backups-today-old", [("day", context.locale.date(at).into())])
+        }
+        _ => return Markup::default(),
+    };
+    html! { p.note { (said) " " a href=(HERE) { (context.locale.word("backups-today-link")) } } }
 }
 
 async fn stop(context: PageContext) -> Shown {

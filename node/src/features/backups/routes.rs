@@ -4,17 +4,18 @@ use std::{path::Path, sync::PoisonError};
 
 use allod_core::{
     config::KindWord,
-    daemon::node::blocking,
+    daemon::{doctor::Check, node::blocking},
     failure::{Failure, NodeRefusal},
 };
 use allod_platform::{disk, file::canonical, home::replace_file};
+use allod_protocol::model::refusal::Fact;
 use axum::Json;
 use rand_core::Rng;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use super::{
-    folder::{Folder, Saved},
+    folder::{DAY, Folder, Saved},
     schedule::{self, Schedule, Work},
 };
 use crate::api::{Api, Body, Reply, Routes, bad_parameter, known_time, routes};
@@ -22,6 +23,9 @@ use crate::api::{Api, Body, Reply, Routes, bad_parameter, known_time, routes};
 /// The days that a backup is kept unless the person says otherwise, and the most that she can say.
 pub const KEEP_DAYS: u8 = 7;
 pub const KEEP_DAYS_MAX: u8 = 90;
+
+/// A backup counts as recent for this many days.
+pub const RECENT_DAYS: u32 = 7;
 
 pub fn routes() -> Routes {
     routes!("node", [backups_show, backups_set, backups_stop])
@@ -98,6 +102,24 @@ async fn backups_show(api: Api) -> Reply<BackupsJson> {
         Ok(shown)
     };
     Ok(Json(blocking(look).await?))
+}
+
+/// Checks that there is a recent backup. A home that was set up today has none yet, which is said but passes.
+pub async fn examine(api: &Api) -> Option<Check> {
+    let last = api.row::<Schedule>().await.ok().filter(|_| api.shards().is_none())?.last;
+    let shown = backups_show(api.clone()).await.ok()?.0;
+    if let Some((folder, why)) = shown.folder.zip(shown.problem) {
+        let facts = vec![("folder", Fact::Text(folder)), ("why", Fact::Text(why))];
+        return Some(Check { name: "backup", ok: false, id: "node-backup-folder", facts });
+    }
+    let settings = api.node().home().join(allod_core::config::FILE).metadata().and_then(|file| file.modified());
+    let is_new = settings.is_ok_and(|at| at.elapsed().is_ok_and(|age| age < DAY));
+    let (ok, id) = match last {
+        None => (is_new, "doctor-backup-none"),
+        Some(at) if api.node().clock().now().wall.since(at) > DAY * RECENT_DAYS => (false, "doctor-backup-old"),
+        Some(_) => (true, "doctor-backup-recent"),
+    };
+    Some(Check { name: "backup", ok, id, facts: Vec::from_iter(last.map(|at| ("at", Fact::Time(at)))) })
 }
 
 /// Saves a backup to this folder now, and one each day from now on. If this one fails, nothing changes.

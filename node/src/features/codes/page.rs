@@ -49,12 +49,14 @@ async fn list(context: PageContext) -> Shown {
     if codes.is_empty() {
         return Ok(form(&context, &Sent::default(), None));
     }
+    let off = crate::features::review::page::codes_off(&context).await;
     let content = html! {
         div.top {
             h1 { (locale.word("page-code-title")) }
             (company_places(locale, "/code"))
             p.lead { (locale.word("page-code-lead")) }
         }
+        (off)
         @for code in &codes {
             section.part {
                 h2 { (locale.say("page-code-made", [("day", locale.day(&code.made).into())])) }

@@ -43,11 +43,13 @@ use crate::{
         imports::{
             files::{Content, Found, Looked, Opened, last_part},
             health,
-            routes::{ImportedJson, Writing, is_no_bill, undo_all, whole_id, would_leave},
+            routes::{ImportedJson, Writing, is_no_bill, strip_origins, undo_all, whole_id, would_leave},
         },
     },
 };
 
+/// The records that one folder brings by itself: thirty years of meter readings. Further files wait for the person.
+const FOLDER_RECORDS_MAX: u64 = 1_000_000;
 /// The pause between two scans. A file is read once two scans in a row find it unchanged.
 const PAUSE: Duration = Duration::from_secs(1);
 /// A large folder is scanned less often. The pause is this many times the scan's duration, up to a minute.
@@ -306,7 +308,8 @@ impl<'v> Visit<'v> {
             _ => return Ok(None),
         };
         let _turn = health::merge(self.api, name, &mut read).await?;
-        let Imported { format, records, .. } = read;
+        let Imported { format, mut records, .. } = read;
+        strip_origins(&mut records);
         let kinds = records.kinds();
         if format == Format::Allod || kinds.iter().any(Kind::is_reserved) || !records.subjects().is_empty() {
             return Ok(None);
@@ -315,7 +318,8 @@ impl<'v> Visit<'v> {
         if is_no_bill(format, &records) {
             return Ok(None);
         }
-        if !budget.takes_all(&records) || !budget.takes_original(original.as_ref().map_or(0, Vec::len)) {
+        let is_full = self.folder.records.saturating_add(records.len() as u64) > FOLDER_RECORDS_MAX;
+        if is_full || !budget.takes_all(&records) || !budget.takes_original(original.as_ref().map_or(0, Vec::len)) {
             return Ok(Some(Why::Output));
         }
         let dry_run = would_leave(self.api, &kinds).await?;

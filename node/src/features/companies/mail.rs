@@ -31,6 +31,9 @@ use crate::{
     letter::is_email,
 };
 
+/// The most senders that mail adds to the register, all of which are held in memory. Further ones are left out.
+const SENDERS_MAX: usize = 40_000;
+
 pub fn routes() -> Routes {
     routes!("companies", [companies_senders])
 }
@@ -74,10 +77,14 @@ pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Fa
         if is_own || [&sender.name, label(&sender.sender)].iter().any(is_removed) {
             continue;
         }
+        sender.host.clear();
         if !is_email(&sender.reply) {
             sender.reply.clear();
         }
         let before = known.get(&sender.sender);
+        if before.is_none() && known.len() + items.len() >= SENDERS_MAX {
+            continue;
+        }
         if let Some(mut merged) = before.cloned() {
             merged.merge(sender);
             sender = merged;
@@ -97,7 +104,8 @@ pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Fa
 }
 
 fn item(sender: Sender) -> Result<ImportItem, Failure> {
-    let Sender { sender, name, proven, mails, purchases, ads, first, last, to, reply, unsubscribe, last_ad } = sender;
+    let Sender { sender, host: _, name, proven, mails, purchases, ads, first, last, to, reply, unsubscribe, last_ad } =
+        sender;
     let id = RecordId::escape(&sender).ok().filter(|_| sender.contains('.'));
     let record =
         RecordPath { kind: read_kind("company")?, id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))? };

@@ -66,6 +66,7 @@ impl Stored {
         let text = |name| self.text(name).unwrap_or_default();
         let count = |name: &str| self.fields.get(name).and_then(|count| count.as_u64()?.try_into().ok()).unwrap_or(0);
         Some(Sender {
+            host: String::new(),
             sender: self.text("sender")?,
             name: self.text("name")?,
             proven: self.fields.get("proven") == Some(&Json::Bool(true)),

@@ -40,6 +40,9 @@ pub struct ListedCustomerJson {
 pub struct ListedLoanJson {
     pub purpose: String,
     pub selectors: Vec<String>,
+    /// When it was made, if its values do not follow changes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub as_of: Option<String>,
     pub ends: Option<String>,
     /// Empty unless a purpose was named.
     pub values: Vec<LentValueJson>,
@@ -72,7 +75,13 @@ impl ListedLoanJson {
             }));
         }
         let selectors = loan.selectors.iter().map(Selector::text).collect();
-        Self { purpose: loan.purpose.to_string(), selectors, ends: loan.ends.and_then(time), values }
+        Self {
+            purpose: loan.purpose.to_string(),
+            selectors,
+            as_of: loan.as_of.and_then(time),
+            ends: loan.ends.and_then(time),
+            values,
+        }
     }
 }
 

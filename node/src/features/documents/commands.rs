@@ -224,7 +224,7 @@ fn show(screen: &Screen, answer: &Value, done: Option<&str>) -> Done {
         ("documents-label-what", if is_repeated { String::new() } else { one.title.clone() }),
         ("documents-label-category", shown("category")),
         ("documents-label-company", shown("company")),
-        ("documents-label-sender", one.sender.clone().unwrap_or_default()),
+        ("documents-label-sender", one.sent_from().cloned().unwrap_or_default()),
         ("documents-label-amount", shown("amount")),
         ("documents-label-warning", sentences(one.warning_ids().collect())),
         ("documents-label-state", sentences(standing.collect())),

@@ -27,7 +27,7 @@ const NAME_WORDS_MAX: usize = 6;
 /// Where a document came from.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Origin {
-    /// The person typed it, or it came as a row of a table.
+    /// The person typed it.
     #[default]
     Typed,
     /// A file that was imported or collected, or a gift.
@@ -43,6 +43,8 @@ pub struct Document {
     pub id: String,
     pub is_waiting: bool,
     pub origin: Origin,
+    /// The whole host of a confirmed sender, where that is more than its registered domain.
+    pub host: String,
     pub received: Option<jiff::Timestamp>,
     pub title: String,
     pub category: String,
@@ -78,10 +80,11 @@ impl Document {
         // A giver writes each field of its gift, so these say nothing about a mail or about the person's word.
         let own = |name: &str| if record.is_given() { String::new() } else { text(name) };
         let (received, sender, original) = (own("received_at").parse().ok(), own("sender"), own("original"));
+        let is_by_hand = record.cells.iter().any(|cell| cell.is_typed) && (is_typed("iban") || text("iban").is_empty());
         let origin = match received {
             Some(_) if sender.is_empty() => Origin::Unconfirmed,
             Some(_) => Origin::Mail(sender),
-            None if original.is_empty() && !record.is_given() => Origin::Typed,
+            None if original.is_empty() && !record.is_given() && is_by_hand => Origin::Typed,
             None => Origin::File,
         };
         let or = |name: &str, other: &str| Some(text(name)).filter(|text| !text.is_empty()).unwrap_or(other.to_owned());
@@ -90,6 +93,7 @@ impl Document {
             id: record.id.clone(),
             is_waiting,
             origin,
+            host: own("sender_host"),
             received,
             title: or("title", &record.id),
             category: or("category", OTHER),

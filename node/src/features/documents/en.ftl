@@ -107,6 +107,7 @@ documents-warning-unknown-sender = You have paid { $name }, but never confirmed 
 documents-warning-account = The bank account is not the one that Allod knows for { $name }.
 documents-warning-no-account = Allod can read no bank account on this bill, although { $name } named one on another.
 documents-warning-unknown-account = Anybody can write { $name } on a file, and you never paid or confirmed the bank account on this one.
+documents-warning-new-account = You never paid or confirmed the bank account on this bill. A mail from { $sender } does not prove that the account belongs to { $name }.
 documents-warning-look-alike = The name resembles that of a company that you pay, or whose bills come from another address. Nothing shows that { $sender } belongs to it.
 documents-short-no-account = bank account missing
 documents-short-unknown-account = unknown bank account

@@ -107,6 +107,7 @@ documents-warning-unknown-sender = Vous avez déjà payé { $name }, mais jamais
 documents-warning-account = Le compte bancaire n’est pas celui qu’Allod connaît pour { $name }.
 documents-warning-no-account = Allod ne lit aucun compte bancaire sur cette facture, alors que l’entreprise { $name } en indiquait un sur une autre.
 documents-warning-unknown-account = N’importe qui peut écrire { $name } sur un fichier, et vous n’avez jamais payé ni confirmé le compte bancaire de celui-ci.
+documents-warning-new-account = Vous n’avez jamais payé ni confirmé le compte bancaire de cette facture. Un e-mail envoyé par { $sender } ne prouve pas que ce compte appartient à l’entreprise { $name }.
 documents-warning-look-alike = Le nom ressemble à celui d’une entreprise que vous payez, ou dont les factures viennent d’une autre adresse. Rien ne montre que l’expéditeur { $sender } lui appartient.
 documents-short-no-account = compte bancaire absent
 documents-short-unknown-account = compte bancaire inconnu

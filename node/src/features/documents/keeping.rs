@@ -3,7 +3,10 @@
 //! The file is stored first, then its record, then the note that it was seen. A crash between any two leaves what the
 //! next call completes.
 
-use std::collections::BTreeSet;
+use std::{
+    collections::BTreeSet,
+    sync::atomic::{AtomicU64, Ordering},
+};
 
 use allod_core::{daemon::node::blocking, failure::Failure};
 use allod_formats::import::{
@@ -88,6 +91,15 @@ impl Row for Seen {
 #[derive(Default)]
 struct Turn(Mutex<(u64, Option<Room>)>);
 
+/// When a file was last turned away in this run, in milliseconds since 1970.
+#[derive(Default)]
+struct Refused(AtomicU64);
+
+/// When a mail's file last found no room.
+pub fn last_refused(api: &Api) -> Option<Timestamp> {
+    Some(api.kept::<Refused>().0.load(Ordering::Relaxed)).filter(|at| *at > 0).map(Timestamp::from_millis)
+}
+
 /// Keeps a file as a document, unless it was kept before. While documents are lent, it waits for the person's yes.
 ///
 /// # Errors
@@ -112,6 +124,7 @@ pub async fn keep(api: &Api, attachment: Attachment<'_>) -> Result<Kept, Failure
     if !room.as_ref().is_some_and(|room| room.fits(from, size)) {
         let all = Vec::from_iter(shelf::read(api, "").await?.into_iter().map(|one| (one.document, one.is_trusted)));
         if !room.insert(Room::of(&all)).fits(from, size) {
+            api.kept::<Refused>().0.store(api.node().clock().now().wall.as_millis(), Ordering::Relaxed);
             return Ok(Kept::NoRoom);
         }
     }
@@ -131,6 +144,9 @@ pub async fn keep(api: &Api, attachment: Attachment<'_>) -> Result<Kept, Failure
     add("received_at", Value::Scalar(Scalar::Instant(received.ok_or_else(|| crate::api::internal("clock"))?)));
     if sender.proven {
         add("sender", Value::text(&sender.sender));
+        if !sender.host.is_empty() {
+            add("sender_host", Value::text(&sender.host));
+        }
     }
     if would_leave(api, &BTreeSet::from([record.kind])).await? {
         item = ImportItem::new(waiting, item.fields);

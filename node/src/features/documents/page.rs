@@ -102,7 +102,8 @@ fn ledger(locale: &Locale, documents: &[DocumentJson]) -> Markup {
                     @if one.state != State::None || !one.warnings.is_empty() { p { (one.line(locale)) } }
                     p.small.soft {
                         @let day = one.shown(locale, "date").or_else(|| Some(locale.day(one.received.as_ref()?)));
-                        @let from = one.sender.clone().or(one.company.clone().filter(|_| !one.is_bill_or_credit()));
+                        @let company = one.company.clone().filter(|_| !one.is_bill_or_credit());
+                        @let from = one.sent_from().cloned().or(company);
                         @for (place, fact) in [day, one.reference.clone(), from].iter().flatten().enumerate() {
                             @if place > 0 { " · " }
                             (bdi(fact))
@@ -169,7 +170,7 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&Sent, Str
                         @else { (bdi(company)) }
                     }))
                 }
-                @if let Some(sender) = &one.sender { (row(locale, "sender", bdi(sender))) }
+                @if let Some(sender) = one.sent_from() { (row(locale, "sender", bdi(sender))) }
                 @if let Some(at) = &one.received { (row(locale, "received", html! { (locale.day(at)) })) }
             }
             @if let Some(original) = &one.original {

@@ -7,7 +7,7 @@ use std::collections::{HashMap, HashSet};
 
 use super::document::{Document, Origin};
 
-/// For each confirmed sender.
+/// For each confirmed sender, and for all unconfirmed ones together.
 const SENDER_MAX: Used = Used { bytes: 512 << 20, files: 2_000 };
 /// For all senders together that are not trusted.
 const STRANGERS_MAX: Used = Used { bytes: 2 << 30, files: 10_000 };
@@ -56,16 +56,14 @@ impl Room {
     }
 
     pub fn fits(&self, sender: Option<&str>, bytes: u64) -> bool {
-        let used = sender.and_then(|sender| self.senders.get(sender)).copied().unwrap_or_default();
+        let used = self.senders.get(sender.unwrap_or_default()).copied().unwrap_or_default();
         used.with(bytes).is_within(SENDER_MAX)
             && (self.is_trusted(sender) || self.strangers.with(bytes).is_within(STRANGERS_MAX))
     }
 
     pub fn add(&mut self, sender: Option<&str>, bytes: u64) {
-        if let Some(sender) = sender {
-            let used = self.senders.entry(sender.to_owned()).or_default();
-            *used = used.with(bytes);
-        }
+        let used = self.senders.entry(sender.unwrap_or_default().to_owned()).or_default();
+        *used = used.with(bytes);
         if !self.is_trusted(sender) {
             self.strangers = self.strangers.with(bytes);
         }

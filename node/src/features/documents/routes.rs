@@ -61,6 +61,9 @@ pub struct DocumentJson {
     /// The domain or address that the mail provider confirmed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sender: Option<String>,
+    /// The whole host that the mail came from, where that is below `sender`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sender_host: Option<String>,
     /// When its mail arrived.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub received: Option<String>,

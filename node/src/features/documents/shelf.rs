@@ -239,6 +239,7 @@ fn describe(document: &Document, verdict: Verdict<'_>, is_listed: bool, said: &S
         company: some(&document.company),
         company_id: some(&document.company_id).filter(|_| is_listed),
         author: some(&document.author),
+        sender_host: Some(document.host.clone()).filter(|host| !host.is_empty()),
         sender: if let Origin::Mail(sender) = &document.origin { Some(sender.clone()) } else { None },
         received: millis.map(|millis| time_text::rfc3339(allod_protocol::model::time::Timestamp::from_millis(millis))),
         date: document.date.map(|date| date.to_string()),

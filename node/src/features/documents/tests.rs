@@ -211,10 +211,20 @@ fn one_sender_has_a_limit_and_strangers_share_one() {
         [Some("ondelle.fr"), Some("a.xyz"), Some("new.fr"), None].map(|sender| Room::of(all).fits(sender, 1))
     };
     assert_eq!(fits(&all), [true, false, true, true]);
-    all.push((Document { origin: Origin::Unconfirmed, ..sent("", 1_536) }, false));
+    all.push((Document { origin: Origin::Unconfirmed, ..sent("", 512) }, false));
+    assert_eq!(fits(&all), [true, false, true, false], "unconfirmed mail fills only its own share");
+    all.extend([(sent("b.xyz", 512), false), (sent("c.xyz", 512), false)]);
     assert_eq!(fits(&all), [true, false, false, false]);
     all[1].1 = true;
-    assert_eq!(fits(&all), [true, false, true, true]);
+    assert_eq!(fits(&all), [true, false, true, false]);
     all.extend(vec![(sent("ondelle.fr", 0), true); 1_999]);
-    assert_eq!(fits(&all), [false, false, true, true]);
+    assert_eq!(fits(&all), [false, false, true, false]);
+}
+
+#[test]
+fn a_known_sender_vouches_for_no_account() {
+    let (bills, mut paid) = ([bill("ondelle.fr", 0, HIS)], paying(Vec::new()));
+    paid.brands.insert("ondelle.fr".to_owned());
+    assert_eq!(warnings(&bills, &paid, &Said::default()), [[UnknownAccount]]);
+    assert_eq!(warnings(&bills, &paid, &confirming(&bills[0])), [[]]);
 }

@@ -30,7 +30,8 @@ pub enum Warning {
     AccountChanged,
     /// Its name begins like that of a company which the person pays, or whose bills come from another sender.
     LookAlike,
-    /// A file asks for money to an account that the person never paid or confirmed.
+    /// It asks for money to an account that the person never paid or confirmed. No sender vouches for an account, since
+    /// many relay what their users write.
     UnknownAccount,
 }
 
@@ -61,6 +62,7 @@ pub fn judge<'p>(documents: &[Document], paid: &'p Paid, said: &Said) -> Vec<Ver
     for (bill, settlement) in documents.iter().zip(&settlements) {
         settlement.iter().for_each(|settlement| history.learn(bill, settlement, documents));
     }
+    history.trusted = history.trusted_firsts();
     let verdict = |(bill, settlement): (&Document, Option<Settlement<'p>>)| {
         let warnings = history.warnings(bill, settlement.is_some_and(|settlement| !settlement.is_guess));
         Verdict { settlement, warnings, is_trusted: history.is_trusted(bill) }
@@ -75,6 +77,8 @@ struct History<'h> {
     first: HashMap<String, &'h Document>,
     /// Those bills again, by company and in the order of their arrival.
     by_company: HashMap<&'h str, Vec<&'h Document>>,
+    /// The trusted ones among them. Anybody can add to the others, so no bill is compared with those.
+    trusted: HashMap<&'h str, Vec<&'h Document>>,
     /// The lists of accounts on each company's files.
     filed: HashMap<String, BTreeSet<&'h str>>,
     /// The issuers whose bill the person answered with a payment, each with the account if that was the only evidence.
@@ -83,8 +87,8 @@ struct History<'h> {
 
 impl<'h> History<'h> {
     fn of(documents: &'h [Document], paid: &'h Paid, said: &'h Said) -> Self {
-        let (first, by_company, filed, answered) = Default::default();
-        let mut history = Self { paid, said, first, by_company, filed, answered };
+        let (first, by_company, trusted, filed, answered) = Default::default();
+        let mut history = Self { paid, said, first, by_company, trusted, filed, answered };
         let mut bills: Vec<&Document> = documents.iter().filter(|one| one.category != OTHER).collect();
         bills.sort_by_key(|bill| bill.received);
         for bill in bills {
@@ -114,6 +118,11 @@ impl<'h> History<'h> {
                     is_brand || is_answered(None) || is_answered(Some(&bill.account))
                 }
             }
+    }
+
+    fn trusted_firsts(&self) -> HashMap<&'h str, Vec<&'h Document>> {
+        let trusted = |firsts: &[&'h Document]| firsts.iter().copied().filter(|first| self.is_trusted(first)).collect();
+        self.by_company.iter().map(|(company, firsts)| (*company, trusted(firsts))).collect()
     }
 
     fn standing(&self, bill: &Document) -> Standing {
@@ -159,7 +168,7 @@ impl<'h> History<'h> {
             }
             () if stranger.is_some() || is_settled || bill.owed().is_none() => None,
             () if self.hides_account(bill) => Some(Warning::AccountChanged),
-            () if bill.origin == Origin::File && bill.accounts().any(is_unknown) => Some(Warning::UnknownAccount),
+            () if bill.accounts().any(is_unknown) => Some(Warning::UnknownAccount),
             () => None,
         };
         stranger.into_iter().chain(account).collect()
@@ -167,11 +176,13 @@ impl<'h> History<'h> {
 
     fn has_namesake(&self, bill: &Document) -> bool {
         let came = self.first.get(&bill.issuer()).map_or(bill.received, |first| first.received);
-        let is_ahead =
-            |other: &&Document| other.origin != bill.origin && (other.received < came || self.is_trusted(other));
+        let other_in = |firsts: &HashMap<&str, Vec<&'h Document>>, id: &str| {
+            firsts.get(id)?.iter().copied().find(|other| other.origin != bill.origin)
+        };
         bill.namesakes().iter().filter(|id| !id.is_empty()).any(|id| {
             self.paid.companies.contains_key(id)
-                || self.by_company.get(id.as_str()).is_some_and(|firsts| firsts.iter().any(is_ahead))
+                || other_in(&self.by_company, id).is_some_and(|earliest| earliest.received < came)
+                || other_in(&self.trusted, id).is_some()
         })
     }
 
@@ -201,9 +212,9 @@ impl<'h> History<'h> {
         }
         let paid = self.paid.companies.get(&bill.company_id).into_iter().flatten();
         let mut known: Vec<String> = paid.cloned().collect();
-        for first in self.by_company.get(bill.company_id.as_str()).into_iter().flatten() {
+        for first in self.trusted.get(bill.company_id.as_str()).into_iter().flatten() {
             let other = first.issuer();
-            if other != issuer && self.is_trusted(first) {
+            if other != issuer {
                 known.extend(self.said.accounts(&other).chain(first.accounts()).map(str::to_owned));
             }
         }

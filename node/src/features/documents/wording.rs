@@ -38,6 +38,11 @@ impl DocumentJson {
         self.company.as_deref().or(self.author.as_deref()).unwrap_or(&self.title)
     }
 
+    /// The confirmed sender with its whole host.
+    pub fn sent_from(&self) -> Option<&String> {
+        self.sender_host.as_ref().or(self.sender.as_ref())
+    }
+
     pub fn is_guessed(&self, name: &str) -> bool {
         self.guessed.iter().any(|guessed| guessed == name)
     }
@@ -154,6 +159,7 @@ impl DocumentJson {
     pub fn warning_ids(&self) -> impl Iterator<Item = &'static str> {
         self.warnings.iter().map(|warning| match warning {
             Warning::LookAlike => "documents-warning-look-alike",
+            Warning::UnknownAccount if self.sender.is_some() => "documents-warning-new-account",
             Warning::UnknownAccount => "documents-warning-unknown-account",
             Warning::AccountChanged if self.iban.is_none() => "documents-warning-no-account",
             Warning::UnconfirmedSender => "documents-warning-unconfirmed",

@@ -1,7 +1,7 @@
 ## Errors.
 
 keys-unauthorized = This call has no key, or one that is unknown or has ended.
-    .try = send the header "Authorization: Bearer SECRET", with the secret from: allod keys add
+    .try = send the header "Authorization: Bearer SECRET", with the secret from allod keys add; after a restore: allod review
 keys-unknown = No key has the name or id { $name }.
     .try = allod keys
 keys-bad-name = The name of a key has from 1 to { $most } bytes, on one line.
@@ -23,8 +23,8 @@ give-taken = { $record } exists already, and is about somebody else or about nob
     .try = another id, or see whom it is about: allod list { $record }
 give-refused = { $peer } has refused records of the kind { $kind }. Nothing was changed.
     .try = if they have changed their mind: allod grant { $peer } '{ $kind }/*/NAME' --purpose service --mode give
-give-spreads = { $record } has something new, and giving that would also give it from { $other }. Nothing was changed.
-    .try = name it differently, or see what would go: allod get { $other }
+give-own-details = { $record } is for your company’s own details, and can’t be given this way. Nothing was changed.
+    .try = another id than “me”
 node-company-conflict = Another shard changed { $sort ->
         [record] { $item }
         [system] the system { $item }

@@ -1,7 +1,7 @@
 ## Errors.
 
 keys-unauthorized = Cet appel n’a pas de clé, ou sa clé est inconnue ou n’est plus valable.
-    .try = envoyez l’en-tête « Authorization: Bearer SECRET », avec le secret que donne : allod keys add
+    .try = envoyez l’en-tête « Authorization: Bearer SECRET », avec le secret que donne allod keys add, ou après une restauration : allod review
 keys-unknown = Aucune clé n’a pour nom ou pour identifiant { $name }.
     .try = allod keys
 keys-bad-name = Le nom d’une clé tient sur une ligne, et compte de 1 à { $most } octets.
@@ -23,8 +23,8 @@ give-taken = { $record } existe déjà, et concerne quelqu’un d’autre ou ne 
     .try = un autre identifiant, ou voyez qui elle concerne : allod list { $record }
 give-refused = { $peer } a refusé les fiches du type { $kind }. Rien n’a changé.
     .try = si cette personne a changé d’avis : allod grant { $peer } "{ $kind }/*/NOM" --purpose service --mode give
-give-spreads = { $record } contient une information nouvelle, et la donner donnerait aussi celle de { $other }. Rien n’a changé.
-    .try = nommez-la autrement, ou voyez ce qui partirait : allod get { $other }
+give-own-details = { $record } est réservé aux coordonnées de votre entreprise, et ne peut pas être donné ainsi. Rien n’a changé.
+    .try = un autre identifiant que « me »
 node-company-conflict = Une autre partition a modifié { $sort ->
         [record] { $item }
         [system] le système { $item }

@@ -41,7 +41,7 @@ pub struct PersonJson {
     cut: bool,
 }
 
-/// What one grant lends of one record.
+/// What one grant lends of one record. For each purpose a field appears once, and an address comes from one grant.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Lent)]
 pub struct LentJson {
@@ -51,6 +51,9 @@ pub struct LentJson {
     /// Decimals and integers beyond 2^53 are strings, and bytes are Base64.
     #[schema(value_type = Object)]
     fields: Map<String, Value>,
+    /// When these values were lent. Present only if they do not follow changes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    as_of: Option<String>,
     /// When the loan ends as agreed.
     ends: Option<String>,
     /// A copy must not be read after this, unless a later answer extends it.
@@ -93,12 +96,13 @@ async fn read(api: &Api, command: command::ReadPeople) -> Result<PersonView, Fai
 }
 
 fn lent(loan: LoanView) -> impl Iterator<Item = LentJson> {
-    let LoanView { grant, purpose, ends, readable_until, records, .. } = loan;
+    let LoanView { grant, purpose, as_of, ends, readable_until, records, .. } = loan;
     records.into_iter().map(move |(record, fields)| LentJson {
         grant: grant.clone(),
         purpose: purpose.to_string(),
         record: record.to_string(),
         fields: fields.iter().map(|(name, value)| (name.to_string(), json::to_json(value))).collect(),
+        as_of: as_of.and_then(time),
         ends: ends.and_then(time),
         readable_until: readable_until.and_then(time),
     })

@@ -5,8 +5,10 @@
 
 use std::collections::BTreeMap;
 
-use allod_protocol::model::answer::SOURCE_COMPUTED;
-use allod_protocol::model::limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES};
+use allod_protocol::model::{
+    answer::SOURCE_COMPUTED,
+    limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES},
+};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
@@ -126,7 +128,8 @@ pub fn show_leaving(
         Some(until) => screen.text("leaving-until", &Facts::none().text("until", screen.time(until))),
     });
     let has_answer = values.iter().any(|item| item.source == SOURCE_COMPUTED);
-    let mode = mode.unwrap_or(if has_answer { "once" } else { "follow" });
+    let are_answers = has_answer && values.iter().all(|item| item.source == SOURCE_COMPUTED);
+    let mode = if are_answers { "once" } else { mode.unwrap_or("follow") };
     lines.push(screen.text(&format!("leaving-mode-{mode}"), &Facts::none().text("peer", whom.name)));
     lines.extend(has_answer.then(|| screen.word("answers-leaving")));
     let text = lines.join("\n");
@@ -159,7 +162,9 @@ pub fn say_granted(session: &Session, answer: &Value) -> Done {
     if is_gift {
         screen.say("gift-needs-yes", &facts)?;
     }
-    screen.say(if is_gift { "gift-stop" } else { "grant-take-back" }, &facts)
+    screen.say(if is_gift { "gift-stop" } else { "grant-take-back" }, &facts)?;
+    let second = answer.answers_grant.map(|grant| Facts::none().text("grant", forms::text(&grant)));
+    second.map_or(Ok(()), |facts| screen.say("answers-own-loan", &facts))
 }
 
 pub fn row(screen: &Screen, grant: &GrantJson) -> Row {

@@ -14,13 +14,15 @@ use axum::Json;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{
-    Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, ToldJson, bad_parameter,
-    input::{field_path, read_mode_for, read_purpose, selectors},
-    json::{EntryJson, FieldJson, GrantJson, UnusualJson, UsedJson},
-    known_time, read_time, routes, time, told,
+use crate::{
+    api::{
+        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, ToldJson, bad_parameter,
+        input::{field_path, read_mode_for, read_purpose, selectors},
+        json::{EntryJson, FieldJson, GrantJson, UnusualJson, UsedJson},
+        known_time, read_time, routes, time, told,
+    },
+    features::records::computed,
 };
-use crate::features::records::computed;
 
 pub fn routes() -> Routes {
     routes!("grants", [grant, grants, preview, detail, revoke, give_back, used, access])
@@ -48,6 +50,9 @@ pub struct GrantRequest {
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct GrantedJson {
     pub grant: String,
+    /// A second grant, which lends the computed answers among `selectors` once.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answers_grant: Option<String>,
     pub mode: String,
     pub peer: String,
     pub selectors: Vec<String>,
@@ -201,6 +206,7 @@ const fn direction_word(direction: Direction) -> &'static str {
 pub fn granted((granted, who): Answer<GrantedView>) -> Reply<GrantedJson> {
     Ok(Json(GrantedJson {
         grant: granted.grant,
+        answers_grant: granted.answers_grant,
         signed: granted.signed,
         mode: granted.mode.as_str().into(),
         peer: granted.peer,

@@ -360,6 +360,9 @@ async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<Imp
         return Err(NodeRefusal::ImportWouldLeave {}.into());
     }
     skipped.extend(leave_out_kinds(&mut records, &kinds, wants_reserved));
+    if !has_mine {
+        strip_origins(&mut records);
+    }
     if let Some(columns) = asks_number.then(|| number::columns(format, &records)).flatten() {
         return Ok(Json(ImportedJson { format: format.as_str().to_owned(), columns, ..ImportedJson::default() }));
     }
@@ -389,6 +392,19 @@ async fn import_file(api: Api, parameters: Parameters, file: Whole) -> Reply<Imp
     }
     let skipped = skipped.into_iter().map(SkippedJson::from).chain(imported.skipped).collect();
     Ok(Json(ImportedJson { table, skipped, numbered, other_papers, ..imported }))
+}
+
+/// Removes from a file's documents what only the mail reader or the person may say: who sent them, and that they are
+/// paid. Anybody can write these fields into a file.
+pub fn strip_origins(records: &mut Records) {
+    let is_document = |kind: &Kind| ["document", "waiting_document"].contains(&kind.as_str());
+    if records.kinds().iter().any(is_document) {
+        let is_origin = |name: &str| ["received_at", "sender", "sender_host", "paid_by"].contains(&name);
+        records.edit(|_, item| {
+            item.fields.retain(|(name, _)| !(is_document(&item.record.kind) && is_origin(name.as_str())))
+        });
+        records.retain_items(|item| !item.fields.is_empty());
+    }
 }
 
 /// Drops computed records, and those of reserved kinds unless they are wanted. Any file may be a stranger's renamed

@@ -196,8 +196,9 @@ impl Buckets {
     fn count(&mut self, tx: &Tx<'_>, mail: Sender) -> Result<(), StepError> {
         let id = fingerprint(format!("{} {}", mail.proven, mail.sender).as_bytes());
         let tallies = &mut self.of(tx, id)?.tallies;
-        // Unconfirmed senders may fill only half, so that years of spam cannot crowd out a real company.
-        if tallies.contains_key(&id) || tallies.len() < if mail.proven { TALLIES_MAX } else { TALLIES_MAX / 2 } {
+        // Senders that cost nothing to invent may fill only half, so that spam cannot crowd out a real company.
+        let has_domain = mail.proven && !mail.sender.contains('@');
+        if tallies.contains_key(&id) || tallies.len() < if has_domain { TALLIES_MAX } else { TALLIES_MAX / 2 } {
             tallies.entry(id).or_default().add(mail);
         }
         Ok(())

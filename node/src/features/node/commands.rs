@@ -101,6 +101,8 @@ fn show_new(screen: &Screen, made: &daemon::Initialised, kind: Kind, home: &str,
         screen.print(numbered.join(" ").trim_end())?;
     }
     screen.print("")?;
+    screen.say("init-backup", &Facts::none())?;
+    screen.print("")?;
     screen.say(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" }, &Facts::none())
 }
 

@@ -19,6 +19,7 @@ cli-doctor-found = { $count } { $count ->
 init-done = Allod is ready, { $name }. Your data is in { $home }.
 init-phrase = These 24 words open your data if you forget the passphrase. Write them on paper: they are not shown again.
 init-phrase-alone = You need these 24 words to open a copy of your data. Write them on paper: they are not shown again.
+init-backup = The words alone restore nothing: if this computer is lost, you also need a backup. Once Allod runs, choose a folder on another disk: allod backups set FOLDER
 init-next = What to do next:
     {"  "}allod run       starts Allod. Leave that window open, and open another one for the rest.
     {"  "}allod me        notes your name, address and phone, for you to lend.
@@ -95,6 +96,9 @@ check-reachability = network
 check-markets = markets
 check-peers = connections
 check-node = Allod
+check-backup = backup
+check-limits = limits
+check-review = restore
 check-memory = memory
 check-defences = defences
 doctor-home-ok = only you can open it

@@ -19,6 +19,7 @@ cli-doctor-found = { $count } { $count ->
 init-done = C’est prêt, { $name }. Vos données sont dans { $home }.
 init-phrase = Ces 24 mots ouvrent vos données si vous oubliez la phrase de passe. Écrivez-les sur papier : ils ne seront plus montrés.
 init-phrase-alone = Il vous faudra ces 24 mots pour ouvrir une copie de vos données. Écrivez-les sur papier : ils ne seront plus montrés.
+init-backup = Ces mots seuls ne restaurent rien : si cet ordinateur est perdu, il vous faudra aussi une sauvegarde. Une fois Allod démarré, choisissez un dossier sur un autre disque : allod backups set DOSSIER
 init-next = Et maintenant :
     {"  "}allod run       démarre Allod. Laissez cette fenêtre ouverte et ouvrez-en une autre pour la suite.
     {"  "}allod me        note votre nom, votre adresse et votre téléphone, que vous pourrez prêter.
@@ -95,6 +96,9 @@ check-reachability = réseau
 check-markets = marchés
 check-peers = relations
 check-node = Allod
+check-backup = sauvegarde
+check-limits = limites
+check-review = restauration
 check-memory = mémoire
 check-defences = protections
 doctor-home-ok = personne d’autre n’y a accès

@@ -408,6 +408,9 @@ async fn examine(api: Api) -> Reply<DoctorJson> {
     checks.extend(allod_core::daemon::node::blocking(|| Ok(doctor::examine_defences())).await?);
     if api.node().lease.confirm().is_ok() {
         checks.extend(crate::features::mirror::routes::examine(&api).await);
+        checks.extend(crate::features::backups::routes::examine(&api).await);
+        checks.extend(crate::features::limits::routes::examine(&api).await);
+        checks.extend(crate::features::review::routes::examine(&api).await);
         checks.extend(damaged_company(&api).await);
     }
     Ok(Json(DoctorJson { checks: checks.into_iter().map(CheckJson::from).collect() }))

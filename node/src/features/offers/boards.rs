@@ -21,7 +21,7 @@ use allod_protocol::{
 };
 use data_encoding::HEXLOWER;
 
-/// The most memory for wishes, which holds over 100,000 with a short sentence. At 256 MiB the network stops.
+/// The most memory for wishes, which holds over 100,000 with a short sentence.
 const BYTES_MAX: usize = 48 << 20;
 /// What a wish takes beside its sentence: its row, three answers and its places in three maps.
 const WISH_BYTES: usize = 400;

@@ -4,7 +4,10 @@
 
 use std::{collections::VecDeque, time::Duration};
 
-use allod_core::market::{client::Client, json::WAIT_MAX_S};
+use allod_core::market::{
+    client::Client,
+    json::{WAIT_MAX_S, is_cursor},
+};
 use allod_protocol::{
     exchanges::offers::ChoiceBoxes,
     model::{limits::CHOICE_BYTES, market::BoxSecret},
@@ -86,7 +89,7 @@ async fn read(client: &Client, secret: &BoxSecret, after: &mut Option<String>, f
                 // The receiver lives as long as this future.
                 let _ = found.send(post).await;
             }
-            *after = Some(page.next);
+            *after = Some(page.next).filter(|next| is_cursor(next));
         }
         sleep_until(next).await;
     }

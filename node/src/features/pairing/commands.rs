@@ -21,7 +21,7 @@ use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{
     pictures::Pictures,
-    routes::{InvitationJson, InvitedJson, MOVED_DEADLINE, MovedJson, PairingJson},
+    routes::{InvitationJson, InvitedJson, MovedJson, PAIRING_DEADLINE, PairingJson},
     through_markets,
 };
 use crate::{
@@ -208,7 +208,9 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let consent = consent.required_by_node(session).await?;
     let markets = agree_to_markets(session, &text, consent).await?;
     let request = forms::without_nulls(json!({ "text": text.trim(), "name": args.name, "markets": markets }));
-    let view: PairingJson = answers::read(&session.post(&Url::new("/v1/accept"), request).await?)?;
+    let answer =
+        session.call(hyper::Method::POST, &Url::new("/v1/accept"), Body::Json(request), PAIRING_DEADLINE).await?;
+    let view: PairingJson = answers::read(&answer)?;
     session.screen.remark("accept-calling", &Facts::none());
     let id = forms::text(&view.id);
     give_up_on_interrupt(session, &id);
@@ -256,7 +258,7 @@ async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent)
     asking::confirm_or_end(session, consent, "moved-ask", &facts).await?;
     let markets = agree_to_markets(session, text, consent).await?;
     let body = Body::Json(forms::without_nulls(json!({ "text": text, "markets": markets })));
-    let answer = session.call(hyper::Method::POST, &url.word("moved"), body, MOVED_DEADLINE).await?;
+    let answer = session.call(hyper::Method::POST, &url.word("moved"), body, PAIRING_DEADLINE).await?;
     let Some(moved) = screen.json_or::<MovedJson>(&answer)? else { return Ok(()) };
     screen.say("moved-done", &facts)?;
     match moved.told.first().map(|told| told.state == "delivered") {

@@ -14,7 +14,7 @@ use maud::{Markup, PreEscaped, html};
 use serde_json::json;
 
 use super::{
-    routes::{InvitedJson, MOVED_DEADLINE, PairingJson},
+    routes::{InvitedJson, PAIRING_DEADLINE, PairingJson},
     through_markets::NOT_AGREED,
 };
 use crate::{
@@ -123,7 +123,7 @@ async fn find_moved(context: &PageContext, peer: &str, typed: &str, markets: &[&
     let url = Url::new("/v1/peers").part(peer).word("moved");
     let body = Body::Json(json!({ "text": typed, "markets": markets }));
     let locale = &context.locale;
-    match context.page.client().call(hyper::Method::POST, &url, body, MOVED_DEADLINE).await {
+    match context.page.client().call(hyper::Method::POST, &url, body, PAIRING_DEADLINE).await {
         Ok(_) => Ok(context.done(&company_path(peer), locale.about("page-relocated-done", peer))),
         Err(ClientError::Answered(error)) if error.id == NOT_AGREED => {
             Ok(markets_question(context, typed, Some(peer), error.fact("markets")))
@@ -230,9 +230,10 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>, markets
     if let Some(peer) = moved {
         return find_moved(context, peer, typed, markets).await;
     }
-    let request = json!({ "text": typed, "markets": markets });
-    match context.try_post_for::<PairingJson>(&Url::new("/v1/accept"), request).await {
-        Ok(view) => Ok(go(&format!("/connect/{}", view.id))),
+    let (url, body) = (Url::new("/v1/accept"), Body::Json(json!({ "text": typed, "markets": markets })));
+    let client = context.page.client().clone().speaking(context.locale.lang());
+    match client.call(hyper::Method::POST, &url, body, PAIRING_DEADLINE).await {
+        Ok(view) => Ok(go(&format!("/connect/{}", view["id"].as_str().unwrap_or_default()))),
         Err(ClientError::Answered(error)) if error.id == NOT_AGREED => {
             Ok(markets_question(context, typed, None, error.fact("markets")))
         }

@@ -16,7 +16,7 @@ use allod_core::{
 use allod_protocol::{
     model::{
         id::InvitationId,
-        limits::{INVITATION_LIFETIME, LASTS_MAX},
+        limits::{ACCEPT_WITHIN, INVITATION_LIFETIME, LASTS_MAX},
         refusal::Refusal,
     },
     peer::pairing::invitation::read_invitation,
@@ -34,8 +34,8 @@ use crate::api::{
     known_time, read_time, routes, time,
 };
 
-/// How long a caller waits for `POST /v1/peers/{name}/moved`: a dial and two hellos may each run into their own limit.
-pub const MOVED_DEADLINE: Duration = Duration::from_secs(120);
+/// How long a client waits for a call that reads a code and reaches its node.
+pub const PAIRING_DEADLINE: Duration = ACCEPT_WITHIN.saturating_add(Duration::from_secs(10));
 
 pub fn routes() -> Routes {
     routes!("pairing", [invite, invitations, cancel, accept, moved, pairing, confirm])

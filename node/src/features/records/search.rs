@@ -91,6 +91,11 @@ pub async fn with_index<T: Send + 'static>(
     done.await
 }
 
+/// Whether the index leaves out values of others for lack of room. An index that is in use says no.
+pub fn is_index_over_budget(api: &Api) -> bool {
+    api.index().try_lock().is_ok_and(|index| index.as_ref().is_some_and(Index::is_over_budget))
+}
+
 /// Held while books are made, so that only one set is in the making at a time.
 #[derive(Default)]
 struct Bookkeeping(tokio::sync::Mutex<()>);

@@ -65,6 +65,9 @@ pub struct ReadValueJson {
     pub path: String,
     pub r#type: String,
     pub value: serde_json::Value,
+    /// When it was lent, if it does not follow changes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub as_of: Option<String>,
 }
 
 /// The asks, requests, terms and records of one peer. No other peer's rows are read.
@@ -100,6 +103,7 @@ async fn read_lent(api: Api, PathPart(name): PathPart, Body(request): Body<ReadL
                 path: record.field(name).to_string(),
                 r#type: value.kind_of().as_str().into(),
                 value: json::to_json(&value),
+                as_of: loan.as_of.and_then(crate::api::time),
             }));
         }
     }

@@ -13,7 +13,7 @@ use allod_core::{
     failure::Failure,
     market::{
         client::{Client, MarketError},
-        json::{Item, PAGE_MAX, ProblemCode},
+        json::{Item, PAGE_MAX, ProblemCode, is_cursor},
     },
 };
 use allod_formats::time_text::now;
@@ -325,7 +325,7 @@ async fn read(api: &Api, client: &Client, one: &WishBox) -> Outcome {
         }
         let Some(page) = mail.boxes.into_iter().find(|page| page.name == name) else { break };
         let posts = page.items.iter().take(PAGE_MAX).filter_map(Item::bytes).collect();
-        cursor = Some(page.next);
+        cursor = Some(page.next).filter(|next| is_cursor(next));
         api.run(TakeQuotes { wish: one.wish, market: market.clone(), posts, cursor: cursor.clone() }).await?;
     }
     Ok(Ok(()))

@@ -6,18 +6,31 @@ use std::{
         Arc,
         atomic::{AtomicBool, Ordering},
     },
+    time::Duration,
 };
 
-use tokio::{sync::watch, task::JoinHandle, time::timeout};
-use tokio_postgres::{AsyncMessage, Client};
+use tokio::{
+    sync::watch,
+    task::{JoinHandle, JoinSet},
+    time::timeout,
+};
+use tokio_postgres::{AsyncMessage, Client, Config};
 use tokio_postgres_rustls::MakeRustlsConnect;
 
 use super::{fault::Fault, target::Target};
+
+/// How long a host may stay silent before the next one is tried beside it.
+const HEAD_START: Duration = Duration::from_secs(1);
+
+/// How long a statement may take before its server is asked whether it still lets anybody in.
+const DOUBT_AFTER: Duration = Duration::from_secs(3);
 
 /// An open connection, which is closed on drop.
 pub struct Connection {
     pub client: Client,
     pub warnings: Warnings,
+    /// How to reach the same host again, if the URL names others too.
+    again: Option<(Config, MakeRustlsConnect, Duration)>,
     task: JoinHandle<()>,
     /// Carries no value, and disconnects when the connection ends.
     open: watch::Receiver<()>,
@@ -35,11 +48,26 @@ impl Warnings {
 }
 
 impl Connection {
-    /// Connects. The current runtime drives the connection.
+    /// Connects to the first host that lets us in. The current runtime drives the connection.
     pub async fn open(target: &Target) -> Result<Self, Fault> {
-        let connecting = target.config.connect(MakeRustlsConnect::new(target.tls()?));
-        let (client, mut connection) =
-            timeout(target.connect_within(), connecting).await.map_err(|_| Fault::Silent)??;
+        let (tls, within) = (MakeRustlsConnect::new(target.tls()?), target.connect_within());
+        let (mut hosts, mut tries, mut fault) = (target.hosts().into_iter(), JoinSet::new(), Fault::Lost);
+        let has_others = hosts.len() > 1;
+        let ((client, mut connection), host) = loop {
+            if let Some(host) = hosts.next() {
+                let tls = tls.clone();
+                tries.spawn(async move {
+                    Ok((timeout(within, host.connect(tls)).await.map_err(|_| Fault::Silent)??, host))
+                });
+            }
+            match timeout(HEAD_START, tries.join_next()).await {
+                Ok(Some(Ok(Ok(connected)))) => break connected,
+                // A wrong password says more than a host that is down.
+                Ok(Some(Ok(Err(why)))) if matches!(fault, Fault::Lost | Fault::Silent) => fault = why,
+                Ok(None) => return Err(fault),
+                Ok(Some(_)) | Err(_) => {}
+            }
+        };
         if connection.parameter("server_encoding") != Some("UTF8") {
             return Err(Fault::Encoding);
         }
@@ -54,7 +82,21 @@ impl Connection {
                 }
             }
         });
-        Ok(Self { client, warnings, task, open })
+        Ok(Self { client, warnings, again: has_others.then_some((host, tls, within)), task, open })
+    }
+
+    /// Returns once this host hangs, if there are others to turn to. Await it beside a statement that may be slow.
+    pub fn hung(&self) -> impl Future<Output = ()> + use<> {
+        let again = self.again.clone();
+        async move {
+            let Some((host, tls, within)) = again else { return std::future::pending().await };
+            loop {
+                tokio::time::sleep(DOUBT_AFTER).await;
+                if timeout(within, host.connect(tls.clone())).await.is_err() {
+                    return;
+                }
+            }
+        }
     }
 
     /// Returns when the connection has ended.

@@ -26,6 +26,8 @@ use super::fault::Fault;
 const URL_MAX_BYTES: usize = 8_192;
 /// The time for one host to let us in, unless the URL has `connect_timeout`.
 const CONNECT_WITHIN: Duration = Duration::from_secs(10);
+/// The same where there are several. A new leader is noticed only after each host that hangs has had its time.
+const CONNECT_TO_EACH_WITHIN: Duration = Duration::from_secs(5);
 /// Where Debian's and Red Hat's libpq look for a socket if the URL names no host. On Windows it calls this computer.
 const NO_HOST: &str = if cfg!(unix) { "/var/run/postgresql" } else { "localhost" };
 const PORT: u16 = 5_432;
@@ -87,12 +89,12 @@ impl Target {
             config.get_hostaddrs().is_empty() && config.get_hosts().iter().all(|host| name(host).starts_with('/'));
         config.ssl_mode(if is_encrypted && !is_socket { SslMode::Require } else { SslMode::Disable });
         if config.get_connect_timeout().is_none() {
-            config.connect_timeout(CONNECT_WITHIN);
+            config.connect_timeout(if count_hosts(&config) > 1 { CONNECT_TO_EACH_WITHIN } else { CONNECT_WITHIN });
         }
         if config.get_application_name().is_none() {
             config.application_name("allod");
         }
-        if config.get_hosts().len().max(config.get_hostaddrs().len()) > 1 {
+        if count_hosts(&config) > 1 {
             config.target_session_attrs(TargetSessionAttrs::ReadWrite);
         }
         Ok(Self { config, roots, checks_name })
@@ -118,10 +120,18 @@ impl Target {
             && self.config.get_options() == other.config.get_options()
     }
 
-    /// The time for all hosts together to let us in.
+    /// The time for one host to let us in.
     pub(super) fn connect_within(&self) -> Duration {
-        let hosts = self.config.get_hosts().len().max(self.config.get_hostaddrs().len());
-        self.config.get_connect_timeout().unwrap_or(&CONNECT_WITHIN).saturating_mul(hosts as u32)
+        *self.config.get_connect_timeout().unwrap_or(&CONNECT_WITHIN)
+    }
+
+    /// The settings for each host, in the URL's order. The client's own timeout ends with TCP's handshake, so a server
+    /// that accepts and then hangs would keep it from all later hosts.
+    pub(super) fn hosts(&self) -> Vec<Config> {
+        match count_hosts(&self.config) {
+            0 | 1 => vec![self.config.clone()],
+            count => (0..count).map(|index| of_host(&self.config, index)).collect(),
+        }
     }
 
     /// The settings of TLS. The roots are read anew for each connection, so that they can be renewed.
@@ -146,6 +156,30 @@ impl Target {
         };
         Ok(builder.dangerous().with_custom_certificate_verifier(verifier).with_no_client_auth())
     }
+}
+
+fn count_hosts(config: &Config) -> usize {
+    config.get_hosts().len().max(config.get_hostaddrs().len())
+}
+
+/// The settings for one of the hosts. The client can't remove a host, so all else is copied.
+fn of_host(all: &Config, index: usize) -> Config {
+    let mut one = Config::new();
+    all.get_hosts().get(index).map(|host| one.host(name(host)));
+    all.get_hostaddrs().get(index).map(|address| one.hostaddr(*address));
+    all.get_ports().get(index).or(all.get_ports().first()).map(|port| one.port(*port));
+    all.get_user().map(|user| one.user(user));
+    all.get_password().map(|password| one.password(password));
+    all.get_dbname().map(|database| one.dbname(database));
+    all.get_options().map(|options| one.options(options));
+    all.get_application_name().map(|name| one.application_name(name));
+    all.get_tcp_user_timeout().map(|time| one.tcp_user_timeout(*time));
+    all.get_keepalives_interval().map(|time| one.keepalives_interval(time));
+    all.get_keepalives_retries().map(|retries| one.keepalives_retries(retries));
+    one.keepalives(all.get_keepalives()).keepalives_idle(all.get_keepalives_idle());
+    one.ssl_mode(all.get_ssl_mode()).ssl_negotiation(all.get_ssl_negotiation());
+    one.channel_binding(all.get_channel_binding()).target_session_attrs(all.get_target_session_attrs());
+    one
 }
 
 /// Undoes percent-encoding, with the client's own decoder.

@@ -127,3 +127,34 @@ fn until(what: &str, mut holds: impl FnMut() -> bool) {
         thread::sleep(Duration::from_millis(20));
     }
 }
+
+#[test]
+fn a_host_that_accepts_and_then_hangs_keeps_nobody_from_the_next() {
+    let Some(site) = Site::new() else { return };
+    let hanging = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let hosts = format!("127.0.0.1:{},127.0.0.1:{}", hanging.local_addr().unwrap().port(), site.port);
+    let target = Target::parse(&DatabaseUrl(format!("postgresql://postgres@{hosts}/{}", site.name))).unwrap();
+    assert_eq!(Database::open(target, secret()).unwrap().shards().unwrap().len(), 1);
+}
+
+#[test]
+fn a_connection_tells_when_its_host_lets_nobody_else_in() {
+    use std::net::{TcpListener, TcpStream};
+
+    let Some(site) = Site::new() else { return };
+    let (front, port) = (TcpListener::bind("127.0.0.1:0").unwrap(), site.port);
+    let hosts = format!("127.0.0.1:{},127.0.0.1:1", front.local_addr().unwrap().port());
+    let serving = front.try_clone().unwrap();
+    thread::spawn(move || {
+        let ends = [serving.accept().unwrap().0, TcpStream::connect(("127.0.0.1", port)).unwrap()];
+        for from in 0..2 {
+            let [mut from, mut to] = [from, 1 - from].map(|end| ends[end].try_clone().unwrap());
+            thread::spawn(move || std::io::copy(&mut from, &mut to));
+        }
+    });
+    let url = DatabaseUrl(format!("postgresql://postgres@{hosts}/{}", site.name));
+    tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap().block_on(async {
+        let connection = crate::postgres::Connection::open(&Target::parse(&url).unwrap()).await.unwrap();
+        tokio::time::timeout(Duration::from_secs(120), connection.hung()).await.unwrap();
+    });
+}

@@ -29,7 +29,7 @@ impl Means for Live {
     }
 
     fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> Result<GrantId, StepError> {
-        Ok(self.lend(tx, peer, terms)?.shown)
+        Ok(self.lend(tx, peer, terms)?.0.shown)
     }
 }
 
@@ -53,7 +53,7 @@ impl Live {
         };
         let outbound_id = self.outbound_id();
         self.pairings.on_outbound(outbound_id, id);
-        boxes::dial_inviter(tx, outbound_id, Vec::new(), &scanned)?;
+        boxes::dial_chooser(tx, outbound_id, &scanned)?;
         Ok(ChoiceIs::Waiting)
     }
 

@@ -1,14 +1,14 @@
 //! The command that writes a record about a customer and gives it for good.
 //!
-//! One standing gift of `KIND/*/FIELD` serves all records of a kind. Such a gift would also hand over the other records
-//! of that kind about the customer or about everybody. Where there are any, the record is given by name instead.
+//! One standing gift of `KIND/*/FIELD` serves all records of a kind, so that a thousand invoices need one grant. It
+//! covers only the fields that this command has named, so no other record about the customer goes with it.
 
 use std::collections::BTreeSet;
 
 use crate::{
     engine::{Live, waits::Telling},
     model::{
-        path::{FieldName, RecordPath, Selector},
+        path::{FieldName, FieldPath, RecordPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
     },
@@ -17,9 +17,10 @@ use crate::{
     sharing::{
         delivery::Followers,
         grant::{Grant, Terms, covers},
+        lending::give,
     },
     step::{
-        command::{Direction, Mode, SetItem, WatchEvent, Whose},
+        command::{Direction, Mode, SetItem, WatchEvent, Whose, Written},
         tx::{StepError, Tx},
     },
 };
@@ -42,8 +43,12 @@ impl Live {
         if record.kind.is_reserved() {
             return Err(Refusal::ReservedKind { kind: record.kind.to_string() }.into());
         }
+        if record.id.as_str() == "me" {
+            return Err(Refusal::GiftOwnDetails { record: record.to_string() }.into());
+        }
         if peer == EVERYBODY {
             refuse_taken(tx, record, Whose::Everybody)?;
+            // This names no recipient, so it goes only under a `*` that somebody granted by hand.
             let written = record::set(tx, items)?;
             return match about::whose(tx, record)? {
                 Whose::Everybody => self.tell_changes(tx, &written, &[]),
@@ -54,10 +59,9 @@ impl Live {
         refuse_taken(tx, record, Whose::Peer(peer.id))?;
         let mut ours = Grant::with(tx, peer.id)?;
         ours.retain(|grant| grant.direction == Direction::Given);
-        let selectors = still_to_give(tx, &peer, &ours, record, items)?;
+        let (selectors, is_by_column) = still_to_give(tx, &peer, &ours, record, items)?;
 
-        let written = record::set(tx, items)?;
-        about::note(tx, record, Whose::Peer(peer.id))?;
+        let written = write(tx, record, items, &peer, is_by_column)?;
         // Only this customer can follow the record, so the grants of all others are never read.
         let mut followers = Followers::among(ours.iter().filter(|grant| !grant.is_over()).map(|grant| grant.id));
         let mut marked = BTreeSet::new();
@@ -77,13 +81,33 @@ impl Live {
         let mut telling = self.cut_marked(tx, marked)?;
         if !selectors.is_empty() {
             let (until, lease, ask, agreement) = (None, None, None, None);
-            self.lend(tx, &peer, Terms { selectors, purpose, mode: Mode::Give, until, lease, ask, agreement })?;
+            let terms = Terms { selectors, purpose, mode: Mode::Give, until, lease, ask, agreement };
+            let gift = Grant { is_record_by_record: is_by_column, ..give(tx, &peer, terms)? };
+            gift.save(tx);
+            self.deliver_new(tx, &peer, gift)?;
             if telling.iter().all(|earlier| earlier.sequence.is_some()) {
                 telling = vec![self.telling(&peer, log::own(tx, &peer)?.next - 1)];
             }
         }
         Ok(telling)
     }
+}
+
+/// Writes the record, and notes whose it is. A field that a `*` covers from now on counts as changed.
+fn write(
+    tx: &mut Tx<'_>,
+    record: &RecordPath,
+    items: &[SetItem],
+    peer: &Relationship,
+    is_by_column: bool,
+) -> Result<Vec<Written>, StepError> {
+    let mut written = record::set(tx, items)?;
+    about::note(tx, record, Whose::Peer(peer.id))?;
+    if is_by_column {
+        let new = about::note_given(tx, record, items.iter().map(|item| item.path.field.clone()).collect())?;
+        written.iter_mut().for_each(|one| one.unchanged &= !new.contains(&one.path.field));
+    }
+    Ok(written)
 }
 
 /// Refuses a record that exists and is not about the same one.
@@ -94,14 +118,15 @@ fn refuse_taken(tx: &Tx<'_>, record: &RecordPath, wanted: Whose) -> Result<(), S
     Ok(())
 }
 
-/// The selectors of the gift that is needed beside the running ones, which may be none.
+/// The selectors of the gift that is needed beside the running ones, which may be none, and whether the record
+/// goes by `*`.
 fn still_to_give(
     tx: &Tx<'_>,
     peer: &Relationship,
     ours: &[Grant],
     record: &RecordPath,
     items: &[SetItem],
-) -> Result<Vec<Selector>, StepError> {
+) -> Result<(Vec<Selector>, bool), StepError> {
     let of_kind = |grant: &&Grant| grant.selectors.iter().any(|lent| *lent.selector.kind() == record.kind);
     let gifts = ours.iter().filter(|grant| grant.mode == Mode::Give).filter(of_kind);
     let running = Vec::from_iter(gifts.clone().filter(|gift| gift.is_active(tx.wall())));
@@ -110,29 +135,15 @@ fn still_to_give(
     if refused_at.is_some_and(|at| running.iter().all(|gift| gift.not_before <= at)) {
         return Err(Refusal::GiftRefused { peer: peer.petname.clone(), kind: record.kind.to_string() }.into());
     }
-    let paths = items.iter().map(|item| &item.path);
-    let new = Vec::from_iter(paths.filter(|path| !running.iter().any(|gift| covers(gift, path))));
-    if new.is_empty() {
-        return Ok(Vec::new());
-    }
-    let by_name = Vec::from_iter(new.iter().map(|path| Selector::Field((*path).clone())));
-    let live = || running.iter().flat_map(|gift| &gift.selectors).filter(|lent| lent.taken_back.is_none());
     // The customer keeps a record that came by name apart from one that came by `*`, so the two ways are never mixed.
-    if live().any(|lent| matches!(&lent.selector, Selector::Field(path) if path.record == *record)) {
-        return Ok(by_name);
-    }
-    let others = record::covered(tx, Some(peer.id), &record.kind, None, usize::MAX)?;
-    let has_new_field = |name: &FieldName| new.iter().any(|path| path.field == *name);
-    let would_go = others.iter().find(|row| row.id != record.id && row.fields.iter().any(|it| has_new_field(&it.name)));
-    let by_column = |lent: &Selector| matches!(lent, Selector::Column { kind, .. } if *kind == record.kind);
-    match would_go {
-        None => {
-            let column = |field: &FieldName| Selector::Column { kind: record.kind.clone(), field: field.clone() };
-            Ok(new.iter().map(|path| column(&path.field)).collect())
-        }
-        Some(other) if live().any(|lent| by_column(&lent.selector)) => {
-            Err(Refusal::GiftSpreads { record: record.to_string(), other: other.path().to_string() }.into())
-        }
-        Some(_) => Ok(by_name),
-    }
+    let mut live = running.iter().flat_map(|gift| &gift.selectors).filter(|lent| lent.taken_back.is_none());
+    let is_by_name = live.any(|lent| matches!(&lent.selector, Selector::Field(path) if path.record == *record));
+    let paths = items.iter().map(|item| &item.path);
+    let is_given = |path: &FieldPath, gift: &Grant| covers(gift, path) && !(is_by_name && gift.is_record_by_record);
+    let selector = |path: &FieldPath| match is_by_name {
+        true => Selector::Field(path.clone()),
+        false => Selector::Column { kind: record.kind.clone(), field: path.field.clone() },
+    };
+    let new = paths.filter(|path| !running.iter().any(|gift| is_given(path, gift)));
+    Ok((new.map(selector).collect(), !is_by_name))
 }

@@ -55,7 +55,9 @@ impl Live {
             // Each person has a whole budget, so that what is left out does not depend on who came before.
             let mut budget = Budget { is_small: *usage == Usage::Indexed, ..Budget::default() };
             views.push(self.read_person(tx, *id, purposes, usage, &mut budget)?);
-            spent_bytes += budget.spent_bytes;
+            let selectors =
+                views.last().into_iter().flat_map(|view: &PersonView| &view.loans).flat_map(|loan| &loan.selectors);
+            spent_bytes += budget.spent_bytes + selectors.map(|selector| selector.text().len()).sum::<usize>();
             if spent_bytes > Budget::MAX_BYTES / 8 {
                 break;
             }
@@ -113,9 +115,9 @@ impl Live {
         let Some(peer) = Relationship::find(tx, id)? else { return Ok(view) };
         let (heard, mut is_untold) = (self.sessions.time_at_least(id, tx.now.running), false);
         let (mut downloaded, mut ends) = (Vec::new(), Vec::new());
-        for (mut grant, mut loan) in loans::readable(tx, &peer, purposes, heard)? {
+        for (mut grant, mut loan, current) in loans::readable(tx, &peer, purposes, heard)? {
             if *usage != Usage::NoValues {
-                let places = loans::fill(tx, &peer, &grant, &mut loan, budget)?;
+                let places = loans::fill(tx, &peer, (&grant, current), &mut loan, budget)?;
                 match usage {
                     Usage::Counted { reason } => {
                         places.into_iter().for_each(|place| self.uses.count(id, grant.id, place, reason, tx.now));

@@ -55,7 +55,11 @@ fn a_peer_that_comes_over_new_links_without_end_keeps_no_more_of_them_than_sessi
 
 /// A node with the maximum number of connected peers.
 fn full() -> (Ours, Vec<Peer>) {
-    let names: Vec<String> = (0..SESSIONS_MAX).map(|number| format!("peer {number}")).collect();
+    with_peers(SESSIONS_MAX)
+}
+
+fn with_peers(count: usize) -> (Ours, Vec<Peer>) {
+    let names: Vec<String> = (0..count).map(|number| format!("peer {number}")).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
     Ours::with(Side::Inviter, &names, PeerState::Paired)
 }
@@ -96,9 +100,12 @@ fn a_peer_whose_session_made_room_for_another_counts_as_gone_and_is_called_again
 
 #[test]
 fn whoever_came_to_a_full_node_keeps_its_place_for_a_while() {
-    let (mut ours, mut peers) = full();
+    let (mut ours, mut peers) = with_peers(SESSIONS_MAX + 1);
     ours.loses(&peers[0]);
-    comes(&mut ours, &mut peers[1]);
+    let newcomer = &mut peers[SESSIONS_MAX];
+    ours.greeted_by(newcomer);
+    let first = newcomer.entries(1..=1);
+    newcomer.tells(&mut ours, first).unwrap();
     assert!(!ours.is_welcome(&mut peers[0]), "who made room for it would call again at once, and so on");
     ours.late = Duration::from_secs(300);
     assert!(ours.is_welcome(&mut peers[0]));

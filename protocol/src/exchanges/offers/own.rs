@@ -17,6 +17,7 @@ use crate::{
     sharing::clauses::sets,
     step::{
         deadline::{Deadline, OFFER},
+        job::Job,
         secret::StoredKey,
         store::StoreFault,
         table::{Key, Table},
@@ -331,6 +332,29 @@ impl OwnOffer {
             self.wake_at(tx, tx.wall().after(Duration::from_secs(1)));
             return Ok(());
         }
+        self.remove(tx)
+    }
+
+    /// The quotes that were made to this customer.
+    pub(super) fn made_to(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<Self>, StoreFault> {
+        let (mut hers, mut after) = (Vec::new(), None);
+        loop {
+            let page = tx.scan::<Self>(&Key::table(Table::Offers), after.as_ref(), STEP_WRITES_MAX)?;
+            let Some((last, _)) = page.last() else { return Ok(hers) };
+            after = Some(last.clone());
+            let is_hers =
+                |own: &Self| matches!(own.audience, Audience::Peer { relationship, .. } if relationship == peer);
+            hers.extend(page.into_iter().map(|(_, own)| own).filter(is_hers));
+        }
+    }
+
+    /// Removes it for good, whether it has ended or not.
+    pub(super) fn erase(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+        self.remove(tx)?;
+        Job::reseal(tx, Self::key(self.id).bucket())
+    }
+
+    fn remove(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         self.post_ids.iter().for_each(|id| tx.delete(&Index::Posts.key().and(id.as_bytes())));
         if let Audience::Stranger { wish } = self.audience {
             tx.delete(&Index::Quotes.key().and(wish.as_bytes()).and(self.id.as_bytes()));

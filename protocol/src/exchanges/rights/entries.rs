@@ -4,7 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{Outcome, Parcel, Request, RequestId, offer};
 use crate::{
+    exchanges::offers,
     model::{
+        codec::Coded as _,
         limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
         path::{CONCLUDED, Path, Selector},
         refusal::Refusal,
@@ -12,6 +14,7 @@ use crate::{
     },
     peer::{
         about,
+        budget::{self, Budget},
         case::Case,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         incarnation, log,
@@ -195,6 +198,9 @@ impl EntryHandler for Requested {
 
     fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
         let (body, now) = (said.body().clone(), tx.wall());
+        if Budget::Requests.charge(tx, peer, budget::ROW_BYTES + body.encode().len() as u64)?.is_none() {
+            return Ok(());
+        }
         let earlier = if incarnation::is_resumed(tx, peer)? { body.received } else { None };
         let received = Some(earlier.map_or(now, |at| at.max(peer.since).min(now)));
         let mut request = Request::new(peer, false, Self { received, asked: body.asked.min(now), ..body });
@@ -270,6 +276,10 @@ impl EntryHandler for Answered {
         if matches!(step, Step::Done | Step::Partly) {
             request.outcome = said.extras().get::<Outcome>();
             request.covered = said.extras().get();
+            if request.is_ours && request.body.right == Right::Erase {
+                let done = request.outcome.iter().flat_map(|outcome| &outcome.done);
+                offers::ended_by_erasure(tx, peer, |kind| done.clone().any(|count| count.kind.as_str() == kind))?;
+            }
             let parts = request.outcome.as_ref().map_or(0, |outcome| outcome.parts);
             if parts > 0 && request.body.right.brings_records() {
                 Parcel::expect(tx, peer, &request, parts)?;

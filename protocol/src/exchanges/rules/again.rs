@@ -107,7 +107,8 @@ pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) ->
         let newest = precedents.iter().find(|grant| {
             grant.purpose == ask.purpose && grant.selectors.iter().any(|lent| lent.selector == *selector)
         });
-        match newest.filter(|grant| grant.mode == ask.mode && rule.names(selector)) {
+        let mode = if selector.kind().is_computed() { Mode::Once } else { ask.mode };
+        match newest.filter(|grant| grant.mode == mode && rule.names(selector)) {
             Some(grant) => {
                 selectors.push(selector.clone());
                 used.push(grant);

@@ -192,7 +192,7 @@ impl Deal {
             }
             self.wasted = self.wasted.saturating_add(u8::from(!is_open));
         }
-        let (id, invitation) = means.invite_seller(tx, Awaited { seller, wish }, &self.route.ours)?;
+        let (id, invitation) = means.invite_seller(tx, Awaited { seller, wish }, &self.route.theirs)?;
         let sealed = Choice { offer: hash, invitation }.seal(&inbox, &mut *tx.rng);
         let post = Post::Choice(sealed.ok_or(Refusal::BadOffer {})?).encode();
         self.cancel_invitation(tx);

@@ -9,13 +9,14 @@ use crate::{
     model::{
         codec::Coded,
         id::{Link, OutboundId, RelationshipId, RouteId},
-        limits::SESSIONS_MAX,
+        limit::Limit,
+        limits::{PENDING_SESSIONS_MAX, SESSIONS_MAX},
     },
     peer::relationship::{KeySet, Relationship},
     step::{
         command::PeerState,
         effect::SessionRef,
-        tx::{Misbehaviour, Tx},
+        tx::{Misbehaviour, Note, Tx},
     },
     wire::session::{PROTOCOL, RESTORE_GENERATION, SessionAnswer, SessionId, SessionRequest},
 };
@@ -97,7 +98,7 @@ impl Sessions {
     pub fn welcomed(&mut self, hello: Hello, noise: &[u8], running: Duration) -> Result<SessionRef, Misbehaviour> {
         let Hello { relationship, session, generation, initiator, .. } = hello;
         let (keys, _) = initiator.finish(noise).map_err(|_| Misbehaviour::Forged)?;
-        self.insert(session, (relationship, generation), keys, running);
+        self.insert(session, (relationship, generation, false), keys, running);
         Ok(session)
     }
 
@@ -110,8 +111,12 @@ impl Sessions {
         set: &KeySet,
         noise: &[u8],
     ) -> Option<Vec<u8>> {
-        let is_known = relationship.state == PeerState::Pending || self.is_live(relationship.id);
-        if self.live.contains_key(&session) || !is_known && !self.has_place(tx.now.running) {
+        let is_pending = relationship.state == PeerState::Pending;
+        if self.live.contains_key(&session) {
+            return None;
+        }
+        if !is_pending && !self.is_live(relationship.id) && !self.has_place(tx.now.running) {
+            tx.note(Note::Reached(Limit::Sessions, None));
             return None;
         }
         let prologue = prologue(set.my_route, set.their_route, relationship.side.role().other(), set.generation);
@@ -125,44 +130,48 @@ impl Sessions {
             &mut *tx.rng,
         )
         .ok()?;
-        self.insert(session, (relationship.id, set.generation), keys, tx.now.running);
+        self.insert(session, (relationship.id, set.generation, is_pending), keys, tx.now.running);
         Some(SessionAnswer::Welcome { noise: answer }.encode())
     }
 
     /// Whether another peer fits, if necessary by eviction.
     fn has_place(&self, running: Duration) -> bool {
-        self.live.len() < SESSIONS_MAX || self.live.values().any(|session| !session.keeps_its_place(running))
+        let gives_way =
+            |(id, session): (&SessionRef, &Session)| self.is_spare(*id) || !session.keeps_its_place(running);
+        self.live.len() < SESSIONS_MAX || self.live.iter().any(gives_way)
     }
 
-    fn insert(&mut self, id: SessionRef, whose: (RelationshipId, u32), keys: SessionKeys, running: Duration) {
-        let (relationship, generation) = whose;
+    /// Whether this session's peer uses another one.
+    pub(super) fn is_spare(&self, id: SessionRef) -> bool {
+        self.peer_of(id).and_then(|peer| self.of(peer)).is_some_and(|used| used != id)
+    }
+
+    /// Ends one session if `most` of those that count are live. Spare ones go first, and among equals the one that was
+    /// renewed longest ago, since it is the least used.
+    fn make_room(&mut self, most: usize, counts: impl Fn(&Session) -> bool, running: Duration) {
+        let counted = || self.live.iter().filter(|(_, session)| counts(session));
+        let use_of = |(id, session): &(&SessionRef, &Session)| {
+            (!self.is_spare(**id), session.keeps_its_place(running), session.proved, session.renewed)
+        };
+        if counted().count() >= most
+            && let Some(least_used) = counted().min_by_key(use_of).map(|(id, _)| *id)
+        {
+            self.remove(least_used);
+        }
+    }
+
+    fn insert(&mut self, id: SessionRef, whose: (RelationshipId, u32, bool), keys: SessionKeys, running: Duration) {
+        let (relationship, generation, is_pending) = whose;
         // An eavesdropper can replay a hello under any session id, but never prove it. Few unproved sessions are kept,
         // and they are evicted first.
-        let unproved = |(_, session): &(&SessionRef, &Session)| session.relationship == relationship && !session.proved;
-        if self.live.iter().filter(unproved).count() >= UNPROVED_MAX
-            && let Some(oldest) =
-                self.live.iter().filter(unproved).min_by_key(|(_, session)| session.renewed).map(|(id, _)| *id)
-        {
-            self.remove(oldest);
+        self.make_room(UNPROVED_MAX, |session| session.relationship == relationship && !session.proved, running);
+        self.make_room(OF_ONE_PEER_MAX, |session| session.relationship == relationship, running);
+        if is_pending {
+            self.make_room(PENDING_SESSIONS_MAX, |session| session.is_pending, running);
         }
-        let own = |(_, session): &(&SessionRef, &Session)| session.relationship == relationship;
-        if self.live.iter().filter(own).count() >= OF_ONE_PEER_MAX
-            && let Some(oldest) = self
-                .live
-                .iter()
-                .filter(own)
-                .min_by_key(|(_, session)| (session.proved, session.renewed))
-                .map(|(id, _)| *id)
-        {
-            self.remove(oldest);
-        }
-        if self.live.len() >= SESSIONS_MAX {
-            // Among equals, the session that was renewed longest ago is evicted, since it is the least used.
-            let use_of = |session: &Session| (session.keeps_its_place(running), session.proved, session.renewed);
-            if let Some(oldest) = self.live.iter().min_by_key(|(_, session)| use_of(session)).map(|(id, _)| *id) {
-                self.remove(oldest);
-            }
-        }
+        self.make_room(SESSIONS_MAX, |_| true, running);
+        // A peer can't keep its place for longer by greeting again.
+        let since = self.of(relationship).and_then(|used| self.live.get(&used)).map_or(running, |used| used.since);
         let session = Session {
             relationship,
             generation,
@@ -180,7 +189,8 @@ impl Sessions {
             renew_every: None,
             lacks_head: false,
             renewed: running,
-            since: running,
+            is_pending,
+            since,
             resuming: generation == RESTORE_GENERATION,
             is_doubtful: false,
             left_entries: false,
@@ -199,5 +209,41 @@ impl Sessions {
 impl Session {
     fn keeps_its_place(&self, running: Duration) -> bool {
         self.proved && !self.leaving.is_told && running < self.since + PLACE_KEPT
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_crypto::{AgreementIdentity, SecretKey};
+
+    use super::*;
+    use crate::link::dialler::tests::Counting;
+
+    fn peer(number: usize) -> RelationshipId {
+        RelationshipId::from_bytes((number as u128).to_le_bytes())
+    }
+
+    /// Adds a proved session.
+    fn greet(sessions: &mut Sessions, (number, nth): (usize, u8), is_pending: bool, running: Duration) {
+        let mut rng = Counting(0);
+        let (identity, psk) = (AgreementIdentity::random(&mut rng), SecretKey::random(&mut rng));
+        let (_, first) = SessionInitiator::start(&identity, &identity.public(), &psk, &[], &mut rng).unwrap();
+        let (_, keys) = session::answer(&identity, &identity.public(), &psk, &[], &first, &[], &mut rng).unwrap();
+        let id = SessionRef { id: SessionId([nth; 16]), link: Link(number as u64) };
+        sessions.insert(id, (peer(number), 0, is_pending), keys, running);
+        sessions.prove(id, 0);
+    }
+
+    #[test]
+    fn pending_peers_and_second_sessions_take_no_place_of_a_customer() {
+        let (mut sessions, customers) = (Sessions::default(), SESSIONS_MAX - PENDING_SESSIONS_MAX);
+        (0..customers).for_each(|number| greet(&mut sessions, (number, 0), false, Duration::ZERO));
+        (1_000..1_200).for_each(|number| greet(&mut sessions, (number, 0), true, PLACE_KEPT));
+        assert!((0..customers).all(|number| sessions.is_live(peer(number))));
+        for (number, nth) in (0..10).flat_map(|number| (1..8).map(move |nth| (number, nth))) {
+            greet(&mut sessions, (number, nth), false, PLACE_KEPT * 2);
+        }
+        let left = (0..customers).filter(|number| sessions.is_live(peer(*number))).count();
+        assert!(left + 1 >= customers, "only the first of them finds no spare session to end: {left}");
     }
 }

@@ -1,6 +1,6 @@
 //! Chooses the sessions that a full company ends, and seals their dismissals.
 
-use std::{cmp::Reverse, time::Duration};
+use std::{cmp::Reverse, collections::BTreeSet, time::Duration};
 
 use allod_crypto::MessageKind;
 
@@ -58,6 +58,15 @@ impl Sessions {
         let staying = self.live.values().filter(|session| session.stays()).count();
         let ending = self.live.values().filter(|session| session.leaving.is_told).count();
         staying.saturating_sub(SESSIONS_KEPT).max(links.saturating_sub(SESSIONS_MAX + ending))
+    }
+
+    /// Leaves each peer two proved sessions, as nodes have that dialled each other. A full company does this before it
+    /// sends anybody away.
+    pub(crate) fn drop_spares(&mut self) {
+        let mut has_spare = BTreeSet::new();
+        let spares = self.live.iter().filter(|(id, session)| session.proved && self.is_spare(**id));
+        let further = spares.filter(|(_, session)| !has_spare.insert(session.relationship));
+        Vec::from_iter(further.map(|(id, _)| *id)).into_iter().for_each(|id| self.remove(id));
     }
 
     /// The surplus sessions that can end now. The others have to become idle first.

@@ -6,12 +6,14 @@
 use std::collections::BTreeMap;
 
 use crate::{
-    exchanges::rights::{COMPANY_LOG, FORMER_VALUE, Item, LENT_COPY, names},
+    exchanges::{
+        offers::Personal,
+        rights::{COMPANY_LOG, FORMER_VALUE, Item, LENT_COPY, names},
+    },
     model::{
         id::Pseudonym,
         path::{CONCLUDED, FieldName, FieldPath, Kind, RecordId, RecordPath, Selector},
-        time::Timestamp,
-        value::{Moment, Scalar, Value},
+        value::{Scalar, Value},
     },
     operations::view,
     peer::{case::Case, relationship::Relationship},
@@ -86,6 +88,15 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stor
     Ok(all)
 }
 
+/// Her quote requests, what she follows and what she chose, each in the form of a record.
+pub(super) fn shopping(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Personal, Holding)>, StoreFault> {
+    let with_form = |one: Personal| {
+        let ((kind, id), fields) = (one.name(), one.fields());
+        (one, Holding { record: made(kind, &id), fields })
+    };
+    Ok(Personal::of(tx, peer)?.into_iter().map(with_form).collect())
+}
+
 /// Each loan from the person with its stored copies, even if its lease has run out.
 pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Grant, Vec<Holding>)>, StoreFault> {
     let mut loans = Vec::new();
@@ -135,7 +146,7 @@ pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Res
         let superseded = record::history(tx, &path, &Page::ALL)?.items.into_iter().skip(1);
         for old in superseded.filter(|old| old.version > anothers) {
             let record = made(FORMER_VALUE, &format!("{}.{}", peer.pseudonym(&path.record).long(), old.version));
-            let since = Value::Scalar(Scalar::Instant(moment(old.at)));
+            let since = Value::from(old.at);
             let fields = vec![
                 (FieldName::known("of"), Value::text(old.path)),
                 (FieldName::known("value"), old.value),
@@ -159,7 +170,8 @@ pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Step
     let entries = view::entries(tx, &LogQuery { peer: Some(peer.id.long()), since: None, page: Page::ALL })?.items;
     for (number, some) in entries.chunks(LINES_PER_RECORD).enumerate() {
         let lines = some.iter().map(|entry| {
-            let line = format!("{} {} {} {}", moment(entry.at), entry.direction, entry.kind, entry.selectors.join(" "));
+            let line =
+                format!("{} {} {} {}", Value::from(entry.at), entry.direction, entry.kind, entry.selectors.join(" "));
             Scalar::Text(line.trim_end().chars().take(LINE_MAX_CHARS).collect())
         });
         let fields = vec![(FieldName::known("lines"), Value::List(lines.collect()))];
@@ -183,10 +195,4 @@ pub(super) fn meant(own: &[Holding], path: &FieldPath) -> Option<(FieldPath, Val
 
 fn made(kind: &str, id: &str) -> RecordPath {
     RecordPath { kind: Kind::parse(kind).expect("a plain name"), id: RecordId::parse(id).expect("a plain id") }
-}
-
-/// A peer can put any date on its entries. A date that is out of range is shown as the start of 1970.
-fn moment(at: Timestamp) -> Moment {
-    let micros = i64::try_from(at.as_millis()).ok().and_then(|millis| millis.checked_mul(1_000));
-    micros.and_then(Moment::from_micros).or(Moment::from_micros(0)).expect("1970 is a moment")
 }

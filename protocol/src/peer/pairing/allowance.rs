@@ -19,11 +19,14 @@ pub(super) struct Allowance {
 impl Allowance {
     /// Takes a token, and returns whether there was one.
     pub(super) fn take(&mut self, rate: Rate, running: Duration) -> bool {
-        let full_at = self.full_at.max(running) + rate.every;
-        let has_one = full_at <= running + rate.every * rate.burst;
+        let has_one = self.has_one(rate, running);
         if has_one {
-            self.full_at = full_at;
+            self.full_at = self.full_at.max(running) + rate.every;
         }
         has_one
+    }
+
+    pub(super) fn has_one(self, rate: Rate, running: Duration) -> bool {
+        self.full_at.max(running) + rate.every <= running + rate.every * rate.burst
     }
 }

@@ -92,16 +92,16 @@ pub(crate) fn progress(tx: &Tx<'_>, id: InvitationId) -> Result<(bool, Option<Re
 }
 
 impl Pairings {
-    /// Opens an invitation for a seller, which names boxes at these markets alone. Returns its raw bytes too.
+    /// Opens an invitation for a seller, with boxes at these markets of the seller. Returns its raw bytes too.
     pub(crate) fn invite_seller(
         &mut self,
         tx: &mut Tx<'_>,
         awaited: Awaited,
         at: &[MarketUrl],
     ) -> Result<(InvitationId, Vec<u8>), StepError> {
-        let mut ours = markets::ours(tx)?;
-        ours.retain(|market| at.contains(&market.url));
-        let (id, ..) = self.invite_at(tx, &[], &ours, INVITATION_LIFETIME_MAX, Invitee::default())?;
+        let ours = markets::ours(tx)?;
+        let at = Vec::from_iter(at.iter().map(|url| markets::access(&ours, url)));
+        let (id, ..) = self.invite_at(tx, &[], &at, INVITATION_LIFETIME_MAX, Invitee::default())?;
         let mut row: InvitationRow = tx.get(&Key::invitation(id))?.ok_or(Refusal::NoSuchPairing {})?;
         row.awaited = Some(awaited);
         tx.put(&Key::invitation(id), &row);

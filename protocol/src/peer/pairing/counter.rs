@@ -15,8 +15,15 @@ use super::{
     state::{Handshake, Pairing},
 };
 use crate::{
-    model::id::{Link, Origin},
-    step::{store::StoreFault, tx::Tx},
+    model::{
+        id::{Link, Origin},
+        limit::Limit,
+    },
+    peer::unreviewed::Unreviewed,
+    step::{
+        store::StoreFault,
+        tx::{Note, Tx},
+    },
     wire::{counter::Fetch, pair::PairAnswer},
 };
 
@@ -25,9 +32,11 @@ const EACH: Rate = Rate { burst: 30, every: Duration::from_secs(900) };
 /// What all may fetch together. One address can use up only a small part of it.
 const ALL: Rate = Rate { burst: 200, every: Duration::from_secs(10) };
 
-/// What all who call through a market may fetch together, since their addresses are not known. Each may cost a new
-/// box, and this stays below the 500 a day that a market allows.
-const THROUGH_MARKETS: Rate = Rate { burst: 60, every: Duration::from_secs(240) };
+/// What all who call through markets may fetch together. It only bounds our work, since fetching costs a stranger
+/// nothing. The market limits each address, which only it can see.
+const FETCHES_THROUGH_MARKETS: Rate = Rate { burst: 600, every: Duration::from_millis(250) };
+/// The handshakes that they may finish. Each costs a new box, and this stays below the 500 a day that a market allows.
+const THROUGH_MARKETS: Rate = Rate { burst: 200, every: Duration::from_secs(300) };
 
 /// Who has fetched how much.
 #[derive(Default)]
@@ -35,6 +44,7 @@ pub(super) struct Counter {
     pub(super) origins: BTreeMap<Link, Origin>,
     /// Callers whose place is unknown share one allowance. Only a fetch that all may afford adds an entry.
     each: BTreeMap<Option<Origin>, Allowance>,
+    fetches_through_markets: Allowance,
     through_markets: Allowance,
     all: Allowance,
     /// The disk is nearly full, so no stranger is taken.
@@ -45,8 +55,8 @@ impl Counter {
     fn admits(&mut self, link: Link, running: Duration) -> bool {
         if link.is_through_market() {
             return !self.is_closed
-                && self.through_markets.take(THROUGH_MARKETS, running)
-                && self.all.take(ALL, running);
+                && self.through_markets.has_one(THROUGH_MARKETS, running)
+                && self.fetches_through_markets.take(FETCHES_THROUGH_MARKETS, running);
         }
         let origin = self.origins.get(&link).copied();
         let mut own = self.each.get(&origin).copied().unwrap_or_default();
@@ -56,6 +66,11 @@ impl Counter {
         self.each.retain(|_, allowance| allowance.full_at > running);
         self.each.insert(origin, own);
         true
+    }
+
+    /// Counts a handshake that is about to become a relationship, and returns whether it may.
+    pub(super) fn finishes(&mut self, link: Link, running: Duration) -> bool {
+        !link.is_through_market() || self.through_markets.take(THROUGH_MARKETS, running)
     }
 }
 
@@ -84,7 +99,11 @@ impl Pairings {
         if row.is_withdrawn {
             return Ok(Some(fetch.withdrawn(&row.key())));
         }
+        if Unreviewed::of(tx)?.has(row.id) {
+            return Ok(Some(PairAnswer::Busy));
+        }
         if !self.counter.admits(link, tx.now.running) {
+            tx.note(Note::Reached(Limit::Counter, None));
             return Ok(Some(PairAnswer::Busy));
         }
         let secrets = Box::new(BundleSecrets::generate(&mut *tx.rng));

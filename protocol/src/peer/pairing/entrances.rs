@@ -18,7 +18,7 @@ use crate::{
         address::{any_is_open_to_all, dial_address},
         codec::Coded,
         id::InvitationId,
-        market::MarketAccess,
+        market::{MarketAccess, NamedBy},
         time::Timestamp,
     },
     peer::{
@@ -52,15 +52,15 @@ impl Coded for Entrance {}
 impl Entrance {
     /// The ways that a new invitation or code names. A person's boxes come with them, and are not open yet.
     pub(super) fn ways(tx: &mut Tx<'_>, addresses: &[String]) -> Result<(Ways, Option<Self>), StoreFault> {
-        let ours = markets::ours(tx)?;
+        let ours = Vec::from_iter(markets::ours(tx)?.iter().map(Market::access));
         Self::ways_at(tx, addresses, &ours)
     }
 
-    /// Like [`Self::ways`], with only these of a person's markets.
+    /// Like [`Self::ways`], with a person's boxes at these markets.
     pub(super) fn ways_at(
         tx: &mut Tx<'_>,
         addresses: &[String],
-        ours: &[Market],
+        ours: &[MarketAccess],
     ) -> Result<(Ways, Option<Self>), StoreFault> {
         // A shard's addresses include its standby's, and either of the two may be the one that serves.
         let all = || addresses.iter().filter_map(|address| dial_address(address)).collect();
@@ -73,7 +73,7 @@ impl Entrance {
         let is_new = known.is_none();
         let entrance = known.unwrap_or_else(|| Self {
             seed: StoredKey::keep(&SecretKey::random(&mut *tx.rng)),
-            open: ours.iter().map(Market::access).collect(),
+            open: ours.to_vec(),
             takes_hellos: !addresses.is_empty(),
         });
         let named = boxes::addresses(&entrance.seed.key(), &entrance.open).into_iter();
@@ -170,6 +170,10 @@ pub(crate) fn follow_markets(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         let before = std::mem::take(&mut entrance.open);
         let is_named = |at: &MarketAccess| id == COUNTER || before.iter().any(|was| was.url == at.url);
         entrance.open = ours.iter().map(Market::access).filter(is_named).collect();
+        // A choice has its boxes at the seller's markets.
+        let is_sellers =
+            |at: &&MarketAccess| at.named_by == NamedBy::Others && ours.iter().all(|own| own.url != at.url);
+        entrance.open.extend(before.iter().filter(is_sellers).cloned());
         entrance.save(tx, id, &before);
     }
     Ok(())

@@ -20,6 +20,7 @@ use crate::{
         codec::Coded,
         id::{InvitationId, Link},
         limits::{COMPANY_INVITATIONS_MAX, INVITATIONS_MAX, PENDING_MAX},
+        market::MarketAccess,
         refusal::Refusal,
         time::Timestamp,
     },
@@ -48,16 +49,16 @@ impl Pairings {
         lifetime: Duration,
         invitee: Invitee,
     ) -> Result<(InvitationId, String, Timestamp), StepError> {
-        let ours = markets::ours(tx)?;
+        let ours = Vec::from_iter(markets::ours(tx)?.iter().map(markets::Market::access));
         self.invite_at(tx, addresses, &ours, lifetime, invitee)
     }
 
-    /// Like [`Self::invite`], with only these of a person's markets.
+    /// Like [`Self::invite`], with a person's boxes at these markets.
     pub(super) fn invite_at(
         &mut self,
         tx: &mut Tx<'_>,
         addresses: &[String],
-        ours: &[markets::Market],
+        ours: &[MarketAccess],
         lifetime: Duration,
         Invitee { account, customer, ask }: Invitee,
     ) -> Result<(InvitationId, String, Timestamp), StepError> {
@@ -145,7 +146,9 @@ impl Pairings {
                 let Ok(theirs) = open_profile(&keys.profile_key, &rest.transcript, Role::Scanner, &theirs) else {
                     return self.broken(tx, id);
                 };
-                if !by_offer::admits(tx, id, &rest.transcript, &theirs)? {
+                if !by_offer::admits(tx, id, &rest.transcript, &theirs)?
+                    || pairing.code.is_some() && !self.counter.finishes(link, tx.now.running)
+                {
                     return self.broken(tx, id);
                 }
                 let is_public = any_is_open_to_all(&profile.addresses) || any_is_open_to_all(&theirs.0.addresses);
@@ -157,7 +160,8 @@ impl Pairings {
                 Ok(Some(PairAnswer::Done { profile: sealed }))
             }
             PairRequest::Declined { attempt } => {
-                if let Some(id) = self.attempt(link, attempt) {
+                let declined = self.pairings.over(link).find(|(_, pairing)| pairing.is_declined_by(attempt));
+                if let Some(id) = declined.map(|(id, _)| id) {
                     let pairing = self.pairings.get(id).expect("found by its attempt");
                     // Its clock may be a moment ahead of ours.
                     let late = pairing.deadline <= tx.now.running + 2 * STEP_DEADLINE;

@@ -29,7 +29,7 @@ use crate::{
     },
     wire::{
         extras::{Account, BoxList},
-        pair::Attempt,
+        pair::{Attempt, PairRequest},
     },
 };
 
@@ -66,6 +66,8 @@ pub(super) struct Pairing {
     pub(super) role: Role,
     pub(super) handshake: Handshake,
     pub(super) attempt: Option<Attempt>,
+    /// What stands for the attempt in our `Declined` and in theirs, once both sides have keys.
+    pub(super) decline_tags: Option<[Attempt; 2]>,
     pub(super) link: Option<Link>,
     pub(super) relationship: Option<RelationshipId>,
     pub(super) peer: Option<String>,
@@ -116,6 +118,7 @@ impl Pairing {
             role,
             handshake: Handshake::Idle,
             attempt: None,
+            decline_tags: None,
             link: None,
             relationship: None,
             peer: None,
@@ -148,7 +151,8 @@ impl Pairing {
         is_public: bool,
     ) -> Result<Option<BoxList>, StoreFault> {
         let ours = markets::ours(tx)?;
-        if self.role == Role::Scanner {
+        // Only the side on which a person saw these markets takes them up: who scanned a code, or who chose an offer.
+        if (self.role == Role::Scanner) != self.by_offer {
             self.boxes.allow(&self.markets);
         }
         if !is_public || self.link.is_some_and(Link::is_through_market) {
@@ -156,6 +160,19 @@ impl Pairing {
         }
         self.boxes.place(&ours, true);
         Ok(self.boxes.list(&boxes::seed(&paired.signing.to_bytes())))
+    }
+
+    /// The request that tells the other side that this pairing is off, and its link.
+    pub(super) fn decline(&self) -> Option<(Link, PairRequest)> {
+        let attempt = self.decline_tags.map(|[ours, _]| ours).or(self.attempt)?;
+        Some((self.link?, PairRequest::Declined { attempt }))
+    }
+
+    /// Whether a `Declined` ends it. Whoever carries the messages knows the attempt. That is enough only until our side
+    /// has confirmed, since the other side may be paired from then on.
+    pub(super) fn is_declined_by(&self, named: Attempt) -> bool {
+        self.decline_tags.is_some_and(|[_, theirs]| allod_crypto::ct_eq(&theirs, &named))
+            || self.attempt == Some(named) && self.stage <= PairingStage::Comparing
     }
 
     pub(super) fn is_under_way(&self) -> bool {

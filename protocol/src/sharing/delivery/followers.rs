@@ -8,7 +8,7 @@ use crate::{
         id::{GrantId, RelationshipId},
         path::{FieldName, FieldPath, Kind, Selector},
     },
-    peer::case::Case,
+    peer::{about, case::Case},
     sharing::{
         gift,
         grant::{FollowerRow, Grant},
@@ -110,9 +110,11 @@ impl Followers {
             Whose::Peer(peer) => &followers_among(tx, &column, peer)?,
             Whose::Ours | Whose::Everybody => self.of_column(tx, &path.record.kind, &path.field)?,
         };
-        let is_gift = gift::is_given(&path.record);
+        let may_be_withheld = !of_column.is_empty()
+            && (gift::is_given(&path.record)
+                || whose != Whose::Ours && !about::given(tx, &path.record)?.contains(&path.field));
         for (id, row) in of_column.iter().filter(|(_, row)| concerned(row.relationship, &column)) {
-            if is_gift
+            if may_be_withheld
                 && let Some(grant) = Grant::find(tx, row.relationship, *id)?
                 && gift::was_always_withheld(tx, &grant, &column, &path.record)?
             {

@@ -77,7 +77,8 @@ impl Question<'_> {
             // Versions of different grants are not comparable. A followed value is current, while a value lent once is
             // as old as its grant.
             let follows = grant.mode == Mode::Follow;
-            let rank = (follows, if follows { HeldCell::read(&stored)?.received } else { grant.not_before }, grant.id);
+            let received = follows.then(|| HeldCell::read(&stored)).transpose()?.map(|cell| cell.received);
+            let rank = (received, grant.order, grant.not_before, grant.id);
             if best.as_ref().is_none_or(|(known, _)| *known < rank) {
                 best = Some((rank, Choice::Stored(position, stored)));
             }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{choice::why_not, may_be_listed, open_held, relationship_now};
+use super::{choice::why_not, may_be_listed, open_held, overlap, relationship_now};
 use crate::{
     model::{
         id::{Pseudonym, RelationshipId},
@@ -53,13 +53,13 @@ pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) ->
     tx.prefetch([Table::Cells, Table::FieldKeys], grants)
 }
 
-/// The grants of a peer that may be read now, without their values.
+/// The grants of a peer that may be read now, without their values. Each comes with the selectors whose values count.
 pub(crate) fn readable(
     tx: &Tx<'_>,
     peer: &Relationship,
     purposes: Option<&[Purpose]>,
     heard: Option<Timestamp>,
-) -> Result<Vec<(Grant, LoanView)>, StoreFault> {
+) -> Result<Vec<(Grant, LoanView, Vec<u16>)>, StoreFault> {
     if !may_be_listed(tx, peer)? {
         return Ok(Vec::new());
     }
@@ -77,6 +77,7 @@ pub(crate) fn readable(
             grant: grant.shown.long(),
             purpose: grant.purpose.clone(),
             mode: grant.mode,
+            as_of: (grant.mode == Mode::Once).then_some(grant.not_before),
             ends: grant.not_after,
             readable_until: readable_until.or(grant.not_after).filter(|until| *until != Timestamp::NEVER),
             selectors: places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect(),
@@ -84,19 +85,20 @@ pub(crate) fn readable(
         };
         loans.push((grant, loan));
     }
-    Ok(loans)
+    let current = overlap::current(&Vec::from_iter(loans.iter().map(|(grant, _)| grant)));
+    Ok(loans.into_iter().zip(current).map(|((grant, loan), places)| (grant, loan, places)).collect())
 }
 
 /// Adds the copies to a loan that [`readable`] returned. Returns the selectors that had any.
 pub(crate) fn fill(
     tx: &Tx<'_>,
     peer: &Relationship,
-    grant: &Grant,
+    (grant, current): (&Grant, Vec<u16>),
     loan: &mut LoanView,
     budget: &mut Budget,
 ) -> Result<Vec<u16>, StoreFault> {
     let (mut records, mut places) = (BTreeMap::<RecordPath, Vec<_>>::new(), Vec::new());
-    for place in grant.live_selectors().into_iter().filter(|_| grant.mode != Mode::Reference) {
+    for place in current.into_iter().filter(|_| grant.mode != Mode::Reference) {
         let (selector, mut after) = (&grant.selectors[usize::from(place)].selector, None);
         while !budget.is_cut {
             let cells = match selector {

@@ -52,10 +52,14 @@ pub struct AskView {
     /// The terms that it brings: the code of a standard set, or `own`.
     pub terms: Option<String>,
     pub grant: Option<String>,
+    /// A second grant, which has the computed answers.
+    pub answers_grant: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GrantedView {
+    /// A second grant, which has the computed answers among `selectors` and lends them once.
+    pub answers_grant: Option<String>,
     /// The id of its agreement, unless that is the built-in one.
     pub signed: Option<String>,
     pub grant: String,

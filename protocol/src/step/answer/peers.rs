@@ -246,6 +246,15 @@ pub struct Untold {
     pub readable_until: Timestamp,
 }
 
+/// The last time that one of our limits was reached.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReachedView {
+    pub limit: crate::model::limit::Limit,
+    /// The petname of the peer that reached it, where the limit is for one peer.
+    pub peer: Option<String>,
+    pub at: Timestamp,
+}
+
 /// A warning about a peer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Concern {

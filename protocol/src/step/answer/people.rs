@@ -49,10 +49,13 @@ pub struct LoanView {
     pub grant: String,
     pub purpose: Purpose,
     pub mode: Mode,
+    /// When its values were lent, if it does not follow changes.
+    pub as_of: Option<Timestamp>,
     pub ends: Option<Timestamp>,
     /// Until when a copy may be read without news from the lender. `None` if there is no such limit, or no copy.
     pub readable_until: Option<Timestamp>,
     pub selectors: Vec<Selector>,
-    /// The copies, in order of path. A grant in mode reference has none.
+    /// The copies, in order of path. A grant in mode reference has none. Where loans for one purpose overlap, only one
+    /// has the value, and no address mixes current parts with older ones.
     pub records: Vec<(RecordPath, Vec<(FieldName, Value)>)>,
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     model::{limits::KEPT_AHEAD_MAX, refusal::Code},
     peer::capabilities::Vocabulary,
+    peer::relationship::Relationship,
     step::{
         command::{self, Delivery, Mode, PeerState, Purge},
         table::Key,
@@ -335,4 +336,17 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
     let (command, posted) = (world.grant_command(ana, bo, &[CITY], &Terms::default()), world.markets.posted.len());
     assert_eq!(state_of(&mut world, ana, command), Delivery::Queued);
     assert_eq!(world.markets.posted.len(), posted);
+}
+
+#[test]
+fn keys_are_changed_by_posts_too_so_that_an_old_copy_opens_no_later_one() {
+    let (mut world, ana, bo, _) = lending(48_801);
+    let generation = |world: &World| world.inspect(bo, |tx| Relationship::named(tx, "ana").unwrap().speaks);
+    let before = generation(&world);
+    world.stop(ana);
+    world.run_for(31 * 24 * HOUR);
+    for _ in 0..4 {
+        turns(&mut world, &[ana, bo]);
+    }
+    assert!(generation(&world) > before);
 }

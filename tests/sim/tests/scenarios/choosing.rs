@@ -312,9 +312,9 @@ fn a_choice_avoids_her_suppliers_market_while_there_is_another() {
     world.done(ana, shunning(&["suppliers"]));
     let [only] = &world.done(ana, wishes::Errands).1[..] else { panic!("it goes to one market") };
     assert_eq!(only.market.url, url("two"));
-    world.set_market_down("one", true);
-    assert_eq!(deliver(&mut world, volt, &only.post), ChoiceIs::Waiting, "she has no box at the other");
-    world.set_market_down("one", false);
+    world.set_market_down("two", true);
+    assert_eq!(deliver(&mut world, volt, &only.post), ChoiceIs::Waiting, "she has no box at another");
+    world.set_market_down("two", false);
     world.run_for(5 * MINUTE);
     assert_eq!(deliver(&mut world, volt, &only.post), ChoiceIs::Connected);
 }
@@ -353,6 +353,12 @@ fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
 
     let flood = world.node("flood", NodeKind::Vendor, Reach::Nobody);
     world.add_market(flood, "one");
+    let post = sealed(&mut world, flood);
+    assert_ne!(deliver(&mut world, volt, &post), ChoiceIs::Connected);
+    assert_eq!(world.rows(volt, Table::Relationships), 0, "a seller calls at no market that a stranger names");
+
+    let flood = world.node("neighbour", NodeKind::Vendor, Reach::Nobody);
+    world.add_market(flood, "two");
     for _ in 0..40 {
         let post = sealed(&mut world, flood);
         world.done(volt, TakeChoice { post });

@@ -110,3 +110,20 @@ fn a_rule_lends_an_answer_again_only_within_its_month() {
     world.done(alice, Fix(computed(&world, alice, 2, 9_000)));
     assert_eq!(asks(&mut world), (Mode::Once, AskState::Open), "somebody else got this month's");
 }
+
+#[test]
+fn an_answer_gets_a_grant_of_its_own_and_the_address_beside_it_follows_changes() {
+    const CITY: &str = "contact/me/city";
+    let mut world = World::seeded(48_301);
+    let (alice, shop) = world.paired("alice", "shop");
+    world.set(alice, CITY, "Paris");
+    let grant = world.grant_command(alice, shop, &[YEARLY, CITY], &Terms::default());
+    let both = WithAnswers(computed(&world, alice, 1, 3_000), grant);
+    world.done(alice, both);
+    world.done(alice, Fix(computed(&world, alice, 2, 9_000)));
+    world.set(alice, CITY, "Lyon");
+    world.settle();
+    assert_eq!(world.text(shop, alice, CITY), "Lyon");
+    assert_eq!(world.read(shop, alice, YEARLY).unwrap().value.to_string(), "3000");
+    assert_eq!(world.grants(shop, command::Direction::Held).len(), 2);
+}

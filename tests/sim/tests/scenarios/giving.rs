@@ -21,7 +21,7 @@ use allod_sim::{
     World,
     evil::Evil,
     network::NodeId,
-    story::{Terms, text_of},
+    story::{Terms, set, text_of},
 };
 
 use super::{accepting::accept, restoring::backup};
@@ -277,4 +277,26 @@ fn a_reserved_kind_is_never_asked_for_lent_or_written_by_a_gift() {
     evil.tells(&mut world, &Body::Asked(asked), None);
     assert_eq!(world.peer(alice, shop).theirs_seq, evil.written(&world));
     assert!(world.asks(alice).is_empty());
+}
+
+fn give(world: &mut World, shop: NodeId, path: &str, text: &str) -> Result<(), Refusal> {
+    let (items, purpose) = (set(path, text).items, Purpose::parse("DeliveryOfGoods").unwrap());
+    world.outcome(shop, command::Give { peer: "alice".to_owned(), items, purpose })
+}
+
+#[test]
+fn giving_one_invoice_gives_no_draft_that_is_written_before_or_after_it() {
+    let (mut world, alice, shop) = invoiced(48_401);
+    give(&mut world, shop, "invoice/8/total", "20").unwrap();
+    world.set_about(shop, "invoice/draft/total", "a draft", "alice");
+    give(&mut world, shop, "invoice/9/total", "30").unwrap();
+    give(&mut world, shop, "invoice/9/note", "thank you").unwrap();
+    world.set(shop, "invoice/8/note", "a slow payer");
+    let (items, purpose) =
+        (set("invoice/all/total", "for nobody in particular").items, Purpose::parse("DeliveryOfGoods").unwrap());
+    world.done(shop, command::Give { peer: "everybody".to_owned(), items, purpose });
+    assert_eq!(given(&mut world, alice), ["20", "30", "thank you"]);
+    give(&mut world, shop, "invoice/7/total", "12").unwrap();
+    assert_eq!(given(&mut world, alice), ["12", "20", "30", "thank you"]);
+    assert!(matches!(give(&mut world, shop, "contact/me/iban", "his"), Err(Refusal::GiftOwnDetails { .. })));
 }

@@ -39,6 +39,7 @@ fn lives_that_failed_once_do_not_fail_again() {
         940_000_041,
         940_000_225,
         950_005_789,
+        7_712_270_002_353,
     ] {
         Life::of(seed).live();
     }

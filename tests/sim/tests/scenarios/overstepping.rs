@@ -65,7 +65,7 @@ fn purpose() -> Purpose {
     Purpose::parse("DeliveryOfGoods").unwrap()
 }
 
-fn asks_for(ask: u8, selectors: &[&str]) -> Body {
+pub fn asks_for(ask: u8, selectors: &[&str]) -> Body {
     Body::Asked(Asked {
         ask: AskId::from_bytes([ask; 16]),
         required: selectors.iter().map(|selector| selector.parse().unwrap()).collect(),
@@ -78,7 +78,7 @@ fn asks_for(ask: u8, selectors: &[&str]) -> Body {
     })
 }
 
-fn grants(grant: u8, at: Timestamp) -> Granted {
+pub fn grants(grant: u8, at: Timestamp) -> Granted {
     Granted {
         grant: GrantId::from_bytes([grant; 16]),
         ask: None,
@@ -93,7 +93,7 @@ fn grants(grant: u8, at: Timestamp) -> Granted {
     }
 }
 
-fn keys(count: usize) -> Vec<u8> {
+pub fn keys(count: usize) -> Vec<u8> {
     KeysPayload { keys: vec![[7; 32]; count] }.encode()
 }
 

@@ -7,7 +7,7 @@ use allod_protocol::{
         address::{dial_address, multiaddr},
         codec::Coded,
         id::InvitationId,
-        limits::{INVITATION_LIFETIME_MAX, INVITATIONS_MAX, PENDING_MAX},
+        limits::{ACCEPT_WITHIN, INVITATION_LIFETIME_MAX, INVITATIONS_MAX, PENDING_MAX},
         refusal::{Code, Refusal},
     },
     step::{
@@ -19,7 +19,7 @@ use allod_protocol::{
 use allod_sim::{
     World,
     network::{Lines, NodeId},
-    world::Came,
+    world::{Came, micros},
 };
 
 #[test]
@@ -575,4 +575,42 @@ fn words_that_are_not_shown_yet_are_confirmed_by_nobody() {
     }
     world.accepted(alice, &text);
     assert_eq!(world.pairing(shop, id, PairingStage::Open).stage, PairingStage::Comparing);
+}
+
+#[test]
+fn whoever_carries_a_pairing_cannot_call_it_off_once_a_side_has_confirmed() {
+    let mut world = World::seeded(48_701);
+    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    world.wiretap = Some(Vec::new());
+    let (id, text) = world.invitation(shop);
+    let scanned = world.accepted(alice, &text);
+    let mut requests = world.wiretap.iter().flatten().filter(|frame| !frame.is_answer);
+    let attempt = requests.find_map(|frame| match PairRequest::decode(&frame.bytes) {
+        Ok(PairRequest::Third { attempt, .. }) => Some(attempt),
+        _ => None,
+    });
+    world.done(shop, command::Confirm { id, words: WordsAre::TheSame });
+    let link = *world.network.links.keys().next().unwrap();
+    world.inject_over(shop, link, Channel::Pair, PairRequest::Declined { attempt: attempt.unwrap() }.encode());
+    world.run_for(Duration::from_secs(1));
+    world.done(alice, command::Confirm { id: scanned.id, words: WordsAre::TheSame });
+    assert_eq!(world.pairing(shop, id, PairingStage::Waiting).stage, PairingStage::Paired);
+}
+
+/// Each step has its own deadline, so a slow line that loses the last message takes more than a minute to fail.
+#[test]
+fn accepting_on_a_slow_line_that_loses_the_last_message_ends_within_its_limit() {
+    let mut world = World::seeded(48_702);
+    let (alice, shop) = (world.person("alice"), world.vendor("shop"));
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here }).text;
+    (world.network.lines.least_us, world.network.lines.most_us) = (7_000_000, 7_000_000);
+    world.wiretap = Some(Vec::new());
+    let (began_us, ticket) = (world.now_us, world.give(alice, command::Accept { text, petname: None }));
+    while world.wiretap.iter().flatten().filter(|frame| frame.is_answer).count() < 2 {
+        assert!(world.step());
+    }
+    world.network.lines.lost = 1_000_000;
+    let Came::Answer(outcome) = world.awaited_within(ticket, ACCEPT_WITHIN) else { panic!("it is answered") };
+    assert!(outcome.is_err() || outcome.is_ok_and(|(view, _)| view.stage == PairingStage::Ended));
+    assert!((60_000_000..micros(ACCEPT_WITHIN)).contains(&(world.now_us - began_us)));
 }

@@ -129,7 +129,7 @@ fn restart_later(world: &mut World, node: NodeId) {
 }
 
 #[test]
-fn a_flood_through_the_market_leaves_the_counter_open_for_those_who_dial() {
+fn a_flood_through_the_market_leaves_the_counter_open() {
     let mut world = World::seeded(4);
     let (shop, ana) = (world.vendor("shop"), world.person_at_home("ana", &[]));
     world.add_market(shop, "one");
@@ -139,14 +139,21 @@ fn a_flood_through_the_market_leaves_the_counter_open_for_those_who_dial() {
     world.done(ana, command::Confirm { id: view.id, words: WordsAre::Different });
     let (fetch, counter) = (first_request(&world, ana, Channel::Pair), box_for(&world, shop, Serves::Counter));
     world.wiretap = Some(Vec::new());
-    for _ in 0..70 {
+    for _ in 0..700 {
         let link = world.call_at(&counter);
         world.inject_over(shop, link, Channel::Pair, fetch.clone());
+        world.run_for(Duration::from_millis(10));
     }
     world.run_for(Duration::from_secs(2));
     let issued = world.wiretap.iter().flatten().filter(|frame| frame.from == shop && frame.bytes.len() > 1_000);
-    assert_eq!(issued.count(), 60);
+    assert!((600..650).contains(&issued.count()));
     assert_eq!(world.accepted(ana, &text).stage, PairingStage::Comparing);
+
+    // Fetching uses up nothing of what customers need who can only come through the market.
+    world.run_for(Duration::from_secs(1));
+    let bo = world.person_at_home("bo", &[]);
+    world.move_away(shop);
+    assert_eq!(world.accepted(bo, &text).stage, PairingStage::Comparing);
 }
 
 #[test]
@@ -278,4 +285,20 @@ fn a_restored_home_has_its_boxes_again() {
     world.run_for(MINUTE);
     assert!(!world.known(ana, bo).unwrap().waits);
     assert_eq!(world.peer(bo, ana).markets, [url("one")]);
+}
+
+#[test]
+fn a_counter_takes_200_customers_at_once_through_its_market_and_then_one_in_five_minutes() {
+    let mut world = World::seeded(48_601);
+    let (shop, ana) = (shop_at_home(&mut world), world.person_at_home("ana", &[]));
+    let text = world.done(shop, command::AddCode { ask: None, at: command::CodeAt::Here }).text;
+    let is_taken = |world: &mut World| {
+        let view = world.accepted(ana, &text);
+        view.stage == PairingStage::Comparing
+            && world.outcome(ana, command::Confirm { id: view.id, words: WordsAre::Different }).is_ok()
+    };
+    let taken = (0..260).take_while(|_| is_taken(&mut world)).count();
+    assert!((200..230).contains(&taken), "{taken}");
+    world.run_for(5 * MINUTE);
+    assert!(is_taken(&mut world));
 }

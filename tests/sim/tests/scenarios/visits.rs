@@ -52,7 +52,7 @@ fn calls(world: &World, node: NodeId, since: usize) -> usize {
 }
 
 /// Changes the home of a node while it is stopped.
-fn edit(world: &mut World, node: NodeId, change: impl FnOnce(&mut Tx<'_>)) {
+pub fn edit(world: &mut World, node: NodeId, change: impl FnOnce(&mut Tx<'_>)) {
     world.stop(node);
     let (home, mut rng) = (&mut world.nodes[node.0], TestRng::stream(1, "edit"));
     let vault = home.vault();

@@ -6,6 +6,7 @@ use allod_protocol::{
     dispatch::kinds::Body,
     exchanges::{
         offers::{self, Chosen, Followed, Offered, Wished},
+        rights::Right,
         wishes::{self, Blocked, DealState, Failure, OfferView, WishState},
     },
     model::{
@@ -31,7 +32,7 @@ use allod_sim::{
     trade::{self, KEEPS, OWN_TEXT},
 };
 
-use super::restoring::backup;
+use super::{answering, restoring::backup};
 
 pub const NAME: &str = "contact/me/name";
 pub const DAY: Duration = Duration::from_secs(86_400);
@@ -500,4 +501,24 @@ fn nothing_is_written_to_a_company_whose_program_is_too_old() {
     follow(&mut world, ana, &[]);
     assert!(world.done(ana, wishes::Follows).is_empty());
     assert_eq!(world.done(ana, wishes::Show(wish.long())).state, WishState::Private);
+}
+
+#[test]
+fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
+    let (mut world, ana, volt, wish) = customer(48_501, None);
+    world.done(ana, sending(wish, "volt"));
+    follow(&mut world, ana, &[Category::Energy]);
+    let exported = world.done(ana, command::Export { kind: None, page: all() }).items;
+    let [intent] = &Vec::from_iter(exported.iter().filter(|one| one.record.kind.as_str() == "intent"))[..] else {
+        panic!("one")
+    };
+    assert!(intent.fields.iter().any(|(_, field)| field.value.to_string().contains(SAYS)));
+
+    quoted(&mut world, volt, "For Ana");
+    let access = answering::ask(&mut world, ana, "volt", Right::Access, &[]);
+    answering::done(&mut world, volt, access);
+    assert!(world.gifts(ana).values().any(|view| view.value.to_string() == SAYS));
+    let erasure = answering::ask(&mut world, ana, "volt", Right::Erase, &[]);
+    answering::done(&mut world, volt, erasure);
+    assert!(open_at(&mut world, volt).is_empty() && world.rows(volt, Table::Offers) == 0);
 }

@@ -59,8 +59,7 @@ impl Default for Crowd {
                     let _ = all.send((number, event));
                 }
             });
-            let config = NetworkConfig { memory_max_bytes: usize::MAX, ..NetworkConfig::default() };
-            allod_network::start(config, its).expect("a network that only dials starts")
+            allod_network::start(NetworkConfig::default(), its).expect("a network that only dials starts")
         };
         let networks = (0..NETWORKS).map(start).collect();
         let (nodes, links, timers, timer_of) = Default::default();

@@ -169,7 +169,7 @@ fn a_form_that_was_begun_before_cannot_be_finished_afterwards() {
 fn a_swapped_vault_a_deleted_folder_and_a_restart_open_nothing() {
     let world = World::new(Engine::Sled);
     let (mut ana, mut other, file) = (ana(&world), world.nowhere("Other"), world.place().join("its"));
-    fs::write(&file, "its own").unwrap();
+    fs::write(&file, "its own words").unwrap();
     other.init(&["--passphrase-file", file.to_str().unwrap()]);
     let socket = std::path::PathBuf::from(add(&ana, "Max")["socket"].as_str().unwrap());
     // While it is locked, the node does not write its vault.
@@ -177,17 +177,21 @@ fn a_swapped_vault_a_deleted_folder_and_a_restart_open_nothing() {
     fs::copy(other.home.join("vault"), ana.home.join("vault")).unwrap();
     let tries = [
         ("GET /v1/doctor", json!({})),
-        ("POST /v1/passphrase", json!({ "old": "its own", "new": "x" })),
-        ("POST /v1/unlock", json!({ "passphrase": "its own" })),
+        ("POST /v1/passphrase", json!({ "old": "its own words", "new": "five quiet herons" })),
+        ("POST /v1/unlock", json!({ "passphrase": "its own words" })),
     ];
     for (line, body) in tries {
-        assert_eq!(with_passphrase(&ana, "its own", line, &body).json()["error"]["id"], "node-vault-swapped", "{line}");
+        assert_eq!(
+            with_passphrase(&ana, "its own words", line, &body).json()["error"]["id"],
+            "node-vault-swapped",
+            "{line}"
+        );
     }
     ana.kill();
     fs::remove_dir_all(socket.parent().unwrap()).unwrap();
     ana.start();
     assert_eq!(request(&ana, "GET", "/v1/doctor", "").status, 423);
-    assert_eq!(with_passphrase(&ana, "its own", "GET /v1/doctor", &Value::Null).status, 423);
+    assert_eq!(with_passphrase(&ana, "its own words", "GET /v1/doctor", &Value::Null).status, 423);
 }
 
 #[test]

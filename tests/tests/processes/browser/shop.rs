@@ -41,7 +41,7 @@ fn story(habits: u8) {
     browser.follow(BUTTON);
     let words = browser.texts(".words li");
     browser.follow(BUTTON);
-    for label in browser.texts("label") {
+    for label in browser.texts("label[for^=w]") {
         let number: usize = label.rsplit(' ').next().unwrap().parse().unwrap();
         browser.fill(&format!("#w{number}"), &words[number - 1]);
     }

@@ -18,11 +18,17 @@ pub const STRANGERS_PER_MARKET: usize = 64;
 pub const STRANGERS_PER_BOX: usize = 4;
 /// The same at a company's counter, whose box everybody knows.
 pub const STRANGERS_PER_COUNTER: usize = 32;
-/// The burst of frames at one box that belong to no link and are answered, and how many a second after it. Each answer
-/// counts against our own allowance at the market.
-pub const CALLS_RATE: (u32, u32) = (32, 2);
+/// How long a stranger keeps one of these places while others want it. A pairing takes five round trips.
+pub const STRANGER_SEAT_KEPT: Duration = Duration::from_secs(5);
+/// The burst of calls at one box that are answered, and how many a second after it. Each answer
+/// counts against our own allowance at the market. A market lets one address post fewer, so it can't use these up.
+pub const CALLS_RATE: (u32, u32) = (256, 4);
+/// The same for other frames that belong to no link. A market counts large ones only by their bytes.
+pub const STRAYS_RATE: (u32, u32) = (32, 1);
 /// The same for a stranger's requests, and for anybody's pings, on one link.
 pub const REQUESTS_RATE: (u32, u32) = (32, 8);
+/// The items that are taken from one answer of a market. An honest one sends no more.
+pub const ITEMS_MAX: usize = 256;
 /// The bytes of all strangers' requests that the engine has not answered yet.
 pub const STRANGER_BUDGET_BYTES: usize = 4 << 20;
 /// Unanswered requests on one link, in each direction.

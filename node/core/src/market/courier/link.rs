@@ -51,6 +51,7 @@ pub struct BoxLink {
     pub ends: [LinkEnd; 2],
     pub stage: Stage,
     pub is_caller: bool,
+    pub since: Instant,
     /// When it was made, or last carried a request.
     pub used: Instant,
     queue: VecDeque<(Part, Vec<u8>)>,
@@ -73,6 +74,7 @@ impl BoxLink {
             ends,
             stage,
             is_caller: !matches!(stage, Stage::Offered(_)),
+            since: now,
             used: now,
             queue: VecDeque::new(),
             is_posting: false,

@@ -10,7 +10,10 @@ use allod_protocol::{
 };
 
 use super::{
-    limits::{LINKS_MAX, STRANGER_BUDGET_BYTES, STRANGERS_PER_BOX, STRANGERS_PER_COUNTER, STRANGERS_PER_MARKET},
+    limits::{
+        LINKS_MAX, STRANGER_BUDGET_BYTES, STRANGER_SEAT_KEPT, STRANGERS_PER_BOX, STRANGERS_PER_COUNTER,
+        STRANGERS_PER_MARKET,
+    },
     link::{BoxLink, Stage},
     work::{Output, Way},
 };
@@ -59,8 +62,8 @@ impl Links {
             return true;
         }
         let per_box = if serves == Serves::Counter { STRANGERS_PER_COUNTER } else { STRANGERS_PER_BOX };
-        let has_room = self.make_room(per_box, |other| other.own == way.own)
-            && self.make_room(STRANGERS_PER_MARKET, |other| other.market == way.market)
+        let has_room = self.make_room(per_box, |other| other.own == way.own, now, out)
+            && self.make_room(STRANGERS_PER_MARKET, |other| other.market == way.market, now, out)
             && self.has_room();
         if has_room {
             let link = BoxLink::new(way.clone(), ends, Stage::Offered(serves), now, out);
@@ -71,14 +74,20 @@ impl Links {
     }
 
     /// Makes sure that fewer than `most` strangers called us on these ways. The oldest offer goes first, since its
-    /// `Open` may be stale.
-    fn make_room(&mut self, most: usize, counts: impl Fn(&Way) -> bool) -> bool {
+    /// `Open` may be stale, and then the oldest link that has had its time to pair or to greet.
+    fn make_room(&mut self, most: usize, counts: impl Fn(&Way) -> bool, now: Instant, out: &mut Output) -> bool {
         let is_stranger = |link: &&BoxLink| !link.is_caller && link.stage != Stage::Proven && counts(&link.way);
-        if self.0.values().filter(is_stranger).count() < most {
+        let strangers = || self.0.values().filter(is_stranger);
+        if strangers().count() < most {
             return true;
         }
-        let oldest = self.0.values().filter(is_stranger).find(|link| matches!(link.stage, Stage::Offered(_)));
-        oldest.map(|link| link.number).is_some_and(|number| self.0.remove(&number).is_some())
+        let offer = strangers().find(|link| matches!(link.stage, Stage::Offered(_)));
+        let oldest = offer.or_else(|| strangers().find(|link| now >= link.since + STRANGER_SEAT_KEPT));
+        let Some(mut link) = oldest.map(|link| link.number).and_then(|number| self.0.remove(&number)) else {
+            return false;
+        };
+        link.cut(out);
+        true
     }
 
     pub fn has_room(&self) -> bool {

@@ -26,13 +26,13 @@ use rand_core::CryptoRng;
 
 use super::{
     dials::Dials,
-    limits::EVENTS_WAITING,
+    limits::{EVENTS_WAITING, ITEMS_MAX},
     link::{BoxLink, Stage},
     links::Links,
     place::{Lost, Place},
     work::{Call, Order, Outcome, Output, Sender, Way},
 };
-use crate::market::{client::MarketError, json::Item};
+use crate::market::client::MarketError;
 
 const SLEEP_MAX: Duration = Duration::from_secs(3_600);
 
@@ -145,8 +145,9 @@ impl Office {
             (Outcome::Opened { name, opened }, Some(place)) => place.opened(name, &opened, now),
             (Outcome::Read { number, mail }, Some(place)) => match place.was_read(number, mail, now) {
                 Ok(pages) => {
-                    for (name, items) in pages {
-                        items.iter().filter_map(Item::bytes).for_each(|post| self.collected(market, name, post, now));
+                    let items = pages.iter().flat_map(|(name, items)| items.iter().map(move |item| (*name, item)));
+                    for (name, post) in items.take(ITEMS_MAX).filter_map(|(name, item)| Some((name, item.bytes()?))) {
+                        self.collected(market, name, post, now);
                     }
                 }
                 Err(Lost) => {
@@ -209,7 +210,9 @@ impl Office {
             return;
         }
         let mailbox = self.places.get_mut(&way.market.url).and_then(|place| place.boxes.get_mut(&way.own));
-        if !mailbox.is_some_and(|mailbox| mailbox.calls.take(now)) {
+        let bucket =
+            mailbox.map(|mailbox| if frame.part == Part::Open { &mut mailbox.calls } else { &mut mailbox.strays });
+        if !bucket.is_some_and(|bucket| bucket.take(now)) {
             return;
         }
         let ends = [self.fresh_end(), frame.from];

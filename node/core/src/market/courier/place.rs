@@ -18,7 +18,7 @@ use data_encoding::HEXLOWER;
 use super::{
     limits::{
         CALLS_RATE, CLOSING, CURSOR_MAX_BYTES, FIRST_COLLECTION, INTERRUPT_EVERY, OPENING_MAX, OPENING_REFUSED,
-        PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER,
+        PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER, STRAYS_RATE,
     },
     work::{Call, Output},
 };
@@ -40,6 +40,7 @@ pub struct Mailbox {
     /// Without it the box takes no calls, and lasts only while a dial or a link uses it.
     pub serves: Option<Serves>,
     pub calls: Bucket,
+    pub strays: Bucket,
     state: State,
     cursor: Option<String>,
     /// The number of the read that has it now.
@@ -234,6 +235,7 @@ impl Place {
             secret: secret.clone(),
             serves: None,
             calls: Bucket::full(CALLS_RATE.0, CALLS_RATE.1, now),
+            strays: Bucket::full(STRAYS_RATE.0, STRAYS_RATE.1, now),
             state: State::Unknown,
             cursor: None,
             read: None,

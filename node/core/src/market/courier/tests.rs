@@ -158,8 +158,14 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
     world.errand(BO, Errand::Open(own_box("one", BO, PEER)));
     let reply = own_box("one", ANA, PEER).secret.name();
     world.boxes.insert((access("one").url, reply), Vec::new());
-    for number in 1..=200 {
-        let open = Frame { to: LinkEnd::NONE, from: LinkEnd([number; 16]), reply, part: Part::Open, body: Vec::new() };
+    // Frames for links that never were use up none of the answers to calls.
+    let stray = Frame { to: LinkEnd([9; 16]), from: LinkEnd([8; 16]), reply, part: Part::Ping, body: Vec::new() };
+    (0..40).for_each(|_| world.put("one", BO, Post::Frame(stray.encode()).encode()));
+    let answers = world.boxes.insert((access("one").url, reply), Vec::new()).unwrap();
+    assert_eq!(answers.len(), super::limits::STRAYS_RATE.0 as usize);
+    for number in 1..=300_u128 {
+        let open =
+            Frame { to: LinkEnd::NONE, from: LinkEnd(number.to_le_bytes()), reply, part: Part::Open, body: Vec::new() };
         world.put("one", BO, Post::Frame(open.encode()).encode());
         let opened = world.last_frame("one", ANA);
         if (opened.part, opened.to) == (Part::Opened, open.from) {

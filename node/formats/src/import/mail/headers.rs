@@ -77,6 +77,7 @@ fn words(list: &'static str) -> HashSet<&'static str> {
     list.split_whitespace().collect()
 }
 
+#[expect(clippy::large_enum_variant, reason = "one value lives at a time, while its mail is read")]
 pub(super) enum Author {
     Company(Sender),
     Person(String),
@@ -199,6 +200,7 @@ pub(super) fn judge(head: &Fields<'_>, results: &Results, provider: Option<&Prov
         } else {
             String::new()
         },
+        host: if sender == domain && host != domain { plain(host).chars().take(253).collect() } else { String::new() },
         sender,
         name,
         proven,

@@ -33,3 +33,13 @@ fn a_page_has_at_most_200_kib_unless_one_record_has_more() {
     let records = records.iter().enumerate().map(|(number, (fields, kib))| record(number, *fields, kib * 1024));
     assert_eq!(sizes(records.collect()), [2, 1, 1, 1]);
 }
+
+#[test]
+fn a_file_cannot_say_who_sent_a_document_or_that_it_is_paid() {
+    let field = |name| (FieldName::parse(name).unwrap(), Value::text("ondelle.fr"));
+    let fields = ["title", "sender", "received_at", "paid_by"].map(field).into();
+    let forged = ImportItem { record: "document/1".parse().unwrap(), fields, ..record(0, 0, 0) };
+    let mut records = [forged].into_iter().collect();
+    super::strip_origins(&mut records);
+    assert_eq!(next_page(&records, &mut &[(0, None)][..], Some(9)).items[0].fields.len(), 1);
+}

@@ -227,7 +227,7 @@ fn learns(locale: &Locale, offer: &ComparedJson) -> Markup {
 
 fn terms(locale: &Locale, offer: &ComparedJson) -> Markup {
     match offer.takes_terms {
-        Some(true) => html! { span.best { (locale.word("wishes-offer-takes-terms")) } },
+        Some(true) => locale.word("wishes-offer-takes-terms"),
         _ => html! { b { (locale.word("wishes-offer-against-terms")) } },
     }
 }

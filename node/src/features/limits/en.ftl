@@ -1,0 +1,17 @@
+limits-title = Allod reached one of its limits
+limit-peer-budget = { $name } has sent as many loans, requests or reports as Allod stores for one connection. Further ones are ignored until there is more room next month. Taking back still works.
+    .try = see what it sends: allod log { $name }
+limit-peer-log = { $name } has sent as much data as Allod stores for one connection. Its further messages wait for more room next month, and what it lends runs out meanwhile.
+    .try = see what it sends: allod log { $name }
+limit-market-share = Allod has sent { $name } its share of data through markets. For now the two only leave each other messages there, which is slower. Taking back still works.
+    .try = wait a few hours, or use a public address
+limit-counter = In the last day, your counter code was scanned more often than Allod allows, and some scans were turned away.
+    .try = an invitation works meanwhile: allod invite
+limit-sessions = In the last day, Allod had as many connections as it allows, and some callers had to wait.
+    .try = see who is connected: allod peers
+limit-market = The market { $name } has refused your messages in the last hour, because it is full or you have used its daily allowance. Others may not reach you there.
+    .try = add a second market: allod market add URL
+limit-mail = Mail from some senders has filled the space that Allod gives it, so their latest attachments were not kept.
+    .try = remove documents that you don’t need, or confirm senders that you trust: allod documents
+limit-search = Others have sent more text than Allod keeps ready for searching. All of it is stored, but search and lists leave out part of it.
+    .try = remove what you don’t need: allod documents, or allod gifts

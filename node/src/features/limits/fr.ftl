@@ -1,0 +1,17 @@
+limits-title = Allod a atteint une de ses limites
+limit-peer-budget = { $name } a envoyé autant de prêts, de demandes ou de rapports qu’Allod en garde pour une relation. Les suivants sont ignorés jusqu’à ce que de la place se libère, le mois prochain. Les reprises fonctionnent toujours.
+    .try = voyez ses envois : allod log { $name }
+limit-peer-log = { $name } a envoyé autant de données qu’Allod en garde pour une relation. Ses messages suivants attendent que de la place se libère, le mois prochain, et ses prêts expirent entre-temps.
+    .try = voyez ses envois : allod log { $name }
+limit-market-share = Allod a envoyé à { $name } sa part de données par les marchés. Pour l’instant, chacun y dépose ses messages pour l’autre, ce qui est plus lent. Les reprises fonctionnent toujours.
+    .try = attendez quelques heures, ou utilisez une adresse publique
+limit-counter = Ces dernières 24 heures, votre code de comptoir a été scanné plus souvent qu’Allod ne le permet, et des tentatives ont été refusées.
+    .try = une invitation fonctionne entre-temps : allod invite
+limit-sessions = Ces dernières 24 heures, Allod a eu autant de liaisons qu’il en accepte, et certains appels ont dû attendre.
+    .try = voyez qui est en ligne : allod peers
+limit-market = Le marché { $name } a refusé vos messages depuis moins d’une heure, parce qu’il est plein ou que votre quota du jour est épuisé. Il se peut qu’on ne puisse plus vous y joindre.
+    .try = ajoutez un second marché : allod market add URL
+limit-mail = Les e-mails de certains expéditeurs ont rempli la place qu’Allod leur réserve : leurs dernières pièces jointes n’ont pas été gardées.
+    .try = retirez les documents inutiles, ou confirmez les expéditeurs de confiance : allod documents
+limit-search = On vous a envoyé plus de texte qu’Allod n’en garde prêt pour la recherche. Tout est conservé, mais la recherche et les listes en omettent une partie.
+    .try = retirez ce qui est inutile : allod documents, ou allod gifts

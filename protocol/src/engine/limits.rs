@@ -1,0 +1,41 @@
+//! Holds peers to their share of a market, and remembers which limits were reached.
+
+use std::time::Duration;
+
+use super::Live;
+use crate::{
+    model::{
+        id::{Link, RelationshipId},
+        limit::Limit,
+    },
+    peer::relationship::Relationship,
+    step::{
+        command::ReachedView,
+        store::StoreFault,
+        tx::{Note, Tx},
+    },
+};
+
+/// How long a limit is reported after it was last reached.
+const REPORTED_FOR: Duration = Duration::from_secs(86_400);
+
+impl Live {
+    /// Whether a session with this peer may go on over this link. If not, the two use kept messages, which carry
+    /// revocations whatever has been spent.
+    pub(super) fn has_share(&self, tx: &mut Tx<'_>, link: Link, peer: RelationshipId) -> bool {
+        let has_share = !link.is_through_market() || self.frame_shares.free_at(peer) <= tx.now.running;
+        if !has_share {
+            tx.note(Note::Reached(Limit::MarketShare, Some(peer)));
+        }
+        has_share
+    }
+
+    pub(super) fn limits_reached(&self, tx: &Tx<'_>) -> Result<Vec<ReachedView>, StoreFault> {
+        let mut views = Vec::new();
+        for (&limit, &(at, peer)) in self.reached.iter().filter(|(_, (at, _))| tx.wall().since(*at) < REPORTED_FOR) {
+            let peer = peer.map(|id| Relationship::find(tx, id)).transpose()?.flatten();
+            views.push(ReachedView { limit, peer: peer.map(|peer| peer.petname), at });
+        }
+        Ok(views)
+    }
+}

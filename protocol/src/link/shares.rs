@@ -1,0 +1,98 @@
+//! Divides what a market lets our address post among our peers (`docs/PROTOCOL.md` §27.4 and §28).
+//!
+//! A peer decides how much we send it, by asking again and acknowledging nothing. So each has a share, and all together
+//! have one too. Once that is spent, each peer's share shrinks instead of ending: a crowd of strangers then gets
+//! little, and a peer that has used nothing is still served.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use crate::model::id::RelationshipId;
+
+const DAY: Duration = Duration::from_secs(86_400);
+const MIB: u32 = 1 << 20;
+/// How many times more a byte costs while the share of all is spent.
+const SCARCE: u32 = 64;
+
+/// The bytes that may be sent at once, and then each day.
+#[derive(Clone, Copy, Debug)]
+struct Rate {
+    at_once: u32,
+    a_day: u32,
+}
+
+impl Rate {
+    /// The time in which these bytes are earned.
+    fn cost(self, bytes: u32) -> Duration {
+        DAY * bytes / self.a_day
+    }
+}
+
+/// The rates for one peer and for all.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Rates {
+    each: Rate,
+    all: Rate,
+}
+
+/// Sessions, of the 192 MiB of frames that a market allows a day. Ten years of a bank's records fit at once.
+pub(crate) const FRAMES: Rates =
+    Rates { each: Rate { at_once: 32 * MIB, a_day: 16 * MIB }, all: Rate { at_once: 64 * MIB, a_day: 48 * MIB } };
+/// Kept messages, of the 64 MiB a day that frames can't take.
+pub(crate) const KEPT: Rates =
+    Rates { each: Rate { at_once: 4 * MIB, a_day: 17 * MIB }, all: Rate { at_once: 12 * MIB, a_day: 28 * MIB } };
+
+/// Until when each share is spent, on the monotonic clock.
+#[derive(Debug)]
+pub(crate) struct Shares {
+    rates: Rates,
+    each: BTreeMap<RelationshipId, Duration>,
+    all: Duration,
+}
+
+impl Shares {
+    pub(crate) const fn new(rates: Rates) -> Self {
+        Self { rates, each: BTreeMap::new(), all: Duration::ZERO }
+    }
+
+    /// Counts what was sent to a peer.
+    pub(crate) fn charge(&mut self, peer: RelationshipId, bytes: usize, running: Duration) {
+        let (Rates { each, all }, bytes) = (self.rates, u32::try_from(bytes).expect("a message has a megabyte or two"));
+        let price = if self.all > running + all.cost(all.at_once) { SCARCE } else { 1 };
+        self.all = self.all.max(running) + all.cost(bytes);
+        if self.each.len().is_power_of_two() && !self.each.contains_key(&peer) {
+            self.each.retain(|_, spent| *spent > running);
+        }
+        let spent = self.each.entry(peer).or_default();
+        *spent = running.max(*spent) + each.cost(bytes) * price;
+    }
+
+    /// From when more may be sent to this peer.
+    pub(crate) fn free_at(&self, peer: RelationshipId) -> Duration {
+        let ahead = self.rates.each.cost(self.rates.each.at_once);
+        self.each.get(&peer).map_or(Duration::ZERO, |spent| spent.saturating_sub(ahead))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn fifty_greedy_peers_stay_within_a_markets_day_and_a_modest_one_is_still_served() {
+        for (rates, message_bytes, allowed_bytes) in [(FRAMES, 256 << 10, 192 << 20), (KEPT, 128 << 10, 64 << 20)] {
+            let (mut shares, mut sent_bytes) = (Shares::new(rates), 0);
+            let peer = |number: u8| RelationshipId::from_bytes([number; 16]);
+            for running in (0..86_400).step_by(10).map(Duration::from_secs) {
+                for greedy in (1..=50).map(peer) {
+                    if shares.free_at(greedy) <= running {
+                        shares.charge(greedy, message_bytes, running);
+                        sent_bytes += message_bytes;
+                    }
+                }
+            }
+            assert!(sent_bytes < allowed_bytes, "{sent_bytes}");
+            shares.charge(peer(0), 4_096, DAY);
+            assert!(shares.free_at(peer(0)) <= DAY);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! A company's review of its keys, counter codes and systems after a restore.
+
+use crate::{
+    model::{
+        id::{self, CodeId},
+        refusal::Refusal,
+        time::Timestamp,
+    },
+    peer::{pairing::code::CodeRow, unreviewed::Unreviewed},
+    sharing::{
+        api_keys::{self, ApiKey},
+        systems::{self, System},
+    },
+    step::{
+        store::StoreFault,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+
+/// The word that names the list of systems in [`Approve`].
+pub const SYSTEMS: &str = "systems";
+
+/// What waits for the review.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Waiting {
+    /// The systems that are known, while the company has not said that these are all.
+    pub systems: Option<Vec<String>>,
+    pub keys: Vec<ApiKey>,
+    /// Each code with the time when it was made.
+    pub codes: Vec<(CodeId, Timestamp)>,
+}
+
+/// Turns off all keys and codes of a company's restored home, and holds its confirmations of purges.
+pub(crate) fn begin(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    let keys = api_keys::all(tx)?.into_iter().map(|key| key.id.into());
+    let codes = CodeRow::in_use(tx)?.into_iter().map(|code| code.id.into());
+    Unreviewed { systems: true, ids: keys.chain(codes).collect() }.save(tx);
+    Ok(())
+}
+
+/// What waits. A key or a code that was removed or has ended needs no review.
+pub fn waiting(tx: &Tx<'_>) -> Result<Waiting, StoreFault> {
+    let row = Unreviewed::of(tx)?;
+    let names = System::all(tx)?.into_iter().map(|system| system.name);
+    let mut keys = api_keys::all(tx)?;
+    keys.retain(|key| row.has(key.id) && key.until.is_none_or(|until| tx.wall() < until));
+    let codes = CodeRow::in_use(tx)?.into_iter().filter(|code| row.has(code.id)).map(|code| (code.id, code.made));
+    Ok(Waiting { systems: row.systems.then(|| names.collect()), keys, codes: codes.collect() })
+}
+
+/// Lists what waits for the review.
+#[derive(Debug)]
+pub struct List;
+
+impl Task for List {
+    type Output = Waiting;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Waiting, StepError> {
+        Ok(waiting(tx)?)
+    }
+}
+
+/// Turns one key or code on again, by the beginning of its id. With [`SYSTEMS`] it says that their list is complete.
+/// The output is what still waits.
+#[derive(Debug)]
+pub struct Approve(pub String);
+
+impl Task for Approve {
+    type Output = Waiting;
+    const MAY_USE_RESERVE: bool = true;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Waiting, StepError> {
+        let (mut row, Waiting { keys, codes, .. }) = (Unreviewed::of(tx)?, waiting(tx)?);
+        let keys = keys.iter().map(|key| (key.id.long(), key.id.into()));
+        let mut fitting: Vec<(String, [u8; 16])> =
+            keys.chain(codes.iter().map(|(code, _)| (code.long(), (*code).into()))).collect();
+        let has_letters = self.0.split_once('-').is_some_and(|(_, letters)| !letters.is_empty());
+        fitting.retain(|(shown, _)| has_letters && shown.starts_with(&self.0));
+        match fitting.as_slice() {
+            [] if self.0 == SYSTEMS && row.systems => {
+                row.systems = false;
+                systems::plan_release(tx)?;
+            }
+            [] => return Err(Refusal::NothingToReview { id: self.0.chars().take(32).collect() }.into()),
+            [(_, only)] => row.ids.retain(|id| id != only),
+            _ => {
+                let fits = id::some_of(fitting.into_iter().map(|(shown, _)| shown));
+                return Err(Refusal::Ambiguous { beginning: self.0, fits }.into());
+            }
+        }
+        row.save(tx);
+        Ok(waiting(tx)?)
+    }
+}

@@ -1,0 +1,69 @@
+//! Chooses the one loan from which a value is shown, where several loans for one purpose have it.
+//!
+//! The street of an old loan and the city of a new one are nobody's address. So an address comes from the loans that
+//! follow changes, which are all current, and otherwise whole from the latest in the lender's log.
+
+use std::collections::BTreeMap;
+
+use crate::{
+    model::{
+        path::{RecordId, Selector},
+        time::Timestamp,
+    },
+    sharing::grant::Grant,
+    step::command::Mode,
+};
+
+/// The fields of a contact that make its address.
+const ADDRESS: [&str; 7] = ["street", "address_extra", "post_office_box", "postcode", "city", "region", "country"];
+
+/// What has to come from one loan: a kind, a record or all, and a field or the whole address.
+type Whole<'a> = (&'a str, Option<&'a RecordId>, Option<&'a str>);
+
+/// A loan's position in its lender's log, and its start for those that an older program stored without one.
+type Rank = (u64, Timestamp);
+
+fn whole_of(selector: &Selector) -> Whole<'_> {
+    let (kind, field) = (selector.kind().as_str(), selector.field().as_str());
+    let is_address = matches!(kind, "contact" | "address") && ADDRESS.contains(&field);
+    let record = if let Selector::Field(path) = selector { Some(&path.record.id) } else { None };
+    (kind, record, (!is_address).then_some(field))
+}
+
+/// For each of these readable loans, the selectors whose values count. A loan without a copy keeps all of its own.
+pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
+    let mut places = vec![Vec::new(); loans.len()];
+    let mut once = BTreeMap::<_, (Rank, usize, Vec<u16>)>::new();
+    let mut following = BTreeMap::<_, BTreeMap<&str, (Rank, usize, u16)>>::new();
+    for (index, loan) in loans.iter().enumerate() {
+        if loan.mode == Mode::Reference || loans.len() == 1 {
+            places[index] = loan.live_selectors();
+            continue;
+        }
+        let mut wholes = BTreeMap::<Whole<'_>, Vec<u16>>::new();
+        for place in loan.live_selectors() {
+            wholes.entry(whole_of(&loan.selectors[usize::from(place)].selector)).or_default().push(place);
+        }
+        for (whole, parts) in wholes {
+            let (key, rank) = ((loan.purpose.as_str(), whole), (loan.order, loan.not_before));
+            if loan.mode != Mode::Follow {
+                let known = once.entry(key).or_default();
+                *known = (rank, index, parts).max(std::mem::take(known));
+                continue;
+            }
+            let fields = following.entry(key).or_default();
+            for place in parts {
+                let known = fields.entry(loan.selectors[usize::from(place)].selector.field().as_str()).or_default();
+                *known = (rank, index, place).max(*known);
+            }
+        }
+    }
+    for (_, (_, index, parts)) in once.into_iter().filter(|(key, _)| !following.contains_key(key)) {
+        places[index].extend(parts);
+    }
+    for (_, index, place) in following.into_values().flat_map(BTreeMap::into_values) {
+        places[index].push(place);
+    }
+    places.iter_mut().for_each(|places| places.sort_unstable());
+    places
+}
