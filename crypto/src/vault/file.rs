@@ -188,6 +188,7 @@ impl Reader<'_, VaultError> {
     }
 
     fn key(&mut self) -> Result<SecretKey, VaultError> {
-        self.array().map(SecretKey::from_bytes)
+        // An array that is returned by value would leave a copy of the key on the stack.
+        self.rest.split_off(..32).and_then(SecretKey::from_slice).ok_or(VaultError::Damaged)
     }
 }

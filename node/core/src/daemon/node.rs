@@ -193,7 +193,7 @@ impl Node {
             return self.engine.protect(new).await;
         }
         let file = Arc::clone(&self.vault_file);
-        blocking(move || {
+        with_keys(move || {
             let mut rng = rng();
             vault_file::protect(&mut vault, new.as_ref(), &mut rng);
             file.replace(&vault, &mut rng)
@@ -273,14 +273,14 @@ impl Node {
         }
         vault.set_store_created();
         let file = Arc::clone(&self.vault_file);
-        let vault = blocking(move || file.replace(&vault, &mut rng()).map(|()| vault)).await?;
+        let vault = with_keys(move || file.replace(&vault, &mut rng()).map(|()| vault)).await?;
         self.store_is_new.store(false, Ordering::Relaxed);
         Ok(vault)
     }
 
     async fn open(&self, key: Key) -> Result<Vault, Failure> {
         let file = Arc::clone(&self.vault_file);
-        let vault = blocking(move || file.open(&key)).await?;
+        let vault = with_keys(move || file.open(&key)).await?;
         // Any program of this user can put a vault there whose passphrase it knows.
         if self.gate.vault.get().is_some_and(|ours| *ours != fingerprint(&vault)) {
             return Err(NodeRefusal::VaultSwapped {}.into());
@@ -294,6 +294,20 @@ pub async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
     tokio::task::spawn_blocking(work).await.unwrap_or_else(|_| Err(task_failed()))
+}
+
+/// Like [`blocking`], and then overwrites what the work left on the stack. The pool's threads outlive a lock.
+async fn with_keys<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
+) -> Result<T, Failure> {
+    // If the work were inlined, its variables would lie above the part of the stack that is overwritten.
+    let work: Box<dyn FnOnce() -> Result<T, Failure> + Send> = std::hint::black_box(Box::new(work));
+    blocking(move || {
+        let result = work();
+        allod_platform::process::clear_stack();
+        result
+    })
+    .await
 }
 
 fn task_failed() -> Failure {
