@@ -513,6 +513,8 @@ impl Actors<'_> {
         let get = command::Get::new(vec![path.parse().expect("a path")], Some(petname.clone()));
         let done = self.command(reader, get);
         if let Some(Ok((fields, _))) = &done.answer {
+            // A chosen offer lends once its terms are accepted, which may have been since the last action.
+            self.model.look_at_choices(self.world);
             self.check_read((reader, facts.owner), &petname, &of, &fields[0], done.span);
         }
     }

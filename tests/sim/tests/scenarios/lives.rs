@@ -26,6 +26,7 @@ fn lives_that_failed_once_do_not_fail_again() {
         83,
         160,
         167,
+        218,
         837,
         1_823,
         1_911,
