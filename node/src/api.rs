@@ -22,9 +22,11 @@ use allod_core::{
 use allod_gateway::shards::Shards;
 use allod_protocol::step::command::{Answer, Command};
 use axum::{
-    extract::FromRequestParts,
+    extract::{FromRequestParts, Request},
     http::{Extensions, Uri, request::Parts},
+    response::Response,
 };
+use futures::future::BoxFuture;
 use tokio::sync::{Semaphore, watch::Receiver};
 
 pub mod document;
@@ -52,10 +54,16 @@ pub(crate) use self::{
 /// Routes with their part of the OpenAPI document.
 pub type Routes = utoipa_axum::router::OpenApiRouter<Api>;
 
+/// The one type of all handlers, because axum compiles a tower of services for each type.
+pub(crate) type Erased = fn(Api, Request) -> BoxFuture<'static, Response>;
+
 /// The routes of these handlers, under one tag of the document.
 macro_rules! routes {
     ($tag:literal, [$($handler:ident),+ $(,)?]) => {
-        $crate::api::document::tagged($tag, $crate::api::Routes::new()$(.routes(utoipa_axum::routes!($handler)))+)
+        $crate::api::document::tagged($tag, $crate::api::Routes::new()$(.routes({
+            let $handler: $crate::api::Erased = |api, request| axum::handler::Handler::call($handler, request, api);
+            utoipa_axum::routes!($handler)
+        }))+)
     };
 }
 pub(crate) use routes;

@@ -304,7 +304,8 @@ async fn connect(socket: &Path) -> io::Result<local_socket::Stream> {
 
 /// Reads an answer into the route's type. An answer that does not fit is [`ClientError::Broken`].
 pub fn read<T: DeserializeOwned>(answer: Value) -> Result<T, ClientError> {
-    serde_json::from_value(answer).map_err(broken)
+    // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
+    serde_json::from_slice(answer.to_string().as_bytes()).map_err(broken)
 }
 
 fn broken(why: impl ToString) -> ClientError {

@@ -72,8 +72,9 @@ macro_rules! commands {
         impl CliCommand {
             pub async fn run(self, session: &$crate::cli::Session) -> $crate::cli::error::Done {
                 match self {
-                    $(Self::$verb(options) => $run(session, options).await,)+
+                    $(Self::$verb(options) => futures::FutureExt::boxed_local($run(session, options)),)+
                 }
+                .await
             }
         }
     };

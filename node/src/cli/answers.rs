@@ -17,10 +17,12 @@ pub trait Answer: DeserializeOwned + ToSchema {}
 impl<T: DeserializeOwned + ToSchema> Answer for T {}
 
 pub fn read<T: Answer>(answer: &Value) -> Done<T> {
-    T::deserialize(answer).or_else(|_| {
+    // Answers are always parsed from bytes, so that each type is compiled for one deserialiser.
+    let parse = |answer: &Value| serde_json::from_slice(answer.to_string().as_bytes());
+    parse(answer).or_else(|_| {
         let (mut answer, (schema, named)) = (answer.clone(), schema_of::<T>());
         fill(&mut answer, &schema, &named);
-        T::deserialize(&answer).map_err(CliError::internal)
+        parse(&answer).map_err(CliError::internal)
     })
 }
 

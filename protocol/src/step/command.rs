@@ -7,7 +7,7 @@
 //! durable. Peers are named by petname, ids by any unambiguous beginning: the engine resolves them, since it alone
 //! knows what exists. Values cross this door only where a person asked for them.
 
-use std::{fmt::Debug, marker::PhantomData, time::Duration};
+use std::{fmt::Debug, time::Duration};
 
 pub use crate::step::answer::*;
 use crate::{
@@ -231,26 +231,11 @@ impl<C: Command> Command for WithAnswers<C> {
     }
 }
 
-/// Runs a command on a shard, and learns which of the company's shared items it changes.
-#[derive(Debug)]
-pub struct Noting<T> {
-    pub command: AnyCommand,
-    pub changed: ChangedNames,
-    output: PhantomData<fn() -> T>,
-}
-
-impl<T> Noting<T> {
+impl AnyCommand {
+    /// The same command for a shard, which writes to `changed` which of the company's shared items it changes.
     #[must_use]
-    pub fn of(command: impl Command<Output = T>) -> Self {
-        Self { command: command.erase(), changed: ChangedNames::default(), output: PhantomData }
-    }
-}
-
-impl<T: Output> Command for Noting<T> {
-    type Output = T;
-
-    fn erase(self) -> AnyCommand {
-        AnyCommand::Noting(self.changed, Box::new(self.command))
+    pub fn noting(self, changed: ChangedNames) -> Self {
+        Self::Noting(changed, Box::new(self))
     }
 }
 

@@ -8,11 +8,14 @@
 
 mod rounds;
 
-use std::{collections::BTreeMap, sync::Arc, time::Duration};
+use std::{collections::BTreeMap, pin::Pin, sync::Arc, time::Duration};
 
 use allod_protocol::{
     peer::petname::EVERYBODY,
-    step::command::{Answer, AnyCommand, Command, Noting},
+    step::{
+        command::{Answer, AnyCommand, AnyOutput, Command},
+        shared::ChangedNames,
+    },
 };
 use allod_store::postgres::{CURRENT_FOR, Member, Shard};
 use tokio::{
@@ -20,7 +23,10 @@ use tokio::{
     time::{Instant, sleep, timeout},
 };
 
-use super::node::{Node, blocking, reached};
+use super::{
+    handle::typed,
+    node::{Node, blocking, reached},
+};
 use crate::failure::{Failure, NodeRefusal};
 
 /// How long a caller waits for its change to be published. A fail-over of the database takes about half of this.
@@ -68,19 +74,24 @@ impl Company {
     /// Those of the command. Also if another shard changed the same item first, which undoes our change of it, or if
     /// the database does not confirm the change, which is then published later.
     pub async fn run<C: Command>(&self, node: &Node, command: C) -> Result<Answer<C::Output>, Failure> {
-        let Some(shard) = &node.shard else { return node.engine().run(command).await };
-        let noting = Noting::of(command);
-        let is_price = matches!(&noting.command, AnyCommand::Give { peer, .. } if peer == EVERYBODY);
-        let is_bulk = is_price || matches!(noting.command, AnyCommand::Import { .. } | AnyCommand::UndoImport { .. });
-        if !matches!(noting.command, AnyCommand::Status { .. }) {
+        // The rest is compiled once, and is no part of each caller's future.
+        let answer: Pin<Box<dyn Future<Output = _> + Send>> = Box::pin(self.run_erased(node, command.erase()));
+        typed(answer.await?)
+    }
+
+    async fn run_erased(&self, node: &Node, command: AnyCommand) -> Result<Answer<AnyOutput>, Failure> {
+        let Some(shard) = &node.shard else { return node.engine().run_erased(command).await };
+        let is_price = matches!(&command, AnyCommand::Give { peer, .. } if peer == EVERYBODY);
+        let is_bulk = is_price || matches!(command, AnyCommand::Import { .. } | AnyCommand::UndoImport { .. });
+        if !matches!(command, AnyCommand::Status { .. }) {
             self.current(node, shard).await?;
         }
         if is_price {
             // The same record may have been written through another shard a moment ago.
             self.round().await.ok_or(NodeRefusal::CompanyUnread {})?;
         }
-        let (changed, losses) = (Arc::clone(&noting.changed), self.progress.borrow().losses);
-        let answer = node.engine().run(noting).await?;
+        let (changed, losses) = (ChangedNames::default(), self.progress.borrow().losses);
+        let answer = node.engine().run_erased(command.noting(Arc::clone(&changed))).await?;
         let Some(names) = changed.get().filter(|names| !names.is_empty()) else { return Ok(answer) };
         let version = self.round().await.ok_or(NodeRefusal::CompanyUnconfirmed {})?;
         let is_lost = |name: &&String| self.progress.borrow().lost.get(*name).is_some_and(|at| *at > losses);

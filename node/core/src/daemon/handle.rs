@@ -5,7 +5,7 @@ use std::fs::File;
 use allod_protocol::{
     model::refusal::Refusal,
     step::{
-        command::{Answer, AnyCommand, AnyOutput, Command, downcast},
+        command::{Answer, AnyCommand, AnyOutput, Command, Output, downcast},
         store::StoreFault,
     },
 };
@@ -66,16 +66,20 @@ pub struct EngineHandle {
 impl EngineHandle {
     /// Runs a command. If the queue is full, it is refused as busy instead of waiting.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
+        typed(self.run_erased(command.erase()).await?)
+    }
+
+    pub(super) async fn run_erased(&self, command: AnyCommand) -> Result<Answer<AnyOutput>, Failure> {
         self.leased().await?;
         let (told, answer) = oneshot::channel();
-        self.orders.try_send(Order::Command { command: command.erase(), told }).map_err(|error| match error {
+        self.orders.try_send(Order::Command { command, told }).map_err(|error| match error {
             TrySendError::Full(_) => Failure::from(Refusal::Busy {}),
             TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
         })?;
         let answer = answer.await.map_err(|_| NodeRefusal::Stopping {})??;
         // The process may have been frozen since the engine answered, and its caller may be about to send something.
         self.leased().await.map_err(|_| NodeRefusal::OutcomeUnknown { cause: "shard".to_owned() })?;
-        Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal { what: "an answer of another type".into() })?)
+        Ok(answer)
     }
 
     /// Locks the node, and returns when the keys are wiped.
@@ -130,4 +134,9 @@ impl EngineHandle {
         self.orders.send(order(told)).await.ok()?;
         answer.await.ok()
     }
+}
+
+/// Restores the type of a command's output.
+pub(super) fn typed<T: Output>(answer: Answer<AnyOutput>) -> Result<Answer<T>, Failure> {
+    Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal { what: "an answer of another type".into() })?)
 }

@@ -10,7 +10,7 @@ use crate::{
         mirror::{DatabaseUrl, FollowSetting, ReadMirror, RemoveMirror, SetMirror},
         systems::{AddKey, AddSystem, ListSystems, RemoveSystem},
     },
-    step::command::{self, Command, Input, Noting, PeerState, SetItem},
+    step::command::{self, Command, Input, PeerState, SetItem},
 };
 
 /// The company's table.
@@ -109,9 +109,9 @@ fn a_home_marks_nothing_until_it_is_a_shard_and_then_all_that_it_had() {
 fn of_two_changes_the_first_published_wins_and_the_other_shard_learns_that() {
     let (mut company, mut first, mut second) = company();
     does(&mut first, system(true));
-    let noting = Noting::of(system(false));
-    let changed = noting.changed.clone();
-    does(&mut second, noting);
+    let changed = crate::step::shared::ChangedNames::default();
+    let command = system(false).erase().noting(changed.clone());
+    second.takes(crate::step::event::Event::Command { ticket: command::Ticket(1), command });
     company.meets(&mut first);
     assert_eq!(Some(&company.meets(&mut second).lost), changed.get());
     assert!(does(&mut second, ListSystems)[0].system.answers_rights);
