@@ -1,6 +1,7 @@
 //! Looks for bytes in all files below a directory.
 
 use std::{
+    collections::BTreeSet,
     fs,
     io::ErrorKind,
     path::{Path, PathBuf},
@@ -41,11 +42,13 @@ pub fn files(directory: &Path) -> Vec<(PathBuf, Vec<u8>)> {
 pub fn found(directory: &Path, canaries: &[String]) -> Vec<String> {
     let files = files(directory);
     assert!(!files.is_empty(), "{} holds no file", directory.display());
-    let mut found = Vec::new();
+    let needles = Vec::from_iter(canaries.iter().flat_map(|canary| encodings(canary)));
+    let (search, mut found) = (Search::new(&needles), Vec::new());
     for (path, bytes) in files {
         let name = path.to_string_lossy();
-        let here = canaries.iter().filter(|canary| holds(&bytes, canary) || name.contains(canary.as_str()));
-        found.extend(here.map(|canary| format!("{canary} in {name}")));
+        let mut here = BTreeSet::from_iter(search.matches(&bytes).into_iter().map(|(needle, _)| &canaries[needle / 2]));
+        here.extend(canaries.iter().filter(|canary| name.contains(canary.as_str())));
+        found.extend(here.into_iter().map(|canary| format!("{canary} in {name}")));
     }
     found
 }
@@ -53,19 +56,67 @@ pub fn found(directory: &Path, canaries: &[String]) -> Vec<String> {
 /// Whether these bytes hold the text, as it is or as UTF-16.
 #[must_use]
 pub fn holds(bytes: &[u8], text: &str) -> bool {
-    let wide: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    contains(bytes, text.as_bytes()) || contains(bytes, &wide)
+    !Search::new(&encodings(text)).matches(bytes).is_empty()
 }
 
-fn contains(bytes: &[u8], part: &[u8]) -> bool {
-    let Some((first, _)) = part.split_first() else { return true };
-    let mut rest = bytes;
-    while let Some(place) = rest.iter().position(|byte| byte == first) {
-        rest = &rest[place..];
-        if rest.starts_with(part) {
-            return true;
-        }
-        rest = &rest[1..];
+fn encodings(text: &str) -> [Vec<u8>; 2] {
+    [text.into(), text.encode_utf16().flat_map(u16::to_le_bytes).collect()]
+}
+
+/// No needle begins with this many zeros, so pages of zeros can be skipped.
+const ZEROS_MAX: usize = 8;
+
+/// Finds many byte strings in one pass, quickly even without optimisation.
+pub struct Search<'a> {
+    needles: &'a [Vec<u8>],
+    /// For each pair of bytes, whether a needle begins with it. This rules out most positions.
+    begins: Vec<bool>,
+}
+
+impl<'a> Search<'a> {
+    /// # Panics
+    /// If a needle has fewer than two bytes, or only zeros among its first eight.
+    #[must_use]
+    pub fn new(needles: &'a [Vec<u8>]) -> Self {
+        assert!(needles.iter().all(|needle| needle.iter().take(ZEROS_MAX).any(|byte| *byte != 0)));
+        let mut begins = vec![false; 1 << 16];
+        needles.iter().for_each(|needle| begins[usize::from(needle[0]) << 8 | usize::from(needle[1])] = true);
+        Self { needles, begins }
     }
-    false
+
+    /// Every occurrence, as the index of its needle and its offset.
+    #[must_use]
+    pub fn matches(&self, bytes: &[u8]) -> Vec<(usize, usize)> {
+        const PAGE: usize = 4_096;
+        let (begins, mut found, mut offset) = (self.begins.as_slice(), Vec::new(), 0);
+        // An unoptimised iterator would make several calls for each byte.
+        while offset + 1 < bytes.len() {
+            // Most of a process's memory, and much of a store's files, is zeros.
+            if offset & (PAGE - 1) == 0 && bytes[offset..].starts_with(&[0; PAGE + ZEROS_MAX]) {
+                offset += PAGE;
+                continue;
+            }
+            if begins[(bytes[offset] as usize) << 8 | bytes[offset + 1] as usize] {
+                let here = self.needles.iter().enumerate().filter(|(_, needle)| bytes[offset..].starts_with(needle));
+                found.extend(here.map(|(index, _)| (index, offset)));
+            }
+            offset += 1;
+        }
+        found
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_needle_is_found_at_both_ends_and_across_the_end_of_a_page_of_zeros() {
+        let needles = [vec![9, 9], vec![0, 0, 0, 7]];
+        for offset in (4_090..4_110).chain([0, 16_380]) {
+            let mut bytes = vec![0; 16_384];
+            bytes[offset + 3] = 7;
+            assert_eq!(Search::new(&needles).matches(&bytes), [(1, offset)]);
+        }
+    }
 }

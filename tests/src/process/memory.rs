@@ -5,6 +5,8 @@ use std::{
     io::{Read, Seek, SeekFrom},
 };
 
+use super::canary::Search;
+
 /// The resident pages of the shipped program's own files, as they were measured on a node at rest.
 const SHIPPED_FILES_BYTES: u64 = 42 << 20;
 
@@ -63,20 +65,11 @@ impl Memory {
     /// If one is shorter than eight bytes, since it could occur by chance.
     #[must_use]
     pub fn places_of(&self, needles: &[Vec<u8>]) -> Vec<Vec<String>> {
-        // Most places are ruled out by their first two bytes.
-        let mut begins = vec![Vec::new(); 1 << 16];
-        for (number, needle) in needles.iter().enumerate() {
-            assert!(needle.len() >= 8, "it is there by chance");
-            begins[usize::from(needle[0]) << 8 | usize::from(needle[1])].push(number);
-        }
-        let mut found = vec![Vec::new(); needles.len()];
+        assert!(needles.iter().all(|needle| needle.len() >= 8), "it is there by chance");
+        let (search, mut found) = (Search::new(needles), vec![Vec::new(); needles.len()]);
         for (line, from, bytes) in &self.0 {
-            for (place, two) in bytes.windows(2).enumerate() {
-                for number in &begins[usize::from(two[0]) << 8 | usize::from(two[1])] {
-                    if bytes[place..].starts_with(&needles[*number]) {
-                        found[*number].push(format!("{:#x} in {line}", from + place as u64));
-                    }
-                }
+            for (needle, offset) in search.matches(bytes) {
+                found[needle].push(format!("{:#x} in {line}", from + offset as u64));
             }
         }
         found

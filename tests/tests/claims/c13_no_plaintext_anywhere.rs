@@ -53,7 +53,7 @@ fn forms() -> Vec<Vec<u8>> {
 
 /// How often any form of the word stands in these bytes.
 fn hits(bytes: &[u8]) -> usize {
-    forms().iter().map(|form| bytes.windows(form.len()).filter(|window| window == form).count()).sum()
+    allod_tests::process::canary::Search::new(&forms()).matches(bytes).len()
 }
 
 #[test]
