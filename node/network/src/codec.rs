@@ -388,6 +388,18 @@ mod tests {
     }
 
     #[tokio::test]
+    async fn one_proven_peer_holds_two_long_frames_although_more_would_fit() {
+        let standing = Standing::stranger(10);
+        standing.set_proven();
+        let (codec, long) = (codec(&FrameCodec::new(BOUNDS), &standing), announced(11, 11));
+        let held = [read(&codec, &long).await.unwrap(), read(&codec, &long).await.unwrap()];
+        let mut third = Box::pin(read(&codec, &long));
+        assert!(futures::poll!(&mut third).is_pending());
+        drop(held);
+        assert!(matches!(third.await, Ok(Frame::Whole { .. })));
+    }
+
+    #[tokio::test]
     async fn proven_peers_together_hold_no_more_than_their_budget() {
         let root = FrameCodec::new(BOUNDS);
         let standings = [(); 3].map(|()| Standing::stranger(10));

@@ -502,6 +502,14 @@ fn the_answer_to_a_live_read_does_not_outlive_a_removal() {
     assert_eq!(ready(&mut ours), 2);
     ours.does(command::Remove { path: CITY.parse().unwrap() }).unwrap();
     assert_eq!(ready(&mut ours), 1);
+
+    sets(&mut ours, "note/one/text", "private");
+    let grant = lends_as(&mut ours, &peer, "note/*/text", Mode::Reference);
+    let record = Some(ours.sees(|tx| Relationship::load(tx, id).unwrap().pseudonym(&"note/one".parse().unwrap())));
+    peer.claims(&mut ours, &Body::Read(Read { grant, selector: 0, record, nonce: [4; 16] }), None).unwrap();
+    assert_eq!(ready(&mut ours), 2);
+    ours.does(command::Remove { path: "note/one".parse().unwrap() }).unwrap();
+    assert_eq!(ready(&mut ours), 1, "the same holds for a record of a column");
 }
 
 #[test]

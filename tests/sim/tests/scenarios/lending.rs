@@ -255,6 +255,20 @@ fn the_vendor_lends_back_what_it_knows() {
 }
 
 #[test]
+fn a_holder_that_is_cut_off_stops_reading_at_the_end_of_the_grant() {
+    let mut world = World::seeded(17);
+    let (alice, shop) = world.paired("alice", "shop");
+    world.set(alice, "contact/me/city", "Paris");
+    let terms = Terms { mode: Mode::Once, until: Some(Duration::from_secs(60)), lease: None };
+    let grant = world.grant_on(alice, shop, ["contact/me/city"], terms);
+    assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
+    world.cut(alice, shop);
+    world.run_for(Duration::from_secs(61));
+    assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Expired);
+    assert_eq!(world.grant_of(shop, &grant).state, GrantState::Expired);
+}
+
+#[test]
 fn a_grant_ends_at_its_end_on_both_sides_and_is_purged() {
     let mut world = World::seeded(17);
     let (alice, shop) = world.paired("alice", "shop");
