@@ -266,7 +266,7 @@ async fn check(context: PageContext) -> Shown {
     let answer: DoctorJson = context.get(&Url::new("/v1/doctor")).await?;
     let locale = &context.locale;
     let checks = &answer.checks;
-    let bad = checks.iter().filter(|check| !check.ok).count();
+    let bad = checks.iter().filter(|check| check.needs_action()).count();
     let gaps = Vec::from_iter(checks.iter().filter(|check| check.is_gap()));
     let said = |check: &CheckJson| {
         locale.terminal(&check.id, &Facts::of_map(&check.facts)).unwrap_or_else(|| check.detail.clone())
@@ -276,7 +276,7 @@ async fn check(context: PageContext) -> Shown {
         (back("/settings", locale.word("page-place-settings")))
         div.top data-still { h1 { (locale.say(title, [("count", bad.into())])) } }
         ul.ledger {
-            @for check in checks.iter().filter(|check| !check.ok) {
+            @for check in checks.iter().filter(|check| check.needs_action()) {
                 li { p { b { (said(check)) } } }
             }
             li {

@@ -50,6 +50,23 @@ fn awaits_cities(database: &Postgres, wanted: &str) {
 }
 
 #[test]
+fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
+    let Some(database) = Postgres::start() else { return };
+    let world = World::new(Engine::Sled);
+    let shop = world.vendor("shop");
+    let ana = customer(&world, &shop, "ana");
+    ana.does("set contact/me/city=Arles");
+    ana.does("grant shop contact/me/city --purpose delivery --mode once --yes");
+    let lent_by = database.sql("SELECT now()");
+    set(&shop, &database.url(), "").unwrap();
+    awaits_cities(&database, "Arles");
+    assert_eq!(database.sql(&format!("SELECT changed_at <= '{lent_by}' FROM allod.contact")), "t");
+    let file = shop.home.with_extension("csv");
+    shop.does(&format!("customers --purpose delivery --csv {}", file.display()));
+    assert!(fs::read_to_string(file).unwrap().contains(", as of 20"));
+}
+
+#[test]
 fn a_purge_waits_for_a_locked_row_and_for_a_database_that_is_down() {
     let Some(database) = Postgres::start() else { return };
     let world = World::new(Engine::Sled);

@@ -63,7 +63,7 @@ const PUT_LOANS: &str = "
         (excluded.node, excluded.customer, excluded.purpose, excluded.ends, excluded.readable_until, excluded.is_cut)";
 const PUT_RECORDS: &str = "
     INSERT INTO allod.lent AS l (person, grant_id, kind, record, fields, changed_at)
-    SELECT p, g, k, r, f::jsonb, now() FROM unnest($1, $2, $3, $4, $5) x(p, g, k, r, f)
+    SELECT p, g, k, r, f::jsonb, least(a, now()) FROM unnest($1, $2, $3, $4, $5, $6) x(p, g, k, r, f, a)
     ON CONFLICT (person, grant_id, kind, record) DO UPDATE
     SET fields = excluded.fields, changed_at = excluded.changed_at WHERE l.fields <> excluded.fields";
 const PEOPLE: &str = "SELECT DISTINCT person FROM allod.held WHERE node = $1 AND person > $2 ORDER BY person LIMIT $3";
@@ -305,6 +305,15 @@ async fn make_equal(tx: &Transaction<'_>, node: &str, people: &[Person]) -> Resu
         (&are_cut, Type::BOOL_ARRAY),
     ];
     execute(tx, PUT_LOANS, &held).await?;
-    execute(tx, PUT_RECORDS, &[texts(&owners), texts(&under), texts(&kinds), texts(&names), texts(&fields)]).await?;
+    let dates = column(&records, |row| row.2.as_of);
+    let lent: [(&(dyn ToSql + Sync), Type); 6] = [
+        texts(&owners),
+        texts(&under),
+        texts(&kinds),
+        texts(&names),
+        texts(&fields),
+        (&dates, Type::TIMESTAMPTZ_ARRAY),
+    ];
+    execute(tx, PUT_RECORDS, &lent).await?;
     Ok(())
 }

@@ -39,6 +39,8 @@ pub(super) struct Record {
     pub(super) id: String,
     /// A JSON object.
     pub(super) fields: String,
+    /// When its values were lent, if they do not follow changes.
+    pub(super) as_of: Option<SystemTime>,
 }
 
 impl Person {
@@ -73,7 +75,7 @@ impl From<PersonView> for Person {
             let records = loan.records.into_iter().map(|(path, fields)| {
                 let fields = fields.into_iter().map(|(name, value)| (name.into(), without_nul(to_json(&value))));
                 let fields = Json::Object(fields.collect()).to_string();
-                Record { kind: path.kind.into(), id: text(path.id.to_string()), fields }
+                Record { kind: path.kind.into(), id: text(path.id.to_string()), fields, as_of: loan.as_of.map(time) }
             });
             Loan {
                 grant: loan.grant,

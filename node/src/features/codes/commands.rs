@@ -11,6 +11,7 @@ use crate::{
     cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::{ANSWER_DEADLINE, Body, Url},
     features::pairing::{commands::RequestArgs, pictures::Pictures},
+    features::review::{commands::say_what_is_off, routes::ReviewJson},
     messages::Facts,
 };
 
@@ -43,6 +44,11 @@ enum Action {
 }
 
 pub async fn code(session: &Session, args: CodeArgs) -> Done {
+    run(session, args).await?;
+    say_what_is_off(session, |off| ReviewJson { codes: off.codes, ..ReviewJson::default() }).await
+}
+
+async fn run(session: &Session, args: CodeArgs) -> Done {
     let (screen, url) = (&session.screen, Url::new("/v1/codes"));
     let answer = match &args.action {
         Some(Action::Add { request, front }) => {

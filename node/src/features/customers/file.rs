@@ -49,7 +49,11 @@ impl Sheet {
         let locale = &self.locale;
         let word = |yes: bool| locale.text(if yes { "page-yes" } else { "page-no" }, []);
         let lends = one.lent.iter().map(|loan| {
-            format!("{} ({})", labels(locale, &loan.selectors).join(", "), purpose_name(locale, &loan.purpose))
+            let mut purpose = purpose_name(locale, &loan.purpose);
+            if let Some(day) = loan.as_of.as_ref().and_then(time).and_then(|at| locale.local_date(at)) {
+                purpose = format!("{purpose}, {} {day}", locale.text("customers-file-as-of", []));
+            }
+            format!("{} ({purpose})", labels(locale, &loan.selectors).join(", "))
         });
         let cells = [
             one.who.name.clone(),

@@ -8,6 +8,7 @@ use super::routes::{AddedKeyJson, AddedSystemJson, KeyJson, SystemJson};
 use crate::{
     cli::{Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
+    features::review::{commands::say_what_is_off, routes::ReviewJson},
     messages::Facts,
 };
 
@@ -40,7 +41,10 @@ enum KeyAction {
 pub async fn keys(session: &Session, args: KeysArgs) -> Done {
     let (screen, url) = (&session.screen, Url::new("/v1/keys"));
     match args.action {
-        None => Pages::whole(session, url, &args.page).show(key_row, "keys-none").await,
+        None => {
+            Pages::whole(session, url, &args.page).show(key_row, "keys-none").await?;
+            say_what_is_off(session, |off| ReviewJson { keys: off.keys, ..ReviewJson::default() }).await
+        }
         Some(KeyAction::Add { name, scope, system, until }) => {
             let until = forms::end(session, until.as_deref())?;
             let request = json!({ "name": name, "scopes": scope, "system": system, "until": until });

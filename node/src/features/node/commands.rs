@@ -315,9 +315,9 @@ fn say_check(screen: &Screen, check: &CheckJson) -> Done {
         None => (forms::text(&check.detail), forms::text(&check.r#try)),
     };
     let facts = Facts::none().text("name", screen.term("check", &check.name)).text("detail", detail);
-    let passed = if check.is_gap() { "check-absent" } else { "check-ok" };
+    let passed = if check.is_gap() || check.needs_action() { "check-absent" } else { "check-ok" };
     screen.say(if holds { passed } else { "check-not-ok" }, &facts)?;
-    if !holds && !attempt.is_empty() {
+    if check.needs_action() && !attempt.is_empty() {
         screen.print(&format!("    {}{attempt}", screen.word("label-try")))?;
     }
     Ok(())

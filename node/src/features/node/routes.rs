@@ -385,6 +385,11 @@ impl CheckJson {
     pub fn is_gap(&self) -> bool {
         self.id.starts_with("doctor-gap-")
     }
+
+    /// Whether there is something to do. A home that was set up today passes without a backup, but needs one.
+    pub fn needs_action(&self) -> bool {
+        !self.ok || self.id == "doctor-backup-none"
+    }
 }
 
 impl From<Check> for CheckJson {
