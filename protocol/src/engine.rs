@@ -216,8 +216,8 @@ impl Engine {
     ) -> Result<(Self, Step), StoreFault> {
         let dialler = Dialler::of(settings.kind, now.running);
         let live = Live {
+            sessions: Sessions::new(settings.kind),
             settings,
-            sessions: Sessions::default(),
             dialler,
             keeper: Keeper::new(now.running),
             pairings: Pairings::default(),

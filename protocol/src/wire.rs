@@ -14,5 +14,6 @@ pub mod notice;
 pub mod offer;
 pub mod pair;
 pub mod post;
+pub mod recall;
 pub mod session;
 pub mod statement;

@@ -2,12 +2,14 @@
 
 import base64
 
-from codec import SYNC, U64, Struct, decode, encode, is_market
+from codec import BODIES, OPEN, SYNC, U64, Many, Struct, decode, encode, is_market, raw
 from pairing import read_invitation
-from primitives import Refused, derive, hmac, sha256, verify_key
+from primitives import Refused, derive, hmac, sha256, verifies, verify_key
 from sealing import aad, sealed_with, u64, unseal
 
 KEPT = Struct(at=U64, sync=SYNC)
+LOANS = Many(Struct(at=U64, revoked=BODIES[10]))
+RECALL = Struct(loans=LOANS, signature=OPEN)
 POST_OF_KEPT = b"\1\0\6"
 
 
@@ -48,6 +50,16 @@ def open_kept(post, key, bound_to):
     return kept
 
 
+def open_recall(post, key, bound_to, lender):
+    recall = decode(RECALL, unseal(key, "allod/kept/1", bound_to, post[19:], "steps"), 16_000)
+    revoked = [loan["revoked"] for loan in recall["loans"]]
+    if not verifies(lender, b"allod/recall/1", bound_to + encode(LOANS, recall["loans"])[2:], raw(recall["signature"])):
+        raise Refused("dropped")
+    if len({one["grant"] for one in revoked}) < len(revoked) or not all(1 <= len(one["selectors"]) <= 256 for one in revoked):
+        raise Refused("dropped")
+    return recall
+
+
 def protocol_reach(check, file, _):
     box, kept, un = file["box"], file["kept"], bytes.fromhex
     seed = derive(un(box["signing_seed"]), b"allod/box-seed/1")
@@ -68,3 +80,11 @@ def protocol_reach(check, file, _):
     check.same("opened", encode(KEPT, open_kept(un(kept["post"]), key, bound_to)), plain.hex())
     for case in file["refused"]:
         check.refused(case["name"], "dropped", open_kept, un(case["post"]), key, bound_to)
+    recall, lender = file["recall"], verify_key(un(box["signing_seed"]))
+    bound_to = aad(b"recall", un(kept["tag"]), b"\1", un(kept["writers_log"]), un(kept["readers_log"]))
+    plain = encode(RECALL, recall["content"])
+    sealed = sealed_with(sha256(b"vector dice recall"), key, "allod/kept/1", bound_to, plain, "steps")
+    check.same("recall", POST_OF_KEPT + hmac(seed, b"allod/recall-slot/1")[:16] + sealed, recall["post"])
+    check.same("opened recall", encode(RECALL, open_recall(un(recall["post"]), key, bound_to, lender)), plain.hex())
+    for case in recall["refused"]:
+        check.refused(case["name"], "dropped", open_recall, un(case["post"]), key, bound_to, lender)

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_protocol::model::limits::QUOTES_PER_SELLER_MAX;
+use allod_protocol::model::limits::{KEPT_SMALL_BYTES, QUOTES_PER_SELLER_MAX};
 
 /// A bound that a refusal names, and that `GET /v1/market` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,9 +84,10 @@ pub const SHARES: u64 = 8;
 pub const WEIGHT_MIN_BYTES: usize = 512;
 /// A frame below this size holds no message of a session, since those are padded.
 pub const SHORT_FRAME_BYTES: usize = 4_096;
-/// A kept message may be this much larger than the room that its slot was given, since it may be a taking back. The
-/// first one in a box may have this size even if the market is full.
-pub const KEPT_GRACE_BYTES: usize = 32 * 1_024;
+/// A kept message may be this much larger than the room that its slot was given, since it may be a taking back.
+pub const KEPT_GRACE_BYTES: usize = KEPT_SMALL_BYTES;
+/// The kept messages of that size that a box takes even if the market is full: a peer's news, and its recall.
+pub const RESERVED_SLOTS: u64 = 2;
 /// The items in the answer to one read.
 pub const ITEMS_AN_ANSWER: usize = 256;
 /// The reads of one address that the database's thread has before it. Further ones wait their turn.

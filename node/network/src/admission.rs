@@ -17,8 +17,8 @@ use libp2p::{
     Multiaddr, PeerId,
     core::{Endpoint, transport::PortUse},
     swarm::{
-        ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler, THandlerInEvent, THandlerOutEvent,
-        ToSwarm, dummy,
+        CloseConnection, ConnectionDenied, ConnectionId, FromSwarm, NetworkBehaviour, THandler, THandlerInEvent,
+        THandlerOutEvent, ToSwarm, dummy,
     },
 };
 
@@ -131,12 +131,22 @@ pub(super) struct Admission {
     pending_in: HashSet<ConnectionId>,
     pending_out: HashSet<ConnectionId>,
     peers: HashMap<PeerId, PeerConnections>,
+    /// Connections that gave up their seats, and that the swarm has yet to close.
+    evicted: Vec<(PeerId, ConnectionId)>,
 }
 
 impl Admission {
     pub(super) fn new(seats: Seats, rates: RateLimits) -> Self {
         let none = HashSet::new;
-        Self { is_open: true, seats, rates, pending_in: none(), pending_out: none(), peers: HashMap::new() }
+        Self {
+            is_open: true,
+            seats,
+            rates,
+            pending_in: none(),
+            pending_out: none(),
+            peers: HashMap::new(),
+            evicted: Vec::new(),
+        }
     }
 
     /// Stops counting a connected peer as a stranger, until its last connection ends.
@@ -161,11 +171,28 @@ impl Admission {
         self.peers.values().filter(|peer| !peer.protected).map(of).sum()
     }
 
-    fn seat(&self, peer: &PeerId, opener: Opener, subnet: Option<Subnet>) -> Result<(), Full> {
+    fn connections(&self) -> usize {
+        self.peers.values().map(|peer| peer.connections.len()).sum()
+    }
+
+    /// Frees the seat of some peer's second connection. Sessions bound the number of peers, but each could take three.
+    fn evict_spare(&mut self) {
+        if let Some((id, peer)) = self.peers.iter_mut().find(|(_, peer)| peer.connections.len() > 1)
+            && let Some(newest) = peer.connections.keys().max().copied()
+        {
+            peer.connections.remove(&newest);
+            self.evicted.push((*id, newest));
+        }
+    }
+
+    fn seat(&mut self, peer: &PeerId, opener: Opener, subnet: Option<Subnet>) -> Result<(), Full> {
+        if !self.peers.contains_key(peer) && self.connections() >= self.seats.all {
+            self.evict_spare();
+        }
         let known = self.peers.get(peer);
         let free = |taken: usize, seats: usize, full: Full| if taken < seats { Ok(()) } else { Err(full) };
         free(known.map_or(0, |peer| peer.connections.len()), self.seats.per_peer, Full::PerPeer)?;
-        free(self.peers.values().map(|peer| peer.connections.len()).sum(), self.seats.all, Full::All)?;
+        free(self.connections(), self.seats.all, Full::All)?;
         if known.is_some_and(|peer| peer.protected) {
             return Ok(());
         }
@@ -276,7 +303,9 @@ impl NetworkBehaviour for Admission {
     }
 
     fn poll(&mut self, _: &mut Context<'_>) -> Poll<ToSwarm<Self::ToSwarm, THandlerInEvent<Self>>> {
-        Poll::Pending
+        self.evicted.pop().map_or(Poll::Pending, |(peer_id, id)| {
+            Poll::Ready(ToSwarm::CloseConnection { peer_id, connection: CloseConnection::One(id) })
+        })
     }
 }
 

@@ -17,17 +17,19 @@ use crate::{
         outgoing::{self, Budget},
     },
     model::{
+        codec,
         id::{OutboundId, RelationshipId},
-        limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES},
+        limits::{CLOCK_AHEAD_MAX, KEPT_AHEAD_MAX, KEPT_AHEAD_MAX_BYTES, KEPT_MAX_BYTES, KEPT_SMALL_BYTES},
     },
     peer::{
+        boxes::{recall_slot, slot},
         capabilities,
         case::Case,
         incarnation, log,
         postings::{Owed, Postings},
         relationship::Relationship,
     },
-    sharing::{delivery, grant::Grant, usage},
+    sharing::{delivery, grant::Grant, holding, revocation, usage},
     step::{
         command::{Direction, Hindrance, PeerState},
         effect::{Effect, Errand},
@@ -39,6 +41,7 @@ use crate::{
         extras::Extras,
         header::{Hash, WireEntry},
         kept::{Binding, Kept},
+        recall::{Recall, Recalled},
     },
 };
 
@@ -103,14 +106,18 @@ impl Live {
         let entries = outgoing::entries(tx, &relationship, first, budget)?;
         let mut given = Grant::open_with(tx, id)?;
         given.retain(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
-        let (mut is_whole, mut has_head) = (first + entries.len() as u64 == own.next, true);
+        let has_all = first + entries.len() as u64 == own.next;
+        let (mut is_whole, mut has_head) = (has_all, true);
         for grant in &given {
             is_whole &= !delivery::is_due(tx, grant)?;
             // A head would let the peer go on reading what was removed.
             has_head &= !relationship.gets_values() || !delivery::has_due_removal(tx, grant)?;
         }
         given.retain(|grant| has_head && relationship.state == PeerState::Paired && grant.lease().is_some());
-        let (digest, lease) = (digest(&relationship, &entries, has_head), given.iter().filter_map(Grant::lease).min());
+        // A revocation that has no room in the post still makes it due, so that its recall leaves.
+        let left_out = if has_all { Vec::new() } else { revocation::unacknowledged(tx, &relationship)? };
+        let (digest, lease) =
+            (digest(&relationship, &entries, has_head, &left_out), given.iter().filter_map(Grant::lease).min());
         let due_in = row.due_in(tx.wall(), (own.acknowledged + 1 < own.next).then_some(digest), lease);
         if due_in != Some(Duration::ZERO) {
             let has_uses =
@@ -168,12 +175,36 @@ impl Live {
         let (own, their) = (log::own(tx, relationship)?, log::theirs(tx, relationship)?);
         let (tag, writer) = (relationship.tag, relationship.side.role());
         let binding = Binding { tag, writer, writers_log: own.log, readers_log: their.log };
-        let slot = crate::peer::boxes::slot(&relationship.box_seed());
-        let (outbound_id, post) = (self.outbound_id(), kept.seal(key, &binding, slot, &mut *tx.rng));
+        let post = kept.seal(key, &binding, slot(&relationship.box_seed()), &mut *tx.rng);
+        // A full market refuses a large post, and a post that leaves entries out is large too.
+        if post.len() > KEPT_SMALL_BYTES {
+            self.recall(tx, relationship, key, &binding)?;
+        }
+        let outbound_id = self.outbound_id();
         let flight =
             Flight { peer: relationship.id, digest, at: kept.at, acknowledges: their.last, size_bytes: post.len() };
         self.keeper.posting(outbound_id, flight, failures, tx.now.running);
         tx.effect(Effect::Market(Errand::Keep { outbound_id, boxes: relationship.boxes.shared().collect(), post }));
+        Ok(())
+    }
+
+    /// Posts the revocations that the peer has not acknowledged. The market's answer is ignored, since each repetition
+    /// of the large post repeats the recall.
+    fn recall(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relationship: &Relationship,
+        key: &SecretKey,
+        binding: &Binding,
+    ) -> Result<(), StoreFault> {
+        let loans = revocation::unacknowledged(tx, relationship)?;
+        if loans.is_empty() {
+            return Ok(());
+        }
+        let recall = Recall::new(loans, binding, |bytes| relationship.sign(tx, Recall::SIGNED_AS, bytes));
+        let post = recall.seal(key, binding, recall_slot(&relationship.box_seed()), &mut *tx.rng);
+        let (outbound_id, boxes) = (self.outbound_id(), relationship.boxes.shared().collect());
+        tx.effect(Effect::Market(Errand::Keep { outbound_id, boxes, post }));
         Ok(())
     }
 
@@ -202,7 +233,13 @@ impl Live {
     /// Takes a post that lay in a peer's box. Anybody may have put it there, so one that does not open is dropped.
     pub(super) fn collected(&mut self, tx: &mut Tx<'_>, id: RelationshipId, post: &[u8]) -> Result<(), StepError> {
         let Some(mut relationship) = Relationship::find(tx, id)? else { return Ok(()) };
-        let Some((generation, Kept { at, sync })) = opened(tx, &relationship, post)? else { return Ok(()) };
+        let binding = incoming_binding(tx, &relationship)?;
+        let open = |(generation, key)| Some((generation, Kept::open(post, &key, &binding)?));
+        let Some((generation, Kept { at, sync })) = relationship.forward_keys().find_map(open) else {
+            let open = |(_, key)| Recall::open(post, &key, &binding, &relationship.their_key());
+            let Some(recall) = relationship.forward_keys().find_map(open) else { return Ok(()) };
+            return Ok(recall.loans.iter().try_for_each(|loan| holding::recalled(tx, &relationship, loan))?);
+        };
         let is_fresh = Postings::of(tx, id)?.heard_at < at && at <= tx.wall().after(CLOCK_AHEAD_MAX);
         let (has_entries, have) = (!sync.entries.is_empty(), sync.have.first().map(|have| have.sequence));
         let before = (log::own(tx, &relationship)?.acknowledged, log::theirs(tx, &relationship)?.next);
@@ -250,12 +287,11 @@ fn key_to_post(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<SecretKey>, Sto
     Ok(peer.forward_keys().find(|(generation, _)| *generation == peer.speaks).map(|(_, key)| key))
 }
 
-/// Opens a post, and returns it with the generation of its key. A restored home has a new log, so it opens none of
-/// those that could revive what has ended since its backup.
-fn opened(tx: &Tx<'_>, peer: &Relationship, post: &[u8]) -> Result<Option<(u32, Kept)>, StoreFault> {
+/// What this peer's posts are bound to. A restored home has a new log, so it opens none of those that could revive what
+/// has ended since its backup.
+fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> Result<Binding, StoreFault> {
     let (writers_log, readers_log) = (log::theirs(tx, peer)?.log, log::own(tx, peer)?.log);
-    let binding = Binding { tag: peer.tag, writer: peer.side.role().other(), writers_log, readers_log };
-    Ok(peer.forward_keys().find_map(|(generation, key)| Some((generation, Kept::open(post, &key, &binding)?))))
+    Ok(Binding { tag: peer.tag, writer: peer.side.role().other(), writers_log, readers_log })
 }
 
 /// Whether so little waits for the peer that more may be cut, and a revocation still fits behind it.
@@ -273,9 +309,11 @@ fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault
 }
 
 /// What tells one post from another, apart from its time and its `have`.
-fn digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool) -> Hash {
+fn digest(relationship: &Relationship, entries: &[WireEntry], has_head: bool, left_out: &[Recalled]) -> Hash {
+    let mut recalled = Vec::new();
+    left_out.iter().for_each(|loan| codec::append(loan, &mut recalled));
     let names: Vec<u8> = relationship.boxes.shared().flat_map(|(_, name)| name.0).collect();
-    let mut parts: Vec<&[u8]> = vec![&names, if has_head { b"1" } else { b"0" }];
+    let mut parts: Vec<&[u8]> = vec![&names, &recalled, if has_head { b"1" } else { b"0" }];
     for entry in entries {
         parts.extend([entry.signature.as_slice(), if entry.payload.is_empty() { b"0" } else { b"1" }]);
     }

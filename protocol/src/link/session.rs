@@ -115,6 +115,9 @@ pub struct Sessions {
     stirred: Vec<SessionRef>,
     /// The sessions that were dropped since the last [`Self::take_ended`].
     ended: Vec<EndedSession>,
+    /// Whether a full node evicts a session rather than refuse a peer. A company does, since anybody can become its
+    /// customer and keep a session busy. It dismisses idle customers, so honest ones don't evict each other for long.
+    admits_all: bool,
 }
 
 impl Sessions {

@@ -211,6 +211,10 @@ pub const MARKET_URL_MAX_BYTES: usize = 100;
 pub const POST_MAX_BYTES: usize = MESSAGE_MAX_BYTES + 8 * 1_024;
 /// The entries of one kept message. It has room for all that is cut ahead, the largest cut after that, and an end.
 pub(crate) const KEPT_MAX_BYTES: usize = 768 * 1024;
+/// The largest post that a full market still keeps in a box.
+pub const KEPT_SMALL_BYTES: usize = 32 * 1024;
+/// The plaintext of a recall, about 500 loans of an address. Its padding makes it 16 KiB, so its post is a small one.
+pub const RECALL_MAX_BYTES: usize = 16_000;
 /// Nothing more is cut for a peer that is away once so many entries wait for it.
 pub const KEPT_AHEAD_MAX: u64 = 64;
 /// Or once they have this size.

@@ -98,6 +98,12 @@ pub fn slot(seed: &SecretKey) -> [u8; 16] {
     hmac16(seed, &[b"allod/kept-slot/1"])
 }
 
+/// The slot of our recalls, so that neither they nor our kept messages replace the other.
+#[must_use]
+pub fn recall_slot(seed: &SecretKey) -> [u8; 16] {
+    hmac16(seed, &[b"allod/recall-slot/1"])
+}
+
 pub(crate) fn addresses(seed: &SecretKey, markets: &[MarketAccess]) -> Vec<BoxAddress> {
     let address = |at: &MarketAccess| BoxAddress { market: at.url.clone(), name: BoxSecret::at(seed, &at.url).name() };
     markets.iter().map(address).collect()

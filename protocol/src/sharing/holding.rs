@@ -37,7 +37,10 @@ use crate::{
         table::Key,
         tx::{Misbehaviour, StepError, Tx},
     },
-    wire::body::{Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
+    wire::{
+        body::{Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
+        recall::Recalled,
+    },
 };
 
 /// The keys of one selector that cost nothing: the present one and the next.
@@ -240,17 +243,38 @@ pub fn revoked(
     if !selectors.is_empty() && incarnation::is_resumed(tx, relationship)? {
         Job::purge_again(tx, relationship.id, grant.id, selectors)?;
     }
+    Ok(end_selectors(tx, relationship, grant, &places, at)?)
+}
+
+/// Applies a revocation that came ahead of its entry. That entry then changes nothing, and neither does a replay.
+pub(crate) fn recalled(tx: &mut Tx<'_>, relationship: &Relationship, loan: &Recalled) -> Result<(), StoreFault> {
+    let Some(mut grant) = Grant::find_as(tx, relationship.id, loan.revoked.grant, Direction::Held)? else {
+        return Ok(());
+    };
+    let mut places = grant.live_selectors();
+    places.retain(|place| loan.revoked.selectors.contains(place));
+    let at = loan.at.min(tx.wall());
+    end_selectors(tx, relationship, &mut grant, &places, at)
+}
+
+fn end_selectors(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    places: &[u16],
+    at: Timestamp,
+) -> Result<(), StoreFault> {
     if places.is_empty() {
         return Ok(());
     }
-    drop_selectors(tx, relationship, grant, &places, at, Announce::Tell)?;
-    tell_feed(tx, grant, Deed::TookBack, &places)?;
+    drop_selectors(tx, relationship, grant, places, at, Announce::Tell)?;
+    tell_feed(tx, grant, Deed::TookBack, places)?;
     if grant.live_selectors().is_empty() {
         grant.ended = Some(Ended::Revoked { at });
         forget_end(tx, grant);
     }
     grant.save(tx);
-    grant_history::of_selectors(tx, relationship, "revoked", grant, &indices(&places), at);
+    grant_history::of_selectors(tx, relationship, "revoked", grant, &indices(places), at);
     Ok(())
 }
 

@@ -1,5 +1,7 @@
 //! The lender's side of a grant's end: revokes it, or closes it when it expires.
 
+use std::cmp::Reverse;
+
 use crate::{
     model::{id::RelationshipId, path::Selector, time::Timestamp},
     peer::{case::Case, log, relationship::Relationship},
@@ -18,6 +20,7 @@ use crate::{
     wire::{
         body::{Cells, Granted, KeysChanged, Revoked},
         kind::EntryKind,
+        recall::Recalled,
     },
 };
 
@@ -111,6 +114,19 @@ fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
         Job::DropDue { grant: grant.id }.start(tx);
     }
     Ok(())
+}
+
+/// The revocations of which this peer may still hold a copy and has not heard, newest first.
+pub(crate) fn unacknowledged(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<Recalled>, StoreFault> {
+    let (own, mut loans) = (log::own(tx, relationship)?, Vec::new());
+    for grant in Grant::with(tx, relationship.id)?.iter().filter(|grant| grant.is_untold(&own, tx.wall())) {
+        let taken_back = grant.awaited().into_iter().filter_map(|place| Some((place, grant.lent(place)?.taken_back?)));
+        let (selectors, times): (Vec<u16>, Vec<Timestamp>) = taken_back.unzip();
+        loans
+            .extend(times.into_iter().max().map(|at| Recalled { at, revoked: Revoked { grant: grant.id, selectors } }));
+    }
+    loans.sort_by_key(|loan| Reverse(loan.at));
+    Ok(loans)
 }
 
 /// Lists the active grants to this peer that overlap these selectors, as pairs of grant id and selector.

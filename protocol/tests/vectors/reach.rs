@@ -7,13 +7,15 @@ use allod_crypto::{
 use allod_protocol::{
     model::{
         address::dial_address,
-        id::LogId,
+        id::{GrantId, LogId},
+        limits::KEPT_SMALL_BYTES,
         market::{BoxSecret, MarketUrl},
     },
     peer::{boxes, pairing::invitation::read_invitation},
     wire::{
-        body::Acknowledged,
+        body::{Acknowledged, Revoked},
         kept::{Binding, Kept},
+        recall::{Recall, Recalled},
         session::Sync,
     },
 };
@@ -47,6 +49,32 @@ fn texts() -> Vec<Value> {
     cases.into_iter().map(case).collect()
 }
 
+/// A recall, and those that its reader drops.
+fn recalls(binding: &Binding, slot: [u8; 16]) -> Value {
+    let [lender, other] = ["signing", "other signing"].map(|name| SigningIdentity::from_bytes(&bytes32(name)));
+    let loan = |name: &str, selectors: &[u16]| Recalled {
+        at: at(1_795_000_000_000),
+        revoked: Revoked { grant: GrantId::from_bytes(bytes16(name)), selectors: selectors.to_vec() },
+    };
+    let signed = |loans, by: &SigningIdentity| Recall::new(loans, binding, |bytes| by.sign(Recall::SIGNED_AS, bytes));
+    let seal = |recall: &Recall| recall.seal(&key("forward"), binding, slot, &mut TestRng::named("recall"));
+    let open = |post: &[u8]| Recall::open(post, &key("forward"), binding, &lender.public());
+    let recall = signed(vec![loan("one", &[0, 2]), loan("two", &[1])], &lender);
+    assert_eq!(open(&seal(&recall)).as_ref(), Some(&recall));
+    let longest = seal(&signed((0..3_000).map(|number| loan(&number.to_string(), &[0])).collect(), &lender));
+    assert!(longest.len() <= KEPT_SMALL_BYTES && open(&longest).unwrap().loans.len() > 500);
+    let refused = [
+        ("signed by somebody else", signed(recall.loans.clone(), &other)),
+        ("without a selector", signed(vec![loan("one", &[])], &lender)),
+        ("with one grant twice", signed(vec![loan("one", &[0]), loan("one", &[1])], &lender)),
+    ];
+    let refused = refused.map(|(name, recall)| {
+        assert_eq!(open(&seal(&recall)), None, "{name}");
+        json!({ "name": name, "post": hex(&seal(&recall)) })
+    });
+    json!({ "content": shown(&recall), "post": hex(&seal(&recall)), "refused": refused })
+}
+
 #[test]
 fn boxes_and_kept_messages_keep_to_their_vectors() {
     let (seed, market) = (boxes::seed(&bytes32("signing")), MarketUrl::parse("market.example").unwrap());
@@ -77,7 +105,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
         "reach.json",
         "A relationship's box, invitations and a code with boxes, and a kept message of the inviter. In the texts, the \
          address is 192.168.1.2, TCP port 4001, and a box's name is the id named like its market. The seals draw the \
-         dice `kept`.",
+         dice `kept`. The recall is signed with the box's signing seed, and its seals draw the dice `recall`.",
         json!({
             "box": {
                 "signing_seed": hex(&bytes32("signing")), "market": market, "secret": hex(secret.expose()),
@@ -89,6 +117,7 @@ fn boxes_and_kept_messages_keep_to_their_vectors() {
                 "readers_log": shown(&readers_log), "content": shown(&with(1)), "post": hex(&post),
             },
             "refused": refused,
+            "recall": recalls(&binding, boxes::recall_slot(&seed)),
         }),
     );
 }

@@ -28,6 +28,7 @@ use allod_protocol::{
         kept::{Binding, Kept},
         pair::{PairAnswer, PairRequest},
         post::Post,
+        recall::Recall,
         session::{Resumption, SessionAnswer, SessionRequest, Sync},
     },
 };
@@ -152,9 +153,10 @@ pub fn hint(bytes: &[u8]) {
     }
 }
 
-/// A kept message: its plaintext, and a post that anybody may have put into a box.
+/// A kept message or a recall: its plaintext, and a post that anybody may have put into a box.
 pub fn kept(bytes: &[u8]) {
     coded::<Kept>(bytes);
+    coded::<Recall>(bytes);
     let log = LogId::from_bytes([2; 16]);
     let binding = Binding { tag: [1; 32], writer: allod_crypto::Role::Inviter, writers_log: log, readers_log: log };
     assert!(Kept::open(bytes, &allod_crypto::SecretKey::from_bytes([3; 32]), &binding).is_none(), "a forgery opens");

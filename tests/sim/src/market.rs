@@ -34,6 +34,8 @@ pub struct Temper {
     pub lies: u32,
     /// They lose their disks.
     pub forgets: u32,
+    /// They are full, and take it only if it is small.
+    pub full: u32,
     /// They connect a caller, and fail all its requests.
     pub stonewalls: bool,
 }
@@ -46,6 +48,7 @@ impl Temper {
         delays: 100_000,
         lies: 0,
         forgets: 10_000,
+        full: 500_000,
         stonewalls: false,
     };
     pub const LYING: Self = Self { drops: 100_000, lies: 500_000, ..Self::FLAKY };

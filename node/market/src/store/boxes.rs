@@ -21,7 +21,7 @@ use super::ledger::{Ledger, millis, registered};
 use crate::{
     limits::{
         BOX_BYTES, CHOICE_LIFE, ITEMS_AN_ANSWER, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE, QUOTES_A_BOX, QUOTES_A_WISH,
-        SHORT_FRAME_BYTES, SLOTS_A_BOX, WEIGHT_MIN_BYTES,
+        RESERVED_SLOTS, SHORT_FRAME_BYTES, SLOTS_A_BOX, WEIGHT_MIN_BYTES,
     },
     notice::claim,
     quota::{Address, locked},
@@ -119,7 +119,7 @@ impl Ledger {
             // A replacement may be a taking back. It keeps the weight that had room, so it can't grow step by step.
             (Err(Refusal::Limit(_)), Some((.., had))) if weight <= had + KEPT_GRACE_BYTES as i64 => had,
             (Err(Refusal::Limit(_)), None)
-                if kind == KEPT && weight <= KEPT_GRACE_BYTES as i64 && !self.keeps_any(to)? =>
+                if kind == KEPT && weight <= KEPT_GRACE_BYTES as i64 && self.has_reserved_slot(to)? =>
             {
                 WEIGHT_MIN_BYTES as i64
             }
@@ -141,20 +141,35 @@ impl Ledger {
         let is_spent = self.reads.check(by, 0, self.now()).is_err();
         let (mut mail, mut room) =
             (Mail::default(), Room { bytes: ANSWER_BODIES_BYTES, items: ITEMS_AN_ANSWER, is_spent });
+        let mut waiting = Vec::new();
         for (name, after) in boxes {
-            if !self.touch(*name)? {
+            if self.touch(*name)? {
+                let cursor = self.positions(after)?.unwrap_or([0, 0]);
+                self.frames.acknowledge(*name, cursor[1]);
+                waiting.push((self.unread_weight(*name, cursor[0])?, *name, cursor));
+            } else {
                 mail.missing.push(HEXLOWER.encode(&name.0));
-            } else if room.is_left() {
-                mail.boxes.extend(self.read_box(*name, after, &mut room)?);
+            }
+        }
+        // The emptiest boxes come first, or a flood at one would fill every answer.
+        waiting.sort_by_key(|(weight, ..)| *weight);
+        for (weight, name, cursor) in waiting {
+            if weight > 0 && room.is_left() {
+                mail.boxes.extend(self.read_box(name, cursor, &mut room)?);
             }
         }
         self.count_read(by, mail.boxes.iter().flat_map(|page| &page.items), 0);
         Ok(mail)
     }
 
-    fn read_box(&mut self, name: BoxName, after: &str, room: &mut Room) -> Answer<Option<BoxPage>> {
-        let ([mut stored_seq, mut frame_seq], now) = (self.positions(after)?.unwrap_or([0, 0]), self.now());
-        self.frames.acknowledge(name, frame_seq);
+    fn unread_weight(&self, name: BoxName, stored_seq: i64) -> Answer<u64> {
+        let stored = "SELECT ifnull(sum(weight), 0) FROM messages WHERE box = ? AND seq > ? AND until > ?";
+        let frames = self.frames.of(name, self.now()).map(|frame| frame.body.len().max(WEIGHT_MIN_BYTES) as u64);
+        Ok(self.number(stored, params![name.0, stored_seq, millis(self.now())])? + frames.sum::<u64>())
+    }
+
+    fn read_box(&mut self, name: BoxName, cursor: [i64; 2], room: &mut Room) -> Answer<Option<BoxPage>> {
+        let ([mut stored_seq, mut frame_seq], now) = (cursor, self.now());
         let stored = "SELECT seq, id FROM messages WHERE box = ? AND seq > ? AND until > ? ORDER BY seq";
         let stored = format!("{stored} LIMIT {ITEMS_AN_ANSWER}");
         let stored: Vec<(i64, [u8; 16])> = self.rows(&stored, params![name.0, stored_seq, millis(now)])?;
@@ -187,9 +202,9 @@ impl Ledger {
         self.value::<i64>("SELECT read_day FROM boxes WHERE name = ?", [name.0])?.map(drop).ok_or(NO_BOX)
     }
 
-    fn keeps_any(&self, name: BoxName) -> Answer<bool> {
+    fn has_reserved_slot(&self, name: BoxName) -> Answer<bool> {
         let kept = "SELECT count(*) FROM messages WHERE box = ? AND kind = ? AND until > ?";
-        Ok(self.number(kept, params![name.0, KEPT, millis(self.now())])? > 0)
+        Ok(self.number(kept, params![name.0, KEPT, millis(self.now())])? < RESERVED_SLOTS)
     }
 
     /// The answer is the same whether the wish is open or closed.

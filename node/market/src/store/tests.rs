@@ -124,3 +124,16 @@ fn a_replacement_that_came_after_it_expired_still_ends_the_old_offer() {
     ledger.sweep().unwrap();
     assert_eq!(take(&mut ledger, "two", offer_for(365 * DAY, "volt.example", "A", 0)), Err(Refusal::Over));
 }
+
+#[test]
+fn a_flooded_box_is_read_after_the_others() {
+    let (_, mut ledger, _home) = ledger();
+    let counter = BoxName([77; 16]);
+    ledger.open_box(counter, ONE).unwrap();
+    for sender in 2..5 {
+        ledger.post_frame(counter, Address::V4(sender), None, ([0; 16], vec![0; 1 << 20])).unwrap();
+    }
+    post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
+    let mail = ledger.read(&[(counter, String::new()), (BOX, String::new())], ONE).unwrap();
+    assert_eq!(mail.boxes[0].name, HEXLOWER.encode(&BOX.0));
+}

@@ -196,15 +196,16 @@ async fn a_full_market_keeps_what_it_has_and_still_takes_what_ends_something() {
 }
 
 #[tokio::test]
-async fn a_full_market_takes_the_first_small_kept_message_of_each_box() {
+async fn a_full_market_takes_two_small_kept_messages_for_each_box() {
     let (_, mut market, mine) = with_a_box().await;
     market.stop().await;
     market.config.size_max_bytes = 1;
     market.start().await;
     assert_eq!(market.post(&mine, &kept(1, &vec![0; 40_000]), HOME).await, refused("size_bytes"));
     market.post(&mine, &kept(1, b"taken back"), HOME).await.unwrap();
-    assert_eq!(market.post(&mine, &kept(2, b"more"), HOME).await, refused("size_bytes"));
-    assert_eq!(market.read(&mine, "").await.0, [kept(1, b"taken back")]);
+    market.post(&mine, &kept(2, b"a recall"), HOME).await.unwrap();
+    assert_eq!(market.post(&mine, &kept(3, b"more"), HOME).await, refused("size_bytes"));
+    assert_eq!(market.read(&mine, "").await.0, [kept(1, b"taken back"), kept(2, b"a recall")]);
 }
 
 #[tokio::test]

@@ -239,3 +239,18 @@ async fn an_idle_stranger_is_closed_and_a_proven_peer_is_not() {
     node.answer(exchange, vec![2]).await;
     assert_eq!(peers[0].result(outbound_id).await, Ok(vec![2]));
 }
+
+#[tokio::test]
+async fn a_second_connection_of_one_peer_gives_way_to_the_first_of_another() {
+    let config = NetworkConfig { listen: vec![TCP.to_owned()], ..NetworkConfig::default() };
+    let mut node = Node::seated(config, Seats { all: 2, ..Seats::default() }).await;
+    let mut greedy = Raw::connected(&node.addresses[0]).await;
+    let link = node.link_up().await;
+    node.protect(link).await;
+    // Once one of two further connections is refused, the other has the last seat.
+    (0..2).for_each(|_| greedy.dial(&node.addresses[0]));
+    greedy.until(|noticed| matches!(noticed, Noticed::Down(_)).then_some(())).await;
+    let _customer = Raw::connected(&node.addresses[0]).await;
+    assert_ne!(node.link_up().await, link);
+    greedy.until(|noticed| matches!(noticed, Noticed::Down(1)).then_some(())).await;
+}

@@ -99,9 +99,23 @@ fn a_peer_whose_session_made_room_for_another_counts_as_gone_and_is_called_again
 }
 
 #[test]
-fn whoever_came_to_a_full_node_keeps_its_place_for_a_while() {
+fn a_company_whose_sessions_are_all_busy_still_hears_the_next_customer() {
+    let (mut ours, mut peers) = with_peers(SESSIONS_MAX + 9);
+    let (customer, others) = peers[SESSIONS_MAX..].split_first_mut().unwrap();
+    ours.greeted_by(customer);
+    others.iter_mut().for_each(|other| ours.greeted_by(other));
+    let first = customer.entries(1..=1);
+    customer.tells(&mut ours, first).expect("later hellos did not evict her");
+    assert!(ours.lines.len() <= SESSIONS_MAX);
+}
+
+#[test]
+fn whoever_came_to_a_persons_full_node_keeps_its_place_for_a_while() {
     let (mut ours, mut peers) = with_peers(SESSIONS_MAX + 1);
-    ours.loses(&peers[0]);
+    ours.starts_again_as(command::NodeKind::Person);
+    for peer in &mut peers[1..SESSIONS_MAX] {
+        comes(&mut ours, peer);
+    }
     let newcomer = &mut peers[SESSIONS_MAX];
     ours.greeted_by(newcomer);
     let first = newcomer.entries(1..=1);

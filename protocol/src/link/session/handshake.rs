@@ -14,7 +14,7 @@ use crate::{
     },
     peer::relationship::{KeySet, Relationship},
     step::{
-        command::PeerState,
+        command::{NodeKind, PeerState},
         effect::SessionRef,
         tx::{Misbehaviour, Note, Tx},
     },
@@ -30,6 +30,9 @@ const OF_ONE_PEER_MAX: usize = 8;
 /// How long a new session is safe from eviction. An evicted peer redials at once, so a full node would otherwise churn
 /// for ever.
 const PLACE_KEPT: Duration = Duration::from_secs(300);
+
+/// How long a caller has for its first message, before the hello of another can evict it.
+const PROVED_WITHIN: Duration = Duration::from_secs(5);
 
 /// A hello of ours that waits for its answer.
 #[derive(Debug)]
@@ -52,6 +55,11 @@ fn prologue(answerer: RouteId, asker: RouteId, asker_role: Role, generation: u32
 }
 
 impl Sessions {
+    /// The sessions of a node of this kind.
+    pub(crate) fn new(kind: NodeKind) -> Self {
+        Self { admits_all: kind == NodeKind::Vendor, ..Self::default() }
+    }
+
     /// Starts a handshake over a link. Returns the request.
     pub fn hello(
         &mut self,
@@ -117,7 +125,9 @@ impl Sessions {
         }
         if !is_pending && !self.is_live(relationship.id) && !self.has_place(tx.now.running) {
             tx.note(Note::Reached(Limit::Sessions, None));
-            return None;
+            if !self.admits_all {
+                return None;
+            }
         }
         let prologue = prologue(set.my_route, set.their_route, relationship.side.role().other(), set.generation);
         let (answer, keys) = session::answer(
@@ -151,7 +161,8 @@ impl Sessions {
     fn make_room(&mut self, most: usize, counts: impl Fn(&Session) -> bool, running: Duration) {
         let counted = || self.live.iter().filter(|(_, session)| counts(session));
         let use_of = |(id, session): &(&SessionRef, &Session)| {
-            (!self.is_spare(**id), session.keeps_its_place(running), session.proved, session.renewed)
+            let is_arriving = !session.proved && running < session.since + PROVED_WITHIN;
+            (!self.is_spare(**id), is_arriving, session.keeps_its_place(running), session.proved, session.renewed)
         };
         if counted().count() >= most
             && let Some(least_used) = counted().min_by_key(use_of).map(|(id, _)| *id)

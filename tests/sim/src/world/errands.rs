@@ -1,6 +1,7 @@
 //! Performs a node's errands at the simulated markets.
 
 use allod_protocol::{
+    model::limits::KEPT_SMALL_BYTES,
     model::{
         id::{Link, OutboundId},
         market::{BoxName, MarketAccess},
@@ -142,6 +143,7 @@ impl World {
         let Ok(Post::Kept { slot, .. }) = Post::read(&posted.bytes) else { panic!("a node posts only kept messages") };
         self.trace.note(self.now_us, &[&posted.bytes]);
         let (place, index, temper) = (posted.to.clone(), self.markets.posted.len(), self.markets.temper);
+        let is_large = posted.bytes.len() > KEPT_SMALL_BYTES;
         self.markets.posted.push(posted);
         if self.befalls(temper.forgets, "market forgot") {
             self.wipe_markets();
@@ -150,6 +152,9 @@ impl World {
             self.lie();
         }
         if self.markets.down.contains(&place.0) || self.befalls(temper.refuses, "post refused") {
+            return false;
+        }
+        if is_large && self.befalls(temper.full, "post too large for a full market") {
             return false;
         }
         if self.befalls(temper.drops, "post dropped, and said to be stored") {

@@ -350,3 +350,40 @@ fn keys_are_changed_by_posts_too_so_that_an_old_copy_opens_no_later_one() {
     }
     assert!(generation(&world) > before);
 }
+
+#[test]
+fn a_revocation_behind_much_other_news_passes_a_full_market() {
+    const NOTE: &str = "contact/me/note";
+    let (mut world, ana, bo, grant) = lending(20);
+    world.markets.temper.full = 1_000_000;
+    let long = "n".repeat(40_000);
+    world.set(ana, NOTE, &long);
+    world.grant(ana, bo, [NOTE]);
+    world.revoke(ana, &grant);
+    turns(&mut world, &[bo]);
+    assert_eq!(world.refused(bo, ana, CITY), Code::Revoked);
+    assert_eq!(world.refused(bo, ana, NOTE), Code::NoGrant, "the large post was refused");
+    turns(&mut world, &[ana]);
+    assert_eq!(world.grant_of(ana, &grant).purge, Purge::Confirmed);
+
+    // The log follows once there is room, and the old recall does not end a new loan of the same field.
+    world.markets.temper.full = 0;
+    world.grant(ana, bo, [CITY]);
+    world.run_for(HOUR);
+    turns(&mut world, &[bo]);
+    replay_all(&mut world, bo);
+    assert_eq!([world.text(bo, ana, CITY), world.text(bo, ana, NOTE)], ["Paris", &long]);
+}
+
+#[test]
+fn a_revocation_behind_more_entries_than_fit_arrives_with_the_first_of_them() {
+    let (mut world, ana, bo, grant) = lending(21);
+    for _ in 0..130 {
+        let grant = world.grant_on(ana, bo, [CITY], Terms { mode: Mode::Reference, ..Terms::default() });
+        world.give(ana, command::RevokeGrant { grant });
+    }
+    world.run_for(MINUTE);
+    world.revoke(ana, &grant);
+    turns(&mut world, &[bo]);
+    assert_eq!(world.grant_of(bo, &grant).state, command::GrantState::Revoked);
+}

@@ -53,6 +53,7 @@ struct Upload {
     outbound_id: OutboundId,
     market: MarketAccess,
     to: BoxName,
+    slot: Option<[u8; 16]>,
     /// Its bytes, until it is sent.
     waiting: Option<Vec<u8>>,
 }
@@ -107,12 +108,21 @@ impl Office {
             }
             Errand::Keep { outbound_id, boxes, post } => {
                 self.keeping.insert(outbound_id, boxes.len());
+                let slot = if let Ok(Post::Kept { slot, .. }) = Post::read(&post) { Some(slot) } else { None };
                 for (market, to) in boxes {
-                    let is_replaced = |older: &mut Upload| older.is_for(&market.url, to) && older.waiting.is_some();
+                    let is_replaced = |older: &mut Upload| {
+                        older.is_for(&market.url, to) && older.slot == slot && older.waiting.is_some()
+                    };
                     for older in Vec::from_iter(self.uploads.extract_if(.., is_replaced)) {
                         self.kept(older.outbound_id, false);
                     }
-                    self.uploads.push(Upload { outbound_id, market: market.clone(), to, waiting: Some(post.clone()) });
+                    self.uploads.push(Upload {
+                        outbound_id,
+                        market: market.clone(),
+                        to,
+                        slot,
+                        waiting: Some(post.clone()),
+                    });
                     self.upload(&market.url, to);
                 }
             }

@@ -253,4 +253,10 @@ fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
     assert_eq!(sent(&mut office), [kept(1)]);
     office.outcome(&slow.url, Outcome::Posted { sender: Sender::Keep(OutboundId(1)), posted: Ok(()) }, now);
     assert_eq!(sent(&mut office), [kept(3)]);
+    let recall = Post::Kept { slot: [77; 16], sealed: vec![1] }.encode();
+    for (outbound_id, post) in [(OutboundId(4), recall.clone()), (OutboundId(5), kept(5))] {
+        office.order(Order::Errand(Errand::Keep { outbound_id, boxes: vec![(slow.clone(), to)], post }), now);
+    }
+    office.outcome(&slow.url, Outcome::Posted { sender: Sender::Keep(OutboundId(3)), posted: Ok(()) }, now);
+    assert_eq!(sent(&mut office), [recall], "a post replaces only one of its own slot");
 }
