@@ -4,7 +4,13 @@ use std::{path::Path, sync::Arc, time::Duration};
 
 use allod_core::{
     config::PostgresSettings,
-    daemon::{LISTENING_WITHIN, Node, database, limits::GOODBYE, node::blocking, not_listening, vault_file::Key},
+    daemon::{
+        LISTENING_WITHIN, Node, database,
+        limits::GOODBYE,
+        node::{blocking, with_keys},
+        not_listening,
+        vault_file::Key,
+    },
     failure::{Failure, NodeRefusal},
 };
 use allod_network::{NetworkCommand, StartError};
@@ -133,7 +139,8 @@ impl Takeover {
     async fn serve(&self, vault: Zeroizing<Vec<u8>>) -> Result<(), Failure> {
         let node = &self.node;
         node.vault_file.take_over(vault);
-        let vault = node.vault_file.open(&Key::None)?;
+        let file = Arc::clone(&node.vault_file);
+        let vault = with_keys(move || file.open(&Key::None)).await?;
         self.listen().await?;
         node.listening.until(|addresses| addresses.len() >= self.listen.len(), LISTENING_WITHIN).await;
         let opened = node.engine.unlock((node.make_opener)(vault)).await;

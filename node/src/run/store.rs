@@ -9,7 +9,7 @@ use allod_core::{
         disk_space::{DiskWatch, Space},
         gate::{Gate, fingerprint},
         init,
-        node::blocking,
+        node::with_keys,
         passphrase::Ways,
         vault_file::{Key, VaultFile},
     },
@@ -49,7 +49,7 @@ impl Storage {
         let key = if locked { None } else { Some(passphrase.key(protection)?) };
         let Opened { vault, store, store_is_new } = {
             let (file, settings, dir) = (Arc::clone(&vault_file), settings.clone(), dir.to_owned());
-            blocking(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
+            with_keys(move || open_store(&file, key.as_ref(), &settings, &dir)).await?
         };
         let known = vault.as_ref().map(|vault| fingerprint(vault).into()).unwrap_or_default();
         let gate = Arc::new(Gate { vault: known, from_file: from_file.into(), ..Gate::default() });

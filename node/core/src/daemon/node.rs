@@ -297,7 +297,7 @@ pub async fn blocking<T: Send + 'static>(
 }
 
 /// Like [`blocking`], and then overwrites what the work left on the stack. The pool's threads outlive a lock.
-async fn with_keys<T: Send + 'static>(
+pub async fn with_keys<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
     // If the work were inlined, its variables would lie above the part of the stack that is overwritten.
