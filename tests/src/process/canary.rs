@@ -1,7 +1,7 @@
 //! Looks for bytes in all files below a directory.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeMap, BTreeSet},
     fs,
     io::ErrorKind,
     path::{Path, PathBuf},
@@ -71,6 +71,8 @@ pub struct Search<'a> {
     needles: &'a [Vec<u8>],
     /// For each pair of bytes, whether a needle begins with it. This rules out most positions.
     begins: Vec<bool>,
+    /// The indexes of the needles, by their first two bytes.
+    candidates: BTreeMap<[u8; 2], Vec<usize>>,
 }
 
 impl<'a> Search<'a> {
@@ -79,9 +81,12 @@ impl<'a> Search<'a> {
     #[must_use]
     pub fn new(needles: &'a [Vec<u8>]) -> Self {
         assert!(needles.iter().all(|needle| needle.iter().take(ZEROS_MAX).any(|byte| *byte != 0)));
-        let mut begins = vec![false; 1 << 16];
-        needles.iter().for_each(|needle| begins[usize::from(needle[0]) << 8 | usize::from(needle[1])] = true);
-        Self { needles, begins }
+        let (mut begins, mut candidates) = (vec![false; 1 << 16], BTreeMap::<_, Vec<_>>::new());
+        for (index, needle) in needles.iter().enumerate() {
+            begins[usize::from(needle[0]) << 8 | usize::from(needle[1])] = true;
+            candidates.entry([needle[0], needle[1]]).or_default().push(index);
+        }
+        Self { needles, begins, candidates }
     }
 
     /// Every occurrence, as the index of its needle and its offset.
@@ -97,8 +102,9 @@ impl<'a> Search<'a> {
                 continue;
             }
             if begins[(bytes[offset] as usize) << 8 | bytes[offset + 1] as usize] {
-                let here = self.needles.iter().enumerate().filter(|(_, needle)| bytes[offset..].starts_with(needle));
-                found.extend(here.map(|(index, _)| (index, offset)));
+                let candidates = self.candidates[&[bytes[offset], bytes[offset + 1]]].iter();
+                let here = candidates.filter(|index| bytes[offset..].starts_with(&self.needles[**index]));
+                found.extend(here.map(|index| (*index, offset)));
             }
             offset += 1;
         }

@@ -183,7 +183,7 @@ async fn a_full_market_keeps_what_it_has_and_still_takes_what_ends_something() {
     market.config.size_max_bytes = 1;
     market.start().await;
     assert_eq!(market.open(&secret(2), HOME).await, refused("size_bytes"));
-    assert_eq!(market.post(&mine, &kept(2, b"more"), HOME).await, refused("size_bytes"));
+    assert_eq!(market.post(&mine, &kept(2, &vec![0; 40_000]), HOME).await, refused("size_bytes"));
     assert_eq!(market.offer(&posts::offer("volt.example", "Night", 0)).await, refused("size_bytes"));
     assert_eq!(market.read(&mine, "").await.0, [kept(1, b"lent")]);
     market.post(&mine, &kept(1, &vec![0; 30_000]), HOME).await.unwrap();

@@ -242,6 +242,7 @@ fn a_box_that_the_market_lost_is_opened_again_and_all_boxes_share_one_read() {
 fn a_newer_kept_post_waits_at_a_slow_market_for_the_older_one() {
     let (mut office, now) = (Office::new(Box::new(allod_platform::rng())), Instant::now());
     let (slow, to) = (access("slow"), route("slow").to);
+    let kept = |number: u8| Post::Kept { slot: [1; 16], sealed: vec![number] }.encode();
     let sent = |office: &mut Office| -> Vec<Vec<u8>> {
         let posts = office.out.calls.drain(..);
         posts.filter_map(|(_, call)| if let Call::Post { post, .. } = call { Some(post) } else { None }).collect()
