@@ -174,22 +174,30 @@ impl Ledger {
         let stored = format!("{stored} LIMIT {ITEMS_AN_ANSWER}");
         let stored: Vec<(i64, [u8; 16])> = self.rows(&stored, params![name.0, stored_seq, millis(now)])?;
         let (mut stored, mut frames) = (stored.into_iter().peekable(), self.frames.of(name, now).peekable());
-        let mut items = Vec::new();
+        let (mut items, is_spent) = (Vec::new(), room.is_spent);
+        let weight = |body: &[u8]| body.len().max(WEIGHT_MIN_BYTES) as u64;
         while room.is_left() {
             let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
-            let (id, body, cursor) = if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
-                (frame.id, frame.body.clone(), [stored_seq, frame.seq])
+            let (id, body) = if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
+                frame_seq = frame.seq;
+                // Its sender has paid for the first read. If a frame had to wait, junk could close a counter.
+                let is_repeated = frame.was_read.replace(true);
+                if is_repeated && is_spent && self.spare_reads.charge(name, weight(&frame.body), now).is_err() {
+                    continue;
+                }
+                (frame.id, frame.body.clone())
             } else if let Some((seq, id)) = stored.next() {
-                let body = self.value("SELECT body FROM messages WHERE seq = ?", [seq])?;
-                (id, body.unwrap_or_default(), [seq, frame_seq])
+                let body: Vec<u8> = self.value("SELECT body FROM messages WHERE seq = ?", [seq])?.unwrap_or_default();
+                if is_spent && self.spare_reads.charge(name, weight(&body), now).is_err() {
+                    // The stored messages wait for the next minute, and frames pass them.
+                    stored.by_ref().for_each(drop);
+                    continue;
+                }
+                stored_seq = seq;
+                (id, body)
             } else {
                 break;
             };
-            let weight = body.len().max(WEIGHT_MIN_BYTES) as u64;
-            if room.is_spent && self.spare_reads.charge(name, weight, now).is_err() {
-                break;
-            }
-            [stored_seq, frame_seq] = cursor;
             (room.bytes, room.items) = (room.bytes.saturating_sub(body.len()), room.items - 1);
             items.push(item(id, &body));
         }

@@ -2,7 +2,10 @@
 //!
 //! A frame is dropped when it expires, or when its box's owner reads on from a cursor past it.
 
-use std::collections::{HashMap, VecDeque};
+use std::{
+    cell::Cell,
+    collections::{HashMap, VecDeque},
+};
 
 use allod_protocol::model::{market::BoxName, time::Timestamp};
 
@@ -25,6 +28,7 @@ pub(super) struct Frame {
     pub(super) follows: i64,
     pub(super) id: [u8; 16],
     pub(super) body: Vec<u8>,
+    pub(super) was_read: Cell<bool>,
     from: Address,
     until: Timestamp,
     _share: Share,
@@ -53,7 +57,16 @@ impl Frames {
         let share = self.room.take(Some(from), weight(&body))?;
         body.shrink_to_fit();
         self.last_seq = micros(now).max(self.last_seq + 1);
-        let frame = Frame { seq: self.last_seq, follows, id, body, from, until: now.after(FRAME_LIFE), _share: share };
+        let frame = Frame {
+            seq: self.last_seq,
+            follows,
+            id,
+            body,
+            was_read: Cell::default(),
+            from,
+            until: now.after(FRAME_LIFE),
+            _share: share,
+        };
         self.boxes.entry(to).or_default().push_back(frame);
         Ok(())
     }

@@ -73,6 +73,7 @@ fn a_flood_at_one_box_keeps_no_revocation_in_another() {
     let counter = BoxName([77; 16]);
     ledger.open_box(counter, ONE).unwrap();
     ledger.post_frame(counter, Address::V4(2), None, ([0; 16], vec![0; 1 << 20])).unwrap();
+    ledger.read(&[(counter, String::new())], ONE).unwrap();
     ledger.reads.add(ONE, READ_BYTES_A_MINUTE.most + 1, START);
     post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
     let mail = ledger.read(&[(counter, String::new()), (BOX, String::new())], ONE).unwrap();
@@ -136,4 +137,15 @@ fn a_flooded_box_is_read_after_the_others() {
     post(&mut ledger, ONE, &kept(0, b"taken back")).unwrap();
     let mail = ledger.read(&[(counter, String::new()), (BOX, String::new())], ONE).unwrap();
     assert_eq!(mail.boxes[0].name, HEXLOWER.encode(&BOX.0));
+}
+
+#[test]
+fn junk_that_used_up_a_shops_reads_keeps_no_caller_from_its_counter() {
+    let (_, mut ledger, _home) = ledger();
+    ledger.reads.add(ONE, READ_BYTES_A_MINUTE.most + 1, START);
+    post(&mut ledger, ONE, &kept(0, &vec![0; 500_000])).unwrap();
+    ledger.post_frame(BOX, Address::V4(2), None, ([0; 16], vec![0; 1 << 20])).unwrap();
+    ledger.post_frame(BOX, Address::V4(3), None, ([1; 16], vec![0; 99])).unwrap();
+    let mut count = || ledger.read(&[(BOX, String::new())], ONE).unwrap().boxes[0].items.len();
+    assert_eq!([count(), count()], [2, 1], "the large frame is handed out once, and the kept message waits");
 }
