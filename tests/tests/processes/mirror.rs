@@ -61,6 +61,7 @@ fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
     set(&shop, &database.url(), "").unwrap();
     awaits_cities(&database, "Arles");
     assert_eq!(database.sql(&format!("SELECT changed_at <= '{lent_by}' FROM allod.contact")), "t");
+    assert!(shop.types("customers --purpose delivery").to_string().contains("Arles (as of"));
     let file = shop.home.with_extension("csv");
     shop.does(&format!("customers --purpose delivery --csv {}", file.display()));
     assert!(fs::read_to_string(file).unwrap().contains(", as of 20"));

@@ -11,7 +11,7 @@ use crate::{
     cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms},
     client::{ANSWER_DEADLINE, Body, Url},
     features::pairing::{commands::RequestArgs, pictures::Pictures},
-    features::review::{commands::say_what_is_off, routes::ReviewJson},
+    features::review::{commands as review, routes::ReviewJson},
     messages::Facts,
 };
 
@@ -45,7 +45,10 @@ enum Action {
 
 pub async fn code(session: &Session, args: CodeArgs) -> Done {
     run(session, args).await?;
-    say_what_is_off(session, |off| ReviewJson { codes: off.codes, ..ReviewJson::default() }).await
+    review::say(
+        &session.screen,
+        &ReviewJson { codes: review::to_mention(session).await.codes, ..ReviewJson::default() },
+    )
 }
 
 async fn run(session: &Session, args: CodeArgs) -> Done {
@@ -68,6 +71,9 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
     if screen.is_json() {
         return screen.json(&answer);
+    }
+    if review::to_mention(session).await.codes.iter().any(|off| off.code == code.id) {
+        return pictures.show(screen, format!("{text}\n"), "code-too-small");
     }
     let facts = Facts::none().text("id", forms::short(&code.id));
     let (how, reach) = (screen.text("code-how", &facts), screen.word(&format!("code-reach-{}", code.reach)));

@@ -86,7 +86,11 @@ fn row(screen: &Screen, one: &ListedCustomerJson) -> Row {
                 None => value,
             }
         });
-        Vec::from_iter(values.map(|value| things::shortened(&value))).join(", ")
+        let values = Vec::from_iter(values.map(|value| things::shortened(&value))).join(", ");
+        match &loan.as_of {
+            Some(at) => format!("{values} ({} {})", screen.word("customers-as-of"), forms::day(screen, at)),
+            None => values,
+        }
     };
     let lends = if one.state == "closed" {
         screen.word("customers-closed")

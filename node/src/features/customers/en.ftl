@@ -22,7 +22,7 @@ customers-column-connected = Connected
 customers-column-lends = Lends
 customers-column-last = Last change
 customers-column-rest = Other things
-customers-file-as-of = as of
+customers-as-of = as of
 customers-file-stem = customers
 customers-file-stem-incomplete = customers-incomplete
 

@@ -51,7 +51,7 @@ impl Sheet {
         let lends = one.lent.iter().map(|loan| {
             let mut purpose = purpose_name(locale, &loan.purpose);
             if let Some(day) = loan.as_of.as_ref().and_then(time).and_then(|at| locale.local_date(at)) {
-                purpose = format!("{purpose}, {} {day}", locale.text("customers-file-as-of", []));
+                purpose = format!("{purpose}, {} {day}", locale.text("customers-as-of", []));
             }
             format!("{} ({purpose})", labels(locale, &loan.selectors).join(", "))
         });

@@ -22,7 +22,7 @@ customers-column-connected = Relié
 customers-column-lends = Prête
 customers-column-last = Dernier changement
 customers-column-rest = Autres informations
-customers-file-as-of = en date du
+customers-as-of = en date du
 customers-file-stem = clients
 customers-file-stem-incomplete = clients-incomplet
 

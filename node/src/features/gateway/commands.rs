@@ -8,7 +8,7 @@ use super::routes::{AddedKeyJson, AddedSystemJson, KeyJson, SystemJson};
 use crate::{
     cli::{Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     client::Url,
-    features::review::{commands::say_what_is_off, routes::ReviewJson},
+    features::review::{commands as review, routes::ReviewJson},
     messages::Facts,
 };
 
@@ -43,7 +43,7 @@ pub async fn keys(session: &Session, args: KeysArgs) -> Done {
     match args.action {
         None => {
             Pages::whole(session, url, &args.page).show(key_row, "keys-none").await?;
-            say_what_is_off(session, |off| ReviewJson { keys: off.keys, ..ReviewJson::default() }).await
+            review::say(screen, &ReviewJson { keys: review::to_mention(session).await.keys, ..ReviewJson::default() })
         }
         Some(KeyAction::Add { name, scope, system, until }) => {
             let until = forms::end(session, until.as_deref())?;

@@ -44,11 +44,11 @@ pub fn say(screen: &Screen, waiting: &ReviewJson) -> Done {
     Ok(())
 }
 
-/// Prints the keys or codes that are off, below the output of a command that shows them.
-pub async fn say_what_is_off(session: &Session, select: fn(ReviewJson) -> ReviewJson) -> Done {
+/// What waits, for a command that mentions it below its own output. It is empty with `--json`.
+pub async fn to_mention(session: &Session) -> ReviewJson {
     if session.screen.is_json() {
-        return Ok(());
+        return ReviewJson::default();
     }
     // A node that has not been restarted since an update lacks this route.
-    say(&session.screen, &select(session.fetch(&Url::new("/v1/review")).await.unwrap_or_default()))
+    session.fetch(&Url::new("/v1/review")).await.unwrap_or_default()
 }
