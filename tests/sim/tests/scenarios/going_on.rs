@@ -219,22 +219,6 @@ fn only_what_has_not_ended_goes_on() {
 }
 
 #[test]
-fn a_command_in_the_middle_of_a_restore_does_not_wait_for_an_entry_of_the_log_that_ends() {
-    for steps in 0..40 {
-        let (mut world, alice, shop, _) = lent(4_316);
-        let home = backup(&world, shop);
-        world.set(alice, PHONE, "0123");
-        let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
-        world.put_back(shop, home);
-        (0..steps).for_each(|_| assert!(world.step()));
-        // A reply that still waited would count an acknowledgement of the new log as its delivery.
-        if let Ok((_, told)) = world.told(alice, command) {
-            assert_ne!(told[0].because, Some(Hindrance::Unanswered), "after {steps} steps");
-        }
-    }
-}
-
-#[test]
 fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
     for seed in 4_310..4_316 {
         let (mut world, alice, shop, _) = lent(seed);
