@@ -4,7 +4,10 @@
 //! never reaches the next engine. While no engine runs, new links are closed and requests are refused. A courier
 //! starts with an engine's first errand and ends with that engine, so a node without markets has none.
 
-use std::{collections::HashSet, time::Duration};
+use std::{
+    collections::{HashMap, HashSet},
+    time::Duration,
+};
 
 use allod_network::{Link, NetworkCommand, NetworkEvent, OutboundId};
 use allod_protocol::{
@@ -72,6 +75,8 @@ pub struct Bridge {
     courier: Option<Courier>,
     listening: Listening,
     links: HashSet<Link>,
+    /// The link of each request of ours that has no outcome yet.
+    requests: HashMap<OutboundId, Link>,
     /// The number of the current engine within this process.
     engine: u64,
     /// Rate-limits the warning about oversized messages.
@@ -83,7 +88,7 @@ impl Bridge {
     #[must_use]
     pub fn new(network: mpsc::Sender<NetworkCommand>, listening: Listening, couriers: Couriers) -> Self {
         let (links, too_large) = (HashSet::new(), Seldom::default());
-        Self { network, couriers, courier: None, listening, links, engine: 0, too_large }
+        Self { network, couriers, courier: None, listening, links, requests: HashMap::new(), engine: 0, too_large }
     }
 
     /// Notes that a new engine has started, so that replies to the previous one are dropped.
@@ -95,6 +100,19 @@ impl Bridge {
     #[must_use]
     pub fn listening(&self) -> Vec<String> {
         self.listening.told()
+    }
+
+    /// The link on which an event happened.
+    pub(crate) fn link_of(&self, event: &NetworkEvent) -> Option<Link> {
+        match event {
+            NetworkEvent::LinkUp { link, .. }
+            | NetworkEvent::LinkDown { link }
+            | NetworkEvent::Request { link, .. } => Some(*link),
+            NetworkEvent::Answered { outbound_id, .. } | NetworkEvent::Failed { outbound_id, .. } => {
+                self.requests.get(outbound_id).copied()
+            }
+            _ => None,
+        }
     }
 
     /// Translates a network event. Returns `None` if it does not concern the running engine.
@@ -151,9 +169,11 @@ impl Bridge {
                 return None;
             }
             NetworkEvent::Answered { outbound_id, bytes } => {
+                self.requests.remove(&outbound_id);
                 Event::Answered { outbound_id: self.ours(outbound_id)?, bytes: bytes.into_bytes() }
             }
             NetworkEvent::Failed { outbound_id, reason } => {
+                self.requests.remove(&outbound_id);
                 tracing::debug!(?reason, "a request got no answer");
                 Event::Failed { outbound_id: self.ours(outbound_id)? }
             }
@@ -207,13 +227,16 @@ impl Bridge {
     /// Sends a command, and tags its outbound id for the current engine. It may block while the swarm is behind, which
     /// is safe because the swarm never waits for us. Errors are ignored, since the event channel closes too when the
     /// swarm ends.
-    pub fn send(&self, mut command: NetworkCommand) {
+    pub fn send(&mut self, mut command: NetworkCommand) {
         if is_through_market(&command) {
             self.tell_courier(Order::Command(command));
             return;
         }
         if let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command {
             *outbound_id = OutboundId(self.engine << OUTBOUND_BITS | outbound_id.0 & OUTBOUND_MASK);
+        }
+        if let NetworkCommand::Request { outbound_id, link, .. } = &command {
+            self.requests.insert(*outbound_id, *link);
         }
         let _ = self.network.blocking_send(command);
     }
@@ -268,5 +291,18 @@ mod tests {
         bridge.close_all();
         assert!(matches!(commands.try_recv(), Ok(NetworkCommand::Close { link: Link(2) })));
         assert!(matches!(commands.try_recv(), Ok(NetworkCommand::Subscribe { topics }) if topics.is_empty()));
+    }
+
+    #[test]
+    fn an_answer_takes_the_turn_of_the_link_that_was_asked() {
+        let (mut bridge, mut commands) = bridge();
+        bridge.begin();
+        let channel = allod_network::Channel::Session;
+        bridge.send(NetworkCommand::Request { outbound_id: OutboundId(1), link: Link(7), channel, bytes: Vec::new() });
+        let Ok(NetworkCommand::Request { outbound_id, .. }) = commands.try_recv() else { panic!("nothing was sent") };
+        let answer = NetworkEvent::Answered { outbound_id, bytes: Vec::new().into() };
+        assert_eq!(bridge.link_of(&answer), Some(Link(7)));
+        bridge.event(answer, true);
+        assert!(bridge.requests.is_empty());
     }
 }

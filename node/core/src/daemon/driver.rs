@@ -230,14 +230,17 @@ impl Running {
         let began = self.driver.clock.now().running;
         let mut stepped = began;
         while let Some(input) = next {
-            let link = if let Input::Network(event) = &input { turns::link_of(event) } else { None };
+            let link = if let Input::Network(event) = &input { self.driver.bridge.link_of(event) } else { None };
             let event = match input {
                 Input::Order(Order::Command { command, told }) => self.ticketed(command, told),
                 Input::Order(order) => {
                     control = Some(order);
                     None
                 }
-                Input::Network(event) => self.driver.bridge.event(event, self.machine.is_some()),
+                Input::Network(event) => {
+                    self.turns.follow(&event);
+                    self.driver.bridge.event(event, self.machine.is_some())
+                }
                 Input::Courier(event) => Some(event),
                 Input::Tick => Some(Event::Tick),
                 Input::Idle => None,
@@ -483,7 +486,7 @@ impl Running {
         while self.turns.has_room()
             && let Ok(event) = self.driver.network.try_recv()
         {
-            self.turns.push(event);
+            self.turns.push(self.driver.bridge.link_of(&event), event);
         }
         self.turns.pop()
     }

@@ -3,6 +3,8 @@
 //! The output says what was delivered before, which other grant still lends the same, and whether the peer was
 //! notified. It also warns that what was read may be remembered.
 
+use std::collections::HashSet;
+
 use allod_protocol::{model::path::Selector, sharing::grant::overlap};
 use clap::Args;
 use serde_json::json;
@@ -68,11 +70,12 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
 fn say(screen: &Screen, answer: &RevokedJson) -> Done {
     let peer = Facts::none().text("peer", answer.told.first().map_or("", |told| &told.peer));
     let revoked = &answer.revoked;
+    let mut said = HashSet::new();
     for one in revoked {
         let selectors = one.selectors.iter();
         // Selectors that another grant still lends are reported below.
         let gone: Vec<String> = selectors.filter(|selector| !is_still_lent(answer, selector)).cloned().collect();
-        if !gone.is_empty() {
+        if !gone.is_empty() && said.insert((gone.clone(), had(one), &one.mode)) {
             let facts = peer.clone().text("things", forms::things(screen, &gone));
             let done = if one.mode == "give" { "gift-stopped" } else { "revoke-done" };
             screen.say(if had(one) { done } else { "revoke-done-undelivered" }, &facts)?;

@@ -10,7 +10,10 @@ use allod_protocol::{
         relationship::{Freeze, Relationship},
     },
     step::command::{self, Delivery, Direction, GrantState, Hindrance, PeerState, Purge, Unconfirmed},
-    wire::body::{Closed, Resumed},
+    wire::{
+        body::{Closed, Resumed},
+        dismissal::Dismissal,
+    },
 };
 use allod_sim::{World, evil::Evil, network::NodeId, story::Terms, world::Came};
 
@@ -245,6 +248,27 @@ fn nothing_that_was_said_in_a_log_that_ended_is_called_delivered() {
         world.settle();
         assert_eq!(world.text(shop, alice, PHONE), "0123");
     }
+}
+
+#[test]
+fn a_dismissed_customer_who_calls_a_restored_shop_is_not_told_that_the_old_log_arrived() {
+    let mut world = World::seeded(4_317);
+    let (alice, shop) = (world.person_behind_nat("alice"), world.vendor("shop"));
+    world.pair(shop, alice);
+    world.set(alice, PHONE, "0123");
+    world.settle();
+    let home = backup(&world, shop);
+    let mut dismissing = Evil::takes_over(&mut world, shop, alice);
+    let dismissal = dismissing.sealed_bytes(&Dismissal { seconds: 3_600 }.to_bytes());
+    dismissing.sends(&mut world, dismissal);
+    world.break_link(dismissing.link());
+    world.run_for(Duration::from_secs(5));
+    world.put_back(shop, home);
+    assert!(world.peer(alice, shop).next_visit.is_some());
+    // The command waits for its dial, so no link ends meanwhile.
+    let command = world.grant_command(alice, shop, &[PHONE], &Terms::default());
+    let (_, told) = world.told(alice, command).unwrap();
+    assert_eq!((told[0].state, told[0].because), (Delivery::Queued, Some(Hindrance::Offline)));
 }
 
 #[test]
