@@ -11,7 +11,7 @@ use std::{
 
 use allod_network::{Link, NetworkCommand, NetworkEvent, OutboundId};
 use allod_protocol::{
-    model::id::THROUGH_MARKET,
+    model::id::{RelationshipId, THROUGH_MARKET},
     step::{effect::Errand, event::Event},
 };
 use tokio::sync::{mpsc, watch};
@@ -68,6 +68,24 @@ impl Listening {
     }
 }
 
+/// The events that reach the engine in the order in which they came.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Lane {
+    Link(Link),
+    /// The kept messages in one peer's box.
+    Posts(RelationshipId),
+    /// A failed dial lets the engine serve lent values, so it passes no kept message that may take them back.
+    AfterPosts,
+    Other,
+}
+
+/// What decides an event's turn.
+#[derive(Clone, Copy)]
+pub(crate) struct Arrival {
+    pub lane: Lane,
+    pub size_bytes: usize,
+}
+
 /// The engine thread's side of the network.
 pub struct Bridge {
     network: mpsc::Sender<NetworkCommand>,
@@ -102,17 +120,44 @@ impl Bridge {
         self.listening.told()
     }
 
-    /// The link on which an event happened.
-    pub(crate) fn link_of(&self, event: &NetworkEvent) -> Option<Link> {
-        match event {
-            NetworkEvent::LinkUp { link, .. }
-            | NetworkEvent::LinkDown { link }
-            | NetworkEvent::Request { link, .. } => Some(*link),
-            NetworkEvent::Answered { outbound_id, .. } | NetworkEvent::Failed { outbound_id, .. } => {
-                self.requests.get(outbound_id).copied()
+    /// Where an event of the network waits for its turn.
+    pub(crate) fn arrival(&self, event: &NetworkEvent) -> Arrival {
+        let (lane, size_bytes) = match event {
+            NetworkEvent::LinkUp { link, .. } | NetworkEvent::LinkDown { link } => (Lane::Link(*link), 0),
+            NetworkEvent::Request { link, bytes, .. } => (Lane::Link(*link), bytes.len()),
+            NetworkEvent::Answered { outbound_id, bytes } => (self.lane_of(*outbound_id), bytes.len()),
+            NetworkEvent::Failed { outbound_id, .. } => (self.lane_of(*outbound_id), 0),
+            _ => (Lane::Other, 0),
+        };
+        Arrival { lane, size_bytes }
+    }
+
+    /// The same for an event of the courier.
+    pub(crate) fn courier_arrival(&self, event: &Event) -> Arrival {
+        let (lane, size_bytes) = match event {
+            Event::LinkUp { link, .. } | Event::CalledAtBox { link, .. } | Event::LinkDown { link } => {
+                (Lane::Link(*link), 0)
             }
-            _ => None,
+            Event::Request { link, bytes, .. } => (Lane::Link(*link), bytes.len()),
+            Event::Answered { outbound_id, bytes } => (self.lane_of(*outbound_id), bytes.len()),
+            Event::Failed { outbound_id } => (self.lane_of(*outbound_id), 0),
+            Event::Collected { peer, post } => (Lane::Posts(*peer), post.len()),
+            Event::DialFailed { .. } => (Lane::AfterPosts, 0),
+            _ => (Lane::Other, 0),
+        };
+        Arrival { lane, size_bytes }
+    }
+
+    fn lane_of(&self, request: OutboundId) -> Lane {
+        self.requests.get(&request).copied().map_or(Lane::Other, Lane::Link)
+    }
+
+    /// Passes an event of the courier on to the engine.
+    pub(crate) fn courier_event(&mut self, event: Event) -> Event {
+        if let Event::Answered { outbound_id, .. } | Event::Failed { outbound_id } = &event {
+            self.requests.remove(outbound_id);
         }
+        event
     }
 
     /// Translates a network event. Returns `None` if it does not concern the running engine.
@@ -213,6 +258,7 @@ impl Bridge {
     /// Closes all links and unsubscribes from hints, after the engine was dropped.
     pub(crate) fn close_all(&mut self) {
         self.courier = None;
+        self.requests.clear();
         for link in std::mem::take(&mut self.links) {
             self.send(NetworkCommand::Close { link });
         }
@@ -228,17 +274,20 @@ impl Bridge {
     /// is safe because the swarm never waits for us. Errors are ignored, since the event channel closes too when the
     /// swarm ends.
     pub fn send(&mut self, mut command: NetworkCommand) {
-        if is_through_market(&command) {
-            self.tell_courier(Order::Command(command));
-            return;
-        }
-        if let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command {
+        let is_direct = !is_through_market(&command);
+        if is_direct
+            && let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command
+        {
             *outbound_id = OutboundId(self.engine << OUTBOUND_BITS | outbound_id.0 & OUTBOUND_MASK);
         }
         if let NetworkCommand::Request { outbound_id, link, .. } = &command {
             self.requests.insert(*outbound_id, *link);
         }
-        let _ = self.network.blocking_send(command);
+        if is_direct {
+            let _ = self.network.blocking_send(command);
+        } else {
+            self.tell_courier(Order::Command(command));
+        }
     }
 }
 
@@ -301,7 +350,7 @@ mod tests {
         bridge.send(NetworkCommand::Request { outbound_id: OutboundId(1), link: Link(7), channel, bytes: Vec::new() });
         let Ok(NetworkCommand::Request { outbound_id, .. }) = commands.try_recv() else { panic!("nothing was sent") };
         let answer = NetworkEvent::Answered { outbound_id, bytes: Vec::new().into() };
-        assert_eq!(bridge.link_of(&answer), Some(Link(7)));
+        assert_eq!(bridge.arrival(&answer).lane, Lane::Link(Link(7)));
         bridge.event(answer, true);
         assert!(bridge.requests.is_empty());
     }

@@ -75,6 +75,8 @@ use crate::{
 const SLEEP_MAX: Duration = Duration::from_secs(30);
 /// A batch takes no further event after this long, since all its answers wait for its end.
 const BATCH_WITHIN: Duration = Duration::from_millis(250);
+/// While so much that came through markets waits for its turn, no more is taken from the courier.
+const COURIER_WAITING_BYTES: usize = 32 << 20;
 /// How often a shard that is behind its company looks whether it has caught up.
 const BEHIND_PAUSE: Duration = Duration::from_millis(50);
 /// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire,
@@ -116,7 +118,8 @@ impl Driver {
                 stirred: Duration::ZERO,
                 rests: 0,
                 deferred: None,
-                turns: Turns::default(),
+                turns: Turns::new(),
+                courier_turns: Turns::new(),
             };
             // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
             let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
@@ -160,7 +163,8 @@ struct Running {
     /// What came just as the shard fell behind its company. It is boxed, since the unused bytes of a large `None` would
     /// carry what was on the stack past a lock.
     deferred: Option<Box<Input>>,
-    turns: Turns,
+    turns: Turns<NetworkEvent>,
+    courier_turns: Turns<Event>,
 }
 
 enum Input {
@@ -230,7 +234,7 @@ impl Running {
         let began = self.driver.clock.now().running;
         let mut stepped = began;
         while let Some(input) = next {
-            let link = if let Input::Network(event) = &input { self.driver.bridge.link_of(event) } else { None };
+            let (mut direct, mut through_market) = (None, None);
             let event = match input {
                 Input::Order(Order::Command { command, told }) => self.ticketed(command, told),
                 Input::Order(order) => {
@@ -238,10 +242,14 @@ impl Running {
                     None
                 }
                 Input::Network(event) => {
+                    direct = Some(self.driver.bridge.arrival(&event));
                     self.turns.follow(&event);
                     self.driver.bridge.event(event, self.machine.is_some())
                 }
-                Input::Courier(event) => Some(event),
+                Input::Courier(event) => {
+                    through_market = Some(self.driver.bridge.courier_arrival(&event));
+                    Some(self.driver.bridge.courier_event(event))
+                }
                 Input::Tick => Some(Event::Tick),
                 Input::Idle => None,
                 Input::NobodyLeft => return Err(ThreadExit::Stopped),
@@ -252,7 +260,11 @@ impl Running {
             }
             count += 1;
             let before = std::mem::replace(&mut stepped, self.driver.clock.now().running);
-            self.turns.took(link, stepped - before);
+            if let Some(arrival) = direct {
+                self.turns.took(arrival, stepped - before);
+            } else if let Some(arrival) = through_market {
+                self.courier_turns.took(arrival, stepped - before);
+            }
             let has_room = count < BATCH_EVENTS_MAX && stepped - began < BATCH_WITHIN && !together.is_full();
             let more = has_room && control.is_none();
             next = if more { self.waiting() } else { None };
@@ -431,6 +443,7 @@ impl Running {
             let _ = told.send(Err(Refusal::Locked {}.into()));
         }
         self.driver.bridge.close_all();
+        self.courier_turns = Turns::new();
         // The recent events name fields and peers, which a locked node must not reveal.
         self.driver.event_buffer.clear();
         self.driver.event_buffer.changes.forget_records();
@@ -477,18 +490,28 @@ impl Running {
             match self.source {
                 0 => self.orders.try_recv().ok().map(Input::Order),
                 1 => self.waiting_from_network().map(Input::Network),
-                _ => self.driver.bridge.waiting_from_courier().map(Input::Courier),
+                _ => self.waiting_from_courier().map(Input::Courier),
             }
         })
     }
 
     fn waiting_from_network(&mut self) -> Option<NetworkEvent> {
-        while self.turns.has_room()
+        // The network's own windows and budgets bound the size of its events.
+        while self.turns.has_room(usize::MAX)
             && let Ok(event) = self.driver.network.try_recv()
         {
-            self.turns.push(self.driver.bridge.link_of(&event), event);
+            self.turns.push(self.driver.bridge.arrival(&event), event);
         }
         self.turns.pop()
+    }
+
+    fn waiting_from_courier(&mut self) -> Option<Event> {
+        while self.courier_turns.has_room(COURIER_WAITING_BYTES)
+            && let Some(event) = self.driver.bridge.waiting_from_courier()
+        {
+            self.courier_turns.push(self.driver.bridge.courier_arrival(&event), event);
+        }
+        self.courier_turns.pop()
     }
 
     fn is_behind(&self) -> bool {
