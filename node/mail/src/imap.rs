@@ -5,6 +5,9 @@
 //!
 //! Anybody can send a mail whose structure is huge or deeply nested. Such a mail comes without its parts, and the
 //! mails after it are still read.
+//!
+//! `async-imap` is not used: it allocates what a server announces, recurses as deep as a mail nests, and ends the
+//! session at a response that it can't parse. One mail could then block a mailbox for good.
 
 mod connection;
 mod folder;

@@ -2,6 +2,8 @@
 //!
 //! The caller fetches that file from [`autoconfig_urls`]. What it names is a proposal, which the person must see
 //! before a password goes there.
+//!
+//! Servers are never guessed from the domain or its unsigned MX records, since a wrong one would get the password.
 
 use quick_xml::{Reader, events::Event};
 

@@ -3,6 +3,8 @@
 //! gossipsub is the quick way, and promises nothing. The sure way is that each market reads its neighbours' notices
 //! after a cursor: on connecting, when they report news, and every few minutes. A market passes on all that it has
 //! stored, so both ways reach across several links.
+//!
+//! A market subscribes only to the boards that it has, since all possible boards don't fit into one gossipsub message.
 
 mod driver;
 mod intake;

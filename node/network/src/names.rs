@@ -3,6 +3,8 @@
 //! Nothing is cached, so a company that moves is found at the next dial. The resolver blocks a thread and can't be
 //! interrupted. So a lookup counts against the limit until it really ends, even if no dial waits for it any more. Dials
 //! of the same name share one lookup.
+//!
+//! libp2p's DNS transport is not used, because it would dial what it finds without our checks of addresses.
 
 use std::{
     collections::HashSet,

@@ -3,6 +3,8 @@
 //! libp2p reports new addresses only to a node that listens on all interfaces, and never reports a new route or a
 //! plugged-in cable. So the system is polled, which sends no packet. That happens only while something waits for the
 //! network, so an idle node never wakes for it.
+//!
+//! netlink would avoid the polling, but only Linux has it.
 
 use std::{collections::VecDeque, net::IpAddr, time::Instant};
 

@@ -1,6 +1,8 @@
 //! Reads Amazon's order history, with one record for each item.
 //!
 //! Orders are not transactions, since the bank's file already counts them.
+//!
+//! The test files follow descriptions of this format. No real export has been tried.
 
 use allod_protocol::model::value::Date;
 

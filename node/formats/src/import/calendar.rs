@@ -2,6 +2,8 @@
 //!
 //! A series is one record with its rule, and each exception is one more. Events with the same `UID` and `RECURRENCE-ID`
 //! are versions of one event, and only the newest is taken.
+//!
+//! calcard's parser is not used here, because it gives no line numbers for the parts that are skipped.
 
 mod zones;
 

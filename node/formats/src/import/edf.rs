@@ -3,6 +3,8 @@
 //! The file is newest first. A line with the day is followed by the end of each half hour with its mean power in watts.
 //! Some meters report at other intervals, and a row between two regular ones is skipped. EDF's file of whole days is an
 //! ordinary table.
+//!
+//! The test files follow descriptions of this format. No real export has been tried.
 
 use jiff::{SignedDuration, civil::Time};
 

@@ -1,6 +1,8 @@
 //! Reads the meter readings of the French grid operator Enedis.
 //!
 //! Its workbook has sheets by day in kWh and by interval in mean kW. Its older table has mean watts.
+//!
+//! The test files follow descriptions of this format. No real export has been tried.
 
 use allod_protocol::model::value::Date;
 use jiff::{SignedDuration, Timestamp};

@@ -1,6 +1,8 @@
 //! Reads the CSV export of Google Contacts, in the layouts of 2024 and before.
 //!
 //! `Phone 1 - Label` describes `Phone 1 - Value`, and ` ::: ` joins several values.
+//!
+//! The test files follow descriptions of this format. No real export has been tried.
 
 use allod_protocol::model::{
     path::Kind,

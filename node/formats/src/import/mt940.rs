@@ -2,6 +2,8 @@
 //!
 //! Each `:61:` becomes a transaction, with the following `:86:` as its text. The closing balances are checked against
 //! the payments.
+//!
+//! The `mt940` crate is too strict for real files, which often break the format's rules.
 
 mod details;
 

@@ -1,6 +1,8 @@
 //! Reads Excel workbooks (Office Open XML).
 //!
 //! Each sheet is converted to CSV and read like a table, so a row's number is its line.
+//!
+//! XLS and ODS are not read: calamine loads them only as a whole grid, which a small file can make huge.
 
 use std::io::{self, Cursor, Read};
 

@@ -1,4 +1,7 @@
 //! The desktop on Linux, whose keyring and notifications are on the session's message bus.
+//!
+//! The `keyring` crate would bring a second D-Bus stack, or wait a year for a dialog. `notify-rust` would accept a
+//! click from any sender on the bus, and wait for it without a limit. So neither is used.
 
 use std::{
     collections::HashMap,

@@ -3,6 +3,9 @@
 //! A job object limits its memory and time, forbids further processes, and ends it with the node. The child then lowers
 //! its integrity level to "untrusted", at which it can change no file and open none of the user's processes or pipes.
 //! It can still read the user's files.
+//!
+//! Only an `AppContainer` or a restricted token would forbid that. Wine has neither, so they could not be tested, and a
+//! mistake in them would stop all imports.
 
 #![allow(unsafe_code, reason = "calls of Windows that have no safe form in the standard library")]
 

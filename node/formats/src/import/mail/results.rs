@@ -5,6 +5,8 @@
 //! write: above the `Received` of the hop by which the mail came in from outside. A few providers write theirs below
 //! that hop, but on every mail, so that the topmost is theirs. An archive doesn't say whose it is, and its topmost
 //! result is believed.
+//!
+//! Checking DKIM here would need each mail's body, and keys that may have changed since it was sent.
 
 use std::net::{IpAddr, SocketAddr};
 
