@@ -2,7 +2,7 @@
 //!
 //! It is the command line's only way to reach a running node. A handler validates a request, turns it into one
 //! [`Command`], and returns the engine's answer. It decides nothing. The OpenAPI document, which is generated from the
-//! handlers, describes what each route takes and returns.
+//! operations, describes what each route takes and returns.
 
 use std::{
     convert::Infallible,
@@ -22,11 +22,9 @@ use allod_core::{
 use allod_gateway::shards::Shards;
 use allod_protocol::step::command::{Answer, Command};
 use axum::{
-    extract::{FromRequestParts, Request},
+    extract::FromRequestParts,
     http::{Extensions, Uri, request::Parts},
-    response::Response,
 };
-use futures::future::BoxFuture;
 use tokio::sync::{Semaphore, watch::Receiver};
 
 pub mod document;
@@ -35,38 +33,21 @@ pub mod gate;
 pub mod input;
 pub mod json;
 pub mod lease;
-pub mod reply;
+mod routes;
 pub(crate) mod rows;
 mod rules;
 pub mod server;
 
 pub use self::{
-    errors::ApiError,
-    input::{Body, Paged, Parameters, PathPart},
-    reply::{DoneJson, Items, Reply, ToldJson},
+    errors::{ApiError, error_json},
+    input::Parameters,
+    routes::{Answers, Reply, Routes},
 };
 pub(crate) use self::{
     errors::{internal, read_time},
-    input::bad_parameter,
-    reply::{known_time, time, told},
+    input::{bad_parameter, page},
+    routes::routes,
 };
-
-/// Routes with their part of the OpenAPI document.
-pub type Routes = utoipa_axum::router::OpenApiRouter<Api>;
-
-/// The one type of all handlers, because axum compiles a tower of services for each type.
-pub(crate) type Erased = fn(Api, Request) -> BoxFuture<'static, Response>;
-
-/// The routes of these handlers, under one tag of the document.
-macro_rules! routes {
-    ($tag:literal, [$($handler:ident),+ $(,)?]) => {
-        $crate::api::document::tagged($tag, $crate::api::Routes::new()$(.routes({
-            let $handler: $crate::api::Erased = |api, request| axum::handler::Handler::call($handler, request, api);
-            utoipa_axum::routes!($handler)
-        }))+)
-    };
-}
-pub(crate) use routes;
 
 /// Marks a request from another node of the company. It is answered for this shard alone, and never passed on.
 #[derive(Clone, Copy)]
@@ -84,11 +65,10 @@ struct Shared {
     watchers: Arc<Semaphore>,
     backups: Arc<Semaphore>,
     index: tokio::sync::Mutex<Option<Index>>,
-    document: String,
 }
 
 impl Api {
-    pub(crate) fn new(node: Arc<Node>, document: String) -> Self {
+    pub(crate) fn new(node: Arc<Node>) -> Self {
         Self(Arc::new(Shared {
             shards: node.shard.clone().map(Shards::new),
             node,
@@ -97,7 +77,6 @@ impl Api {
             watchers: Arc::new(Semaphore::new(WATCHERS_MAX)),
             backups: Arc::new(Semaphore::new(BACKUPS_MAX)),
             index: tokio::sync::Mutex::default(),
-            document,
         }))
     }
 
@@ -122,10 +101,6 @@ impl Api {
     /// Returns a feature's in-memory state, which is looked up by its type and lasts between requests.
     pub(crate) fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
         Arc::clone(self.0.kept.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_default::<Arc<T>>())
-    }
-
-    pub(crate) fn document(&self) -> &str {
-        &self.0.document
     }
 
     pub(crate) fn watchers(&self) -> Arc<Semaphore> {

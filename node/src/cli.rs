@@ -20,10 +20,12 @@ pub mod service;
 
 use std::{cell::RefCell, path::PathBuf, time::Duration};
 
+use allod_api::{Call, Request};
 use allod_protocol::model::refusal::Code;
+use futures::future::LocalBoxFuture;
 use serde_json::Value;
 
-use self::error::Failure;
+use self::{answers::Answer, error::Failure};
 pub use self::{
     arguments::Page,
     asking::Consent,
@@ -32,8 +34,8 @@ pub use self::{
     screen::{Screen, Table},
 };
 use crate::{
-    client::{Body, Client, ClientError, Url, shards::listed},
-    messages::Facts,
+    client::{ANSWER_DEADLINE, Client, ClientError, shards::listed},
+    messages::{Facts, Message},
 };
 
 /// How long a cancelled command may take to tell the node so.
@@ -45,45 +47,49 @@ pub struct Session {
     pub screen: Screen,
     pub client: Client,
     /// The request to send if the command is interrupted.
-    pub on_interrupt: RefCell<Option<(Url, Value)>>,
+    pub on_interrupt: RefCell<Option<Call<Value>>>,
 }
 
 impl Session {
-    pub async fn get(&self, url: &Url) -> Done<Value> {
-        self.client.get(url).await.map_err(|error| self.explain(error))
+    /// Sends a request whose answer is not printed as JSON.
+    pub async fn call<R: Request<Answer: Answer>>(&self, request: R) -> Done<R::Answer> {
+        answers::read(&self.json(request).await?)
     }
 
-    /// `GET`, for an answer that is never printed as JSON.
-    pub async fn fetch<T: answers::Answer>(&self, url: &Url) -> Done<T> {
-        answers::read(&self.get(url).await?)
+    /// Sends a request. For a program it prints the answer, and for a person it returns it, to be put into words.
+    pub async fn answer<R: Request<Answer: Answer>>(&self, request: R) -> Done<Option<R::Answer>> {
+        self.screen.json_or(&self.json(request).await?)
     }
 
-    pub async fn post(&self, url: &Url, body: Value) -> Done<Value> {
-        self.client.post(url, body).await.map_err(|error| self.explain(error))
+    /// Sends a request, then prints the answer for a program, or the sentence `done` for a person.
+    pub async fn order(&self, request: impl Request, done: impl Into<Message>) -> Done {
+        self.screen.json_or_say(&self.json(request).await?, done)
     }
 
-    /// `POST`, then prints the answer for a program, or the sentence `done` for a person.
-    pub async fn order(&self, url: &Url, body: Value, done: &str, facts: &Facts) -> Done {
-        self.screen.json_or_say(&self.post(url, body).await?, done, facts)
+    /// Sends a request, and returns its answer as the node wrote it.
+    pub fn json(&self, request: impl Request) -> LocalBoxFuture<'_, Done<Value>> {
+        self.json_within(request.to_call().untyped(), ANSWER_DEADLINE)
     }
 
-    pub async fn call(&self, method: hyper::Method, url: &Url, body: Body, deadline: Duration) -> Done<Value> {
-        self.client.call(method, url, body, deadline).await.map_err(|error| self.explain(error))
+    /// The same with another timeout.
+    pub fn json_within(&self, request: impl Request, deadline: Duration) -> LocalBoxFuture<'_, Done<Value>> {
+        let answer = self.client.call_within(request.to_call().untyped(), deadline);
+        Box::pin(async { answer.await.map_err(|error| self.explain(error)) })
     }
 
     /// Says which shards the answers so far have left out, if any.
     pub fn remark_missing(&self) {
-        self.take_missing().iter().for_each(|facts| self.screen.remark("shards-missing", facts));
+        self.take_missing().iter().for_each(|facts| self.screen.remark(msg!("shards-missing", ..facts)));
     }
 
     /// Fails with this message if an answer has left a shard out. It ends a command that has to reach everybody.
     pub fn fail_if_missing(&self, id: &'static str) -> Done {
-        self.take_missing().map_or(Ok(()), |facts| Err(CliError::failed(Code::Unreachable, id, facts)))
+        self.take_missing().map_or(Ok(()), |facts| Err(CliError::failed(Code::Unreachable, msg!(id, ..facts))))
     }
 
     fn take_missing(&self) -> Option<Facts> {
         let missing = self.client.missing().take();
-        let facts = || Facts::none().number("count", missing.len() as u64).text("shards", listed(&missing));
+        let facts = || facts!(count = missing.len(), shards = listed(&missing));
         (!missing.is_empty()).then(facts)
     }
 
@@ -94,21 +100,23 @@ impl Session {
 
     /// Converts a client error into the error that the user sees.
     pub fn explain(&self, error: ClientError) -> CliError {
-        let home = Facts::none().text("home", self.home.display().to_string());
+        let home = facts!(home = self.home.display().to_string());
         match error {
             ClientError::Answered(error) => Failure::from(*error).into(),
-            ClientError::NotRunning if self.has_home() => CliError::failed(Code::NotRunning, "cli-not-running", home),
-            ClientError::NotRunning => CliError::failed(Code::NotRunning, "cli-no-node-here", home),
+            ClientError::NotRunning if self.has_home() => {
+                CliError::failed(Code::NotRunning, msg!("cli-not-running", ..home))
+            }
+            ClientError::NotRunning => CliError::failed(Code::NotRunning, msg!("cli-no-node-here", ..home)),
             ClientError::Refused(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {
-                CliError::failed(Code::Declined, "cli-not-yours", home)
+                CliError::failed(Code::Declined, msg!("cli-not-yours", ..home))
             }
             ClientError::Refused(error) => {
-                CliError::failed(Code::NotRunning, "cli-socket-failed", home.text("why", error.to_string()))
+                CliError::failed(Code::NotRunning, msg!("cli-socket-failed", why = error.to_string(), ..home))
             }
             ClientError::Silent(waited) => {
-                CliError::failed(Code::Failed, "cli-node-silent", home.number("seconds", waited.as_secs()))
+                CliError::failed(Code::Failed, msg!("cli-node-silent", seconds = waited.as_secs(), ..home))
             }
-            ClientError::Broken(why) => CliError::failed(Code::Failed, "cli-node-broke-off", home.text("why", why)),
+            ClientError::Broken(why) => CliError::failed(Code::Failed, msg!("cli-node-broke-off", why, ..home)),
         }
     }
 }
@@ -116,8 +124,8 @@ impl Session {
 /// Sends the request that cancels an interrupted command, if there is one.
 pub async fn give_up(session: &Session) {
     let told = session.on_interrupt.take();
-    if let Some((url, body)) = told {
+    if let Some(call) = told {
         // The command ends whatever the node answers.
-        let _ = session.client.call(hyper::Method::POST, &url, Body::Json(body), CLEANUP_DEADLINE).await;
+        let _ = session.client.call_within(call, CLEANUP_DEADLINE).await;
     }
 }

@@ -13,13 +13,14 @@ use std::{
     time::Duration,
 };
 
+use allod_api::{Call, ErrorBody, ErrorJson, Raw, Request as _, Url, Watch};
 use allod_core::daemon::{SOCKET, limits::LONG_POLL};
 use allod_gateway::shards::Shards;
 use allod_platform::local_socket;
-use futures::FutureExt;
+use futures::future::BoxFuture;
 use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
 use hyper::{
-    Method, Request, Response,
+    Request, Response,
     body::{Bytes, Incoming},
     client::conn::http1,
     header::{ACCEPT, CONTENT_LANGUAGE, CONTENT_TYPE, HOST},
@@ -36,10 +37,7 @@ use tokio::{
 use zeroize::Zeroizing;
 
 use crate::{
-    api::{
-        errors::{ErrorBody, ErrorJson},
-        gate,
-    },
+    api::{error_json, gate},
     messages::Lang,
 };
 
@@ -63,6 +61,14 @@ const ANSWER_MAX_BYTES: usize = 512 * 1024 * 1024;
 const LINE_MAX_BYTES: usize = 1024 * 1024;
 /// The buffer of an in-memory connection, about as large as a socket's.
 const INSIDE_BUFFER_BYTES: usize = 256 * 1024;
+
+/// A request whose answer is JSON.
+pub trait Typed: allod_api::Request<Answer: DeserializeOwned + 'static> {}
+
+impl<R: allod_api::Request<Answer: DeserializeOwned + 'static>> Typed for R {}
+
+/// An answer on its way. It is boxed, so that the client's futures are not compiled into each caller's own.
+pub type Pending<'c, A> = BoxFuture<'c, Result<A, ClientError>>;
 
 /// Why a request failed.
 #[derive(Debug)]
@@ -118,7 +124,7 @@ impl Way {
                 Box::new(ours)
             }
             Self::Shard(shards, shard) => {
-                let away = |failure| ClientError::Answered(Box::new(ErrorJson::of(&failure).error));
+                let away = |failure| ClientError::Answered(Box::new(error_json(&failure).error));
                 return shards.control(*shard, request).await.map_err(away);
             }
         };
@@ -210,41 +216,49 @@ impl Client {
         Self { lang, ..self }
     }
 
-    /// Sends a `GET` request, and returns the JSON answer.
-    pub async fn get(&self, url: &Url) -> Result<Value, ClientError> {
-        self.call(Method::GET, url, Body::None, ANSWER_DEADLINE).await
+    /// Sends a request, and reads its answer.
+    pub fn call<R: Typed>(&self, request: R) -> Pending<'_, R::Answer> {
+        self.call_within(request, ANSWER_DEADLINE)
     }
 
-    /// `GET`, and its answer in the route's type.
-    pub async fn fetch<T: DeserializeOwned>(&self, url: &Url) -> Result<T, ClientError> {
-        serde_json::from_slice(&self.answer(Method::GET, url, Body::None, ANSWER_DEADLINE).boxed().await?)
-            .map_err(broken)
+    /// The same with another timeout.
+    pub fn call_within<R: Typed>(&self, request: R, deadline: Duration) -> Pending<'_, R::Answer> {
+        let Call { method, url, body, .. } = request.to_call();
+        self.exchange(method, url, body.map_or(Body::None, Body::Json), deadline)
     }
 
-    /// Sends a `POST` request, and returns the JSON answer.
-    pub async fn post(&self, url: &Url, body: Value) -> Result<Value, ClientError> {
-        self.call(Method::POST, url, Body::Json(body), ANSWER_DEADLINE).await
+    /// Sends a request whose body is a file.
+    pub fn upload<R: Typed>(&self, request: R, file: Body) -> Pending<'_, R::Answer> {
+        let Call { method, url, .. } = request.to_call();
+        self.exchange(method, url, file, IMPORT_DEADLINE)
     }
 
-    /// Sends a request, and returns the JSON answer. An empty answer is `null`.
-    pub async fn call(&self, method: Method, url: &Url, body: Body, deadline: Duration) -> Result<Value, ClientError> {
-        serde_json::from_slice(&self.answer(method, url, body, deadline).await?).map_err(broken)
+    /// Sends any request, such as one that is passed on. An empty answer is `null`.
+    pub fn exchange<A: DeserializeOwned>(
+        &self,
+        method: &str,
+        url: Url,
+        body: Body,
+        deadline: Duration,
+    ) -> Pending<'_, A> {
+        let answer = self.answer(Request::builder().method(method), url, body, deadline);
+        Box::pin(async { serde_json::from_slice(&answer.await?).map_err(broken) })
     }
 
-    async fn answer(&self, method: Method, url: &Url, body: Body, deadline: Duration) -> Result<Bytes, ClientError> {
-        let answer = async { json_text(self.send(Request::builder().method(method), url, body).await?).await };
-        timeout(deadline, answer).await.unwrap_or(Err(ClientError::Silent(deadline)))
+    fn answer(&self, builder: Builder, url: Url, body: Body, deadline: Duration) -> Pending<'_, Bytes> {
+        let answer = async move { json_text(self.send(builder, &url, body).await?).await };
+        Box::pin(async move { timeout(deadline, answer).await.unwrap_or(Err(ClientError::Silent(deadline))) })
     }
 
     /// Opens the stream of events. It resumes after the event `last`, if the node still has that. A large
     /// import may send `missed` instead of an event for each field.
     pub async fn watch(&self, last: Option<&str>) -> Result<Events, ClientError> {
-        self.events(&Url::new("/v1/watch").with("coarse", "true"), last).await
+        self.events(&Watch::new().coarse(true).to_call().url, last).await
     }
 
     /// Opens the stream of events, with one for each field of any import.
     pub async fn watch_all(&self) -> Result<Events, ClientError> {
-        self.events(&Url::new("/v1/watch"), None).await
+        self.events(&Watch::new().to_call().url, None).await
     }
 
     async fn events(&self, url: &Url, last: Option<&str>) -> Result<Events, ClientError> {
@@ -255,8 +269,8 @@ impl Client {
     }
 
     /// Begins to download a file from the node.
-    pub async fn download(&self, url: &Url) -> Result<Download, ClientError> {
-        self.stream(Request::builder(), url, DOWNLOAD_DEADLINE).await
+    pub async fn download(&self, request: impl allod_api::Request<Answer = Raw>) -> Result<Download, ClientError> {
+        self.stream(Request::builder(), &request.to_call().url, DOWNLOAD_DEADLINE).await
     }
 
     async fn stream(&self, builder: Builder, url: &Url, deadline: Duration) -> Result<Download, ClientError> {
@@ -316,69 +330,6 @@ fn broken(why: impl ToString) -> ClientError {
 async fn json_text(response: Response<Incoming>) -> Result<Bytes, ClientError> {
     let bytes = Limited::new(response.into_body(), ANSWER_MAX_BYTES).collect().await.map_err(broken)?.to_bytes();
     Ok(if bytes.is_empty() { Bytes::from_static(b"null") } else { bytes })
-}
-
-/// A path of the API with its query, escaped where it must be.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Url(String);
-
-impl Url {
-    /// Begins with a path that needs no escaping.
-    #[must_use]
-    pub fn new(path: &str) -> Self {
-        Self(path.to_owned())
-    }
-
-    /// Appends a path segment, and escapes it.
-    #[must_use]
-    pub fn part(mut self, part: &str) -> Self {
-        self.0.push('/');
-        escape(part, &mut self.0);
-        self
-    }
-
-    /// Appends a path segment that needs no escaping.
-    #[must_use]
-    pub fn word(mut self, word: &'static str) -> Self {
-        self.0.push('/');
-        self.0.push_str(word);
-        self
-    }
-
-    /// Appends a query parameter, and escapes its value.
-    #[must_use]
-    pub fn with(mut self, name: &str, value: &str) -> Self {
-        self.0.push(if self.0.contains('?') { '&' } else { '?' });
-        self.0.push_str(name);
-        self.0.push('=');
-        escape(value, &mut self.0);
-        self
-    }
-
-    /// Appends a query parameter if it has a value.
-    #[must_use]
-    pub fn with_some(self, name: &str, value: Option<&str>) -> Self {
-        match value {
-            Some(value) => self.with(name, value),
-            None => self,
-        }
-    }
-
-    /// The path and query as they are sent.
-    #[must_use]
-    pub fn as_str(&self) -> &str {
-        &self.0
-    }
-}
-
-fn escape(text: &str, into: &mut String) {
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-_.~".contains(&byte) {
-            into.push(char::from(byte));
-        } else {
-            into.push_str(&format!("%{byte:02X}"));
-        }
-    }
 }
 
 /// A file that is being downloaded from the node.
@@ -485,10 +436,10 @@ impl Lines {
 
 #[cfg(test)]
 mod tests {
+    use allod_api::{DownloadBackup, ShowStatus, ToldJson};
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
 
     use super::*;
-    use crate::api::reply::ToldJson;
 
     #[tokio::test]
     async fn half_a_file_is_an_error_and_never_a_file() {
@@ -506,7 +457,7 @@ mod tests {
         };
         let client = async {
             for is_whole in [true, false] {
-                let mut file = Client::new(home.path()).download(&Url::new("/v1/backup")).await.unwrap();
+                let mut file = Client::new(home.path()).download(DownloadBackup::new()).await.unwrap();
                 assert_eq!(file.next().await.unwrap().as_deref(), Some(b"half".as_slice()));
                 assert_eq!(file.next().await.is_ok(), is_whole);
             }
@@ -518,7 +469,7 @@ mod tests {
     async fn what_a_killed_node_left_is_no_node() {
         let home = tempfile::tempdir().unwrap();
         drop(tokio::net::UnixListener::bind(home.path().join(SOCKET)).unwrap());
-        let refused = Client::new(home.path()).get(&Url::new("/v1/status")).await.unwrap_err();
+        let refused = Client::new(home.path()).call(ShowStatus::new()).await.err().unwrap();
         assert!(matches!(refused, ClientError::NotRunning), "{refused:?}");
     }
 
@@ -542,8 +493,8 @@ mod tests {
             caller.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}").await.unwrap();
             caller
         };
-        let (client, status) = (Client::new(home.path()), Url::new("/v1/status"));
-        let (_caller, answer) = tokio::join!(node, client.get(&status));
+        let (client, status) = (Client::new(home.path()), ShowStatus::new().to_call().untyped());
+        let (_caller, answer) = tokio::join!(node, client.call(&status));
         assert!(answer.unwrap().is_object());
     }
 

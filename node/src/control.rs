@@ -2,57 +2,43 @@
 
 use std::sync::{Arc, OnceLock};
 
-use allod_core::{daemon::Node, failure::NodeRefusal};
-use axum::{
-    Router,
-    http::Uri,
-    response::{IntoResponse, Response},
+use allod_api::ShowOpenApi;
+use allod_core::{
+    daemon::{Node, node::blocking},
+    failure::NodeRefusal,
 };
-use utoipa::openapi::{ComponentsBuilder, InfoBuilder, OpenApiBuilder};
-use utoipa_axum::routes;
+use axum::{Router, http::Uri};
+use serde_json::Value;
 
 use crate::{
-    api::{
-        Api, Routes, document,
-        errors::{ErrorBody, ErrorJson},
-        shown,
-    },
+    api::{Api, Reply, Routes, document, routes, shown},
     features::{self, records::search},
     page::Page,
 };
 
-fn with_routes() -> Routes {
-    let info = InfoBuilder::new()
-        .title("Allod's control API")
-        .version(env!("CARGO_PKG_VERSION"))
-        .description(Some(
-            "HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC. \
-             `Content-Type` is ignored, so `curl -d` works. Limits on length count bytes of UTF-8, and purposes and \
-             days may also be spelled as on the command line. While an assistant is connected, requests need the \
-             header `allod-passphrase` with the passphrase in Base64, except to see the status, stop, lock, decline \
-             and revoke. In a company with several shards, the header `allod-shard` has that shard alone answer. \
-             Without it, customers, downloads, rights, proposals, breaches and asking everybody cover all shards, \
-             and an answer names those that it leaves out in its member `missing`.",
-        ))
-        .build();
-    let errors = ComponentsBuilder::new().schema_from::<ErrorJson>().schema_from::<ErrorBody>().build();
-    Routes::with_openapi(OpenApiBuilder::new().info(info).components(Some(errors)).build())
-        .merge(features::routes())
-        .routes(routes!(this_document))
+const DESCRIPTION: &str = "\
+    HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC. \
+    `Content-Type` is ignored, so `curl -d` works. Limits on length count bytes of UTF-8, and purposes and \
+    days may also be spelled as on the command line. While an assistant is connected, requests need the \
+    header `allod-passphrase` with the passphrase in Base64, except to see the status, stop, lock, decline \
+    and revoke. In a company with several shards, the header `allod-shard` has that shard alone answer. \
+    Without it, customers, downloads, rights, proposals, breaches and asking everybody cover all shards, \
+    and an answer names those that it leaves out in its member `missing`.";
+
+fn all_routes() -> Routes {
+    features::routes().merge(routes!("node", [document]))
 }
 
 /// The OpenAPI document of all routes.
 #[must_use]
-pub fn openapi() -> serde_json::Value {
-    document::completed(&with_routes().into_openapi(), document::REFUSED)
+pub fn openapi() -> Value {
+    document::document(&all_routes().entries, "Allod's control API", DESCRIPTION, document::REFUSED)
 }
 
 /// Builds the router for this node, and starts the features' background tasks. Returns it with its state.
 pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
-    let (router, openapi) = with_routes().split_for_parts();
-    let document = document::completed(&openapi, document::REFUSED);
-    let api = Api::new(node, document.to_string());
-    let router = document::enforced(features::offers::shards::around(router, &api), document);
+    let (Routes { router, entries }, api) = (all_routes(), Api::new(node));
+    let router = document::enforced(features::offers::shards::around(router, &api), &entries);
     api.shards().into_iter().for_each(|shards| page.belongs_to(shards));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
@@ -77,11 +63,8 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     (crate::api::lease::around(crate::api::gate::around(router, node), lease), api)
 }
 
-/// This document.
-#[utoipa::path(get, path = "/v1/openapi.json", tag = "node", operation_id = "document",
-    responses((status = 200, body = Object)))]
-async fn this_document(api: Api) -> Response {
-    ([("content-type", "application/json")], api.document().to_owned()).into_response()
+async fn document(_: Api, _: ShowOpenApi) -> Reply<Value> {
+    Ok(blocking(|| Ok(openapi())).await?)
 }
 
 async fn no_route(uri: Uri) -> crate::api::ApiError {

@@ -17,7 +17,7 @@ use std::{
 
 use serde_json::Value;
 
-use crate::messages::{Facts, Messages};
+use crate::messages::{Message, Messages};
 
 /// The card that Ana imports. Its phone number is one that France reserves for fiction.
 const CONTACT: &str = "BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ana Martin\r\nN:Martin;Ana;;;\r\n\
@@ -63,11 +63,11 @@ fn on_own_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> 
     show.end(began.elapsed());
     if afterwards == Afterwards::Keep {
         let link = ana.json(&["open"])?["url"].as_str().unwrap_or_default().to_owned();
-        show.plain("demo-kept-page", Facts::none().text("link", link));
-        show.plain("demo-kept", Facts::none());
+        show.plain(msg!("demo-kept-page", link));
+        show.plain("demo-kept");
         for node in [&mut ana, &mut shop, &mut mover] {
             let home = node.home.display().to_string();
-            show.plain("demo-kept-node", Facts::none().text("name", node.name).text("home", home));
+            show.plain(msg!("demo-kept-node", name = node.name, home));
             node.keep();
         }
         // The running nodes need their homes.
@@ -79,15 +79,14 @@ fn on_own_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> 
 /// Returns what Ana calls the shop, and what it calls her.
 fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Result<(String, String), Why> {
     for (node, kind) in [(&mut *ana, "person"), (&mut *shop, "vendor")] {
-        let facts = Facts::none().text("name", node.name).text("home", node.home.display().to_string());
-        show.step("demo-start", facts);
+        show.step(msg!("demo-start", name = node.name, home = node.home.display().to_string()));
         let made = node.json(&["init", "--name", node.name, "--kind", kind, "--no-passphrase"])?;
         check(made["phrase"].as_array().is_some_and(|words| words.len() == 24), "no recovery phrase")?;
         let process = node.start()?;
-        show.note("demo-runs", Facts::none().number("process", u64::from(process)));
+        show.note(msg!("demo-runs", process));
     }
 
-    show.step("demo-import", Facts::none().text("file", CONTACT_NAME));
+    show.step(msg!("demo-import", file = CONTACT_NAME));
     let file = place.join(CONTACT_NAME);
     std::fs::write(&file, CONTACT)?;
     let imported = ana.json(&["import", "--me", text(&file)])?;
@@ -99,14 +98,14 @@ fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Re
     let (city, email, phone) = (of("city"), of("email"), of("phone"));
     let first_city = ana.json(&["get", &city])?["items"][0]["value"].as_str().unwrap_or_default().to_owned();
     check(!first_city.is_empty(), "the contact has no city")?;
-    show.note("demo-imported", Facts::none().text("record", &*record).text("city", &*first_city));
+    show.note(msg!("demo-imported", record = &*record, city = &*first_city));
 
-    show.step("demo-pair", Facts::none());
+    show.step("demo-pair");
     let (the_shop, ana_there, words) = pair(ana, shop, place)?;
-    show.note("demo-words", Facts::none().text("words", words));
+    show.note(msg!("demo-words", words));
     show.refused(shop, &city, &ana_there)?;
 
-    show.step("demo-ask", Facts::none());
+    show.step("demo-ask");
     let asked = shop.json(&[
         "ask",
         &ana_there,
@@ -124,21 +123,21 @@ fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Re
         asks["items"].as_array()?.iter().find(|ask| ask["state"] == "open")?["ask"].as_str().map(str::to_owned)
     })?;
 
-    show.step("demo-lend", Facts::none());
+    show.step("demo-lend");
     let lent = ana.json(&["answer", &ask, "--only", &city, "--only", &email, "--yes"])?;
     let grant = lent["grant"].as_str().unwrap_or_default().to_owned();
     for path in [&city, &email] {
         let value = shop.eventually(&["get", path, "--from", &ana_there], value_of)?;
-        show.note("demo-reads", Facts::none().text("name", shop.name).text("path", &**path).text("value", value));
+        show.note(msg!("demo-reads", name = shop.name, path = &**path, value));
     }
     show.refused(shop, &phone, &ana_there)?;
 
-    show.step("demo-change", Facts::none());
+    show.step("demo-change");
     ana.json(&["set", &format!("{city}=Lyon")])?;
     shop.eventually(&["get", &city, "--from", &ana_there], |read| (value_of(read)? == "Lyon").then_some(()))?;
-    show.note("demo-reads", Facts::none().text("name", shop.name).text("path", &*city).text("value", "Lyon"));
+    show.note(msg!("demo-reads", name = shop.name, path = &*city, value = "Lyon"));
 
-    show.step("demo-revoke", Facts::none());
+    show.step("demo-revoke");
     let revoked = ana.json(&["revoke", &grant, "--yes"])?;
     check(revoked["revoked"].as_array().is_some_and(|all| !all.is_empty()), "nothing was taken back")?;
     ana.json(&["set", &format!("{city}=Marseille")])?;
@@ -146,16 +145,16 @@ fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Re
         let ours = grants["items"].as_array()?.iter().find(|row| row["grant"] == grant.as_str())?;
         (ours["purge"] == "confirmed").then_some(())
     })?;
-    show.note("demo-purged", Facts::none().text("name", shop.name));
+    show.note(msg!("demo-purged", name = shop.name));
     for path in [&city, &email] {
         show.refused(shop, path, &ana_there)?;
     }
     let own = ana.json(&["get", &city])?;
     check(own["items"][0]["value"] == "Marseille", "the owner lost a value")?;
-    show.plain("demo-limits", Facts::none());
+    show.plain("demo-limits");
 
     for (node, peer) in [(&*ana, &the_shop), (&*shop, &ana_there)] {
-        show.step("demo-log", Facts::none().text("name", node.name));
+        show.step(msg!("demo-log", name = node.name));
         let verified = node.json(&["log", peer, "--verify"])?;
         check(verified["ok"] == true, "the log does not verify")?;
         let shown = node.command(&["log", peer, "--lang", show.messages.lang().as_str()]).output()?;
@@ -197,24 +196,24 @@ struct Show<'a> {
 }
 
 impl Show<'_> {
-    fn step(&mut self, id: &str, facts: Facts) {
+    fn step(&mut self, message: impl Into<Message>) {
         self.number += 1;
-        self.step = self.messages.text(id, &facts);
+        self.step = self.messages.text(message);
         self.raw(&format!("\n{}. {}\n", self.number, self.step));
     }
 
-    fn note(&mut self, id: &str, facts: Facts) {
-        self.raw(&format!("   {}\n", self.messages.text(id, &facts)));
+    fn note(&mut self, message: impl Into<Message>) {
+        self.raw(&format!("   {}\n", self.messages.text(message)));
     }
 
-    fn plain(&mut self, id: &str, facts: Facts) {
-        self.raw(&format!("\n{}\n", self.messages.text(id, &facts)));
+    fn plain(&mut self, message: impl Into<Message>) {
+        self.raw(&format!("\n{}\n", self.messages.text(message)));
     }
 
     fn end(&mut self, took: Duration) {
         let tenths = u64::try_from(took.as_millis() / 100).unwrap_or_default();
         let seconds = format!("{}.{}", tenths / 10, tenths % 10);
-        self.plain("demo-done", Facts::none().number("steps", self.number).text("seconds", seconds));
+        self.plain(msg!("demo-done", steps = self.number, seconds));
     }
 
     fn raw(&mut self, text: &str) {
@@ -227,7 +226,7 @@ impl Show<'_> {
         let output = node.command(&["get", path, "--from", owner, "--lang", self.messages.lang().as_str()]).output()?;
         let said = String::from_utf8_lossy(&output.stderr).lines().next().unwrap_or_default().to_owned();
         check(output.status.code() == Some(5), &format!("this was not refused: get {path} --from {owner}"))?;
-        self.note("demo-refused", Facts::none().text("name", node.name).text("what", said));
+        self.note(msg!("demo-refused", name = node.name, what = said));
         Ok(())
     }
 }

@@ -1,8 +1,8 @@
 //! The program's features, with one folder each.
 //!
-//! `FEATURE.rs` lists the feature's commands. `FEATURE/routes.rs` has its part of the control API with the JSON types,
-//! `FEATURE/commands.rs` its commands with their options, and `FEATURE/{en,fr}.ftl` its messages. The table at the end
-//! of this file joins them into one program.
+//! `FEATURE.rs` lists the feature's commands. `FEATURE/routes.rs` has its handlers, `FEATURE/commands.rs` its commands
+//! with their options, and `FEATURE/{en,fr}.ftl` its messages. The table at the end of this file joins them into one
+//! program.
 
 // These are declared outside the table because rustfmt does not follow modules that a macro declares.
 pub mod agents;
@@ -48,10 +48,9 @@ pub mod watching;
 pub mod wishes;
 
 use axum::Router;
-use utoipa_axum::router::OpenApiRouter;
 
 use crate::{
-    api::Api,
+    api::Routes,
     cli::{Session, error::Done, notes::Notes},
     page::Page,
 };
@@ -108,7 +107,7 @@ macro_rules! features {
             files::page::routes().merge(mailboxes::page::routes())$($(.merge($feature::$page::routes()))?)+
         }
 
-        pub fn routes() -> OpenApiRouter<Api> {
+        pub fn routes() -> Routes {
             let own = files::routes::routes().merge(mailboxes::routes::routes()).merge(limits::routes::routes());
             own$(.merge($feature::routes::routes()))+
         }

@@ -8,21 +8,24 @@
 //!   letters.
 //! - [`demo`] runs the demonstration with two nodes.
 //!
-//! Each feature has one folder in `features/`, with its routes, commands, screens and messages.
+//! Each feature has one folder in `features/`, with its routes, commands, screens and messages. Its operations are
+//! declared in `allod-api`.
 //!
 //! # Example
 //!
 //! A failure carries a message id and facts. They give two lines, which say what happened and what to try:
 //!
 //! ```
-//! use allod_node::messages::{Facts, Lang, Messages};
+//! use allod_node::{messages::{Lang, Messages}, msg};
 //!
-//! let facts = Facts::none().text("home", "/srv/allod");
-//! let (what, attempt) = Messages::of(Lang::English).two_lines("node-no-home", &facts);
+//! let (what, attempt) = Messages::of(Lang::English).two_lines(msg!("node-no-home", home = "/srv/allod"));
 //!
 //! assert!(what.contains("/srv/allod"));
 //! assert!(attempt.contains("allod"));
 //! ```
+
+#[macro_use]
+pub mod messages;
 
 pub mod api;
 mod cli;
@@ -33,7 +36,6 @@ mod features;
 #[cfg(test)]
 mod fixtures;
 pub mod letter;
-pub mod messages;
 pub mod page;
 pub mod program;
 pub mod run;

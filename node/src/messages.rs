@@ -5,6 +5,9 @@
 //! reverse its text. The French no-break spaces before `: ; ! ?` and inside « » are inserted here, so that nobody has
 //! to type them.
 
+#[macro_use]
+mod message;
+
 pub mod answers;
 pub mod currency;
 mod quoting;
@@ -18,84 +21,13 @@ pub use allod_formats::{
 };
 use allod_platform::file::command_to_hide;
 pub use allod_platform::shell::quoted as for_shell;
-use allod_protocol::model::{refusal::Fact, time::Timestamp};
 use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
 use jiff::tz::TimeZone;
-use serde_json::Value;
 
-pub use self::quoting::quotable;
-
-/// The named arguments of a message.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Facts(Vec<(Cow<'static, str>, Fact)>);
-
-impl Facts {
-    /// No facts.
-    #[must_use]
-    pub const fn none() -> Self {
-        Self(Vec::new())
-    }
-
-    /// Adds a text.
-    #[must_use]
-    pub fn text(mut self, name: impl Into<Cow<'static, str>>, text: impl Into<String>) -> Self {
-        self.0.push((name.into(), Fact::Text(text.into())));
-        self
-    }
-
-    /// Reads facts from a JSON object. A text in exactly the control API's time format becomes a time.
-    #[must_use]
-    pub fn of_json(object: &Value) -> Self {
-        object.as_object().map_or_else(Self::none, Self::of_map)
-    }
-
-    /// The same for the members of a JSON object.
-    #[must_use]
-    pub fn of_map(object: &serde_json::Map<String, Value>) -> Self {
-        object.iter().fold(Self::none(), |facts, (name, value)| match value {
-            Value::Number(number) if number.as_u64().is_some() => {
-                facts.number(name.clone(), number.as_u64().unwrap_or_default())
-            }
-            Value::String(text) => {
-                match time_text::parse_rfc3339(text).filter(|time| time_text::known_time(*time) == *text) {
-                    Some(time) => facts.time(name.clone(), time),
-                    None => facts.text(name.clone(), text.clone()),
-                }
-            }
-            other => facts.text(name.clone(), other.to_string()),
-        })
-    }
-
-    /// Adds a text, unless there is a fact of that name.
-    #[must_use]
-    pub fn or_text(self, name: &'static str, text: String) -> Self {
-        if self.0.iter().any(|(known, _)| known == name) { self } else { self.text(name, text) }
-    }
-
-    /// Adds a number, which selects the plural and is written with thousands separators.
-    #[must_use]
-    pub fn number(mut self, name: impl Into<Cow<'static, str>>, number: u64) -> Self {
-        self.0.push((name.into(), Fact::Number(number)));
-        self
-    }
-
-    fn without(&self, name: &str) -> Self {
-        Self(self.0.iter().filter(|(known, _)| known != name).cloned().collect())
-    }
-
-    /// Adds a time.
-    #[must_use]
-    pub fn time(mut self, name: impl Into<Cow<'static, str>>, time: Timestamp) -> Self {
-        self.0.push((name.into(), Fact::Time(time)));
-        self
-    }
-}
-
-impl From<Vec<(&'static str, Fact)>> for Facts {
-    fn from(facts: Vec<(&'static str, Fact)>) -> Self {
-        Self(facts.into_iter().map(|(name, fact)| (Cow::Borrowed(name), fact)).collect())
-    }
-}
+pub use self::{
+    message::{Argument, Facts, Message},
+    quoting::quotable,
+};
 
 /// One language's catalogue.
 pub struct Messages {
@@ -177,21 +109,17 @@ impl Messages {
 
     /// Formats a message. A missing one is shown as its id, which a test prevents.
     #[must_use]
-    pub fn text(&self, id: &str, facts: &Facts) -> String {
-        self.format(id, None, facts).unwrap_or_else(|| id.to_owned())
-    }
-
-    /// Formats a message without facts, such as a column title or a state.
-    #[must_use]
-    pub fn word(&self, id: &str) -> String {
-        self.text(id, &Facts::none())
+    pub fn text(&self, message: impl Into<Message>) -> String {
+        let Message { id, facts } = message.into();
+        self.format(&id, None, &facts).unwrap_or(id)
     }
 
     /// Formats a message and its `try` line.
     #[must_use]
-    pub fn two_lines(&self, id: &str, facts: &Facts) -> (String, String) {
-        let attempt = self.format(id, Some("try"), facts).unwrap_or_else(|| "allod --help".to_owned());
-        (self.text(id, facts), attempt)
+    pub fn two_lines(&self, message: impl Into<Message>) -> (String, String) {
+        let message = message.into();
+        let attempt = self.format(&message.id, Some("try"), &message.facts);
+        (self.text(message), attempt.unwrap_or_else(|| "allod --help".to_owned()))
     }
 
     fn format(&self, id: &str, attribute: Option<&str>, facts: &Facts) -> Option<String> {
@@ -204,7 +132,7 @@ impl Messages {
         let mut arguments = FluentArgs::new();
         for (name, fact) in &facts.0 {
             let value = match fact {
-                Fact::Text(text) => {
+                Argument::Name(text) | Argument::Text(text) | Argument::Markup(text) => {
                     // Fluent cannot ask whether a text is empty.
                     arguments.set(format!("has-{name}"), if text.is_empty() { "no" } else { "yes" });
                     if name == "path" {
@@ -212,9 +140,9 @@ impl Messages {
                     }
                     self.text_fact(name, text, attribute, facts).into()
                 }
-                Fact::Number(number) if PLACES.contains(&name.as_ref()) => FluentValue::from(number.to_string()),
-                Fact::Number(number) => FluentValue::from(*number),
-                Fact::Time(time) => FluentValue::from(time_text::show(*time, self.lang, &zone)),
+                Argument::Number(number) if PLACES.contains(&name.as_ref()) => FluentValue::from(number.to_string()),
+                Argument::Number(number) => FluentValue::from(*number),
+                Argument::Time(time) => FluentValue::from(time_text::show(*time, self.lang, &zone)),
             };
             arguments.set(name.clone(), value);
         }
@@ -231,7 +159,7 @@ impl Messages {
             "purposes" => Some(text.split(", ").map(listed).collect::<Vec<_>>().join(", ")),
             // The reason for a skip is itself a message, with the same facts.
             "skip" if text.starts_with("import-skip-") => self.format(text, None, &facts.without(name)),
-            "why" | "detail" => system_reason(text).map(|id| self.word(id)),
+            "why" | "detail" => system_reason(text).map(|id| self.text(id)),
             _ => None,
         };
         let is_typed = attribute == Some("try") && !COMMANDS.contains(&name);
@@ -274,15 +202,15 @@ const COMMANDS: [&str; 3] = ["help", "example", "lent"];
 
 /// The two lines in English, which JSON uses whatever the reader's language.
 #[must_use]
-pub fn english(id: &str, facts: &Facts) -> (String, String) {
-    Messages::of(Lang::English).two_lines(id, facts)
+pub fn english(message: impl Into<Message>) -> (String, String) {
+    Messages::of(Lang::English).two_lines(message)
 }
 
 /// Says where and why a part of a file was left out, from the id and the facts of its skip. Neither has a full stop.
 #[must_use]
 pub fn skipped(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
     let messages = Messages::of(lang);
-    (messages.text("import-where", facts), messages.text(id, facts))
+    (messages.text(msg!("import-where", ..facts)), messages.text(msg!(id, ..facts)))
 }
 
 fn grouped(value: &FluentValue, separator: char) -> Option<String> {
@@ -318,17 +246,20 @@ pub(crate) fn french_spaces(text: &str) -> Cow<'_, str> {
 }
 
 #[cfg(test)]
+mod uses;
+
+#[cfg(test)]
 mod tests {
     use std::collections::{BTreeMap, BTreeSet};
 
     use allod_core::failure::NodeRefusal;
     use allod_formats::import::{JsonFault, LooksLike, Reason};
-    use allod_protocol::model::{purpose::Purpose, refusal::Refusal, value::Type};
+    use allod_protocol::model::{purpose::Purpose, refusal::Refusal, time::Timestamp, value::Type};
 
     use super::*;
 
     /// The facts that each message of a catalogue uses, under its id and under `ID.try`.
-    fn facts_used(lang: Lang) -> BTreeMap<String, BTreeSet<String>> {
+    pub(super) fn facts_used(lang: Lang) -> BTreeMap<String, BTreeSet<String>> {
         let mut used: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         let mut id = String::new();
         for line in source(lang).lines().filter(|line| !line.starts_with('#')) {
@@ -394,8 +325,9 @@ mod tests {
                 assert!(unknown.is_empty(), "{lang:?} {id} uses {unknown:?}, and there are {facts:?}");
             }
             let each_says_its_own = |id: &str, fact: &'static str, words: &mut dyn Iterator<Item = &'static str>| {
-                let mut said: Vec<_> = words.map(|word| messages.text(id, &Facts::none().text(fact, word))).collect();
-                said.push(messages.text(id, &Facts::none().text(fact, "a word of later")));
+                let mut said: Vec<_> =
+                    words.map(|word| messages.text(msg!(id, ..Facts::none().with(fact, word)))).collect();
+                said.push(messages.text(msg!(id, ..Facts::none().with(fact, "a word of later"))));
                 let all = said.iter().cloned().collect::<BTreeSet<_>>();
                 assert_eq!(all.len(), said.len(), "{lang:?} {id}: {said:#?}");
             };
@@ -421,8 +353,7 @@ mod tests {
 
     #[test]
     fn a_name_in_a_suggested_command_is_quoted_once() {
-        let facts = Facts::none().text("mailbox", "l'été@post.example");
-        let (_, advice) = english("node-mail-no-smtp", &facts);
+        let (_, advice) = english(msg!("node-mail-no-smtp", mailbox = "l'été@post.example"));
         assert!(advice.contains(&format!(" {} ", for_shell("l'été@post.example"))), "{advice}");
         for lang in [Lang::English, Lang::French] {
             assert_eq!(source(lang).lines().find(|line| line.contains(" .try =") && line.contains("SHELL(")), None);
@@ -435,7 +366,7 @@ mod tests {
         use allod_crypto::PhraseError;
         let said = |lang, error| {
             let failure = Failure::from(NodeRefusal::bad_phrase(error));
-            Messages::of(lang).two_lines(failure.id, &failure.facts.into()).0
+            Messages::of(lang).two_lines(msg!(failure.id, ..failure.facts.into())).0
         };
         let unknown = PhraseError::UnknownWord { position: 7 };
         assert!(said(Lang::English, unknown).starts_with("Word 7 is not in Allod's list"));
@@ -459,7 +390,7 @@ mod tests {
         let known = facts_used(Lang::English).into_keys().collect();
         let mut named = BTreeSet::new();
         let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR"));
-        let crates = ["", "core", "formats", "gateway", "market", "network", "platform", "store"];
+        let crates = ["", "api", "core", "formats", "gateway", "market", "network", "platform", "store"];
         let mut folders = crates.map(|name| root.join(name).join("src")).to_vec();
         while let Some(folder) = folders.pop() {
             for entry in std::fs::read_dir(folder).unwrap() {
@@ -505,8 +436,8 @@ mod tests {
         for lang in Lang::ALL {
             let messages = Messages::of(lang);
             for (id, facts) in all_cases() {
-                let facts = facts.iter().fold(Facts::none(), |facts, name| facts.text(*name, "x"));
-                let (what, attempt) = messages.two_lines(id, &facts);
+                let facts = facts.iter().fold(Facts::none(), |facts, name| facts.with(*name, "x"));
+                let (what, attempt) = messages.two_lines(msg!(id, ..facts));
                 for line in [&what, &attempt] {
                     assert!(!line.contains("{$") && !line.contains("has-") && line != id, "{lang:?} {id}: {line}");
                     assert!(!line.is_empty() && !line.contains('\n'), "{lang:?} {id}: {line:?}");
@@ -563,11 +494,14 @@ mod tests {
 
     #[test]
     fn a_purpose_among_the_facts_is_said_in_words() {
-        let facts = |purpose: &str| Facts::none().text("selectors", "contact/me/city").text("purpose", purpose);
+        let facts = |purpose: &str| facts!(selectors = "contact/me/city", purpose);
         let french = Messages::of(Lang::French);
-        assert_eq!(french.text("log-asked", &facts("DeliveryOfGoods")), "a demandé contact/me/city, pour Livraison");
-        assert_eq!(french.text("log-asked", &facts("OfLater")), "a demandé contact/me/city, pour OfLater");
-        let (_, attempt) = french.two_lines("other-purpose", &facts("DeliveryOfGoods"));
+        assert_eq!(
+            french.text(msg!("log-asked", ..facts("DeliveryOfGoods"))),
+            "a demandé contact/me/city, pour Livraison"
+        );
+        assert_eq!(french.text(msg!("log-asked", ..facts("OfLater"))), "a demandé contact/me/city, pour OfLater");
+        let (_, attempt) = french.two_lines(msg!("other-purpose", ..facts("DeliveryOfGoods")));
         assert!(attempt.ends_with("--purpose DeliveryOfGoods"), "a command takes the term: {attempt}");
     }
 
@@ -575,15 +509,12 @@ mod tests {
     fn a_time_among_the_facts_is_shown_as_one_whatever_it_is_called() {
         let facts =
             Facts::of_json(&serde_json::json!({ "due": "1970-01-01T00:00:01.000Z", "cell": "1970-01-01T00:00:01Z" }));
-        assert_eq!(
-            facts,
-            Facts::none().time("due", Timestamp::from_millis(1_000)).text("cell", "1970-01-01T00:00:01Z")
-        );
+        assert_eq!(facts, facts!(due = Timestamp::from_millis(1_000), cell = "1970-01-01T00:00:01Z".to_owned()));
     }
 
     #[test]
     fn plurals_follow_the_language() {
-        let written = |lang, count| Messages::of(lang).text("set-done", &Facts::none().number("count", count));
+        let written = |lang, count: u64| Messages::of(lang).text(msg!("set-done", count));
         assert_eq!(written(Lang::English, 0), "0 things saved.");
         assert_eq!(written(Lang::English, 1), "1 thing saved.");
         assert_eq!(written(Lang::French, 0), "0 information enregistrée.");
@@ -593,19 +524,19 @@ mod tests {
 
     #[test]
     fn thousands_stand_apart_in_the_way_of_the_language() {
-        let facts = Facts::none().number("count", 1_234_567);
-        assert_eq!(Messages::of(Lang::English).text("set-done", &facts), "1,234,567 things saved.");
+        let facts = facts!(count = 1_234_567_u64);
+        assert_eq!(Messages::of(Lang::English).text(msg!("set-done", ..facts)), "1,234,567 things saved.");
         assert_eq!(
-            Messages::of(Lang::French).text("set-done", &facts),
+            Messages::of(Lang::French).text(msg!("set-done", ..facts)),
             "1\u{202f}234\u{202f}567 informations enregistrées."
         );
-        let process = Facts::none().number("process", 21_810);
-        assert_eq!(Messages::of(Lang::English).text("demo-runs", &process), "It runs as process 21810.");
+        let process = facts!(process = 21_810_u64);
+        assert_eq!(Messages::of(Lang::English).text(msg!("demo-runs", ..process)), "It runs as process 21810.");
     }
 
     #[test]
     fn french_has_no_break_spaces_and_no_straight_apostrophes() {
-        let (what, attempt) = Messages::of(Lang::French).two_lines("no-peer", &Facts::none().text("name", "a : b"));
+        let (what, attempt) = Messages::of(Lang::French).two_lines(msg!("no-peer", name = "a : b"));
         assert_eq!(what, "Aucune relation ne s’appelle «\u{a0}a : b\u{a0}».");
         assert_eq!(attempt, "allod peers");
         let french = source(Lang::French);
@@ -615,10 +546,7 @@ mod tests {
 
     #[test]
     fn what_the_system_refuses_is_said_in_the_readers_language() {
-        let said = |lang, why: String| {
-            let facts = Facts::none().text("path", "x").text("why", why);
-            Messages::of(lang).text("cli-file-failed", &facts)
-        };
+        let said = |lang, why: String| Messages::of(lang).text(msg!("cli-file-failed", path = "x", why));
         let denied = || io::Error::from_raw_os_error(libc::EACCES).to_string();
         assert_eq!(said(Lang::English, denied()), "x could not be read or written: you may not open it.");
         assert!(said(Lang::French, denied()).ends_with(": vous n’avez pas le droit de l’ouvrir."));
@@ -631,7 +559,7 @@ mod tests {
     fn what_a_peer_sends_cannot_move_the_cursor_or_turn_text_around() {
         let nasty = "a\u{1b}[31m\u{202e}b\rc\u{200f}\u{7}\nd\u{2066}";
         assert_eq!(plain(nasty), "a[31mb c d");
-        let (what, _) = Messages::of(Lang::English).two_lines("no-peer", &Facts::none().text("name", nasty));
+        let (what, _) = Messages::of(Lang::English).two_lines(msg!("no-peer", name = nasty));
         assert_eq!(what, "You are not connected with anyone called \"a[31mb c d\".");
         assert_eq!(plain_lines("a\tb\nc\u{1b}"), "a\tb\nc");
         assert_eq!(plain("a\u{200b}c\u{2060}m\u{feff}e\u{e0041}"), "acme", "what nobody sees is not there");
@@ -639,15 +567,15 @@ mod tests {
 
     #[test]
     fn names_in_what_to_try_are_quoted_for_a_shell() {
-        let facts = Facts::none().text("peer", "Jeanne d'Arc").text("path", "transaction/*/amount");
-        let (what, attempt) = Messages::of(Lang::English).two_lines("no-grant", &facts);
+        let facts = facts!(peer = "Jeanne d'Arc", path = "transaction/*/amount");
+        let (what, attempt) = Messages::of(Lang::English).two_lines(msg!("no-grant", ..facts));
         assert_eq!(what, "Jeanne d'Arc does not lend you transaction/*/amount.");
         assert_eq!(attempt, "allod ask 'Jeanne d'\\''Arc' 'transaction/*/amount' --purpose PURPOSE");
-        let next = Messages::of(Lang::English).text("pairing-next", &Facts::none().text("peer", "a; reboot"));
+        let next = Messages::of(Lang::English).text(msg!("pairing-next", peer = "a; reboot"));
         assert!(next.contains("allod grant 'a; reboot' contact/me/city --purpose delivery"), "{next}");
-        let more = |is_told| {
-            let facts = Facts::none().number("count", 3).text("file", "a;b.csv").number("is_told", is_told);
-            Messages::of(Lang::English).text("import-more-skipped", &facts.text("kind", "event"))
+        let more = |is_told: u64| {
+            let facts = facts!(count = 3_u64, file = "a;b.csv", is_told);
+            Messages::of(Lang::English).text(msg!("import-more-skipped", kind = "event", ..facts))
         };
         assert_eq!(more(0), "And 3 more: allod import 'a;b.csv' --dry-run --json");
         assert_eq!(more(1), "And 3 more: allod import 'a;b.csv' --kind event --dry-run --json");

@@ -23,6 +23,7 @@ pub(crate) mod locale;
 pub(crate) mod news;
 pub(crate) mod overview;
 pub(crate) mod paging;
+mod parts;
 pub(crate) mod places;
 pub(crate) mod records;
 mod route;
@@ -43,6 +44,7 @@ use std::{
     time::Duration,
 };
 
+use allod_api::{Secret, Unlock};
 use allod_core::{
     daemon::{self, keyring},
     failure::{Failure, NodeRefusal},
@@ -65,7 +67,6 @@ use hyper_util::{
 };
 use rand_core::Rng;
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 use tokio::{
     net::{TcpListener, TcpStream},
     sync::{Mutex as AsyncMutex, RwLock, Semaphore},
@@ -74,6 +75,8 @@ use tokio::{
 use zeroize::Zeroizing;
 
 use self::auth::Auth;
+use crate::{api::Api, client::Client, messages::Lang};
+
 pub use self::first_visit::FirstVisit;
 pub(crate) use self::{
     auth::PageContext,
@@ -94,11 +97,6 @@ pub(crate) use self::{
     shards::on_shard,
     things::texts,
     upload::Upload,
-};
-use crate::{
-    api::Api,
-    client::{Client, Url},
-    messages::Lang,
 };
 
 const FILE: &str = "page.toml";
@@ -335,7 +333,7 @@ impl Page {
         let Ok(Some(passphrase)) = spawn_blocking(move || chosen.then(|| keyring::get(&home))?).await else {
             return false;
         };
-        self.0.client.post(&Url::new("/v1/unlock"), json!({ "passphrase": *passphrase })).await.is_ok()
+        self.0.client.call(Unlock::new().passphrase(Secret::new(&passphrase))).await.is_ok()
     }
 
     /// Makes Allod start at login. If that fails, it still starts when it is opened.

@@ -28,10 +28,10 @@ use crate::{
         self, asks, backup, markets,
         node::{
             self,
-            commands::{DemoAction, RunArgs, older_than},
+            commands::{DemoAction, RunArgs},
         },
     },
-    messages::{Facts, Lang, Messages},
+    messages::{Lang, Messages},
     run::RunOptions,
 };
 
@@ -100,9 +100,8 @@ pub fn main() -> ExitCode {
     let lang = usage::names_lang(&typed).unwrap_or_else(Lang::of_system);
     // A panic is printed once, in the requested form, by the code that catches it.
     std::panic::set_hook(Box::new(|_| ()));
-    let outcome = std::panic::catch_unwind(|| start(typed, form, lang)).unwrap_or_else(|fault| {
-        Err(CliError::failed(Code::Failed, "cli-fault", Facts::none().text("why", words(&fault))))
-    });
+    let outcome = std::panic::catch_unwind(|| start(typed, form, lang))
+        .unwrap_or_else(|fault| Err(CliError::failed(Code::Failed, msg!("cli-fault", why = words(&fault)))));
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(ending) => {
@@ -125,14 +124,14 @@ fn print_ending(ending: &CliError, form: Form, lang: Lang) {
         (CliError::PipeClosed | CliError::Reported(_), _) => Ok(()),
         (CliError::Interrupted | CliError::Terminated(_), Form::Json) => Ok(()),
         (CliError::Interrupted | CliError::Terminated(_), Form::Text) => {
-            writeln!(err, "\n{}", Messages::of(lang).word("interrupted"))
+            writeln!(err, "\n{}", Messages::of(lang).text("interrupted"))
         }
         (CliError::Failed(failure), Form::Json) => {
             writeln!(err, "{}", allod_formats::text::plain_json(&failure.json().to_string()))
         }
         (CliError::Failed(failure), Form::Text) => {
             let (what, attempt) = failure.two_lines(lang);
-            writeln!(err, "{what}\n{}{attempt}", Messages::of(lang).word("label-try"))
+            writeln!(err, "{what}\n{}{attempt}", Messages::of(lang).text("label-try"))
         }
     };
 }
@@ -210,8 +209,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::Stop };
             let shown = demo::run(afterwards, Messages::of(lang), &mut std::io::stdout());
             shown.map_err(|failed| {
-                let facts = Facts::none().text("step", failed.step).text("why", failed.why);
-                CliError::failed(Code::Failed, "demo-failed", facts)
+                CliError::failed(Code::Failed, msg!("demo-failed", step = failed.step, why = failed.why))
             })
         }
         verb => {
@@ -268,7 +266,7 @@ fn home(global: &Global) -> Done<PathBuf> {
     if let Some(home) = named.filter(|home| !home.as_os_str().is_empty()) {
         return Ok(std::path::absolute(&home).unwrap_or(home));
     }
-    allod_platform::home::usual().ok_or_else(|| CliError::usage("cli-no-home-directory", Facts::none()))
+    allod_platform::home::usual().ok_or_else(|| CliError::usage("cli-no-home-directory"))
 }
 
 fn run_options(session: &Session, args: RunArgs) -> RunOptions {
@@ -305,8 +303,8 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
 fn warn_in(lang: Lang) -> crate::run::Warn {
     Box::new(move |peers| {
         let messages = Messages::of(lang);
-        let (what, attempt) = messages.two_lines("doctor-peers-older", &older_than(peers));
+        let (what, attempt) = messages.two_lines(msg!("doctor-peers-older", peers = peers.join(", ")));
         // Stderr may be closed.
-        let _ = writeln!(std::io::stderr(), "{what}\n{}{attempt}", messages.word("label-try"));
+        let _ = writeln!(std::io::stderr(), "{what}\n{}{attempt}", messages.text("label-try"));
     })
 }

@@ -50,10 +50,7 @@ use allod_platform::{
 };
 use allod_protocol::{
     model::refusal::Refusal,
-    step::{
-        command::{self},
-        store::StoreFault,
-    },
+    step::{command, store::StoreFault},
 };
 use allod_store::postgres::Ended;
 use futures::future::OptionFuture;
@@ -76,7 +73,7 @@ use crate::{
         server::{GatewayUrl, Pace, Socket},
     },
     features::gateway::door,
-    messages::{Facts, Lang, Messages},
+    messages::{Lang, Messages},
     page::{FirstVisit, Page},
     screens,
 };
@@ -152,7 +149,7 @@ impl From<RunOptions> for Parts {
     fn from(options: RunOptions) -> Self {
         let lang = options.lang;
         // Stderr may be closed.
-        let waits = move || drop(writeln!(io::stderr(), "{}", Messages::of(lang).word("run-awaits-writer")));
+        let waits = move || drop(writeln!(io::stderr(), "{}", Messages::of(lang).text("run-awaits-writer")));
         Self {
             standby: options.standby,
             waits: if options.json { None } else { Some(Box::new(waits)) },
@@ -440,18 +437,18 @@ fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io
         line["role"] = daemon.node().lease.role().into();
         writeln!(out, "{line}")?;
     } else {
-        writeln!(out, "{}", Messages::of(lang).word("run-ready"))?;
+        writeln!(out, "{}", Messages::of(lang).text("run-ready"))?;
         if daemon.node().lease.is_standby() {
-            writeln!(out, "{}", Messages::of(lang).word("run-stands-by"))?;
+            writeln!(out, "{}", Messages::of(lang).text("run-stands-by"))?;
         }
         for address in listen {
             writeln!(out, "  {address}")?;
         }
         if !announce.is_empty() {
-            writeln!(out, "{}\n  {}", Messages::of(lang).word("run-announced"), announce.join("\n  "))?;
+            writeln!(out, "{}\n  {}", Messages::of(lang).text("run-announced"), announce.join("\n  "))?;
         }
         if let Some((url, _)) = &daemon.gateway {
-            writeln!(out, "{}", Messages::of(lang).text("gateway-runs", &Facts::none().text("url", url)))?;
+            writeln!(out, "{}", Messages::of(lang).text(msg!("gateway-runs", url)))?;
         }
     }
     out.flush()

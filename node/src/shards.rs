@@ -9,6 +9,7 @@ use std::{
     sync::Arc,
 };
 
+use allod_api::{Call, Items, Url};
 use allod_core::failure::Failure;
 use allod_gateway::shards::{Away, Shards};
 use allod_protocol::step::command::Page;
@@ -24,10 +25,12 @@ use futures::future::join_all;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::api::{Api, ApiError, FromShard, Items, Parameters, bad_parameter, errors::internal, input::Whole};
-use crate::client::{
-    self, Client, ClientError, IMPORT_DEADLINE, Url,
-    shards::{MISSING, Missing, SHARD, listed},
+use crate::{
+    api::{Api, ApiError, FromShard, Parameters, bad_parameter, errors::internal, input::Whole},
+    client::{
+        self, Client, ClientError, IMPORT_DEADLINE, Pending, Typed,
+        shards::{MISSING, Missing, SHARD, listed},
+    },
 };
 
 /// Puts the choice of a shard in front of all routes. Without PostgreSQL it adds nothing.
@@ -84,7 +87,7 @@ async fn naming(response: Response, missing: &[u8]) -> Result<Response, ApiError
 
 /// The other shards that a request covers. There are none without PostgreSQL, or if it is for one shard alone.
 ///
-/// Each shard that gives no answer is noted, and the response names it. Take this before [`crate::api::Body`].
+/// Each shard that gives no answer is noted, and the response names it.
 #[derive(Default)]
 pub struct Others {
     own: u8,
@@ -140,27 +143,25 @@ impl Others {
         self.missing.all()
     }
 
-    /// A path with the request's parameters, except those of paging.
-    pub fn url(&self, path: &str) -> Url {
-        let kept = self.parameters.iter().filter(|(name, _)| name != "limit" && name != "after");
-        kept.fold(Url::new(path), |url, (name, value)| url.with(name, value))
-    }
-
-    /// Sends the same request to each shard, and returns the answers.
+    /// Passes the request on to each shard as it came, and returns the answers.
     pub async fn repeat<T: DeserializeOwned>(&self) -> Vec<(u8, T)> {
-        let url = self.url(&self.path);
-        read(self.call(&self.method, |_| Some(url.clone())).await, &self.missing)
+        let (method, body) = (self.method.as_str(), self.body.as_ref().filter(|_| self.method != Method::GET));
+        self.gather(|_| Some((method, self.url(), body.cloned()))).await
     }
 
-    /// Sends a `GET` to each shard for which there is a URL, and returns the answers.
-    pub async fn get<T: DeserializeOwned>(&self, url: impl Fn(u8) -> Option<Url>) -> Vec<(u8, T)> {
-        read(self.call(&Method::GET, url).await, &self.missing)
+    /// Sends a request to each shard for which there is one, and returns the answers.
+    pub async fn get<R: Typed>(&self, request: impl Fn(u8) -> Option<R>) -> Vec<(u8, R::Answer)> {
+        self.gather(|shard| {
+            let Call { method, url, body, .. } = request(shard)?.to_call();
+            Some((method, url, body))
+        })
+        .await
     }
 
-    /// Sends a `POST` to one shard, whose answer the caller can't do without.
-    pub async fn post<T: DeserializeOwned>(&self, shard: u8, url: &Url, body: Value) -> Result<T, ClientError> {
+    /// Sends a request to one shard, whose answer the caller can't do without.
+    pub async fn call<R: Typed>(&self, shard: u8, request: R) -> Result<R::Answer, ClientError> {
         let (_, client) = self.clients.iter().find(|(known, _)| *known == shard).ok_or(ClientError::NotRunning)?;
-        client::read(client.call(Method::POST, url, client::Body::Json(body), IMPORT_DEADLINE).await?)
+        client.call_within(request, IMPORT_DEADLINE).await
     }
 
     /// The part of a merged listing's page that this node's shard has to list.
@@ -176,10 +177,10 @@ impl Others {
         if self.is_empty() {
             return own;
         }
-        let (mut at, url) = (Positions::read(page.after.as_deref()), self.url(&self.path));
-        let url = url.with("limit", &page.limit.to_string());
-        let from = |shard| Some(url.clone().with_some("after", at.0.get(&shard).map(String::as_str)));
-        let mut pages = self.get::<Items<T>>(from).await;
+        let mut at = Positions::read(page.after.as_deref());
+        let url = self.url().with("limit", &page.limit.to_string());
+        let from = |shard| url.clone().with_some("after", at.0.get(&shard).map(String::as_str));
+        let mut pages = self.gather::<Items<T>>(|shard| Some(("GET", from(shard), None))).await;
         pages.iter_mut().for_each(|(shard, page)| page.items.iter_mut().for_each(|item| item.lies_on(*shard)));
         pages.push((self.own, own));
         let has_more = pages.iter().any(|(_, page)| page.next.is_some());
@@ -195,23 +196,31 @@ impl Others {
         Items { items, next: (has_more || rests.iter().any(|(_, rest)| !rest.is_empty())).then(|| at.written()) }
     }
 
-    async fn call(&self, method: &Method, url: impl Fn(u8) -> Option<Url>) -> Vec<(u8, Result<Value, ClientError>)> {
-        let calls = self.clients.iter().filter_map(|(shard, client)| {
-            let url = url(*shard)?;
-            let body = self.body.clone().filter(|_| method != Method::GET);
-            let body = body.map_or(client::Body::None, client::Body::Json);
-            // A call ends by itself when its shard goes down, so a long one may take its time.
-            Some(async move { (*shard, client.call(method.clone(), &url, body, IMPORT_DEADLINE).await) })
-        });
-        join_all(Vec::from_iter(calls)).await
+    /// The request's path and parameters, except those of paging.
+    fn url(&self) -> Url {
+        let kept = self.parameters.iter().filter(|(name, _)| name != "limit" && name != "after");
+        kept.fold(Url::new(&self.path), |url, (name, value)| url.with(name, value))
     }
-}
 
-fn read<T: DeserializeOwned>(answers: Vec<(u8, Result<Value, ClientError>)>, missing: &Missing) -> Vec<(u8, T)> {
-    let read = |(shard, answer): (u8, Result<Value, ClientError>)| {
-        answer.and_then(client::read).inspect_err(|_| missing.add(shard)).ok().map(|answer| (shard, answer))
-    };
-    answers.into_iter().filter_map(read).collect()
+    /// `request` gives the method, URL and body for each shard that is asked.
+    async fn gather<'m, T: DeserializeOwned>(
+        &self,
+        request: impl Fn(u8) -> Option<(&'m str, Url, Option<Value>)>,
+    ) -> Vec<(u8, T)> {
+        let (mut shards, mut calls) = (Vec::new(), Vec::<Pending<'_, Value>>::new());
+        for (shard, client) in &self.clients {
+            let Some((method, url, body)) = request(*shard) else { continue };
+            let body = body.map_or(client::Body::None, client::Body::Json);
+            shards.push(*shard);
+            // A call ends by itself when its shard goes down, so a long one may take its time.
+            calls.push(client.exchange(method, url, body, IMPORT_DEADLINE));
+        }
+        let answers = join_all(calls).await.into_iter().zip(shards);
+        let read = answers.filter_map(|(answer, shard)| {
+            Some((shard, answer.and_then(client::read).inspect_err(|_| self.missing.add(shard)).ok()?))
+        });
+        read.collect()
+    }
 }
 
 /// The failure of a request that can't do without this shard.

@@ -3,6 +3,7 @@
 //! `message` and `try` are always English. With `id` and `facts`, a program can format the same two lines in another
 //! language from the catalogue.
 
+use allod_api::{ErrorBody, ErrorJson};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::{
     refusal::{Code, Fact},
@@ -14,63 +15,13 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
-use utoipa::ToSchema;
 
-use super::reply::time;
-use crate::messages;
+use crate::messages::{self, Message};
+use allod_formats::time_text::time;
 
 /// The refusal of a file that was given up. It names the file itself.
 pub const STOPPED: &str = "node-file-stopped";
-
-/// Why a request was not done.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
-#[schema(as = Error)]
-pub struct ErrorJson {
-    pub error: ErrorBody,
-}
-
-// An assistant's socket sends fewer members, so each has a default.
-/// The refusal itself.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
-pub struct ErrorBody {
-    /// The word that programs match on: `usage`, `not_running`, `not_found`, `no_grant`, `revoked`, `expired`,
-    /// `lease_over`, `declined`, `locked`, `damaged`, `forked`, `unreachable`, `invalid`, `conflict`, `too_large`,
-    /// `already_exists`, `unauthorized`, `forbidden`, `login_refused`, `needs_oauth`, `untrusted`, `rejected` or
-    /// `failed`. Others may come.
-    #[serde(default)]
-    #[schema(required = true)]
-    pub code: String,
-    /// What happened, in English.
-    #[serde(default)]
-    #[schema(required = true)]
-    pub message: String,
-    /// What to try, in English.
-    #[serde(default)]
-    #[schema(required = true)]
-    pub r#try: String,
-    /// The key of these two lines in the message catalogues.
-    #[serde(default)]
-    #[schema(required = true)]
-    pub id: String,
-    /// The facts of these two lines: texts, numbers, times in RFC 3339.
-    #[serde(default)]
-    #[schema(value_type = Object, required = true)]
-    pub facts: Map<String, Value>,
-    /// How a table was understood, if it was refused for a guess. It has the schema `Table`.
-    #[schema(value_type = Option<Object>)]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub table: Option<Box<Value>>,
-}
-
-impl ErrorBody {
-    /// The text of one fact. It is empty if this refusal has no such fact.
-    #[must_use]
-    pub fn fact(&self, name: &str) -> &str {
-        self.facts.get(name).and_then(Value::as_str).unwrap_or_default()
-    }
-}
 
 pub(crate) fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
     let json = |fact: &Fact| match fact {
@@ -81,15 +32,13 @@ pub(crate) fn facts(facts: &[(&str, Fact)]) -> Map<String, Value> {
     facts.iter().map(|(name, fact)| ((*name).to_owned(), json(fact))).collect()
 }
 
-impl ErrorJson {
-    /// The JSON of a failure. A pairing that ended has the same as its `error`.
-    #[must_use]
-    pub fn of(failure: &Failure) -> Self {
-        let (message, attempt) = messages::english(failure.id, &failure.facts.clone().into());
-        let (facts, table) = (facts(&failure.facts), failure.table.clone());
-        let (code, id) = (failure.code.as_str().to_owned(), failure.id.to_owned());
-        Self { error: ErrorBody { code, message, r#try: attempt, id, facts, table } }
-    }
+/// The JSON of a failure. A pairing that ended has the same as its `error`.
+#[must_use]
+pub fn error_json(failure: &Failure) -> ErrorJson {
+    let (message, attempt) = messages::english(Message::new(failure.id, failure.facts.clone().into()));
+    let (facts, table) = (facts(&failure.facts), failure.table.clone());
+    let (code, id) = (failure.code.into(), failure.id.to_owned());
+    ErrorJson { error: ErrorBody { code, message, r#try: attempt, id, facts, table } }
 }
 
 /// The HTTP status that goes with a code.
@@ -127,7 +76,7 @@ impl IntoResponse for ApiError {
             _ => status(self.0.code),
         };
         // The failure goes along, for a server that words it differently.
-        let body = Json(ErrorJson::of(&self.0));
+        let body = Json(error_json(&self.0));
         (status, axum::Extension(self.0), body).into_response()
     }
 }

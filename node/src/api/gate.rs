@@ -5,6 +5,9 @@
 
 use std::sync::{Arc, atomic::Ordering};
 
+use allod_api::{
+    ChangePassphrase, DeclineAsk, Lock, OpenPage, Operation, RevokeGrant, RevokePeer, Route, ShowStatus, Stop, Unlock,
+};
 use allod_core::{
     daemon::Node,
     failure::{Failure, NodeRefusal},
@@ -28,18 +31,18 @@ pub const FROM_FILE: &str = "allod-passphrase-file";
 /// The id of the refusal that asks for the passphrase.
 pub const NEEDED: &str = "node-agent-gate";
 
-const OPEN: [(&str, &str); 9] = [
-    ("GET", "/v1/status"),
-    ("POST", "/v1/stop"),
-    ("POST", "/v1/lock"),
-    ("POST", "/v1/asks/{id}/decline"),
-    ("POST", "/v1/grants/{id}/revoke"),
-    ("POST", "/v1/peers/{name}/revoke"),
+const OPEN: [Route; 9] = [
+    ShowStatus::ROUTE,
+    Stop::ROUTE,
+    Lock::ROUTE,
+    DeclineAsk::ROUTE,
+    RevokeGrant::ROUTE,
+    RevokePeer::ROUTE,
     // These two check the passphrase, or the 24 words, in their body.
-    ("POST", "/v1/unlock"),
-    ("POST", "/v1/passphrase"),
+    Unlock::ROUTE,
+    ChangePassphrase::ROUTE,
     // The link leads to the screen that asks for it. A person who starts Allod from a menu has no terminal.
-    ("POST", "/v1/open"),
+    OpenPage::ROUTE,
 ];
 
 /// Marks a request from inside the daemon. The page asks for the passphrase itself, in `page::auth`.
@@ -57,8 +60,9 @@ pub fn around(router: Router, node: Arc<Node>) -> Router {
 
 async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) -> Result<Response, super::ApiError> {
     let route = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
-    if OPEN.contains(&(request.method().as_str(), route)) {
-        let from_file = matches!(route, "/v1/unlock" | "/v1/passphrase") && request.headers().contains_key(FROM_FILE);
+    if OPEN.iter().any(|open| open.is(request.method().as_str(), route)) {
+        let has_passphrase = [Unlock::ROUTE.path, ChangePassphrase::ROUTE.path].contains(&route);
+        let from_file = has_passphrase && request.headers().contains_key(FROM_FILE);
         let response = next.run(request).await;
         node.gate.from_file.fetch_or(from_file && response.status().is_success(), Ordering::Relaxed);
         return Ok(response);

@@ -1,10 +1,11 @@
-//! Extractors that validate requests, and refuse any unknown member or parameter.
+//! Reads and validates requests, and refuses any unknown member or parameter.
 //!
 //! The server reads the whole body, within its size and time limits, before a handler runs. The body is wiped
 //! afterwards, since it may hold a passphrase or a value.
 
 use std::{str::FromStr, sync::Arc};
 
+use allod_api::Operation;
 use allod_core::{
     daemon::limits::{PAGE_DEFAULT, PAGE_MAX},
     failure::{Failure, NodeRefusal},
@@ -18,13 +19,18 @@ use allod_protocol::{
     step::command::{Mode, Page},
 };
 use axum::{
-    extract::{self, FromRequestParts, Query},
-    http::request::Parts,
+    extract::{FromRequestParts, Query, RawPathParams},
+    http::{Uri, request::Parts},
 };
-use serde::de::DeserializeOwned;
+use futures::FutureExt;
+use serde_json::{Map, Value};
 use zeroize::Zeroizing;
 
-use super::{ApiError, shown};
+use super::{
+    ApiError,
+    document::{Entry, QueryField},
+    shown,
+};
 
 /// The complete body of a request.
 #[derive(Clone)]
@@ -45,52 +51,58 @@ impl<S: Sync> FromRequestParts<S> for Whole {
     }
 }
 
-/// The body of a request, as JSON of this type. An empty body is an empty object.
-pub struct Body<T>(pub T);
+/// Reads an operation from the URL and the body. An empty body is an empty object.
+pub(super) fn operation<O: Operation>(request: &mut Parts, entry: &Entry) -> Result<O, Failure> {
+    let (parts, fields) = encoded(request, entry)?;
+    // The reason goes to the caller that sent the request, and nowhere else.
+    let mut operation: O =
+        serde_json::from_slice(fields.as_ref()).map_err(|error| NodeRefusal::BadBody { why: error.to_string() })?;
+    operation.parts_mut().into_iter().zip(parts).for_each(|(field, part)| *field = part);
+    Ok(operation)
+}
 
-impl<T: DeserializeOwned, S: Sync> FromRequestParts<S> for Body<T> {
-    type Rejection = ApiError;
+/// Reads an operation for a layer in front of its handler.
+pub(crate) fn peek<O: Operation>(request: &Parts) -> Result<O, Failure> {
+    operation(&mut request.clone(), &Entry::of::<O>("", ""))
+}
 
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
-        let Whole(bytes) = Whole::from_request_parts(parts, state).await?;
-        let bytes: &[u8] = if bytes.trim_ascii().is_empty() { b"{}" } else { &bytes };
+/// Reads a cursor that is the number of rows to skip.
+pub(crate) fn rows_to_skip(after: Option<&str>) -> Result<u32, Failure> {
+    after.map_or(Ok(0), str::parse).map_err(|_| bad_parameter("after", "is not a cursor"))
+}
+
+/// The parts of an operation's URL, and its other fields as a JSON object.
+fn encoded(request: &mut Parts, entry: &Entry) -> Result<(Vec<String>, Whole), Failure> {
+    // Escaped bytes that are not UTF-8 name nothing.
+    let segments = RawPathParams::from_request_parts(request, &()).now_or_never().and_then(Result::ok);
+    let segments = segments.ok_or_else(|| NodeRefusal::NoRoute { path: shown(&request.uri) })?;
+    let query = Parameters::of(&request.uri)?;
+    let part = |name: &&str| match segments.iter().find(|(segment, _)| segment == name) {
+        Some((_, text)) => Ok(text.to_owned()),
+        None => query.required(name),
+    };
+    let parts = entry.route.parts.iter().map(part).collect::<Result<_, _>>()?;
+    match request.extensions.remove::<Whole>().filter(|body| entry.has_body && !body.0.trim_ascii().is_empty()) {
+        Some(body) if body.0.trim_ascii().starts_with(b"{") => Ok((parts, body)),
         // Serde would also read a struct from an array.
-        if !bytes.trim_ascii().starts_with(b"{") {
-            return Err(NodeRefusal::BadBody { why: "expected an object".to_owned() }.into());
+        Some(_) => Err(NodeRefusal::BadBody { why: "expected an object".to_owned() }.into()),
+        None => {
+            let mut fields = Map::new();
+            for field in &entry.query {
+                fields.extend(query.field(field)?.map(|value| (field.name.clone(), value)));
+            }
+            Ok((parts, Whole(Arc::new(Value::Object(fields).to_string().into_bytes().into()))))
         }
-        // The reason goes to the caller that sent the body, and nowhere else.
-        serde_json::from_slice(bytes).map(Self).map_err(|error| NodeRefusal::BadBody { why: error.to_string() }.into())
     }
 }
 
-/// A text that is wiped when it is dropped.
-#[derive(serde::Deserialize)]
-#[serde(transparent)]
-pub struct Secret(String);
-
-impl Secret {
-    pub fn wiped(mut self) -> Zeroizing<String> {
-        Zeroizing::new(std::mem::take(&mut self.0))
+/// The page of a listing that a request names.
+pub(crate) fn page(limit: Option<usize>, after: Option<String>) -> Result<Page, Failure> {
+    let limit = limit.unwrap_or(PAGE_DEFAULT);
+    if !(1..=PAGE_MAX).contains(&limit) {
+        return Err(bad_parameter("limit", &format!("is not from 1 to {PAGE_MAX}")));
     }
-}
-
-impl Drop for Secret {
-    fn drop(&mut self) {
-        zeroize::Zeroize::zeroize(&mut self.0);
-    }
-}
-
-/// The variable segment of a request's path.
-pub struct PathPart(pub String);
-
-impl<S: Send + Sync> FromRequestParts<S> for PathPart {
-    type Rejection = ApiError;
-
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
-        let part = extract::Path::<String>::from_request_parts(parts, state).await;
-        // The escaped bytes are not UTF-8, so they name nothing.
-        part.map(|extract::Path(text)| Self(text)).map_err(|_| NodeRefusal::NoRoute { path: shown(&parts.uri) }.into())
-    }
+    Ok(Page { limit, after })
 }
 
 /// The query parameters of a request. Any that its route does not document have already been refused.
@@ -101,19 +113,38 @@ impl<S: Sync> FromRequestParts<S> for Parameters {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, ApiError> {
-        Ok(Self(Query::try_from_uri(&parts.uri).map_err(|error| bad_parameter("?", &error.body_text()))?.0))
+        Ok(Self::of(&parts.uri)?)
     }
 }
 
-/// Documents the parameters that [`Parameters::page`] reads.
-#[derive(utoipa::IntoParams)]
-#[into_params(parameter_in = Query)]
-pub struct Paged {
-    pub limit: Option<usize>,
-    pub after: Option<String>,
-}
-
 impl Parameters {
+    pub fn of(uri: &Uri) -> Result<Self, Failure> {
+        Ok(Self(Query::try_from_uri(uri).map_err(|error| bad_parameter("?", &error.body_text()))?.0))
+    }
+
+    /// One field of an operation, as the JSON value that its schema asks for.
+    fn field(&self, QueryField { name, schema, is_required }: &QueryField) -> Result<Option<Value>, Failure> {
+        let number = match name.as_str() {
+            "after" => "a cursor",
+            "wait" => "a number of seconds",
+            _ => "a number",
+        };
+        let value = match schema["type"].as_str() {
+            Some("boolean") => self.read(name, "true or false")?.map(Value::Bool),
+            Some("integer") => self.read::<u64>(name, number)?.map(Value::from),
+            Some("array") => Some(self.all(name).into()),
+            _ => self.one(name)?.map(Value::String),
+        };
+        match (value, schema["enum"].as_array()) {
+            (None, _) if *is_required => Err(bad_parameter(name, "is missing")),
+            (Some(word), Some(words)) if !words.contains(&word) => {
+                let words = Vec::from_iter(words.iter().filter_map(Value::as_str));
+                Err(bad_parameter(name, &format!("is not {}", words.join(" or "))))
+            }
+            (value, _) => Ok(value),
+        }
+    }
+
     /// All values of this name.
     pub fn all(&self, name: &str) -> Vec<String> {
         self.0.iter().filter(|pair| pair.0 == name).map(|pair| pair.1.clone()).collect()
@@ -137,24 +168,9 @@ impl Parameters {
         self.one(name)?.ok_or_else(|| bad_parameter(name, "is missing"))
     }
 
-    pub fn flag(&self, name: &str) -> Result<bool, Failure> {
-        Ok(self.read(name, "true or false")?.unwrap_or(false))
-    }
-
-    /// Returns the value that `words` gives for a parameter, and refuses any other word.
-    pub fn word<T: Clone>(&self, name: &str, words: &[(&str, T)]) -> Result<Option<T>, Failure> {
-        let Some(given) = self.one(name)? else { return Ok(None) };
-        let why = format!("is not {}", Vec::from_iter(words.iter().map(|word| word.0)).join(" or "));
-        Ok(Some(words.iter().find(|word| word.0 == given).ok_or_else(|| bad_parameter(name, &why))?.1.clone()))
-    }
-
     /// The page of a listing that `limit` and `after` name.
     pub fn page(&self) -> Result<Page, Failure> {
-        let limit: usize = self.read("limit", "a number")?.unwrap_or(PAGE_DEFAULT);
-        if !(1..=PAGE_MAX).contains(&limit) {
-            return Err(bad_parameter("limit", &format!("is not from 1 to {PAGE_MAX}")));
-        }
-        Ok(Page { limit, after: self.one("after")? })
+        page(self.read("limit", "a number")?, self.one("after")?)
     }
 }
 

@@ -4,6 +4,7 @@
 //! the search index. A read is cut off when the lease lapses. Any other request may have changed something, so its
 //! answer waits until the database is back, and says that the outcome is unknown if another node has taken over.
 
+use allod_api::{OpenPage, Operation, Route, RunDoctor, ShowOpenApi, ShowStatus, Stop};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     lease::Lease,
@@ -20,8 +21,8 @@ use futures::StreamExt;
 
 use super::ApiError;
 
-/// The paths that need no lease. They read no row without it.
-const OPEN: [&str; 5] = ["/v1/status", "/v1/stop", "/v1/open", "/v1/doctor", "/v1/openapi.json"];
+/// The routes that need no lease. They read no row without it.
+const OPEN: [Route; 5] = [ShowStatus::ROUTE, Stop::ROUTE, OpenPage::ROUTE, RunDoctor::ROUTE, ShowOpenApi::ROUTE];
 
 /// Puts the check in front of all routes, if the store is in PostgreSQL.
 pub fn around(router: Router, lease: Lease) -> Router {
@@ -29,7 +30,7 @@ pub fn around(router: Router, lease: Lease) -> Router {
 }
 
 async fn check(State(lease): State<Lease>, request: Request, next: Next) -> Result<Response, ApiError> {
-    if OPEN.contains(&request.uri().path()) {
+    if OPEN.iter().any(|open| open.path == request.uri().path()) {
         return Ok(next.run(request).await);
     }
     let method = request.method().clone();

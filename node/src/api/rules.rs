@@ -1,6 +1,6 @@
 //! The JSON Schema constraints on requests, for the OpenAPI document.
 //!
-//! The extractors in `input` and the engine enforce them. A name means the same in most requests, so each rule is
+//! The readers in `input` and the engine enforce them. A name means the same in most requests, so each rule is
 //! stated once, by name.
 
 use allod_core::daemon::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
@@ -36,85 +36,83 @@ fn list(least: usize, mut item: Value) -> Value {
     json!({ "minItems": least, "items": item })
 }
 
-/// The rule for a member of the type `owner`, or for a parameter of the route `owner`.
+/// The rule for a field of the operation or schema `owner`.
 fn rule(owner: &str, name: &str) -> Value {
-    let owner = if matches!(owner, "PlannedAskJson" | "AskEverybodyRequest") { "AskRequest" } else { owner };
+    let owner = if matches!(owner, "PlannedAskJson" | "AskEverybody") { "SendAsk" } else { owner };
     let (path, selector) = (format!("{NAME}/{ID}(/{NAME})?"), format!(r"{NAME}/(\*|{ID})/{NAME}"));
     let words = json!({ "pattern": r"[\p{L}\p{N}]", "maxLength": 200 });
     match (owner, name) {
-        ("/v1/search" | "/v1/latest" | "/v1/kinds/{kind}" | "QueryRequest", "limit")
-        | ("/v1/search" | "/v1/changes" | "/v1/payments", "after")
-        | ("/v1/insights", "largest")
+        ("Search" | "ReadLatest" | "ListOfKind" | "RunQuery", "limit")
+        | ("Search" | "ListChanges" | "ListPayments", "after")
+        | ("ListSums", "largest")
         | (_, "skip") => json!({ "format": "uint64", "maximum": u64::MAX }),
         ("Sender", "mails" | "purchases" | "ads") => json!({ "format": "uint32", "maximum": u32::MAX }),
         (_, "limit") => json!({ "minimum": 1, "maximum": PAGE_MAX }),
         (_, "lease_s") => json!({ "minimum": LEASE_MIN.as_secs(), "maximum": LEASE_MAX.as_secs() }),
         (_, "expires_s") => json!({ "minimum": 1, "maximum": INVITATION_LIFETIME_MAX.as_secs() }),
         (_, "lasts_s") => json!({ "minimum": 1, "maximum": LASTS_MAX.as_secs() }),
-        ("/v1/insights" | "/v1/payments", "until" | "since") => json!({ "format": "date" }),
+        ("ListSums" | "ListPayments", "until" | "since") => json!({ "format": "date" }),
         (_, "until" | "since") => json!({ "format": "date-time" }),
-        ("LetterStepRequest", "on" | "received") => json!({ "anyOf": [{ "format": "date" }, { "const": "" }] }),
+        ("AddLetterStep", "on" | "received") => json!({ "anyOf": [{ "format": "date" }, { "const": "" }] }),
 
-        ("AskRequest", "mode") => json!({ "enum": ["follow", "once", "reference"] }),
+        ("SendAsk", "mode") => json!({ "enum": ["follow", "once", "reference"] }),
         (_, "mode") => json!({ "enum": ["follow", "once", "reference", "give"] }),
         (_, "purpose") => json!({ "enum": Vec::from_iter(Purpose::all()) }),
         (_, "purposes") => list(0, rule(owner, "purpose")),
         (_, "for") => json!({ "enum": Vec::from_iter(Purpose::all().chain(sets::CLASSES).chain([sets::ALL])) }),
-        ("/v1/grants", "direction") => json!({ "enum": ["given", "held"] }),
+        ("ListGrants", "direction") => json!({ "enum": ["given", "held"] }),
         (_, "direction") => json!({ "enum": ["in", "out"] }),
         (_, "seen") => json!({ "enum": ["open", "comparing", "waiting", "paired", "ended"] }),
         (_, "format") => json!({ "enum": Format::WORDS }),
-        ("/v1/insights", "by") => json!({ "enum": ["day", "month", "year", "whole"] }),
-        ("/v1/insights", "group") => json!({ "enum": ["category", "payee", "none"] }),
-        ("/v1/proposals", "state") => json!({ "enum": ["proposed", "countered"] }),
+        ("ListSums", "by") => json!({ "enum": ["day", "month", "year", "whole"] }),
+        ("ListSums", "group") => json!({ "enum": ["category", "payee", "none"] }),
+        ("ListProposals", "state") => json!({ "enum": ["proposed", "countered"] }),
         ("SetItemJson", "type") => json!({ "enum": Vec::from_iter(Type::ALL.iter().map(|each| each.as_str())) }),
-        ("LetterStepRequest", "what") => json!({ "not": { "enum": ["request", "escalation", "bounced"] } }),
+        ("AddLetterStep", "what") => json!({ "not": { "enum": ["request", "escalation", "bounced"] } }),
 
-        ("GrantRequest" | "PreviewRequest" | "AskRequest", "selectors" | "optional") => {
-            let mut rule = list(usize::from(owner != "AskRequest"), text(&selector));
+        ("Lend" | "PreviewGrant" | "SendAsk", "selectors" | "optional") => {
+            let mut rule = list(usize::from(owner != "SendAsk"), text(&selector));
             (rule["maxItems"], rule["uniqueItems"]) = (SELECTORS_MAX.into(), true.into());
             rule
         }
-        ("BreachRequest", "selectors") | (_, "only") => list(1, text(&selector)),
+        ("ReportBreach", "selectors") | (_, "only") => list(1, text(&selector)),
         (_, "selectors") => list(0, text(&selector)),
-        ("NewRightRequest", "paths") => list(0, text(&format!("{path}|{selector}"))),
-        ("RuleRequest", "what") => list(0, text(&format!(r"{NAME}(/(\*|{ID})(/{NAME})?)?"))),
-        ("/v1/fields", "path") => list(1, text(&path)),
-        ("/v1/history" | "/v1/access", "path") => text(&format!("{NAME}/{ID}/{NAME}")),
+        ("RequestRight", "paths") => list(0, text(&format!("{path}|{selector}"))),
+        ("AddRule", "what") => list(0, text(&format!(r"{NAME}(/(\*|{ID})(/{NAME})?)?"))),
+        ("ReadFields", "path") => list(1, text(&path)),
+        ("ReadHistory" | "ShowAccess", "path") => text(&format!("{NAME}/{ID}/{NAME}")),
         (_, "path") => text(&path),
         (_, "prefix") => text(&format!("{NAME}(/{ID})?")),
-        ("/v1/import" | "/v1/export" | "/v1/search", "kind") => text(NAME),
-        (_, "kind") if owner.starts_with("/v1/gifts/") => text(NAME),
-        ("/v1/records" | "/v1/export", "after") => text(&format!("{NAME}/{ID}")),
-        ("/v1/history" | "QueryRequest", "after") => text("[0-9]{1,19}"),
-        ("NewLetterRequest", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
+        ("ImportFile" | "ExportRecords" | "Search" | "ShowGift" | "AcceptGift" | "RefuseGift", "kind") => text(NAME),
+        ("ListRecords" | "ExportRecords", "after") => text(&format!("{NAME}/{ID}")),
+        ("ReadHistory" | "RunQuery", "after") => text("[0-9]{1,19}"),
+        ("WriteLetter", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
 
-        ("/v1/fields" | "/v1/people/{person}" | "UseRequest" | "ReadLentRequest", "reason")
-        | (_, "account" | "customer") => {
+        ("ReadFields" | "GatewayReadPerson" | "GatewayUsed" | "ReadLent", "reason") | (_, "account" | "customer") => {
             json!({ "maxLength": SHORT_TEXT_MAX_BYTES })
         }
         (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
-        (_, "q") | ("/v1/terms/{name}/letter", "who") => json!({ "minLength": 1 }),
-        ("BreachRequest", "text") | (_, "concluded" | "runs_at") => json!({ "pattern": r"[^\s\x85]" }),
+        (_, "q") | ("WriteTermsLetter", "who") => json!({ "minLength": 1 }),
+        ("ReportBreach", "text") | (_, "concluded" | "runs_at") => json!({ "pattern": r"[^\s\x85]" }),
         ("SetItemJson", "bytes") => json!({ "format": "byte" }),
-        ("NewTermsRequest", "name") => json!({ "pattern": format!("^{ID}$"), "not": { "pattern": "^[tsa]-" } }),
+        ("AddTerms", "name") => json!({ "pattern": format!("^{ID}$"), "not": { "pattern": "^[tsa]-" } }),
         (_, "clauses") => list(1, json!({ "minLength": 1 })),
-        ("CompanyRequest", "name") => words,
-        ("CompanyNoteRequest", "what") => list(0, words),
+        ("AddCompany", "name") => words,
+        ("NoteCompany", "what") => list(0, words),
         (_, "email") => text(&format!(r"[\s\x00-\x1f\x7f-\x9f]*|{IN_EMAIL}+@{IN_EMAIL}*\.{IN_EMAIL}*")),
         (_, "web") => text(concat!(
             r"[\s\x00-\x1f\x7f-\x9f]*|",
             r"(https?://)?[A-Za-z0-9-]*\.[A-Za-z0-9.-]*(:[0-9]{1,4})?(/[A-Za-z0-9/._~%?&=#+-]*)?"
         )),
-        ("DirectoryRequest", "from") => json!({ "pattern": "^/|^https://[a-z0-9.-]+(/[!-~]*)?$" }),
+        ("UpdateDirectory", "from") => json!({ "pattern": "^/|^https://[a-z0-9.-]+(/[!-~]*)?$" }),
         (_, "sender") => json!({ "pattern": r"\." }),
         (_, "domain") => text(&format!(r"(https://)?([A-Za-z0-9]{LABEL_END}\.)+[A-Za-z]{LABEL_END}[/.]*")),
-        ("RenameRequest", "to") | ("AcceptRequest" | "AgentRequest", "name") => json!({
+        ("RenamePeer", "to") | ("AcceptInvitation" | "AddAgent", "name") => json!({
             "maxLength": PETNAME_MAX_BYTES,
             "pattern": r"^[^/\x00-\x1f\x7f-\x9f]+$",
             "not": { "type": "string", "pattern": NO_PETNAME },
         }),
-        ("PassphraseRequest", "new") => json!({ "maxLength": PASSPHRASE_MAX_BYTES, "pattern": r"^[^\r\n]+$" }),
+        ("ChangePassphrase", "new") => json!({ "maxLength": PASSPHRASE_MAX_BYTES, "pattern": r"^[^\r\n]+$" }),
         _ => json!({}),
     }
 }
@@ -126,21 +124,21 @@ pub(super) fn combine(request: &mut Value, owner: &str) {
     let is = |name: &str, word: Value| with(name, json!({ "const": word }));
     let filled = |name: &str| with(name, json!({ "minItems": 1, "minLength": 1 }));
     match owner {
-        "UnlockRequest" => request["not"] = json!({ "allOf": [has("passphrase"), has("phrase")] }),
-        "PassphraseRequest" => request["not"] = json!({ "allOf": [has("old"), has("phrase")] }),
-        "AskRequest" | "PlannedAskJson" | "AskEverybodyRequest" => {
+        "Unlock" => request["not"] = json!({ "allOf": [has("passphrase"), has("phrase")] }),
+        "ChangePassphrase" => request["not"] = json!({ "allOf": [has("old"), has("phrase")] }),
+        "SendAsk" | "PlannedAskJson" | "AskEverybody" => {
             request["anyOf"] = json!([filled("selectors"), filled("optional")])
         }
-        "/v1/access" => request["oneOf"] = json!([filled("path"), filled("peer")]),
+        "ShowAccess" => request["oneOf"] = json!([filled("path"), filled("peer")]),
         "Sender" => request["required"] = json!(["sender"]),
-        "LetterStepRequest" => request["required"] = json!(["what"]),
-        "AnswerTermsRequest" => request["not"] = json!({ "oneOf": [is("answer", "counter".into()), has("terms")] }),
-        "RightAnswerRequest" => {
+        "AddLetterStep" => request["required"] = json!(["what"]),
+        "AnswerProposal" => request["not"] = json!({ "oneOf": [is("answer", "counter".into()), has("terms")] }),
+        "AnswerRight" => {
             let keeps = json!({ "anyOf": [filled("keep"), has("until")] });
             request["not"] = json!({ "allOf": [is("by_hand", true.into()), keeps] });
             request["anyOf"] = json!([is("outcome", "done".into()), filled("ground"), filled("text")]);
         }
-        "RuleRequest" => {
+        "AddRule" => {
             let refuses = |name| json!({ "allOf": [is("action", "refuse".into()), filled(name)] });
             request["anyOf"] = json!([has("who"), refuses("purposes"), refuses("what")]);
         }
@@ -148,7 +146,7 @@ pub(super) fn combine(request: &mut Value, owner: &str) {
             request["properties"]["text"] = json!({ "description": "Another name for `value`." });
             request["not"] = json!({ "required": ["value", "text"] });
             let contents = ["value", "text", "bytes"].map(has);
-            let writes = json!({ "oneOf": contents, "properties": { "path": rule("/v1/history", "path") } });
+            let writes = json!({ "oneOf": contents, "properties": { "path": rule("ReadHistory", "path") } });
             let more = json!({ "anyOf": [{ "anyOf": contents }, has("type"), has("concluded")] });
             let only_about = json!({ "allOf": [has("about")], "not": more });
             request["anyOf"] = json!([writes, only_about]);

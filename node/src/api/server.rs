@@ -11,6 +11,7 @@ use std::{
     time::Duration,
 };
 
+use allod_api::{ImportFile, Operation, UploadFile};
 use allod_core::{
     daemon::{
         limits::{BODY_MAX_BYTES, CALLER_DEADLINE, CONNECTIONS_MAX, GOODBYE, HEAD_MAX_BYTES, IMPORT_MAX_BYTES},
@@ -25,7 +26,7 @@ use allod_platform::{
 use axum::{
     Router,
     body::Body,
-    http::{Method, Request, header::CONNECTION, request::Parts},
+    http::{Request, header::CONNECTION, request::Parts},
     response::{IntoResponse, Response},
 };
 use http_body_util::BodyExt;
@@ -40,7 +41,7 @@ use tokio::{
 use tower::ServiceExt;
 use zeroize::Zeroizing;
 
-use super::{errors::ErrorJson, input::Whole};
+use super::input::Whole;
 
 /// The limits on a client's time, on connections and on uploads. Tests lower them.
 #[derive(Clone, Copy, Debug)]
@@ -162,7 +163,7 @@ pub fn serve_inside(router: Router, stopping: watch::Receiver<bool>) -> mpsc::Se
 }
 
 async fn turn_away(mut stream: local_socket::Stream, pace: Pace) {
-    let error = ErrorJson::of(&NodeRefusal::OtherUser {}.into());
+    let error = super::error_json(&NodeRefusal::OtherUser {}.into());
     let body = serde_json::to_string(&error).expect("an error's JSON has string keys only");
     let head = "HTTP/1.1 403 Forbidden\r\ncontent-type: application/json\r\nconnection: close\r\n";
     let whole = format!("{head}content-length: {}\r\n\r\n{body}", body.len());
@@ -220,7 +221,8 @@ pub(crate) async fn answer(request: Request<Incoming>, router: Router, pace: Pac
 /// Reads the whole body, within its size and time limits.
 async fn take(parts: &Parts, mut body: Incoming, pace: Pace) -> Result<Zeroizing<Vec<u8>>, Failure> {
     let began = Instant::now();
-    let is_file = parts.method == Method::POST && matches!(parts.uri.path(), "/v1/import" | "/v1/files");
+    let is_file =
+        [ImportFile::ROUTE, UploadFile::ROUTE].iter().any(|upload| upload.is(parts.method.as_str(), parts.uri.path()));
     let size_max_bytes = if is_file { pace.file_max_bytes } else { BODY_MAX_BYTES };
     let too_large = || Failure::from(NodeRefusal::BodyTooLarge { most: size_max_bytes as u64 });
     if hyper::body::Body::size_hint(&body).lower() > size_max_bytes as u64 {

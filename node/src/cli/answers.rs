@@ -61,13 +61,14 @@ fn fill(value: &mut Value, schema: &Value, named: &Value) {
 
 #[cfg(test)]
 mod tests {
+    use allod_api::ToldJson;
+
     use super::*;
-    use crate::api::reply::ToldJson;
 
     #[test]
     fn a_missing_key_is_empty_an_unknown_one_is_ignored_and_a_wrong_type_is_a_failure() {
         let told: ToldJson = read(&json!({ "peer": "acme", "of_2031": 1 })).unwrap();
-        assert_eq!((&*told.peer, &*told.state, told.because), ("acme", "", None));
+        assert_eq!((&*told.peer, told.state.as_str(), told.because), ("acme", "", None));
         assert!(read::<ToldJson>(&json!({ "peer": 7 })).is_err());
     }
 }

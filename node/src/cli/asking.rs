@@ -9,6 +9,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_api::ShowStatus;
 use allod_core::{
     daemon::passphrase::{CREDENTIAL, Prompt, read_file},
     failure::{Failure, NodeRefusal},
@@ -26,7 +27,7 @@ use super::{
     error::{CliError, Done},
     screen::Screen,
 };
-use crate::{client::Url, messages::Facts};
+use crate::messages::Message;
 
 /// The most that is read of a recovery phrase, far more than 24 words take.
 const PHRASE_MAX_BYTES: u64 = 4_096;
@@ -45,13 +46,13 @@ pub enum Consent {
 impl Consent {
     /// Fails if there is neither `--yes` nor a person to ask.
     pub fn required(self) -> Done<Self> {
-        if self == Self::Missing { Err(CliError::usage("cli-needs-yes", Facts::none())) } else { Ok(self) }
+        if self == Self::Missing { Err(CliError::usage("cli-needs-yes")) } else { Ok(self) }
     }
 
     /// Like [`Consent::required`], but a node that is not running is reported first.
     pub async fn required_by_node(self, session: &Session) -> Done<Self> {
         if self == Self::Missing {
-            session.get(&Url::new("/v1/status")).await?;
+            session.json(ShowStatus::new()).await?;
         }
         self.required()
     }
@@ -93,26 +94,26 @@ pub fn consent(yes: bool) -> Consent {
 }
 
 /// Asks yes or no, and takes an empty answer as no. Fails without asking if the preceding output was not read.
-pub async fn confirm(session: &Session, id: &str, facts: &Facts) -> Done<bool> {
+pub async fn confirm(session: &Session, message: impl Into<Message>) -> Done<bool> {
     let screen = &session.screen;
-    screen.still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen", Facts::none()))?;
-    let question = format!("{} {} ", screen.text(id, facts), screen.word("ask-yes-no"));
+    screen.still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen"))?;
+    let question = format!("{} {} ", screen.text(message), screen.text("ask-yes-no"));
     loop {
         let answer = line(question.clone()).await?.trim().to_lowercase();
         match answer.as_str() {
             "" | "n" | "no" | "non" => return Ok(false),
             "y" | "yes" | "o" | "oui" => return Ok(true),
-            _ => screen.note(&screen.word("ask-again")),
+            _ => screen.note(&screen.text("ask-again")),
         }
     }
 }
 
 /// Like [`confirm`], but asks nothing after `--yes`, and fails on a no.
-pub async fn confirm_or_end(session: &Session, consent: Consent, id: &str, facts: &Facts) -> Done {
-    if consent.required()? == Consent::Given || confirm(session, id, facts).await? {
+pub async fn confirm_or_end(session: &Session, consent: Consent, message: impl Into<Message>) -> Done {
+    if consent.required()? == Consent::Given || confirm(session, message).await? {
         return Ok(());
     }
-    Err(CliError::failed(Code::Declined, "cli-not-confirmed", Facts::none()))
+    Err(CliError::failed(Code::Declined, "cli-not-confirmed"))
 }
 
 /// Asks for a line, with echo.
@@ -150,13 +151,12 @@ impl Source {
         if has_keyboard() {
             return Ok(Self::Terminal);
         }
-        Err(CliError::failed(Code::Locked, "cli-no-terminal", Facts::none()))
+        Err(CliError::failed(Code::Locked, "cli-no-terminal"))
     }
 
     /// Like [`Source::find`], for a new passphrase. `option` is the option that would name its file.
     pub fn find_new(file: Option<&Path>, option: &'static str) -> Done<Self> {
-        Self::find(file)
-            .map_err(|_| CliError::failed(Code::Locked, "cli-no-new-passphrase", Facts::none().text("option", option)))
+        Self::find(file).map_err(|_| CliError::failed(Code::Locked, msg!("cli-no-new-passphrase", option)))
     }
 
     /// Reads the passphrase of an existing vault.
@@ -175,9 +175,9 @@ impl Source {
     /// # Errors
     /// As [`Source::read`], and if the passphrase is invalid or the two entries differ.
     pub async fn read_new(&self, screen: &Screen) -> Done<Zeroizing<String>> {
-        let new = allod_core::daemon::passphrase::checked(self.read(screen, screen.word("ask-new-passphrase")).await?)?;
-        if matches!(self, Self::Terminal) && hidden(screen.word("ask-passphrase-again")).await? != new {
-            return Err(CliError::failed(Code::Locked, "cli-passphrases-differ", Facts::none()));
+        let new = allod_core::daemon::passphrase::checked(self.read(screen, screen.text("ask-new-passphrase")).await?)?;
+        if matches!(self, Self::Terminal) && hidden(screen.text("ask-passphrase-again")).await? != new {
+            return Err(CliError::failed(Code::Locked, "cli-passphrases-differ"));
         }
         Ok(new)
     }
@@ -186,7 +186,7 @@ impl Source {
 /// Warns if other users can read this passphrase file.
 pub fn warn_of_open_file(screen: &Screen, path: &Path) {
     if others_can_read(path) {
-        screen.remark("passphrase-file-open", &Facts::none().text("path", path.display().to_string()));
+        screen.remark(msg!("passphrase-file-open", path = path.display().to_string()));
     }
 }
 
@@ -212,9 +212,9 @@ pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<St
     }
     if io::stdin().is_terminal() {
         if !io::stderr().is_terminal() {
-            return Err(CliError::failed(Code::Locked, "cli-no-terminal", Facts::none()));
+            return Err(CliError::failed(Code::Locked, "cli-no-terminal"));
         }
-        let text = hidden(session.screen.word("ask-phrase")).await?;
+        let text = hidden(session.screen.text("ask-phrase")).await?;
         // A typing mistake is reported before the person chooses a new passphrase.
         Phrase::parse(&text).map_err(|error| Failure::from(NodeRefusal::bad_phrase(error)))?;
         return Ok(text);
@@ -229,5 +229,5 @@ async fn blocking<T: Send + 'static>(ask: impl FnOnce() -> io::Result<T> + Send 
 
 /// The prompt for the passphrase, which names the home.
 pub fn passphrase_question(session: &Session) -> String {
-    session.screen.text("ask-passphrase", &Facts::none().text("home", session.home.display().to_string()))
+    session.screen.text(msg!("ask-passphrase", home = session.home.display().to_string()))
 }

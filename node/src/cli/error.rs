@@ -6,6 +6,7 @@
 
 use std::{io, path::Path};
 
+use allod_api::ErrorBody;
 use allod_core::failure::Failure as NodeFailure;
 use allod_protocol::model::{
     id::abridged,
@@ -14,10 +15,7 @@ use allod_protocol::model::{
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::{
-    api::errors::ErrorBody,
-    messages::{Facts, Lang, Messages},
-};
+use crate::messages::{Facts, Lang, Message, Messages};
 
 /// The result of a command.
 pub type Done<T = ()> = Result<T, CliError>;
@@ -89,7 +87,7 @@ impl Failure {
     fn with_whole_ids(&self, lang: Lang) -> (String, String) {
         match &self.sent {
             Some(sent) if lang == Lang::English || !Messages::of(lang).has(&self.id) => sent.clone(),
-            _ => Messages::of(lang).two_lines(&self.id, &self.facts),
+            _ => Messages::of(lang).two_lines(msg!(self.id, ..self.facts)),
         }
     }
 
@@ -108,36 +106,37 @@ impl Failure {
 impl CliError {
     /// Creates an error with this message.
     #[must_use]
-    pub fn failed(code: Code, id: &'static str, facts: Facts) -> Self {
+    pub fn failed(code: Code, message: impl Into<Message>) -> Self {
+        let Message { id, facts } = message.into();
         Self::Failed(Box::new(Failure::new(code, id, facts)))
     }
 
     /// Wrong usage.
     #[must_use]
-    pub fn usage(id: &'static str, facts: Facts) -> Self {
-        Self::failed(Code::Usage, id, facts)
+    pub fn usage(message: impl Into<Message>) -> Self {
+        Self::failed(Code::Usage, message)
     }
 
     /// A file that could not be read or written.
     #[must_use]
     pub fn file(path: &Path, error: &io::Error) -> Self {
-        let facts = Facts::none().text("path", path.display().to_string());
+        let facts = facts!(path = path.display().to_string());
         match error.kind() {
-            io::ErrorKind::NotFound => Self::failed(Code::NotFound, "cli-no-such-file", facts),
+            io::ErrorKind::NotFound => Self::failed(Code::NotFound, msg!("cli-no-such-file", ..facts)),
             // Windows says this of a pattern that no file fits.
             io::ErrorKind::InvalidFilename if path.to_string_lossy().contains('*') => {
-                Self::failed(Code::NotFound, "cli-no-such-file", facts)
+                Self::failed(Code::NotFound, msg!("cli-no-such-file", ..facts))
             }
-            io::ErrorKind::AlreadyExists => Self::failed(Code::AlreadyExists, "cli-file-exists", facts),
-            io::ErrorKind::StorageFull => Self::failed(Code::Failed, "cli-no-space", facts),
-            _ => Self::failed(Code::Failed, "cli-file-failed", facts.text("why", error.to_string())),
+            io::ErrorKind::AlreadyExists => Self::failed(Code::AlreadyExists, msg!("cli-file-exists", ..facts)),
+            io::ErrorKind::StorageFull => Self::failed(Code::Failed, msg!("cli-no-space", ..facts)),
+            _ => Self::failed(Code::Failed, msg!("cli-file-failed", why = error.to_string(), ..facts)),
         }
     }
 
     /// A fault of this program or of the system around it.
     #[must_use]
     pub fn internal(why: impl ToString) -> Self {
-        Self::failed(Code::Failed, "cli-fault", Facts::none().text("why", why.to_string()))
+        Self::failed(Code::Failed, msg!("cli-fault", why = why.to_string()))
     }
 
     /// The process's exit code.
@@ -154,7 +153,7 @@ impl CliError {
 
 impl From<ErrorBody> for Failure {
     fn from(ErrorBody { code, message, r#try, id, facts, table }: ErrorBody) -> Self {
-        let (code, facts) = (Code::parse(&code).unwrap_or(Code::Failed), Facts::of_map(&facts));
+        let (code, facts) = (code.known().unwrap_or(Code::Failed), Facts::of_map(&facts));
         Self { code, id, facts, sent: Some((message, r#try)), table: table.map(|table| *table) }
     }
 }
@@ -182,7 +181,7 @@ impl From<io::Error> for CliError {
     fn from(error: io::Error) -> Self {
         match error.kind() {
             io::ErrorKind::Interrupted => Self::Interrupted,
-            _ => Self::failed(Code::Failed, "cli-output-failed", Facts::none().text("why", error.to_string())),
+            _ => Self::failed(Code::Failed, msg!("cli-output-failed", why = error.to_string())),
         }
     }
 }

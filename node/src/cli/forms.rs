@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use allod_api::{FieldJson, ToldJson, Word};
 use allod_formats::time_text::{self, Meaning, now};
 use allod_protocol::{
     model::{
@@ -15,24 +16,22 @@ use allod_protocol::{
         value::Type,
     },
     peer::petname::EVERYBODY,
+    step::command::Delivery,
 };
 use jiff::tz::TimeZone;
-use serde_json::Value;
 
 use super::{
     Session,
     error::{CliError, Done},
     screen::Screen,
 };
-pub use crate::api::json::value_text as value;
 use crate::{
-    api::{
-        json::{FieldJson, Text},
-        reply::ToldJson,
-    },
-    messages::{Facts, Lang, answers as wording, plain},
+    api::json::{MaybeTime, Text},
+    messages::{Lang, Message, answers as wording, plain},
     typed,
 };
+
+pub use crate::api::json::value_text as value;
 
 /// The words of `--mode`.
 pub const MODES: [&str; 4] = ["follow", "once", "reference", "give"];
@@ -53,7 +52,7 @@ pub fn texts(list: &[String]) -> String {
 
 /// Whom a company's record is about; empty for nobody.
 pub fn about(screen: &Screen, about: &impl Text) -> String {
-    if about.as_text() == EVERYBODY { screen.word("about-everybody") } else { short(about) }
+    if about.as_text() == EVERYBODY { screen.text("about-everybody") } else { short(about) }
 }
 
 /// Describes selectors in words, such as `your city and your name`. One that has no label is shown as its path.
@@ -61,9 +60,7 @@ pub fn about(screen: &Screen, about: &impl Text) -> String {
 pub fn things(screen: &Screen, selectors: &[String]) -> String {
     let mut things: Vec<String> = selectors.iter().map(|selector| thing(screen, &text(selector))).collect();
     match (things.pop(), things.is_empty()) {
-        (Some(last), false) => {
-            screen.text("things-and", &Facts::none().text("things", things.join(", ")).text("last", last))
-        }
+        (Some(last), false) => screen.text(msg!("things-and", things = things.join(", "), last)),
         (last, _) => last.unwrap_or_default(),
     }
 }
@@ -83,7 +80,7 @@ pub fn leaving_value(screen: &Screen, field: &FieldJson) -> String {
     match ComputedAnswer::parse(&field.path).filter(|_| field.source == SOURCE_COMPUTED) {
         Some(answer) => {
             let worded = wording::json_value(screen.lang(), answer, &field.value);
-            screen.text("answers-unproven-label", &Facts::none().text("label", worded))
+            screen.text(msg!("answers-unproven-label", label = worded))
         }
         None => value(&field.value),
     }
@@ -97,30 +94,25 @@ fn own_field(screen: &Screen, selector: &str) -> Option<String> {
     let name = if screen.lang() == Lang::French { &line.fr } else { &line.en };
     let mut letters = name.chars();
     let name: String = letters.next()?.to_lowercase().chain(letters).collect();
-    Some(screen.text("own-thing", &Facts::none().text("field", name)))
+    Some(screen.text(msg!("own-thing", field = name)))
 }
 
 /// Prints delivery statuses. Peers that have the change or will get it later are grouped. Each peer from which it is
 /// withheld gets its own message with advice.
 pub fn say_told(screen: &Screen, told: &[ToldJson]) -> Done {
-    let because = |told: &ToldJson| told.because.as_deref().unwrap_or("offline").to_owned();
-    let delivered = |told: &&ToldJson| told.state == "delivered";
-    let those = |id: &str, peers: Vec<String>| match peers.len() {
-        0 => Ok(()),
-        count => screen.say(id, &Facts::none().text("peers", peers.join(", ")).number("count", count as u64)),
+    let message = |told: &ToldJson| match told.state.known() {
+        Some(Delivery::Delivered) => "told-delivered".to_owned(),
+        Some(Delivery::Kept) => "markets-told-kept".to_owned(),
+        _ => format!("told-{}", told.because.as_ref().map_or("offline", Word::as_str).replace('_', "-")),
     };
-    let named = |told: &ToldJson| text(&told.peer);
-    those("told-delivered", told.iter().filter(delivered).map(named).collect())?;
-    those("markets-told-kept", told.iter().filter(|told| told.state == "kept").map(named).collect())?;
-    let queued = || told.iter().filter(|told| !delivered(told) && told.state != "kept");
-    for (reason, id) in [("unanswered", "told-unanswered"), ("offline", "told-offline")] {
-        those(id, queued().filter(|told| because(told) == reason).map(named).collect())?;
-    }
-    for told in queued() {
-        let id = format!("told-{}", because(told).replace('_', "-"));
-        if WITHHELD.contains(&&*id) {
-            say_with_try(screen, &id, &Facts::none().text("peer", named(told)))?;
+    for id in ["told-delivered", "markets-told-kept", "told-unanswered", "told-offline"] {
+        let peers = Vec::from_iter(told.iter().filter(|told| message(told) == id).map(|told| text(&told.peer)));
+        if !peers.is_empty() {
+            screen.say(msg!(id, peers = peers.join(", "), count = peers.len()))?;
         }
+    }
+    for told in told.iter().filter(|told| WITHHELD.contains(&&*message(told))) {
+        say_with_try(screen, msg!(message(told), peer = text(&told.peer)))?;
     }
     Ok(())
 }
@@ -129,20 +121,14 @@ pub fn say_told(screen: &Screen, told: &[ToldJson]) -> Done {
 const WITHHELD: [&str; 5] = ["told-suspended", "told-paused", "told-contested", "told-older-copy", "told-forked"];
 
 /// Prints a message and its `try` line.
-pub fn say_with_try(screen: &Screen, id: &str, facts: &Facts) -> Done {
-    let (what, attempt) = screen.two_lines(id, facts);
-    screen.print(&format!("{what}\n{}{attempt}", screen.word("label-try")))
+pub fn say_with_try(screen: &Screen, message: impl Into<Message>) -> Done {
+    let (what, attempt) = screen.two_lines(message);
+    screen.print(&format!("{what}\n{}{attempt}", screen.text("label-try")))
 }
 
 /// Until when, or that there is no end.
-pub fn until(screen: &Screen, end: &impl Text) -> String {
-    if end.as_text().is_empty() { screen.word("no-end") } else { screen.time(end) }
-}
-
-/// A request without the options that were not given, which an older node may not know.
-pub fn without_nulls(mut request: Value) -> Value {
-    request.as_object_mut().into_iter().for_each(|members| members.retain(|_, value| !value.is_null()));
-    request
+pub fn until(screen: &Screen, end: &impl MaybeTime) -> String {
+    if end.timestamp().is_none() { screen.text("no-end") } else { screen.time(end) }
 }
 
 /// The short form of an id, as people see it.
@@ -156,8 +142,8 @@ pub fn cell(text: String) -> String {
 }
 
 /// The day of a time in UTC. In local time, the last second of a deadline could fall on the next day.
-pub fn day(screen: &Screen, time: &impl Text) -> String {
-    let shown = time_text::parse_rfc3339(time.as_text()).map(|at| time_text::show(at, screen.lang(), &TimeZone::UTC));
+pub fn day(screen: &Screen, time: &impl MaybeTime) -> String {
+    let shown = time.timestamp().map(|at| time_text::show(at, screen.lang(), &TimeZone::UTC));
     shown.unwrap_or_default().split(' ').next().unwrap_or_default().to_owned()
 }
 
@@ -167,7 +153,7 @@ pub fn time(session: &Session, option: &str, typed: Option<&str>, meaning: Meani
         let day = typed::written(Type::Date, typed, session.screen.lang());
         time_text::parse_time(day.as_deref().unwrap_or(typed), meaning, now(), session.screen.zone())
             .map(time_text::rfc3339)
-            .ok_or_else(|| CliError::usage("cli-bad-time", Facts::none().text("text", typed).text("option", option)))
+            .ok_or_else(|| CliError::usage(msg!("cli-bad-time", text = typed, option)))
     };
     typed.map(read).transpose()
 }
@@ -185,9 +171,7 @@ pub fn end(session: &Session, typed: Option<&str>) -> Done<Option<String>> {
 /// Parses a typed duration.
 pub fn duration(option: &str, typed: Option<&str>) -> Done<Option<Duration>> {
     let read = |typed: &str| {
-        time_text::parse_duration(typed).ok_or_else(|| {
-            CliError::usage("cli-bad-duration", Facts::none().text("text", typed).text("option", option))
-        })
+        time_text::parse_duration(typed).ok_or_else(|| CliError::usage(msg!("cli-bad-duration", text = typed, option)))
     };
     typed.map(read).transpose()
 }

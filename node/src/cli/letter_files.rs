@@ -5,32 +5,29 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_api::Letter;
+
 use super::{
     error::{CliError, Done},
     new_file::{Former, NewFile},
     screen::Screen,
 };
-use crate::{
-    letter::{FORMATS, Letter},
-    messages::Facts,
-};
+use crate::letter::{self, FORMATS};
 
 /// More letters of one name and day than anybody writes.
 const NUMBERED_MAX: u32 = 100;
 
-impl Letter {
-    /// Writes the files that [`places`] names and returns their paths. No file is replaced.
-    pub fn save(&self, screen: &Screen, to: Option<&Path>, stem: &str, enclosed: &[Self]) -> Done<Vec<String>> {
-        let mut written = Vec::new();
-        for (format, path) in places(to, stem) {
-            written.push(write_new(&path, &self.file(format, enclosed))?);
-            let missing = self.missing();
-            if format == "pdf" && !missing.is_empty() {
-                screen.note(&screen.text("letter-font-lacks", &Facts::none().text("letters", missing)));
-            }
+/// Writes the files that [`places`] names and returns their paths. No file is replaced.
+pub fn save(letter: &Letter, screen: &Screen, to: Option<&Path>, stem: &str, enclosed: &[Letter]) -> Done<Vec<String>> {
+    let mut written = Vec::new();
+    for (format, path) in places(to, stem) {
+        written.push(write_new(&path, &letter::file(letter, format, enclosed))?);
+        let missing = letter::missing(letter);
+        if format == "pdf" && !missing.is_empty() {
+            screen.note(&screen.text(msg!("letter-font-lacks", letters = missing)));
         }
-        Ok(written)
     }
+    Ok(written)
 }
 
 /// The formats and paths of a letter's files. If `to` has one of the [`FORMATS`] as its extension, it is the only file.

@@ -3,6 +3,9 @@
 //! Without `--limit` every page is printed as it arrives, so that a long listing costs no memory and a script that
 //! ignores `next` misses nothing. With `--limit` the answer holds that many items and the cursor of the next one.
 
+use std::marker::PhantomData;
+
+use allod_api::{Call, Listing, Request};
 use serde_json::{Value, json};
 
 use super::{
@@ -12,7 +15,6 @@ use super::{
     error::{CliError, Done},
     screen::{Screen, Table},
 };
-use crate::{client::Url, messages::Facts};
 
 /// The items in one request. This keeps requests few, and an answer to a few megabytes with values of the usual size.
 const PAGE_ITEMS: u32 = 500;
@@ -28,40 +30,76 @@ impl Screen {
 
     fn table_of(&self, mut rows: Vec<Row>) -> Table {
         rows.retain(|row| row.iter().any(|(_, cell)| !cell.is_empty()));
-        let headers = rows.first().into_iter().flatten().map(|(column, _)| self.word(column)).collect();
+        let headers = rows.first().into_iter().flatten().map(|(column, _)| self.text(column)).collect();
         Table::of(headers, rows.into_iter().map(|row| row.into_iter().map(|(_, cell)| cell).collect()).collect())
     }
 }
 
 /// Pages of a listing, one request each.
-pub struct Pages<'a> {
+pub struct Pages<'a, T>(RawPages<'a>, PhantomData<T>);
+
+impl<'a, T: Answer> Pages<'a, T> {
+    /// A listing that the node cuts into pages, by `limit` and `after`.
+    pub fn new(session: &'a Session, request: impl Request<Answer: Listing<Item = T>>, page: &Page) -> Self {
+        let (call, Page { limit: wanted, after }) = (request.to_call().untyped(), page.clone());
+        Self(
+            RawPages { session, call, comes_whole: false, wanted, after, begun: false, about: Value::Null },
+            PhantomData,
+        )
+    }
+
+    /// A short listing that comes whole and is cut here. Its cursor is the number of items to skip.
+    pub fn whole(session: &'a Session, request: impl Request<Answer: Listing<Item = T>>, page: &Page) -> Self {
+        Self(RawPages { comes_whole: true, ..Self::new(session, request, page).0 }, PhantomData)
+    }
+
+    /// Prints the listing as JSON or as a table. If it has no items, a person reads the message `empty`.
+    pub async fn show(self, row: impl Fn(&Screen, &T) -> Row, empty: &str) -> Done {
+        self.0.show_rows(&|screen, item| Ok(row(screen, &read(item)?)), empty).await
+    }
+
+    /// Prints the listing for a program. For a person it returns all items, to be put into words.
+    pub async fn json_or(&mut self) -> Done<Option<Vec<T>>> {
+        if self.0.session.screen.is_json() { self.0.json().await.map(|()| None) } else { self.all().await.map(Some) }
+    }
+
+    /// The items of all pages that are left.
+    pub async fn all(&mut self) -> Done<Vec<T>> {
+        let mut all = Vec::new();
+        while let Some(items) = self.next().await? {
+            all.extend(items.iter().map(read));
+        }
+        all.into_iter().collect()
+    }
+
+    /// Fetches the items of the next page as the node wrote them, or returns `None` after the last.
+    pub async fn next(&mut self) -> Done<Option<Vec<Value>>> {
+        self.0.next().await
+    }
+
+    /// The members of the last page other than its items.
+    pub const fn about(&self) -> &Value {
+        &self.0.about
+    }
+
+    /// The cursor of the remaining items, if there are any.
+    pub fn rest(&self) -> Option<String> {
+        self.0.after.clone()
+    }
+}
+
+/// The part of [`Pages`] that is compiled once for all types.
+struct RawPages<'a> {
     session: &'a Session,
-    url: Url,
+    call: Call<Value>,
     comes_whole: bool,
     wanted: Option<u32>,
     after: Option<String>,
     begun: bool,
-    /// The members of the last page other than its items.
-    pub about: Value,
+    about: Value,
 }
 
-impl<'a> Pages<'a> {
-    /// A listing that the node cuts into pages, by `limit` and `after`.
-    pub fn new(session: &'a Session, url: Url, page: &Page) -> Self {
-        let Page { limit: wanted, after } = page.clone();
-        Self { session, url, comes_whole: false, wanted, after, begun: false, about: Value::Null }
-    }
-
-    /// A short listing that comes whole and is cut here. Its cursor is the number of items to skip.
-    pub fn whole(session: &'a Session, url: Url, page: &Page) -> Self {
-        Self { comes_whole: true, ..Self::new(session, url, page) }
-    }
-
-    /// Prints the listing as JSON or as a table. If it has no items, a person reads the message `empty`.
-    pub async fn show<T: Answer>(self, row: impl Fn(&Screen, &T) -> Row, empty: &str) -> Done {
-        self.show_rows(&|screen, item| Ok(row(screen, &read(item)?)), empty).await
-    }
-
+impl RawPages<'_> {
     async fn show_rows(mut self, row: &dyn Fn(&Screen, &Value) -> Done<Row>, empty: &str) -> Done {
         let (screen, mut any) = (&self.session.screen, false);
         if screen.is_json() {
@@ -73,15 +111,10 @@ impl<'a> Pages<'a> {
             screen.still_read()?;
         }
         if !any && self.session.client.missing().all().is_empty() {
-            screen.say(empty, &Facts::none())?;
+            screen.say(empty)?;
         }
         screen.note_more(self.after);
         Ok(())
-    }
-
-    /// Prints the listing for a program. For a person it returns all items, to be put into words.
-    pub async fn json_or<T: Answer>(&mut self) -> Done<Option<Vec<T>>> {
-        if self.session.screen.is_json() { self.json().await.map(|()| None) } else { self.all().await.map(Some) }
     }
 
     /// Prints the pages as one JSON document. If the first page is refused, nothing is printed.
@@ -95,14 +128,13 @@ impl<'a> Pages<'a> {
             self.session.screen.write(std::mem::take(&mut text).as_bytes())?;
             self.session.screen.still_read()?;
         }
-        let next = self.rest().map(|next| format!(",\"next\":{}", json!(next))).unwrap_or_default();
+        let next = self.after.as_ref().map(|next| format!(",\"next\":{}", json!(next))).unwrap_or_default();
         let missing = Some(self.session.client.missing().all()).filter(|missing| !missing.is_empty());
         let missing = missing.map(|missing| format!(",\"missing\":{}", json!(missing))).unwrap_or_default();
         self.session.screen.print(&format!("{text}]{next}{missing}}}"))
     }
 
-    /// Fetches the items of the next page, or returns `None` after the last.
-    pub async fn next(&mut self) -> Done<Option<Vec<Value>>> {
+    async fn next(&mut self) -> Done<Option<Vec<Value>>> {
         if (self.begun && self.after.is_none()) || self.wanted == Some(0) {
             return Ok(None);
         }
@@ -110,8 +142,7 @@ impl<'a> Pages<'a> {
             return self.cut().await.map(Some);
         }
         let limit = self.wanted.unwrap_or(PAGE_ITEMS).min(PAGE_ITEMS);
-        let url = self.url.clone().with("limit", &limit.to_string()).with_some("after", self.after.as_deref());
-        let mut answer = self.session.get(&url).await?;
+        let mut answer = self.session.json(self.call.to_call().page(limit as usize, self.after.as_deref())).await?;
         self.begun = true;
         let items = answer["items"].as_array_mut().map(std::mem::take).unwrap_or_default();
         let next = answer["next"].as_str().map(str::to_owned);
@@ -124,25 +155,14 @@ impl<'a> Pages<'a> {
         Ok(Some(items))
     }
 
-    /// The items of all pages that are left.
-    pub async fn all<T: Answer>(&mut self) -> Done<Vec<T>> {
-        let mut all = Vec::new();
-        while let Some(items) = self.next().await? {
-            all.extend(items.iter().map(read));
-        }
-        all.into_iter().collect()
-    }
-
     /// Fetches the whole listing, and returns the requested part.
     async fn cut(&mut self) -> Done<Vec<Value>> {
-        let mut answer = self.session.get(&self.url).await?;
+        let mut answer = self.session.json(&self.call).await?;
         self.begun = true;
         let items = answer["items"].as_array_mut().map(std::mem::take).unwrap_or_default();
         let first = match self.after.take() {
             None => 0,
-            Some(cursor) => {
-                cursor.parse().map_err(|_| CliError::usage("cli-bad-cursor", Facts::none().text("cursor", cursor)))?
-            }
+            Some(cursor) => cursor.parse().map_err(|_| CliError::usage(msg!("cli-bad-cursor", cursor)))?,
         };
         let end = match self.wanted {
             Some(wanted) => usize::try_from(wanted).unwrap_or(usize::MAX).saturating_add(first).min(items.len()),
@@ -153,11 +173,5 @@ impl<'a> Pages<'a> {
         }
         (self.wanted, self.about) = (Some(0), answer);
         Ok(items.into_iter().take(end).skip(first).collect())
-    }
-
-    /// The cursor of the remaining items, if there are any.
-    #[must_use]
-    pub fn rest(&self) -> Option<String> {
-        self.after.clone()
     }
 }

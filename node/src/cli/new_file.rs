@@ -16,7 +16,6 @@ use allod_protocol::model::refusal::Code;
 use tempfile::NamedTempFile;
 
 use super::error::{CliError, Done};
-use crate::messages::Facts;
 
 /// What happens to an existing file of the same name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,9 +46,9 @@ impl NewFile {
             return Err(failed(io::ErrorKind::AlreadyExists.into()));
         }
         let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-        let facts = Facts::none().text("path", directory.display().to_string());
+        let facts = facts!(path = directory.display().to_string());
         let file = NamedTempFile::new_in(directory).map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => CliError::failed(Code::NotFound, "cli-no-such-directory", facts),
+            io::ErrorKind::NotFound => CliError::failed(Code::NotFound, msg!("cli-no-such-directory", ..facts)),
             _ => failed(error),
         })?;
         // On Windows it has the rights of its folder so far. A disk without rights, such as a memory stick, may refuse.
@@ -84,7 +83,7 @@ pub fn confirm_not_ours(path: &Path) -> Done {
             && own.iter().flatten().any(|own| file.starts_with(own))
     };
     if file.ancestors().skip(1).any(is_in) {
-        return Err(CliError::usage("cli-file-is-ours", Facts::none().text("path", path.display().to_string())));
+        return Err(CliError::usage(msg!("cli-file-is-ours", path = path.display().to_string())));
     }
     Ok(())
 }

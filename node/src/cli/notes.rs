@@ -85,8 +85,9 @@ fn shape(schema: &Value, named: &Value) -> String {
 
 #[cfg(test)]
 mod tests {
+    use allod_api::{DoneJson, ToldJson};
+
     use super::*;
-    use crate::api::reply::{DoneJson, ToldJson};
 
     #[test]
     fn the_keys_in_help_come_from_the_type() {

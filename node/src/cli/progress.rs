@@ -17,7 +17,6 @@ use serde_json::json;
 use tokio::time::interval;
 
 use super::{error::Done, screen::Screen};
-use crate::messages::Facts;
 
 enum Progress {
     Bar(indicatif::ProgressBar),
@@ -57,7 +56,7 @@ pub async fn with_progress<T>(
                 match &progress {
                     Progress::Bar(bar) => bar.set_position(done),
                     Progress::Lines => {
-                        screen.note(&screen.text("import-progress", &Facts::none().number("percent", percent)));
+                        screen.note(&screen.text(msg!("import-progress", percent)));
                     }
                     Progress::Json => {
                         screen.note(&json!({ "progress": { "bytes": done, "of": size_bytes } }).to_string());

@@ -25,8 +25,8 @@ use super::{
     error::{CliError, Done},
 };
 use crate::{
-    api::json::Text,
-    messages::{Facts, Lang, Messages, plain},
+    api::json::MaybeTime,
+    messages::{Lang, Message, Messages, plain},
 };
 
 /// Blanks between two columns.
@@ -71,7 +71,7 @@ impl Table {
     /// Creates a table whose column titles are these message ids.
     #[must_use]
     pub fn new(screen: &Screen, columns: &[&str]) -> Self {
-        Self { headers: columns.iter().map(|id| screen.word(id)).collect(), rows: Vec::new() }
+        Self { headers: columns.iter().map(|id| screen.text(id)).collect(), rows: Vec::new() }
     }
 
     /// A table whose columns are not known beforehand. Each row has a cell for each header.
@@ -172,21 +172,15 @@ impl Screen {
 
     /// Formats a message in the reader's language, with ids in their short form.
     #[must_use]
-    pub fn text(&self, id: &str, facts: &Facts) -> String {
-        abridged(&self.messages.text(id, facts))
+    pub fn text(&self, message: impl Into<Message>) -> String {
+        abridged(&self.messages.text(message))
     }
 
     /// What happened and what to try, in the reader's language.
     #[must_use]
-    pub fn two_lines(&self, id: &str, facts: &Facts) -> (String, String) {
-        let (what, attempt) = self.messages.two_lines(id, facts);
+    pub fn two_lines(&self, message: impl Into<Message>) -> (String, String) {
+        let (what, attempt) = self.messages.two_lines(message);
         (abridged(&what), abridged(&attempt))
-    }
-
-    /// A word or a sentence without facts.
-    #[must_use]
-    pub fn word(&self, id: &str) -> String {
-        self.messages.word(id)
     }
 
     /// Whether there is such a message.
@@ -199,7 +193,7 @@ impl Screen {
     #[must_use]
     pub fn term(&self, family: &str, word: &str) -> String {
         let id = format!("{family}-{}", word.replace('_', "-"));
-        if word.is_empty() || !self.messages.has(&id) { plain(word) } else { self.messages.word(&id) }
+        if word.is_empty() || !self.messages.has(&id) { plain(word) } else { self.messages.text(&id) }
     }
 
     /// A purpose in the reader's language; a term that this program does not know is shown as it is.
@@ -211,10 +205,10 @@ impl Screen {
         }
     }
 
-    /// Formats an RFC 3339 time for people. A missing one gives an empty text.
+    /// Formats the time of an answer for people. A missing one gives an empty text.
     #[must_use]
-    pub fn time(&self, value: &impl Text) -> String {
-        time_text::parse_rfc3339(value.as_text()).map(|time| self.moment(time)).unwrap_or_default()
+    pub fn time(&self, value: &impl MaybeTime) -> String {
+        value.timestamp().map(|time| self.moment(time)).unwrap_or_default()
     }
 
     /// A time for people.
@@ -234,8 +228,8 @@ impl Screen {
     }
 
     /// Prints the answer for a program, or one sentence for a person.
-    pub fn json_or_say(&self, answer: &Value, id: &str, facts: &Facts) -> Done {
-        if self.is_json() { self.json(answer) } else { self.say(id, facts) }
+    pub fn json_or_say(&self, answer: &Value, message: impl Into<Message>) -> Done {
+        if self.is_json() { self.json(answer) } else { self.say(message) }
     }
 
     /// Prints a line on stdout, and flushes it.
@@ -263,8 +257,8 @@ impl Screen {
     }
 
     /// Prints a message on stdout.
-    pub fn say(&self, id: &str, facts: &Facts) -> Done {
-        self.print(&self.text(id, facts))
+    pub fn say(&self, message: impl Into<Message>) -> Done {
+        self.print(&self.text(message))
     }
 
     /// Prints a table on stdout, unless it is empty.
@@ -280,9 +274,9 @@ impl Screen {
     }
 
     /// Prints a message on stderr, except with `--json`.
-    pub fn remark(&self, id: &str, facts: &Facts) {
+    pub fn remark(&self, message: impl Into<Message>) {
         if !self.is_json() {
-            self.note(&self.text(id, facts));
+            self.note(&self.text(message));
         }
     }
 
@@ -291,7 +285,7 @@ impl Screen {
         if let Some(cursor) = cursor {
             // A cursor may be an id, and must not be shortened.
             if !self.is_json() {
-                self.note(&self.messages.text("more-follow", &Facts::none().text("cursor", cursor)));
+                self.note(&self.messages.text(msg!("more-follow", cursor)));
             }
         }
     }
@@ -310,7 +304,7 @@ impl Screen {
     }
 
     fn draw_lines(&self, table: &Table) -> String {
-        let colon = self.word("label-colon");
+        let colon = self.text("label-colon");
         let rows = table.rows.iter().map(|row| {
             let lines = table.headers.iter().zip(row).filter(|(_, cell)| !cell.is_empty());
             lines.map(|(header, cell)| format!("{header}{colon}{cell}")).collect::<Vec<_>>().join("\n")
@@ -346,7 +340,7 @@ impl Screen {
         let shown: Vec<(String, String)> = properties
             .iter()
             .filter(|(_, value)| !value.is_empty())
-            .map(|(id, value)| (format!("{}{}", self.word(id), self.word("label-colon").trim_end()), plain(value)))
+            .map(|(id, value)| (format!("{}{}", self.text(id), self.text("label-colon").trim_end()), plain(value)))
             .collect();
         let width = shown.iter().map(|(name, _)| UnicodeWidthStr::width(name.as_str())).max();
         for (name, value) in shown {

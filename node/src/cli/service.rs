@@ -2,6 +2,7 @@
 
 use std::{io, path::Path, time::Duration};
 
+use allod_api::{Request, ShowStatus, Stop};
 use allod_core::config::Settings;
 use allod_platform::{
     desktop::autostart::{Autostart, Manager},
@@ -17,7 +18,6 @@ use super::{
     asking,
     error::{CliError, Done},
 };
-use crate::{client::Url, messages::Facts};
 
 /// How long a started node may take to answer. After a power cut it reads its whole store.
 const START_DEADLINE: Duration = Duration::from_secs(20);
@@ -26,7 +26,7 @@ const PAUSE: Duration = Duration::from_millis(100);
 pub async fn service(session: &Session, args: arguments::Service) -> Done {
     let settings = Settings::load(&session.home)?;
     let unit = Autostart::of(&session.home, &settings.node);
-    let mut unit = unit.ok_or_else(|| CliError::usage("cli-no-home-directory", Facts::none()))?;
+    let mut unit = unit.ok_or_else(|| CliError::usage("cli-no-home-directory"))?;
     // A writer that was replaced must come back as the standby, where a plain start would be refused.
     unit.stands_by = settings.store.postgres.is_some();
     match args.action {
@@ -40,23 +40,21 @@ pub async fn service(session: &Session, args: arguments::Service) -> Done {
         let file = unit.file.display().to_string();
         return screen.json(&json!({ "installed": installed, "running": runs, "file": file }));
     }
-    screen.say(if installed { "service-installed" } else { "service-absent" }, &Facts::none())?;
-    screen.say(if runs { "service-runs" } else { "service-rests" }, &Facts::none())
+    screen.say(if installed { "service-installed" } else { "service-absent" })?;
+    screen.say(if runs { "service-runs" } else { "service-rests" })
 }
 
 async fn is_running(session: &Session) -> bool {
-    session.client.get(&Url::new("/v1/status")).await.is_ok()
+    session.client.call(ShowStatus::new().to_call().untyped()).await.is_ok()
 }
 
 async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
     let file = passphrase_file.inspect(|file| asking::warn_of_open_file(&session.screen, file));
     let file = file.map(|file| canonical(file).map_err(|error| CliError::file(file, &error))).transpose()?;
-    let refused = |error: io::Error| {
-        CliError::failed(Code::Failed, "cli-no-autostart", Facts::none().text("why", error.to_string()))
-    };
+    let refused = |error: io::Error| CliError::failed(Code::Failed, msg!("cli-no-autostart", why = error.to_string()));
     // An autostart entry is only read by a desktop.
     if unit.manager == Manager::Xdg && !allod_platform::desktop::has_display() && !session.screen.is_json() {
-        session.screen.say("service-needs-desktop", &Facts::none())?;
+        session.screen.say("service-needs-desktop")?;
     }
     unit.install(file.as_deref()).map_err(refused)?;
     // A node that already runs in a terminal keeps running there.
@@ -67,7 +65,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
         return Ok(());
     }
     let id = if unit.manager == Manager::Systemd { "cli-service-silent" } else { "cli-open-failed" };
-    Err(CliError::failed(Code::Failed, id, Facts::none().text("unit", unit.name.clone())))
+    Err(CliError::failed(Code::Failed, msg!(id, unit = unit.name.clone())))
 }
 
 async fn remove(session: &Session, unit: &Autostart) -> Done {
@@ -76,7 +74,7 @@ async fn remove(session: &Session, unit: &Autostart) -> Done {
     }
     unit.remove().map_err(|error| CliError::file(&unit.file, &error))?;
     if !unit.manager.supervises() && is_running(session).await {
-        session.post(&Url::new("/v1/stop"), json!({})).await?;
+        session.json(Stop::new()).await?;
         becomes(session, false).await;
     }
     Ok(())

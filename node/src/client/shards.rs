@@ -1,4 +1,4 @@
-//! What a client of a company with several shards asks for, and what it was told of shards that did not answer.
+//! Lets a client address one shard, and records which shards are missing from its answers.
 
 use std::{
     collections::BTreeSet,

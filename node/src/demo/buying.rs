@@ -6,7 +6,7 @@ use super::{Node, Show, Why, check, pair, value_of};
 use crate::messages::Facts;
 
 const NAME: &str = "contact/me/name";
-/// Words of hers that no company may get.
+/// Private words, which no company may get.
 const PRIVATE: &str = "before the twins are born";
 const TERMS: &str = "SD-BASE-DP";
 
@@ -24,7 +24,7 @@ pub(super) fn act(
     mover: &mut Node,
     place: &Path,
 ) -> Result<(), Why> {
-    show.step("demo-wish", Facts::none());
+    show.step("demo-wish");
     mover.json(&["init", "--name", mover.name, "--kind", "vendor", "--no-passphrase"])?;
     mover.start()?;
     let (called, calls_ana, _) = pair(ana, mover, place)?;
@@ -41,18 +41,18 @@ pub(super) fn act(
         node.json(&["offer", "make", heard["intent"].as_str().unwrap_or_default(), "--price", price, "--ask", NAME])?;
     }
 
-    show.step("demo-compare", Facts::none());
+    show.step("demo-compare");
     let offers =
         ana.eventually(&["offer", "list", wish], |all| all["items"].as_array().filter(|all| all.len() == 2).cloned())?;
     for offer in &offers {
-        show.note("demo-offer", Facts::of_json(offer));
+        show.note(msg!("demo-offer", ..Facts::of_json(offer)));
     }
     check(offers[0]["from"] == *called, "the cheaper offer is not the first")?;
 
-    show.step("demo-choose", Facts::none());
+    show.step("demo-choose");
     ana.json(&["offer", "accept", offers[0]["offer"].as_str().unwrap_or_default(), "--yes"])?;
     let [(loser, _), (winner, _)] = &companies;
     let value = winner.node.eventually(&["get", NAME, "--from", winner.calls_ana], value_of)?;
-    show.note("demo-reads", Facts::none().text("name", winner.node.name).text("path", NAME).text("value", value));
+    show.note(msg!("demo-reads", name = winner.node.name, path = NAME, value));
     show.refused(loser.node, NAME, loser.calls_ana)
 }

@@ -1,14 +1,15 @@
 //! An invented customer, with whom a company tries its own programs.
 
+use allod_api::{AcceptInvitation, ConfirmPairing, ConfirmRequest, PairingState, SetFields, SetItemJson};
 use allod_protocol::model::refusal::Code;
 use rand_core::Rng;
-use serde_json::{Value, json};
+use serde_json::json;
 
 use super::{Node, Why};
 use crate::{
     cli::{CliError, Done, Session, error::Failure},
-    client::{Client, Url},
-    messages::{Facts, for_shell},
+    client::Client,
+    messages::for_shell,
 };
 
 /// Each customer's given name, family name, street, postcode and city.
@@ -23,8 +24,7 @@ const PEOPLE: [[&str; 5]; 4] = [
 ///
 /// It does not wait for the company to confirm, so that one script can play both sides. After a failure nothing stays.
 pub async fn run(session: &Session, invitation: String) -> Done {
-    let failed =
-        |why: Why| CliError::failed(Code::Failed, "demo-customer-failed", Facts::none().text("why", why.to_string()));
+    let failed = |why: Why| CliError::failed(Code::Failed, msg!("demo-customer-failed", why = why.to_string()));
     let place = tempfile::Builder::new().prefix("allod-demo-").tempdir().map_err(|error| failed(error.into()))?;
     let [given, family, street, postcode, city] = PEOPLE[allod_platform::rng().next_u32() as usize % PEOPLE.len()];
     let mut node = Node::new(place.path(), "customer").map_err(|error| failed(error.into()))?;
@@ -32,7 +32,7 @@ pub async fn run(session: &Session, invitation: String) -> Done {
     node.json(&["init", "--name", &name, "--no-passphrase"]).and_then(|_| node.start()).map_err(failed)?;
 
     let client = Client::new(&node.home);
-    let post = async |url: Url, body: Value| client.post(&url, body).await.map_err(|error| session.explain(error));
+    let explain = |error| session.explain(error);
     let email = format!("{}@example.org", family.to_lowercase());
     let fields = [
         ("name", &*name),
@@ -46,24 +46,21 @@ pub async fn run(session: &Session, invitation: String) -> Done {
         ("city", city),
         ("country", "FR"),
     ];
-    let items = fields.map(|(field, value)| json!({ "path": format!("contact/me/{field}"), "value": value }));
-    post(Url::new("/v1/set"), json!({ "items": items })).await?;
-    let mut pairing = post(Url::new("/v1/accept"), json!({ "text": invitation })).await?;
-    if pairing["stage"] == "comparing" {
-        let url = Url::new("/v1/pairings").part(pairing["id"].as_str().unwrap_or_default()).word("confirm");
-        pairing = post(url, json!({ "same": true })).await?;
+    let items = fields.map(|(field, value)| SetItemJson::new(format!("contact/me/{field}"), value));
+    client.call(SetFields::new(Vec::from(items))).await.map_err(explain)?;
+    let mut pairing = client.call(AcceptInvitation::new(invitation)).await.map_err(explain)?;
+    if pairing.stage == PairingState::Comparing {
+        pairing = client.call(ConfirmPairing::new(pairing.id, ConfirmRequest { same: true })).await.map_err(explain)?;
     }
-    if pairing["stage"] == "ended" {
-        return Err(Failure::from_json(&pairing["error"])?.into());
+    if pairing.stage == PairingState::Ended {
+        return Err(Failure::from_json(&pairing.error.unwrap_or_default())?.into());
     }
 
     let (screen, home) = (&session.screen, node.home.display().to_string());
-    let words = Vec::from_iter(pairing["words"].as_array().into_iter().flatten().filter_map(Value::as_str));
     if screen.is_json() {
-        screen.json(&json!({ "home": home, "name": name, "words": words }))?;
+        screen.json(&json!({ "home": home, "name": name, "words": pairing.words }))?;
     } else {
-        let facts = Facts::none().text("name", name).text("words", words.join(" ")).text("home", for_shell(&home));
-        screen.say("demo-customer-runs", &facts)?;
+        screen.say(msg!("demo-customer-runs", name, words = pairing.words.join(" "), home = for_shell(&home)))?;
     }
     node.keep();
     // The running node needs its home.

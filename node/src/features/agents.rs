@@ -9,12 +9,14 @@ pub mod mcp;
 pub mod page;
 pub mod question;
 pub mod routes;
+mod setup;
 pub mod shown;
 pub mod sockets;
 pub mod summary;
 pub mod tools;
 
-use self::routes::AgentJson;
+use allod_api::AgentJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -7,10 +7,10 @@ pub mod commands;
 pub mod page;
 pub mod routes;
 
+use allod_api::ComputedAnswerJson;
 use allod_core::failure::Failure;
 use allod_protocol::model::{market::ComputedAnswer, value::Scalar};
 
-use self::routes::ComputedAnswerJson;
 use super::records::computed;
 use crate::{api::Api, cli::notes::Notes};
 

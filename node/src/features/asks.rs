@@ -4,14 +4,12 @@ pub mod alike;
 pub mod commands;
 pub mod everybody;
 pub mod page;
+mod rounds;
 pub mod routes;
 
-use self::routes::AskedJson;
-use super::grants::routes::GrantedJson;
-use crate::{
-    api::{json::AskJson, reply::DoneJson},
-    cli::notes::Notes,
-};
+use allod_api::{AskJson, AskedJson, DoneJson, GrantedJson};
+
+use crate::cli::notes::Notes;
 
 super::commands! {
     Ask(commands::AskArgs) => commands::ask,

@@ -5,7 +5,8 @@ pub mod passphrase;
 pub mod restore;
 pub mod routes;
 
-use super::node::routes::ProtectionJson;
+use allod_api::ProtectionJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

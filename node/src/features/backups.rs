@@ -6,9 +6,11 @@ pub mod page;
 pub mod routes;
 pub mod schedule;
 
+use allod_api::BackupsJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {
     Backups(commands::BackupsArgs) => commands::backups,
-        Notes::json::<routes::BackupsJson>().example("allod backups set /media/usb/allod");
+        Notes::json::<BackupsJson>().example("allod backups set /media/usb/allod");
 }

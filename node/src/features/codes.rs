@@ -4,7 +4,8 @@ pub mod commands;
 pub mod page;
 pub mod routes;
 
-use self::routes::CodeJson;
+use allod_api::CodeJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -8,9 +8,11 @@ pub mod page;
 pub mod routes;
 pub mod watcher;
 
+use allod_api::CollectedJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {
     Collect(commands::CollectArgs) => commands::collect,
-        Notes::items::<routes::CollectedJson>().example("allod collect add ~/Downloads");
+        Notes::items::<CollectedJson>().example("allod collect add ~/Downloads");
 }

@@ -12,18 +12,19 @@ pub mod recipient;
 pub mod register;
 pub mod routes;
 pub mod stored;
-pub mod things;
 mod unknown;
 mod unsubscribe;
 pub mod who;
+
+use allod_api::{CompanyJson, CorrectionJson, DirectoryJson, UnsubscribeJson};
 
 use crate::cli::notes::Notes;
 
 super::commands! {
     Companies(commands::CompaniesArgs) => commands::companies,
-        Notes::items::<who::CompanyJson>()
-            .or::<routes::DirectoryJson>("find, update")
-            .or::<correction::CorrectionJson>("corrections, undo")
-            .or::<unsubscribe::UnsubscribeJson>("unsubscribe")
+        Notes::items::<CompanyJson>()
+            .or::<DirectoryJson>("find, update")
+            .or::<CorrectionJson>("corrections, undo")
+            .or::<UnsubscribeJson>("unsubscribe")
             .example("allod companies note 'Corner Shop' address");
 }

@@ -2,44 +2,23 @@
 //!
 //! Their routes and screens are in `companies`, since a correction names a company of the register.
 
+use allod_api::{CorrectionJson, CorrectionKind, ListUnknownPayees, OWN, UnknownPayeesJson, Url, Who};
 use allod_core::finance::sums::{INCOME, REFUNDS};
 use allod_formats::payee::category::{ALL, OTHER, TRANSFERS};
 use maud::{Markup, html};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{
-    client::{ClientError, Url},
+    api::json::Text,
+    client::ClientError,
+    messages::Message,
     page::{Item, Locale, PageContext, Rank, Reader, Trouble, bdi},
 };
 
 /// The screen that asks about the largest unknown payees.
 pub const UNKNOWN_PATH: &str = "/correct/unknown";
-/// The choice that says that the money stays the person's own.
-pub const OWN: &str = "own";
+
 /// Today speaks of unknown payees while they make at least this share of the spending, in per cent.
 const WORTH_ASKING: u64 = 10;
-
-/// The largest payees whose payments have no category.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-pub struct UnknownJson {
-    /// At most ten, the largest first. Those in the currency of most payments come before the others.
-    pub items: Vec<UnknownPayeeJson>,
-    /// Their share of the spending in that currency, in whole per cent.
-    pub share: u64,
-}
-
-/// A payee whose payments have no category.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct UnknownPayeeJson {
-    pub payee: String,
-    pub payments: u64,
-    /// Their sum, less refunds.
-    pub amount: String,
-    pub currency: String,
-    /// The day of the last one.
-    pub last: String,
-}
 
 /// What can show a form: a screen, or a source of news.
 pub trait Forms {
@@ -75,7 +54,7 @@ pub fn correct_path(payee: &str, back: &str) -> String {
 
 /// Renders "Correct" as a link to that screen.
 pub fn correct_link(locale: &Locale, payee: &str, back: &str) -> Markup {
-    html! { a href=(correct_path(payee, back)) { (locale.word("corrections-link")) span.unseen { " " (bdi(payee)) } } }
+    html! { a href=(correct_path(payee, back)) { (locale.say("corrections-link")) span.unseen { " " (bdi(payee)) } } }
 }
 
 /// Renders a form that corrects a payee with `controls`, and then returns to `back`.
@@ -92,7 +71,7 @@ pub fn form(forms: &impl Forms, payee: &str, back: &str, controls: Markup) -> Ma
 /// The name of a category as a person chooses it.
 pub fn category_name(locale: &Locale, category: &str) -> String {
     let id = if category == OWN { "corrections-own".to_owned() } else { format!("insights-group-{category}") };
-    locale.text(if locale.has(&id) { &id } else { "corrections-choose" }, [])
+    locale.text(if locale.has(&id) { &id } else { "corrections-choose" })
 }
 
 /// Renders an `option` for each category that a person can choose, the topics by their names.
@@ -113,23 +92,22 @@ pub fn category_select(locale: &Locale, label: &str, category: &str, is_guessed:
     let name = category_name(locale, category);
     let is_topic = category == OWN || ALL.contains(&category);
     let is_marked = is_guessed && is_topic;
-    let label =
-        if is_marked { locale.text("corrections-guess", [("category", label.into())]) } else { label.to_owned() };
+    let label = if is_marked { locale.text(msg!("corrections-guess", category = label)) } else { label.to_owned() };
     // Saving a guess as it is confirms it.
     let value = if is_topic { category } else { "" };
     html! {
         select name="category" aria-label=(label) { option value=(value) { (name) } (category_options(locale)) }
-        @if is_marked { span.guess.soft.small aria-hidden="true" { (locale.word("corrections-guess-mark")) } }
+        @if is_marked { span.guess.soft.small aria-hidden="true" { (locale.say("corrections-guess-mark")) } }
     }
 }
 
 /// Renders the category of a payee as a control that changes it for all its payments.
 pub fn category_control(context: &PageContext, payee: &str, category: &str, is_guessed: bool, back: &str) -> Markup {
     let locale = &context.locale;
-    let label = locale.text("corrections-category-of", [("name", payee.into())]);
+    let label = locale.text(msg!("corrections-category-of", name = payee));
     let controls = html! {
         (category_select(locale, &label, category, is_guessed))
-        button.second { (locale.word("page-save")) }
+        button.second { (locale.say("page-save")) }
     };
     form(context, payee, back, controls)
 }
@@ -139,22 +117,22 @@ pub fn category_control(context: &PageContext, payee: &str, category: &str, is_g
 pub fn credit_controls(locale: &Locale, id: &str, category: &str, is_guessed: bool) -> Markup {
     let name = match category {
         INCOME | REFUNDS => category_name(locale, category),
-        _ => locale.text("corrections-refund", [("category", category_name(locale, category).into())]),
+        _ => locale.text(msg!("corrections-refund", category = category_name(locale, category))),
     };
-    let label = locale.text("corrections-credit", []);
-    let label = if is_guessed { locale.text("corrections-guess", [("category", label.into())]) } else { label };
+    let label = locale.text("corrections-credit");
+    let label = if is_guessed { locale.text(msg!("corrections-guess", category = label)) } else { label };
     // Saving a guess as it is confirms it.
     let value = if category == INCOME || ALL.contains(&category) { category } else { "" };
-    let refund_of = locale.text("corrections-refund-of", []);
+    let refund_of = locale.text("corrections-refund-of");
     html! {
         select name="category" aria-label=(label) {
             option value=(value) { (name) }
             @if category != INCOME { option value=(INCOME) { (category_name(locale, INCOME)) } }
-            option value=(OWN) { (locale.text("corrections-from-own", [])) }
+            option value=(OWN) { (locale.text("corrections-from-own")) }
             optgroup label=(refund_of) { (options(locale, &[TRANSFERS, OTHER])) }
         }
-        @if is_guessed { span.guess.soft.small aria-hidden="true" { (locale.word("corrections-guess-mark")) } }
-        button.second name="payment" value=(id) { (locale.word("page-save")) }
+        @if is_guessed { span.guess.soft.small aria-hidden="true" { (locale.say("corrections-guess-mark")) } }
+        button.second name="payment" value=(id) { (locale.say("page-save")) }
     }
 }
 
@@ -163,29 +141,25 @@ pub fn not_a_contract_button(forms: &impl Forms, payee: &str, price: &str, back:
     let controls = html! {
         input type="hidden" name="amount" value=(price);
         button.plain name="contract" value="no" {
-            (forms.locale().word("corrections-no-contract")) span.unseen { " " (bdi(payee)) }
+            (forms.locale().say("corrections-no-contract")) span.unseen { " " (bdi(payee)) }
         }
     };
     form(forms, payee, back, controls)
 }
 
-pub fn unknown_url() -> Url {
-    Url::new("/v1/unknown-payees")
-}
-
 /// Renders the question about the largest unknown payees, if there are any.
 pub async fn unknown_payees(context: &PageContext, back: &str) -> Result<Markup, Trouble> {
-    let (unknown, locale): (UnknownJson, _) = (context.get(&unknown_url()).await?, &context.locale);
+    let (unknown, locale) = (context.call(ListUnknownPayees::new()).await?, &context.locale);
     Ok(html! {
         @if !unknown.items.is_empty() {
             section.part {
-                h2 { (unknown.title(locale)) }
-                p { (unknown.line(locale)) }
+                h2 { (unknown_title(locale, &unknown)) }
+                p { (unknown_line(locale, &unknown)) }
                 div.actions {
                     a.button.second href=(Url::new(UNKNOWN_PATH).with("back", back).as_str()) {
-                        (locale.word("corrections-unknown-do"))
+                        (locale.say("corrections-unknown-do"))
                     }
-                    a href="/corrections" { (locale.word("corrections-title")) }
+                    (locale.link("/corrections", "corrections-title"))
                 }
             }
         }
@@ -194,19 +168,51 @@ pub async fn unknown_payees(context: &PageContext, back: &str) -> Result<Markup,
 
 /// Returns the same question for Today, if much of the spending is unknown.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (unknown, locale): (UnknownJson, _) = (reader.get(&unknown_url()).await?, &reader.locale);
-    let item = || Item::new(Rank::Figure, unknown.title(locale), UNKNOWN_PATH.to_owned(), unknown.line(locale));
+    let (unknown, locale) = (reader.call(ListUnknownPayees::new()).await?, &reader.locale);
+    let item = || {
+        Item::new(
+            Rank::Figure,
+            unknown_title(locale, &unknown),
+            UNKNOWN_PATH.to_owned(),
+            unknown_line(locale, &unknown),
+        )
+    };
     Ok(Vec::from_iter((unknown.share >= WORTH_ASKING).then(item)))
 }
 
-impl UnknownJson {
-    pub fn title(&self, locale: &Locale) -> Markup {
-        locale.say("corrections-unknown-title", [("count", self.items.len().into())])
-    }
+pub fn unknown_title(locale: &Locale, unknown: &UnknownPayeesJson) -> Markup {
+    locale.say(msg!("corrections-unknown-title", count = unknown.items.len()))
+}
 
-    fn line(&self, locale: &Locale) -> Markup {
-        let names: Vec<Markup> = self.items.iter().map(|one| bdi(&one.payee)).collect();
-        let share = [("share", self.share.into()), ("count", names.len().into())];
-        html! { (locale.some_of(&names)) ". " (locale.say("corrections-unknown-share", share)) }
+fn unknown_line(locale: &Locale, unknown: &UnknownPayeesJson) -> Markup {
+    let names: Vec<Markup> = unknown.items.iter().map(|one| bdi(&one.payee)).collect();
+    let share = locale.say(msg!("corrections-unknown-share", share = unknown.share, count = names.len()));
+    html! { (locale.some_of(&names)) ". " (share) }
+}
+
+/// Says what a correction does.
+pub fn sentence(locale: &Locale, correction: &CorrectionJson) -> Message {
+    let (name, value) = (&correction.company, correction.value.as_text());
+    let value = match correction.what.known() {
+        Some(CorrectionKind::Category | CorrectionKind::Payment) => category_name(locale, value),
+        Some(CorrectionKind::NoContractAt) => {
+            locale.money(value.parse().unwrap_or_default(), correction.currency.as_text())
+        }
+        _ => value.to_owned(),
+    };
+    msg!(format!("corrections-did-{}", correction.what), name, named = u64::from(!name.is_empty()), value = &value)
+}
+
+/// Returns the effects of a merge. `who` is from the answer to a dry run.
+pub fn consequences(who: &Who) -> Vec<Message> {
+    let name = &who.company;
+    let mut all = vec![msg!("companies-merge-counts", name)];
+    match (&who.peer, who.email.as_ref().or(who.address.as_ref()).or(who.web.as_ref())) {
+        (Some(peer), _) => all.push(msg!("companies-merge-requests", name, peer)),
+        (None, Some(to)) if !who.guessed => {
+            all.push(msg!("companies-merge-letters", name, to = to.replace('\n', ", ")))
+        }
+        (None, _) => {}
     }
+    all
 }

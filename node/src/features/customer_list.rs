@@ -4,7 +4,8 @@ pub mod commands;
 pub mod page;
 pub mod routes;
 
-use self::routes::ListedRowJson;
+use allod_api::ListedRowJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -3,7 +3,6 @@
 pub mod commands;
 mod downloads;
 mod file;
-pub mod json;
 mod merged;
 pub mod news;
 pub mod page;
@@ -13,7 +12,8 @@ mod rows;
 mod shards;
 pub mod wording;
 
-use self::json::{DownloadJson, ListedCustomerJson, WrittenFileJson};
+use allod_api::{DownloadJson, ListedCustomerJson, WrittenFileJson};
+
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -18,14 +18,15 @@ mod tests;
 mod trust;
 mod wording;
 
+use allod_api::{AcceptedDocumentsJson, DocumentJson, SavedFileJson};
+
 pub use self::keeping::{Attachment, Kept, keep};
-use self::routes::DocumentJson;
 use crate::cli::notes::Notes;
 
 super::commands! {
     Documents(commands::DocumentsArgs) => commands::documents,
         Notes::items::<DocumentJson>()
-            .or::<commands::SavedFileJson>("save")
-            .or::<routes::AcceptedDocumentsJson>("accept")
+            .or::<SavedFileJson>("save")
+            .or::<AcceptedDocumentsJson>("accept")
             .example("allod documents --due");
 }

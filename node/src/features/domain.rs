@@ -5,7 +5,8 @@ pub mod commands;
 pub mod page;
 pub mod routes;
 
-use self::routes::OwnDomainJson;
+use allod_api::OwnDomainJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

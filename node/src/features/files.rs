@@ -4,7 +4,6 @@
 
 pub mod archive;
 mod download;
-mod name;
 pub mod page;
 pub mod routes;
 mod store;
@@ -12,8 +11,7 @@ mod store;
 pub use allod_protocol::record::files::ORIGINAL;
 
 pub use self::{
-    download::{save, url},
-    name::safe_name,
+    download::save,
     page::link,
-    store::{ANSWER, MAX_BYTES, fingerprint, is_named, keep_tidy, may_name, put, put_answer, remove_unnamed, wake},
+    store::{fingerprint, is_named, keep_tidy, put, put_answer, remove_unnamed, wake},
 };

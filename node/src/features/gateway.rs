@@ -22,7 +22,8 @@ pub mod routes;
 mod selling;
 mod shards;
 
-use self::routes::{AddedKeyJson, AddedSystemJson, KeyJson, SystemJson};
+use allod_api::{AddedKeyJson, AddedSystemJson, KeyJson, SystemJson};
+
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -4,7 +4,8 @@ pub mod commands;
 pub mod page;
 pub mod routes;
 
-use self::routes::GiftJson;
+use allod_api::GiftJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

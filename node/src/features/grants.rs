@@ -8,11 +8,9 @@ pub mod page;
 pub mod revoke;
 pub mod routes;
 
-use self::routes::{GrantedJson, RevokedJson};
-use crate::{
-    api::json::{GrantJson, UsedJson},
-    cli::notes::Notes,
-};
+use allod_api::{GaveBackJson, GrantJson, GrantedJson, RevokedJson, UsedJson};
+
+use crate::cli::notes::Notes;
 
 super::commands! {
     Grant(commands::GrantArgs) => commands::grant,
@@ -24,7 +22,7 @@ super::commands! {
     Revoke(revoke::RevokeArgs) => revoke::revoke,
         Notes::json::<RevokedJson>().example("allod revoke 'Corner Shop' contact/me/phone").reminding();
     GiveBack(give_back::GiveBackArgs) => give_back::give_back,
-        Notes::json::<routes::GaveBackJson>().example("allod give-back g-27znhewh");
+        Notes::json::<GaveBackJson>().example("allod give-back g-27znhewh");
     Access(access::AccessArgs) => access::access,
         Notes::items::<GrantJson>().example("allod access contact/me/phone").reminding();
 }

@@ -12,7 +12,8 @@ pub mod routes;
 pub mod survey;
 mod table_map;
 
-use self::routes::ImportJson;
+use allod_api::ImportJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -3,6 +3,7 @@
 pub mod cancelled;
 pub mod chart;
 pub mod commands;
+pub mod contracts;
 pub mod figures;
 pub mod found;
 pub mod health;
@@ -11,14 +12,9 @@ pub mod page;
 pub mod period;
 pub mod routes;
 
-use self::routes::{ContractJson, SumJson};
-use super::{
-    imports::{
-        batch::ImportArgs,
-        routes::{ImportedJson, UndoneJson},
-    },
-    records::search::FoundJson,
-};
+use allod_api::{ContractJson, FoundJson, ImportedJson, SumJson, UndoneJson};
+
+use super::imports::batch::ImportArgs;
 use crate::cli::notes::Notes;
 
 super::commands! {

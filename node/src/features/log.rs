@@ -3,8 +3,9 @@
 pub mod commands;
 pub mod routes;
 
-use self::routes::VerifiedJson;
-use crate::{api::json::EntryJson, cli::notes::Notes};
+use allod_api::{EntryJson, VerifiedJson};
+
+use crate::cli::notes::Notes;
 
 super::commands! {
     Log(commands::LogArgs) => commands::log, Notes::items::<EntryJson>().or::<VerifiedJson>("--verify");

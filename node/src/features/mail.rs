@@ -8,11 +8,13 @@ mod reading;
 pub mod routes;
 mod sync;
 
+use allod_api::{Items, MailSyncedJson, MailboxJson};
+
 use crate::cli::notes::Notes;
 
 super::commands! {
     Mail(commands::MailArgs) => commands::mail,
-        Notes::items::<super::mailboxes::routes::MailboxJson>()
-            .or::<crate::api::Items<routes::MailSyncedJson>>("sync")
+        Notes::items::<MailboxJson>()
+            .or::<Items<MailSyncedJson>>("sync")
             .example("allod mail add ana@post.example");
 }

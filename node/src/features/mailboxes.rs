@@ -9,6 +9,7 @@ pub mod routes;
 
 use std::time::Duration;
 
+use allod_api::MailboxState;
 use allod_core::failure::{Failure, NodeRefusal};
 pub use allod_mail::Service;
 use allod_mail::{Account, Error};
@@ -40,7 +41,7 @@ pub struct Mailbox {
     pub account: Account,
     /// The pause between two checks.
     pub every: Duration,
-    pub state: State,
+    pub state: MailboxState,
     /// When it was last read to its end.
     pub last: Option<Timestamp>,
     /// How many of its mails were read.
@@ -49,39 +50,13 @@ pub struct Mailbox {
     pub revision: u64,
 }
 
-/// How the last check of a mailbox went.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, utoipa::ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = MailboxState)]
-pub enum State {
-    Ok,
-    Reading,
-    LoginRefused,
-    Untrusted,
-    Unreachable,
-}
-
-impl State {
-    pub const fn after(error: &Error) -> Self {
-        match error {
-            Error::LoginRefused | Error::NeedsOauth => Self::LoginRefused,
-            Error::Untrusted | Error::NoTls => Self::Untrusted,
-            Error::Unreachable | Error::Misbehaved | Error::Rejected(_) | Error::OutcomeUnknown => Self::Unreachable,
-        }
-    }
-
-    pub const fn is_failing(self) -> bool {
-        !matches!(self, Self::Ok | Self::Reading)
-    }
-
-    /// The id of its short name. With `-why`, that of the sentence about a failing mailbox.
-    pub const fn message(self) -> &'static str {
-        match self {
-            Self::Ok => "mailbox-ok",
-            Self::Reading => "mailbox-reading",
-            Self::LoginRefused => "mailbox-refused",
-            Self::Untrusted => "mailbox-untrusted",
-            Self::Unreachable => "mailbox-unreachable",
+/// The state of a mailbox whose check ended with this error.
+pub const fn state_after(error: &Error) -> MailboxState {
+    match error {
+        Error::LoginRefused | Error::NeedsOauth => MailboxState::LoginRefused,
+        Error::Untrusted | Error::NoTls => MailboxState::Untrusted,
+        Error::Unreachable | Error::Misbehaved | Error::Rejected(_) | Error::OutcomeUnknown => {
+            MailboxState::Unreachable
         }
     }
 }
@@ -120,13 +95,13 @@ pub async fn sender(api: &Api, from: Option<&str>) -> Result<Account, Failure> {
 
 /// Notes how a check went, and how many mails were read in all. A check with settings that were replaced meanwhile
 /// says nothing about the new ones, and is ignored.
-pub async fn report(api: &Api, mailbox: &Mailbox, state: State, mails: Option<u64>) -> Result<(), Failure> {
+pub async fn report(api: &Api, mailbox: &Mailbox, state: MailboxState, mails: Option<u64>) -> Result<(), Failure> {
     let (revision, now) = (mailbox.revision, api.node().clock().now().wall);
     let change = move |row: &mut Mailboxes| {
         let Some(one) = row.all.iter_mut().find(|one| one.revision == revision) else { return };
         let mails = mails.unwrap_or(one.mails);
         let is_recent = one.last.is_some_and(|last| (last..last.after(LAST_PRECISION)).contains(&now));
-        if state == State::Ok && !(is_recent && (one.state, one.mails) == (state, mails)) {
+        if state == MailboxState::Ok && !(is_recent && (one.state, one.mails) == (state, mails)) {
             one.last = Some(now);
         }
         (one.state, one.mails) = (state, mails);

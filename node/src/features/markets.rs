@@ -7,6 +7,7 @@ pub mod routes;
 
 use std::time::Duration;
 
+use allod_api::MarketJson;
 use allod_core::{daemon::node::reached, failure::Failure, market::client::Client};
 use allod_protocol::{
     model::market::{MarketUrl, NamedBy},
@@ -14,7 +15,6 @@ use allod_protocol::{
 };
 use tokio::sync::watch;
 
-use self::routes::MarketJson;
 use crate::{api::Api, cli::notes::Notes};
 
 /// How long a command waits for markets.
@@ -73,9 +73,4 @@ pub async fn keep_up(api: Api) {
             () = reached(api.stopping()) => return,
         }
     }
-}
-
-/// The markets that come with Allod as suggestions. None is contacted before a person adds it.
-fn shipped() -> impl Iterator<Item = MarketUrl> {
-    include_str!("markets/shipped.txt").lines().filter_map(MarketUrl::parse)
 }

@@ -5,7 +5,8 @@
 pub mod commands;
 pub mod routes;
 
-use self::routes::{MirrorJson, MirrorRemovedJson};
+use allod_api::{MirrorJson, MirrorRemovedJson};
+
 use crate::cli::notes::Notes;
 
 super::commands! {

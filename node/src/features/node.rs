@@ -4,7 +4,8 @@ pub mod commands;
 mod open;
 pub mod routes;
 
-use self::routes::{DoctorJson, OpenedJson, StatusJson, StoppedJson, VaultJson};
+use allod_api::{DoctorJson, OpenedJson, StatusJson, StoppedJson, VaultJson};
+
 use crate::cli::{
     Session,
     arguments::{self, NoArgs},

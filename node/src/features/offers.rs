@@ -8,7 +8,6 @@ mod choices;
 pub mod commands;
 mod following;
 pub mod intents;
-pub mod json;
 pub mod own;
 pub mod page;
 mod posting;
@@ -16,11 +15,11 @@ pub mod routes;
 pub mod shards;
 pub mod wording;
 
+use allod_api::{IntentJson, OwnOfferJson};
 use allod_core::{config::KindWord, daemon::node::reached};
 use allod_protocol::exchanges::offers::SELLING_SHARD;
 use futures::future::join_all;
 
-use self::json::{IntentJson, OwnOfferJson};
 use super::markets;
 use crate::{api::Api, cli::notes::Notes};
 

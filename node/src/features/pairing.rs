@@ -6,7 +6,8 @@ pub mod pictures;
 pub mod routes;
 mod through_markets;
 
-use self::routes::InvitationJson;
+use allod_api::InvitationJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -5,7 +5,8 @@ pub mod page;
 pub mod routes;
 pub mod table;
 
-use self::routes::PaymentJson;
+use allod_api::PaymentJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

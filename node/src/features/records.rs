@@ -11,8 +11,9 @@ mod search_lent;
 pub mod sender;
 pub mod set;
 
-use self::routes::{RecordJson, RemovedJson, WrittenJson};
-use crate::{api::json::FieldJson, cli::notes::Notes};
+use allod_api::{FieldJson, RecordJson, RemovedJson, WrittenJson};
+
+use crate::cli::notes::Notes;
 
 super::commands! {
     Me(me::MeArgs) => me::me, Notes::items::<FieldJson>();

@@ -4,7 +4,8 @@ pub mod commands;
 pub mod dealings;
 pub mod routes;
 
-use self::routes::{ForgottenJson, ResumedJson};
+use allod_api::{ForgottenJson, ResumedJson};
+
 use crate::cli::notes::Notes;
 
 super::commands! {

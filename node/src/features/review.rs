@@ -4,9 +4,11 @@ pub mod commands;
 pub mod page;
 pub mod routes;
 
+use allod_api::ReviewJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {
     Review(commands::ReviewArgs) => commands::review,
-        Notes::json::<routes::ReviewJson>().example("allod review --approve systems");
+        Notes::json::<ReviewJson>().example("allod review --approve systems");
 }

@@ -1,7 +1,6 @@
 //! Rights requests: what a company has about a person, and its erasure.
 
 pub mod commands;
-pub mod json;
 pub mod letters;
 pub mod outcome;
 mod outcome_commands;
@@ -11,11 +10,11 @@ pub mod parts;
 pub mod probable;
 mod probable_page;
 pub mod queue_page;
-pub mod right;
 pub mod routes;
 pub mod shown;
 
-use self::json::RequestJson;
+use allod_api::RequestJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

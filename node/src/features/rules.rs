@@ -4,7 +4,8 @@ pub mod commands;
 pub mod page;
 pub mod routes;
 
-use self::routes::RuleJson;
+use allod_api::RuleJson;
+
 use crate::cli::notes::Notes;
 
 super::commands! {

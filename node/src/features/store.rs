@@ -7,7 +7,7 @@ use crate::cli::notes::Notes;
 /// These commands work on a stopped home, so they have no routes.
 pub mod routes {
     pub fn routes() -> crate::api::Routes {
-        crate::api::Routes::new()
+        crate::api::Routes::default()
     }
 }
 

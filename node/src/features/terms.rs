@@ -1,13 +1,14 @@
 //! A person's own terms, the agreements that both sides signed, and receipts.
 
 pub mod commands;
-pub mod json;
 pub mod letter;
 pub mod page;
 mod receipt;
 pub mod routes;
+pub mod wording;
 
-use self::json::{AgreementJson, TermsJson};
+use allod_api::{AgreementJson, TermsJson};
+
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -4,7 +4,8 @@ pub mod commands;
 pub mod page;
 pub mod routes;
 
-use self::routes::{BreachJson, BreachToldJson};
+use allod_api::{BreachJson, BreachToldJson};
+
 use crate::cli::notes::Notes;
 
 super::commands! {

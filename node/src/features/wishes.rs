@@ -1,4 +1,4 @@
-//! Buying: a person's wishes, the offers that are judged for them at home, and her choice.
+//! Buying: a person's wishes, the offers that are judged for them at home, and the choice of one.
 //!
 //! The engine keeps wishes, quotes and choices. This feature prices and orders offers, shows what would leave, and does
 //! the work at markets.
@@ -8,7 +8,6 @@ mod choosing;
 pub mod errands;
 mod gathering;
 mod intent_commands;
-pub mod json;
 mod judging;
 pub mod letter;
 mod offer_commands;
@@ -18,7 +17,8 @@ mod telling;
 mod views;
 pub mod wording;
 
-use self::json::{ChoiceJson, ComparedJson, WishJson, WishSentJson};
+use allod_api::{ChoiceJson, ComparedJson, WishJson, WishSentJson};
+
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -1,4 +1,4 @@
-//! Words computed answers for people, on the page and in the terminal alike.
+//! Describes computed answers for people, on the page and in the terminal alike.
 
 use allod_core::computed::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH};
 use allod_protocol::model::{
@@ -7,7 +7,7 @@ use allod_protocol::model::{
 };
 use serde_json::Value as Json;
 
-use super::{Facts, Lang, Messages, plain};
+use super::{Lang, Message, Messages, plain};
 
 /// The end of the ids of an answer's messages, such as `age-band`.
 #[must_use]
@@ -18,19 +18,19 @@ pub fn key(answer: ComputedAnswer) -> String {
 /// What an answer is about, such as "Electricity used".
 #[must_use]
 pub fn label(lang: Lang, answer: ComputedAnswer) -> String {
-    Messages::of(lang).word(&format!("answers-label-{}", key(answer)))
+    Messages::of(lang).text(format!("answers-label-{}", key(answer)))
 }
 
 /// The label for a place where an answer stands among other things. It adds that the answer is not proven.
 #[must_use]
 pub fn unproven_label(lang: Lang, answer: ComputedAnswer) -> String {
-    Messages::of(lang).text("answers-unproven-label", &Facts::none().text("label", label(lang, answer)))
+    Messages::of(lang).text(msg!("answers-unproven-label", label = label(lang, answer)))
 }
 
 /// An answer as a sentence names it.
 #[must_use]
 pub fn mention(lang: Lang, answer: ComputedAnswer) -> String {
-    Messages::of(lang).text("answers-mention", &Facts::none().text("label", label(lang, answer)))
+    Messages::of(lang).text(msg!("answers-mention", label = label(lang, answer)))
 }
 
 /// A value in words, such as "About 3,000 kWh a year". It is plain text, which a screen has to escape.
@@ -43,38 +43,37 @@ pub fn value(lang: Lang, answer: ComputedAnswer, value: &Scalar) -> String {
 #[must_use]
 pub fn json_value(lang: Lang, answer: ComputedAnswer, value: &Json) -> String {
     match sentence(lang, answer, value) {
-        Some((id, facts)) => Messages::of(lang).text(id, &facts),
+        Some(message) => Messages::of(lang).text(message),
         None => plain(&value.as_str().map_or_else(|| value.to_string(), str::to_owned)),
     }
 }
 
-fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<(&'static str, Facts)> {
-    let number = |number: u64| Facts::none().number("number", number);
+fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message> {
     Some(match answer {
-        ComputedAnswer::Over18 => (if value.as_bool()? { "answers-adult" } else { "answers-minor" }, Facts::none()),
+        ComputedAnswer::Over18 => Message::from(if value.as_bool()? { "answers-adult" } else { "answers-minor" }),
         ComputedAnswer::AgeBand => {
             let lower = value.as_u64()?;
             let bands = AGE_BANDS.map(|band| u64::from(band.unsigned_abs()));
             match bands.get(bands.iter().position(|band| *band == lower)? + 1) {
-                _ if lower == 0 => ("answers-minor", Facts::none()),
-                Some(next) => ("answers-band", number(lower).number("last", next - 1)),
-                None => ("answers-band-last", number(lower)),
+                _ if lower == 0 => "answers-minor".into(),
+                Some(next) => msg!("answers-band", number = lower, last = next - 1),
+                None => msg!("answers-band-last", number = lower),
             }
         }
         ComputedAnswer::HomeArea => {
             let area = Area::parse(value.as_str()?)?;
             let (country, start) = area.as_str().split_once('-')?;
-            ("answers-area", Facts::none().text("country", country).text("start", start))
+            msg!("answers-area", country, start)
         }
         // Zero stands for all that is below half of the step to which an answer is rounded.
         ComputedAnswer::EnergyYearly => match value.as_u64()? {
-            0 => ("answers-yearly-least", number(250)),
-            kwh if kwh == YEARLY_MAX_KWH.unsigned_abs() => ("answers-yearly-most", number(kwh)),
-            kwh => ("answers-yearly", number(kwh)),
+            0 => msg!("answers-yearly-least", number = 250_u64),
+            kwh if kwh == YEARLY_MAX_KWH.unsigned_abs() => msg!("answers-yearly-most", number = kwh),
+            kwh => msg!("answers-yearly", number = kwh),
         },
         ComputedAnswer::NightShare => match value.as_u64()? {
-            0 => ("answers-night-least", number(5)),
-            percent => ("answers-night", number(percent)),
+            0 => msg!("answers-night-least", number = 5_u64),
+            percent => msg!("answers-night", number = percent),
         },
         ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly => {
             let (amount, currency) = value.as_str()?.split_once(' ').filter(|(_, currency)| currency.len() == 3)?;
@@ -85,7 +84,7 @@ fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<(&'stati
             };
             let currency = if currency == NO_CURRENCY { "" } else { currency };
             let [before, after] = super::currency::around(lang, currency);
-            (id, number(amount).text("currency", currency).text("before", before).text("after", after))
+            msg!(id, number = amount, currency, before, after)
         }
     })
 }

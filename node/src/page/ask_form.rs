@@ -4,13 +4,12 @@
 
 use allod_protocol::model::{limits::TEXT_MAX_BYTES, market::ComputedAnswer};
 use maud::{Markup, html};
-use serde_json::{Value, json};
 
 use super::{
     form::Choice,
     locale::Locale,
     sent::Sent,
-    things::{ME, gather},
+    things::{ME, of_selectors},
 };
 use crate::messages::answers;
 
@@ -84,14 +83,10 @@ impl Wish {
         Ok(Self { selectors, optional, purpose, reason, days: (days > 0).then_some(days) })
     }
 
-    /// The body of `POST /v1/asks` without `peer`, for an ask that goes out today.
+    /// The end of a loan that is asked for today.
     #[must_use]
-    pub fn body(&self, locale: &Locale) -> Value {
-        let until = self.days.and_then(|days| locale.end_of_day(&locale.day_ahead(days.into()).to_string()));
-        json!({
-            "selectors": self.selectors, "optional": self.optional, "purpose": self.purpose, "reason": self.reason,
-            "until": until,
-        })
+    pub fn until(&self, locale: &Locale) -> Option<String> {
+        locale.end_of_day(&locale.day_ahead(self.days?.into()).to_string())
     }
 }
 
@@ -106,47 +101,43 @@ pub fn fields(locale: &Locale, sent: &Sent) -> Markup {
     let (things, answers) = offered.split_at(THINGS.len());
     html! {
         fieldset.part {
-            legend { (locale.word("page-asking-what")) }
-            p.soft { (locale.word("page-asking-what-how")) }
+            legend { (locale.say("page-asking-what")) }
+            p.soft { (locale.say("page-asking-what-how")) }
             div.wanted { @for (name, selectors) in things { (thing(locale, sent, name, selectors)) } }
             details open[answers.iter().any(|(name, _)| matches!(sent.one(name), "needed" | "optional"))] {
-                summary { span { (locale.word("answers-asking")) } }
+                summary { span { (locale.say("answers-asking")) } }
                 div.opened {
-                    p.soft { (locale.word("answers-asking-how")) }
+                    p.soft { (locale.say("answers-asking-how")) }
                     div.wanted { @for (name, selectors) in answers { (thing(locale, sent, name, selectors)) } }
                 }
             }
         }
         div.part {
             div.field {
-                label for="purpose" {
-                    (locale.word("page-asking-purpose")) " " span.hint { (locale.word("page-asking-purpose-how")) }
-                }
+                label for="purpose" { (locale.hinted("page-asking-purpose", "page-asking-purpose-how")) }
                 select #purpose name="purpose" required {
-                    option value="" { (locale.word("page-asking-purpose-choose")) }
+                    option value="" { (locale.say("page-asking-purpose-choose")) }
                     @for purpose in PURPOSES {
                         option value=(purpose) selected[sent.one("purpose") == purpose] {
-                            (locale.word(&format!("purpose-{purpose}")))
+                            (locale.say(format!("purpose-{purpose}")))
                         }
                     }
                 }
             }
             div.field {
-                label for="reason" {
-                    (locale.word("page-asking-reason")) " " span.hint { (locale.word("page-asking-reason-how")) }
-                }
+                label for="reason" { (locale.hinted("page-asking-reason", "page-asking-reason-how")) }
                 input #reason type="text" name="reason" autocomplete="off" maxlength=(REASON_MAX)
                     value=(sent.one("reason"));
             }
         }
         fieldset.part {
-            legend { (locale.word("page-asking-days")) }
+            legend { (locale.say("page-asking-days")) }
             div.choices {
                 @for days in DAYS {
                     @let (id, value) = (format!("days{days}"), days.to_string());
                     (Choice::new("radio", "days", &id, &value)
                         .checked(sent.some("days").unwrap_or(USUAL_DAYS) == value)
-                        .label(locale.word(&format!("page-asking-days-{days}"))))
+                        .label(locale.say(format!("page-asking-days-{days}"))))
                 }
             }
         }
@@ -154,7 +145,7 @@ pub fn fields(locale: &Locale, sent: &Sent) -> Markup {
 }
 
 fn thing(locale: &Locale, sent: &Sent, name: &str, selectors: &[String]) -> Markup {
-    let things = gather(locale, selectors.iter().map(|selector| (selector.as_str(), None)).collect());
+    let things = of_selectors(locale, selectors);
     html! {
         fieldset {
             legend.label { @for thing in &things { (thing.label) } }
@@ -162,7 +153,7 @@ fn thing(locale: &Locale, sent: &Sent, name: &str, selectors: &[String]) -> Mark
                 @for answer in ["no", "needed", "optional"] {
                     (Choice::new("radio", name, &format!("{name}_{answer}"), answer)
                         .checked(sent.some(name).unwrap_or("no") == answer)
-                        .label(locale.word(&format!("page-asking-is-{answer}"))))
+                        .label(locale.say(format!("page-asking-is-{answer}"))))
                 }
             }
         }

@@ -13,6 +13,7 @@ use std::{
     time::{Duration, Instant, SystemTime},
 };
 
+use allod_api::Url;
 use allod_core::{daemon::gate::Gate, lease::Lease};
 use axum::{
     extract::{FromRequestParts, Path, Request, State},
@@ -39,7 +40,7 @@ use super::{
     sent::Sent,
     shards::{OnShard, on_shard},
 };
-use crate::client::{Client, Url};
+use crate::client::Client;
 
 /// The form that connects an assistant.
 pub const ASSISTANTS: &str = "/assistants";
@@ -265,7 +266,7 @@ pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Ur
     // Some browsers withhold a strict cookie on redirects that began at another host, so one of our pages makes the
     // last step.
     let locale = Locale::new(page.lang());
-    let content = html! { h1 { "Allod" } p { a href=(path) { (locale.word("page-go-on")) } } };
+    let content = html! { h1 { "Allod" } p { a href=(path) { (locale.say("page-go-on")) } } };
     let headers = [(SET_COOKIE, cookie), (REFRESH, format!("0; url={path}"))];
     (headers, bare(&locale, StatusCode::OK, "Allod", &content)).into_response()
 }

@@ -1,24 +1,39 @@
-//! Wording for a company's problems and unconfirmed purges, taken from the terminal's messages.
+//! Wording for a company's state, its problems and its unconfirmed purges.
 
+use allod_api::{GrantJson, PeerJson};
+use allod_protocol::step::command::{PeerState, Unconfirmed};
 use maud::{Markup, html};
 
 use super::locale::Locale;
-use crate::{
-    api::json::{GrantJson, PeerJson, Text},
-    messages::Facts,
-};
 
 /// Renders a company's problems that do not stop the relationship.
 pub fn about(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
-    let sentences = peer.concerns.iter().filter_map(|concern| {
-        locale.terminal(&concern.id, &Facts::none().number("count", concern.count).text("peer", &peer.peer))
-    });
+    let sentences = peer
+        .concerns
+        .iter()
+        .filter_map(|concern| locale.terminal(msg!(concern.id, count = concern.count, peer = &peer.peer)));
     (!peer.concerns.is_empty()).then(|| html! { (sentences.collect::<Vec<_>>().join(" ")) })
 }
 
 /// Explains why the company has not confirmed a purge of one of these grants, unless it simply was not reached.
 pub fn unconfirmed(locale: &Locale, grants: &[GrantJson]) -> Option<Markup> {
-    let grant = grants.iter().find(|grant| matches!(grant.unconfirmed.as_text(), "heard" | "lost"))?;
-    let id = if grant.unconfirmed.as_text() == "lost" { "purge-unconfirmed-lost" } else { "purge-unconfirmed-heard" };
-    Some(html! { (locale.terminal(id, &Facts::none().text("peer", &grant.peer))?) })
+    let (id, grant) = grants.iter().find_map(|grant| match grant.unconfirmed.as_ref()?.known()? {
+        Unconfirmed::Heard => Some(("purge-unconfirmed-heard", grant)),
+        Unconfirmed::Lost => Some(("purge-unconfirmed-lost", grant)),
+        Unconfirmed::Untold => None,
+    })?;
+    Some(html! { (locale.terminal(msg!(id, peer = &grant.peer))?) })
+}
+
+/// Describes a relationship that is frozen, paused, ended or not yet confirmed. Of any other, it says `otherwise`.
+pub fn standing(locale: &Locale, peer: &PeerJson, otherwise: Option<Markup>) -> Option<Markup> {
+    let id = match peer.state.known() {
+        Some(PeerState::Frozen) if !peer.doubts.is_empty() => return None,
+        Some(PeerState::Frozen) => "page-company-frozen",
+        Some(PeerState::Restored) => "page-company-paused",
+        Some(PeerState::Closed) => "page-ended",
+        Some(PeerState::Pending) => "page-company-pending",
+        Some(PeerState::Paired) | None => return otherwise,
+    };
+    Some(locale.about(id, &peer.peer))
 }

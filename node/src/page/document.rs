@@ -26,7 +26,7 @@ pub fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, b
                 title { @if title != "Allod" { (plain(title)) " · " } "Allod" }
                 link rel="stylesheet" href="/style.css";
                 link rel="icon" href="/icon.svg" type="image/svg+xml";
-                }
+            }
             body class=(body_class) { (body) }
         }
     };
@@ -36,7 +36,7 @@ pub fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, b
 /// Renders a screen without navigation, for the first visit, a locked node, or a visitor without a session.
 pub fn bare(locale: &Locale, status: StatusCode, title: &str, content: &Markup) -> Response {
     let body = html! {
-        a.skip href="#page" { (locale.word("page-skip")) }
+        a.skip href="#page" { (locale.say("page-skip")) }
         header.rail { span.brand { (PreEscaped(LOGO)) "Allod" } }
         main #page tabindex="-1" { (content) }
     };
@@ -47,10 +47,10 @@ pub fn bare(locale: &Locale, status: StatusCode, title: &str, content: &Markup) 
 pub fn come_in_first(page: &Page) -> Response {
     let locale = Locale::new(page.lang());
     let content = html! {
-        div.top { h1 { (locale.word("page-come-in")) } p.lead { (locale.word("page-come-in-how")) } }
+        (locale.heading("page-come-in", "page-come-in-how"))
         pre.code { "allod open" }
     };
-    bare(&locale, StatusCode::FORBIDDEN, &locale.text("page-come-in", []), &content)
+    bare(&locale, StatusCode::FORBIDDEN, &locale.text("page-come-in"), &content)
 }
 
 /// Says why a node on PostgreSQL does not serve now.
@@ -63,9 +63,9 @@ pub fn not_serving(page: &Page, failure: &Failure, method: &Method) -> Response 
     };
     let next = if crate::api::lease::is_of_lease(failure) { "page-trouble-safe" } else { "page-trouble-unsure" };
     let content = html! {
-        div.top { h1 { (locale.word(id)) } p.lead { (locale.word(&format!("{id}-lead"))) } }
-        @if !method.is_safe() { p { (locale.word(next)) } }
-        div.actions { a.button href=(if method.is_safe() { "" } else { "/" }) { (locale.word("page-try-now")) } }
+        (locale.heading(id, format!("{id}-lead")))
+        @if !method.is_safe() { p { (locale.say(next)) } }
+        div.actions { a.button href=(if method.is_safe() { "" } else { "/" }) { (locale.say("page-try-now")) } }
     };
-    bare(&locale, StatusCode::SERVICE_UNAVAILABLE, &locale.text(id, []), &content)
+    bare(&locale, StatusCode::SERVICE_UNAVAILABLE, &locale.text(id), &content)
 }

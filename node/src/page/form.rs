@@ -8,9 +8,9 @@ use super::{auth::PageContext, locale::Locale};
 pub fn search_form(locale: &Locale, path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
     html! {
         form.search role="search" action=(path) {
-            input type="search" name="q" value=(value) aria-label=(locale.text(label, []))
-                placeholder=(locale.text(example, []));
-            button { (locale.word("page-search")) }
+            input type="search" name="q" value=(value) aria-label=(locale.text(label))
+                placeholder=(locale.text(example));
+            button { (locale.say("page-search")) }
         }
     }
 }
@@ -32,14 +32,19 @@ impl<'f> Field<'f> {
         Self { name, label, kind: "text", complete: "off", value }
     }
 
+    /// A field for the current passphrase.
+    pub fn passphrase(name: &'f str, label: Markup) -> Self {
+        Self { name, label, kind: "password", complete: "current-password", value: "" }
+    }
+
     /// Renders the fields `p1` and `p2`, which [`Sent::new_passphrase`](super::Sent::new_passphrase) reads.
     pub fn new_passphrase(locale: &Locale, label: &str, is_wrong: bool) -> Markup {
         let field =
-            |name, id| Field { name, label: locale.word(id), kind: "password", complete: "new-password", value: "" };
+            |name, id| Field { name, label: locale.say(id), kind: "password", complete: "new-password", value: "" };
         let words = allod_core::daemon::passphrase::suggestion();
         html! {
             (field("p1", label).checked(is_wrong)) (field("p2", "page-passphrase-again"))
-            p.soft { (locale.word("page-passphrase-suggestion")) " " b lang="en" { (words) } }
+            p.soft { (locale.say("page-passphrase-suggestion")) " " b lang="en" { (words) } }
         }
     }
 
@@ -107,7 +112,7 @@ impl PageContext {
             details {
                 summary.button.second { (summary) }
                 form.opened method="post" action=(self.to(action)) {
-                    (fields) div.actions { button { (self.locale.word(button)) } }
+                    (fields) (self.locale.submit(button))
                 }
             }
         }
@@ -118,7 +123,7 @@ impl PageContext {
         html! {
             form.actions method="post" action=(self.to(action)) {
                 @for (name, value) in hidden { input type="hidden" name=(name) value=(value); }
-                button { (yes) } a href=(back) { (self.locale.word(no)) }
+                button { (yes) } a href=(back) { (self.locale.say(no)) }
             }
         }
     }

@@ -1,5 +1,6 @@
 //! The frame around each screen, error screens, and small pieces of shared markup.
 
+use allod_api::{ErrorBody, Url};
 use allod_protocol::model::refusal::Code;
 use axum::{
     http::{
@@ -16,11 +17,7 @@ use super::{
     locale::{Locale, bdi},
     shards::{AWAY, leading_to},
 };
-use crate::{
-    api::errors::ErrorBody,
-    client::{ClientError, Url},
-    messages::Facts,
-};
+use crate::{client::ClientError, messages::Facts};
 
 /// The names below `/companies` that are screens, and not companies.
 const SCREENS: [&str; 4] = ["find", "found", "search", "add"];
@@ -79,11 +76,10 @@ pub type Shown = Result<Response, Trouble>;
 pub async fn nothing_there(context: PageContext) -> Response {
     let locale = &context.locale;
     let content = html! {
-        div.top { h1 { (locale.word("page-nothing-there")) } }
-        div.actions { a.button href="/" { (locale.word("page-back-today")) } }
+        div.top { h1 { (locale.say("page-nothing-there")) } }
+        div.actions { a.button href="/" { (locale.say("page-back-today")) } }
     };
-    (StatusCode::NOT_FOUND, context.screen(Tab::Today, &locale.text("page-nothing-there", []), &content))
-        .into_response()
+    (StatusCode::NOT_FOUND, context.screen(Tab::Today, &locale.text("page-nothing-there"), &content)).into_response()
 }
 
 impl PageContext {
@@ -96,21 +92,21 @@ impl PageContext {
             _ => (Tab::OF_A_COMPANY, room),
         };
         let body = html! {
-            a.skip href="#page" { (locale.word("page-skip")) }
+            a.skip href="#page" { (locale.say("page-skip")) }
             header.rail {
-                a.brand href="/" aria-label=(locale.text("page-home", [])) { (PreEscaped(LOGO)) "Allod" }
-                nav.places aria-label=(locale.text("page-places", [])) {
+                a.brand href="/" aria-label=(locale.text("page-home")) { (PreEscaped(LOGO)) "Allod" }
+                nav.places aria-label=(locale.text("page-places")) {
                     ul {
                         @for &(each, path, id) in tabs {
-                            li { a href=(path) aria-current=[(each == room).then_some("page")] { (locale.word(id)) } }
+                            li { a href=(path) aria-current=[(each == room).then_some("page")] { (locale.say(id)) } }
                         }
                     }
                 }
                 @if !self.page.is_of_shard() {
-                    form.lock method="post" action=(self.to("/lock")) { button.plain { (locale.word("page-lock")) } }
+                    form.lock method="post" action=(self.to("/lock")) { button.plain { (locale.say("page-lock")) } }
                 }
             }
-            main #page tabindex="-1" data-stopped=(locale.text("page-stopped", [])) {
+            main #page tabindex="-1" data-stopped=(locale.text("page-stopped")) {
                 @if let Some(said) = &self.said { div.said #said role="status" { (said) } }
                 (self.missing_note())
                 (leading_to(self.shard, content))
@@ -153,12 +149,12 @@ impl PageContext {
     pub fn trouble(&self, error: &ClientError) -> Trouble {
         let locale = &self.locale;
         let (id, status, why) = match error {
-            ClientError::Answered(error) if error.code == "locked" => {
+            ClientError::Answered(error) if error.code == Code::Locked => {
                 return go(&self.opening()).into();
             }
             ClientError::Answered(error) if error.id == AWAY => return self.shard_away(error),
             ClientError::Answered(error) => {
-                let code = Code::parse(&error.code).unwrap_or(Code::Failed);
+                let code = error.code.known().unwrap_or(Code::Failed);
                 let id = match code {
                     _ if error.id == "node-outcome-unknown" => "page-trouble-stopped",
                     Code::NotFound => "page-trouble-gone",
@@ -184,14 +180,14 @@ impl PageContext {
             _ => Some("page-trouble-safe"),
         };
         let content = html! {
-            div.top { h1 { (locale.word(id)) } }
+            div.top { h1 { (locale.say(id)) } }
             div.note.bad role="alert" {
                 @if let Some(why) = why { p { b { (bdi(&why)) } } }
-                @if let Some(outcome) = outcome { p { (locale.word(outcome)) } }
+                @if let Some(outcome) = outcome { p { (locale.say(outcome)) } }
             }
-            div.actions { a.button href="/" { (locale.word("page-back-today")) } }
+            div.actions { a.button href="/" { (locale.say("page-back-today")) } }
         };
-        (status, self.screen(Tab::Today, &locale.text(id, []), &content)).into_response().into()
+        (status, self.screen(Tab::Today, &locale.text(id), &content)).into_response().into()
     }
 
     /// Renders the screen of a customer whose shard does not answer. It looks again by itself.
@@ -199,22 +195,22 @@ impl PageContext {
         let (locale, shard) = (&self.locale, error.facts.get("shard").and_then(serde_json::Value::as_u64));
         let shards = Vec::from_iter(shard.and_then(|shard| u8::try_from(shard).ok()));
         let content = html! {
-            div.top { h1 { (locale.word("page-shards-away")) } }
+            div.top { h1 { (locale.say("page-shards-away")) } }
             div.note.bad role="alert" {
-                p { b { (locale.word("page-shards-away-why")) } " " (self.tell_operator(&shards)) }
+                p { b { (locale.say("page-shards-away-why")) } " " (self.tell_operator(&shards)) }
                 // The shard may have gone in the middle of a form.
-                @if self.here == Uri::default() { p { (locale.word("page-shards-away-unsure")) } }
+                @if self.here == Uri::default() { p { (locale.say("page-shards-away-unsure")) } }
             }
-            div.actions { a.button href="/customers" { (locale.word("customers-see")) } }
+            div.actions { a.button href="/customers" { (locale.say("customers-see")) } }
         };
-        let screen = self.screen(Tab::Customers, &locale.text("page-shards-away", []), &content);
+        let screen = self.screen(Tab::Customers, &locale.text("page-shards-away"), &content);
         (StatusCode::SERVICE_UNAVAILABLE, screen).into_response().into()
     }
 
     /// Returns the first of the terminal's two error lines, which says what happened.
     #[must_use]
     pub fn reason(&self, error: &ErrorBody) -> String {
-        let known = self.locale.terminal(&error.id, &Facts::of_map(&error.facts));
+        let known = self.locale.terminal(msg!(error.id, ..Facts::of_map(&error.facts)));
         known.unwrap_or_else(|| error.message.clone())
     }
 
@@ -234,7 +230,7 @@ impl PageContext {
 
 /// Whether the node turned a request down and changed nothing, so that its form can be shown again.
 pub fn is_refusal(error: &ErrorBody) -> bool {
-    error.code != "locked" && error.id != AWAY && !may_have_changed(error)
+    error.code != Code::Locked && error.id != AWAY && !may_have_changed(error)
 }
 
 /// Whether the node failed in the middle of a request.
@@ -263,9 +259,9 @@ pub fn back(path: &str, name: impl Render) -> Markup {
 /// Renders the navigation within one tab.
 pub fn local(locale: &Locale, label: &str, here: &str, places: &[(&str, &str)]) -> Markup {
     html! {
-        nav.local aria-label=(locale.text(label, [])) {
+        nav.local aria-label=(locale.text(label)) {
             @for (path, id) in places {
-                a href=(path) aria-current=[(*path == here).then_some("page")] { (locale.word(id)) }
+                a href=(path) aria-current=[(*path == here).then_some("page")] { (locale.say(id)) }
             }
         }
     }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use allod_api::{EntryJson, ListUses, Time, UsedJson};
 use allod_protocol::model::market::ComputedAnswer;
 use axum::Router;
 use maud::{Markup, Render, html};
@@ -11,7 +12,7 @@ use super::{
     auth::PageContext,
     form::search_form,
     frame::{Shown, Tab, Trouble, back, company_path},
-    locale::{Locale, bdi, marked, time},
+    locale::{Locale, bdi, marked},
     overview::LATEST,
     paging::LINES,
     route::get,
@@ -19,7 +20,7 @@ use super::{
     things::{self, texts},
     usual,
 };
-use crate::api::json::{EntryJson, Text, UsedJson};
+use crate::api::json::Text;
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/happened", get(all))
@@ -27,7 +28,7 @@ pub fn routes() -> Router<Page> {
 
 /// One thing that happened.
 pub struct Event {
-    pub at: String,
+    pub at: Time,
     pub when: String,
     pub said: Markup,
     /// The company, if this event reports that it used something.
@@ -52,8 +53,8 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
             event.said = html! {
                 (event.said) br;
                 span.small {
-                    (locale.say("page-used-unusual", [("count", usual.into())])) " "
-                    a href={ (company_path(&peer)) "#used" } { (locale.word("page-used-see")) }
+                    (locale.say(msg!("page-used-unusual", count = usual))) " "
+                    a href={ (company_path(&peer)) "#used" } { (locale.say("page-used-see")) }
                 }
             };
         }
@@ -71,14 +72,12 @@ async fn name_downloads(
     for event in events {
         let Some(peer) = &event.used_by else { continue };
         if !uses.contains_key(peer) {
-            let url = crate::client::Url::new("/v1/used").with("peer", peer);
-            uses.insert(peer.clone(), context.all(&url, usize::MAX).await?);
+            uses.insert(peer.clone(), context.all(ListUses::new().peer(peer)).await?);
         }
         let downloaded = uses[peer].iter().filter(|used| used.downloaded && used.at == event.at);
         let paths = Vec::from_iter(downloaded.map(|used| used.path.as_str()));
         if !paths.is_empty() {
-            let parts = [("peer", peer.into()), ("things", mention(locale, &paths).into())];
-            event.said = locale.say("page-happened-downloaded", parts);
+            event.said = locale.say(msg!("page-happened-downloaded", peer, things = mention(locale, &paths)));
         }
     }
     Ok(uses)
@@ -87,9 +86,9 @@ async fn name_downloads(
 fn events(locale: &Locale, entries: &[std::sync::Arc<EntryJson>]) -> impl Iterator<Item = Event> {
     entries.iter().filter_map(|entry| {
         let said = tell(locale, entry)?;
-        let when = time(&entry.at).map(|at| locale.moment(at)).unwrap_or_default();
+        let when = locale.when(&entry.at);
         let used_by = entry.summary_of.id.starts_with("log-used").then(|| entry.peer.to_owned());
-        Some(Event { at: entry.at.to_owned(), when, said, used_by })
+        Some(Event { at: entry.at, when, said, used_by })
     })
 }
 
@@ -142,7 +141,7 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
     let things = if is_held {
         mention(locale, &selectors)
     } else if id == "page-happened-took-back" {
-        let things = things::gather(locale, selectors.iter().map(|selector| (*selector, None)).collect());
+        let things = things::of_selectors(locale, &selectors);
         let name = |thing: &things::Thing| match thing.selectors.iter().all(|selector| things::is_mine(selector)) {
             true => bdi(&things::theirs(locale, &thing.label)),
             false => bdi(&thing.label),
@@ -158,25 +157,16 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
         mention_own(locale, &selectors)
     };
     let purpose = format!("page-for-{}", fact("purpose"));
-    let purpose = if locale.has(&purpose) { locale.text(&purpose, []) } else { String::new() };
+    let purpose = if locale.has(&purpose) { locale.text(&purpose) } else { String::new() };
     // A report counts each field, but reading a whole address is one use.
     let count = (facts.get("count").and_then(serde_json::Value::as_u64).unwrap_or_default()
         / selectors.len().max(1) as u64)
         .max(1);
-    let parts = [
-        ("peer", (&entry.peer).into()),
-        ("things", things.into()),
-        ("purpose", purpose.into()),
-        ("count", count.into()),
-        ("text", fact("text").into()),
-    ];
+    let peer = &entry.peer;
     let kept = Vec::from_iter(fact("kept").split(", ").filter(|text| is_use && !text.is_empty()));
     Some(html! {
-        (locale.say(id, parts))
-        @if !kept.is_empty() {
-            @let parts = [("peer", (&entry.peer).into()), ("things", mention(locale, &kept).into())];
-            " " (locale.say("page-happened-kept", parts))
-        }
+        (locale.say(msg!(id, peer, things, purpose, count, text = fact("text"))))
+        @if !kept.is_empty() { " " (locale.say(msg!("page-happened-kept", peer, things = mention(locale, &kept)))) }
     })
 }
 
@@ -196,12 +186,12 @@ pub fn mention_own(locale: &Locale, selectors: &[&str]) -> Markup {
 /// Names the other side's things, such as "Phone and Address".
 #[must_use]
 pub fn mention_theirs(locale: &Locale, selectors: &[&str]) -> Markup {
-    let things = things::gather(locale, selectors.iter().map(|selector| (*selector, None)).collect());
+    let things = things::of_selectors(locale, selectors);
     locale.some_of(&things.iter().map(|thing| bdi(&thing.label)).collect::<Vec<_>>())
 }
 
 fn named(locale: &Locale, selectors: &[&str]) -> Vec<Markup> {
-    let things = things::gather(locale, selectors.iter().map(|selector| (*selector, None)).collect());
+    let things = things::of_selectors(locale, selectors);
     let own = |thing: &things::Thing| thing.selectors.iter().all(|selector| things::is_mine(selector));
     let name = |thing: &things::Thing| match thing.selectors.first().and_then(|path| ComputedAnswer::parse(path)) {
         Some(answer) => crate::messages::answers::mention(locale.lang(), answer).render(),
@@ -238,25 +228,23 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
         (events(locale, &entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
     };
     name_downloads(&context, &mut shown).await?;
-    let month = |event: &Event| {
-        allod_formats::time_text::parse_rfc3339(&event.at).map(|at| locale.month(at)).unwrap_or_default()
-    };
+    let month = |event: &Event| locale.month(event.at.0);
     let content = html! {
-        (peer.map_or_else(|| back("/", locale.word("page-place-today")), |peer| back(&company_path(peer), bdi(peer))))
-        div.top { h1 { (locale.word("page-happened-title")) } p.lead { (locale.word("page-happened-same")) } }
+        (peer.map_or_else(|| back("/", locale.say("page-place-today")), |peer| back(&company_path(peer), bdi(peer))))
+        (locale.heading("page-happened-title", "page-happened-same"))
         (search_form(locale, "/happened", ["page-happened-search", "page-happened-search-for"], asked.exact("q")))
         @if shown.is_empty() && words.is_empty() {
-            p { (locale.word("page-happened-nothing")) }
+            p { (locale.say("page-happened-nothing")) }
         } @else if shown.is_empty() {
-            p { (locale.say("page-found-title", [("count", 0_u64.into()), ("words", asked.exact("q").into())])) }
+            p { (locale.say(msg!("page-found-title", count = 0_u64, words = asked.exact("q")))) }
         }
         @for of_month in shown.chunk_by(|one, next| month(one) == month(next)) {
             section.part { h2.sentence { (month(&of_month[0])) } (list(of_month)) }
         }
         (context.pager(lines))
-        @if !words.is_empty() && overview.latest.len() == LATEST { p.soft { (locale.word("page-happened-searched")) } }
+        @if !words.is_empty() && overview.latest.len() == LATEST { p.soft { (locale.say("page-happened-searched")) } }
     };
-    Ok(context.screen(Tab::Today, &locale.text("page-happened-title", []), &content))
+    Ok(context.screen(Tab::Today, &locale.text("page-happened-title"), &content))
 }
 
 /// Returns the text of a sentence in lowercase, still escaped.

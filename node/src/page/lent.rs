@@ -2,10 +2,13 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use allod_protocol::model::time::Timestamp;
+use allod_api::{GrantDirection, GrantJson, ListGrants};
+use allod_protocol::{
+    model::time::Timestamp,
+    step::command::{GrantState, Mode},
+};
 
 use super::{auth::PageContext, frame::Trouble, locale::time, things::parts};
-use crate::{api::json::GrantJson, client::Url};
 
 /// What is lent to whom now.
 pub struct Lent {
@@ -36,8 +39,7 @@ impl Lent {
     /// All that is lent to one company.
     pub async fn to(context: &PageContext, peer: &str) -> Result<Self, Trouble> {
         if context.is_company() {
-            let url = Url::new("/v1/grants").with("direction", "given").with("peer", peer);
-            let grants = context.all::<GrantJson>(&url, usize::MAX).await?.into_iter();
+            let grants = context.all(ListGrants::new().direction(GrantDirection::Given).peer(peer)).await?.into_iter();
             return Ok(Self { grants: grants.filter(is_running).map(Arc::new).collect() });
         }
         let mut lent = Self::all(context).await?;
@@ -48,8 +50,9 @@ impl Lent {
     /// Returns the grants that are kept up to date. Their companies get a new value, and the others keep the old one.
     #[must_use]
     pub fn following(&self) -> Self {
-        let follows =
-            |grant: &&Arc<GrantJson>| grant.state == "active" && matches!(grant.mode.as_str(), "follow" | "reference");
+        let follows = |grant: &&Arc<GrantJson>| {
+            grant.state == GrantState::Active && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference))
+        };
         Self { grants: self.grants.iter().filter(follows).cloned().collect() }
     }
 
@@ -97,8 +100,9 @@ impl Lent {
     }
 }
 
-fn is_running(grant: &GrantJson) -> bool {
-    matches!(grant.state.as_str(), "active" | "suspended")
+/// Whether a grant has not ended.
+pub fn is_running(grant: &GrantJson) -> bool {
+    matches!(grant.state.known(), Some(GrantState::Active | GrantState::Suspended))
 }
 
 /// Whether a selector covers a field.

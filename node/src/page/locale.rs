@@ -10,56 +10,10 @@ use maud::{Markup, PreEscaped, Render, html};
 use rust_decimal::Decimal;
 
 use crate::{
-    api::json::Text,
+    api::json::MaybeTime,
     letter::{long_date, month_name},
-    messages::{Facts, Lang, Messages, plain},
+    messages::{Argument, Lang, Message, Messages, plain},
 };
-
-/// An argument of a message.
-pub enum Part<'p> {
-    /// A name that came from elsewhere.
-    Name(&'p str),
-    Number(u64),
-    Text(String),
-    /// Markup that is already escaped.
-    Marked(Markup),
-}
-
-impl<'p> From<&'p str> for Part<'p> {
-    fn from(name: &'p str) -> Self {
-        Self::Name(name)
-    }
-}
-
-impl<'p> From<&'p String> for Part<'p> {
-    fn from(name: &'p String) -> Self {
-        Self::Name(name)
-    }
-}
-
-impl From<String> for Part<'_> {
-    fn from(text: String) -> Self {
-        Self::Text(text)
-    }
-}
-
-impl From<usize> for Part<'_> {
-    fn from(number: usize) -> Self {
-        Self::Number(number as u64)
-    }
-}
-
-impl From<u64> for Part<'_> {
-    fn from(number: u64) -> Self {
-        Self::Number(number)
-    }
-}
-
-impl From<Markup> for Part<'_> {
-    fn from(markup: Markup) -> Self {
-        Self::Marked(markup)
-    }
-}
 
 /// One reader's language, time zone and current time.
 #[derive(Clone)]
@@ -89,11 +43,6 @@ impl Locale {
         Messages::of(self.lang)
     }
 
-    fn form(&self, id: &str) -> String {
-        let of_person = || self.variant(self.of_person, id, "person");
-        self.variant(self.for_company, id, "shop").or_else(of_person).unwrap_or_else(|| id.to_owned())
-    }
-
     fn variant(&self, is_wanted: bool, id: &str, ending: &str) -> Option<String> {
         is_wanted.then(|| format!("{id}-{ending}")).filter(|form| self.has(form))
     }
@@ -104,63 +53,61 @@ impl Locale {
         self.messages().has(id)
     }
 
-    /// Renders a message without arguments.
+    /// Renders a message.
     #[must_use]
-    pub fn word(&self, id: &str) -> Markup {
-        PreEscaped(self.messages().word(&self.form(id)))
-    }
-
-    /// Renders a message with its arguments.
-    #[must_use]
-    pub fn say<const N: usize>(&self, id: &str, parts: [(&'static str, Part<'_>); N]) -> Markup {
-        PreEscaped(self.fill(&self.form(id), &parts, true))
+    pub fn say(&self, message: impl Into<Message>) -> Markup {
+        PreEscaped(self.fill(message.into(), true))
     }
 
     /// Returns a message as plain text, for titles, labels that are read aloud, and notifications.
     #[must_use]
-    pub fn text<const N: usize>(&self, id: &str, parts: [(&'static str, Part<'_>); N]) -> String {
-        self.fill(self.variant(self.for_company, id, "shop").as_deref().unwrap_or(id), &parts, false)
+    pub fn text(&self, message: impl Into<Message>) -> String {
+        self.fill(message.into(), false)
     }
 
-    fn fill(&self, id: &str, parts: &[(&'static str, Part<'_>)], is_html: bool) -> String {
-        let facts = parts.iter().fold(Facts::none(), |facts, (name, part)| match part {
-            Part::Number(number) => facts.number(*name, *number),
-            Part::Text(text) if is_html => facts.text(*name, allod_protocol::model::id::abridged(text).render()),
-            Part::Name(text) if is_html => facts.text(*name, bdi(text)),
-            Part::Text(text) | Part::Marked(PreEscaped(text)) => facts.text(*name, text),
-            Part::Name(text) => facts.text(*name, *text),
-        });
-        self.messages().text(id, &facts)
+    fn fill(&self, Message { id, mut facts }: Message, is_html: bool) -> String {
+        for (_, argument) in &mut facts.0 {
+            *argument = match argument {
+                Argument::Text(text) if is_html => allod_protocol::model::id::abridged(text).render().into(),
+                Argument::Name(name) if is_html => bdi(name).into(),
+                Argument::Time(time) => self.date(*time).into(),
+                _ => continue,
+            };
+        }
+        let of_person = || self.variant(self.of_person && is_html, &id, "person");
+        let id = self.variant(self.for_company, &id, "shop").or_else(of_person).unwrap_or(id);
+        self.messages().text(Message { id, facts })
     }
 
     /// A sentence about one company.
     pub fn about(&self, id: &str, peer: &str) -> Markup {
-        self.say(id, [("peer", Part::Name(peer))])
+        self.say(msg!(id, peer))
     }
 
     /// A sentence about several companies.
     pub fn about_all(&self, id: &str, peers: &[&str]) -> Markup {
         let names = self.some_of(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
-        self.say(id, [("peers", names.into()), ("count", peers.len().into())])
+        self.say(msg!(id, peers = names, count = peers.len()))
     }
 
     /// Returns the first line of one of the terminal's messages as plain text, if the catalogue has it.
     #[must_use]
-    pub fn terminal(&self, id: &str, facts: &Facts) -> Option<String> {
-        self.has(id).then(|| allod_protocol::model::id::abridged(&self.messages().two_lines(id, facts).0))
+    pub fn terminal(&self, message: impl Into<Message>) -> Option<String> {
+        let message = message.into();
+        self.has(&message.id).then(|| allod_protocol::model::id::abridged(&self.messages().two_lines(message).0))
     }
 
     /// Why a file was given up, and what to try, as plain text.
     #[must_use]
     pub fn stopped(&self, file: &str, why: allod_platform::sandbox::Stopped) -> (String, String) {
         let failure = allod_core::failure::Failure::stopped(why, file);
-        self.messages().two_lines(failure.id, &failure.facts.into())
+        self.messages().two_lines(msg!(failure.id, ..failure.facts.into()))
     }
 
     /// Joins parts as in "a, b and c".
     #[must_use]
     pub fn list(&self, parts: &[Markup]) -> Markup {
-        let and = self.messages().word("page-and");
+        let and = self.messages().text("page-and");
         html! {
             @for (place, part) in parts.iter().enumerate() {
                 @if place > 0 { @if place + 1 == parts.len() { " " (and) " " } @else { ", " } }
@@ -176,7 +123,7 @@ impl Locale {
         if parts.len() <= NAMED + 1 {
             return self.list(parts);
         }
-        self.list(&[&parts[..NAMED], &[self.say("page-others", [("count", (parts.len() - NAMED).into())])]].concat())
+        self.list(&[&parts[..NAMED], &[self.say(msg!("page-others", count = parts.len() - NAMED))]].concat())
     }
 
     /// Formats a decimal such as `-1234.50` with the separators of the reader's language.
@@ -219,10 +166,10 @@ impl Locale {
     /// Formats a start as `since 09:12 today` or `since 3 March`.
     #[must_use]
     pub fn since(&self, time: Timestamp) -> String {
-        if self.local(time).is_some_and(|time| time.date() == self.now.date()) {
-            self.text("page-since-time", [("time", self.clock(time).into())])
+        if self.local_date(time) == Some(self.now.date()) {
+            self.text(msg!("page-since-time", time = self.clock(time)))
         } else {
-            self.text("page-since", [("day", self.date(time).into())])
+            self.text(msg!("page-since", day = time))
         }
     }
 
@@ -252,8 +199,8 @@ impl Locale {
         self.local(time).map_or_else(String::new, |time| self.date_text(time.date()))
     }
 
-    /// Works like [`Locale::date`] for an RFC 3339 time. Returns an empty string for other text.
-    pub fn day(&self, text: &(impl Text + ?Sized)) -> String {
+    /// Works like [`Locale::date`] for a time in an answer. It is empty if there is none.
+    pub fn day(&self, text: &(impl MaybeTime + ?Sized)) -> String {
         time(text).map_or_else(String::new, |time| self.date(time))
     }
 
@@ -274,15 +221,20 @@ impl Locale {
         let days = self.now.date().duration_since(local.date()).as_hours() / 24;
         let words = self.messages();
         match days {
-            0 => format!("{}, {}", words.word("page-today-word"), self.clock(time)),
-            1 => words.word("page-yesterday-word"),
+            0 => format!("{}, {}", words.text("page-today-word"), self.clock(time)),
+            1 => words.text("page-yesterday-word"),
             2..=6 => self.weekday(&local),
             _ => self.date_text(local.date()),
         }
     }
 
+    /// Works like [`Locale::moment`] for a time in an answer. It is empty if there is none.
+    pub fn when(&self, at: &impl MaybeTime) -> String {
+        time(at).map_or_else(String::new, |at| self.moment(at))
+    }
+
     fn weekday(&self, time: &ZonedDateTime) -> String {
-        let names = self.messages().word("page-weekdays");
+        let names = self.messages().text("page-weekdays");
         let place = usize::from(time.weekday().to_monday_zero_offset().unsigned_abs());
         names.split('|').nth(place).unwrap_or_default().to_owned()
     }
@@ -306,12 +258,11 @@ impl Locale {
     /// Renders `until 3 March` with the day in bold, or `with no end`.
     #[must_use]
     pub fn until(&self, time: Option<Timestamp>) -> Markup {
-        let Some(time) = time else { return self.word("page-no-end") };
-        let is_today = self.local(time).is_some_and(|time| time.date() == self.now.date());
-        if is_today {
-            self.say("page-until-time", [("time", self.clock(time).into())])
+        let Some(time) = time else { return self.say("page-no-end") };
+        if self.local_date(time) == Some(self.now.date()) {
+            self.say(msg!("page-until-time", time = self.clock(time)))
         } else {
-            self.say("page-until", [("day", self.date(time).into())])
+            self.say(msg!("page-until", day = time))
         }
     }
 
@@ -330,8 +281,8 @@ impl Locale {
 }
 
 /// The time in an answer, if it has one.
-pub fn time(text: &(impl Text + ?Sized)) -> Option<Timestamp> {
-    time_text::parse_rfc3339(text.as_text())
+pub fn time(text: &(impl MaybeTime + ?Sized)) -> Option<Timestamp> {
+    text.timestamp()
 }
 
 /// Renders an untrusted name, escaped, isolated, and without characters that could reorder text.
@@ -389,8 +340,7 @@ mod tests {
 
     #[test]
     fn a_name_cannot_be_markup_and_cannot_turn_a_sentence_around() {
-        let said = locale(Lang::English)
-            .say("page-company-asks", [("peer", "<b>\u{202e}X</b>".into()), ("count", 1usize.into())]);
+        let said = locale(Lang::English).say(msg!("page-company-asks", peer = "<b>\u{202e}X</b>", count = 1usize));
         assert!(said.0.contains("<bdi>&lt;b&gt;X&lt;/b&gt;</bdi>"), "{}", said.0);
     }
 }

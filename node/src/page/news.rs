@@ -5,14 +5,12 @@
 
 use std::time::Duration;
 
+use allod_api::{Items, Request, Url};
 use maud::{Markup, Render, html};
 use serde::de::DeserializeOwned;
 
 use super::{Page, auth::PageContext, locale::Locale};
-use crate::{
-    api::reply::Items,
-    client::{Client, ClientError, Url},
-};
+use crate::client::{Client, ClientError, Pending, Typed};
 
 /// A deadline is near from this long before it.
 pub const NEAR: Duration = Duration::from_secs(3 * 86_400);
@@ -77,7 +75,7 @@ impl Item {
         Self { actions: Some(actions), ..self }
     }
 
-    /// Sets the item's notification. Others may see the screen, so it must hold no value and name nothing delicate.
+    /// Sets the item's notification. Others may see the screen, so it must hold no value and name nothing sensitive.
     pub fn notice(self, title: String, line: String) -> Self {
         Self { notice: Some((title, line)), ..self }
     }
@@ -119,18 +117,24 @@ impl Reader {
     }
 
     /// Asks the control API.
-    pub async fn get<T: DeserializeOwned>(&self, url: &Url) -> Result<T, ClientError> {
-        self.client.fetch(url).await
+    pub fn call<R: Typed>(&self, request: R) -> Pending<'_, R::Answer> {
+        self.client.call(request)
     }
 
     /// The items of the first page of a listing.
-    pub async fn items<T: DeserializeOwned>(&self, url: &Url) -> Result<Vec<T>, ClientError> {
-        Ok(self.get::<Items<T>>(url).await?.items)
+    pub async fn items<T: DeserializeOwned + 'static>(
+        &self,
+        request: impl Request<Answer = Items<T>>,
+    ) -> Result<Vec<T>, ClientError> {
+        Ok(self.call(request).await?.items)
     }
 
     /// The items of all pages of a listing.
-    pub async fn all<T: DeserializeOwned>(&self, url: &Url) -> Result<Vec<T>, ClientError> {
-        super::calls::all(&self.client, url, usize::MAX).await
+    pub async fn all<T: DeserializeOwned + 'static>(
+        &self,
+        request: impl Request<Answer = Items<T>>,
+    ) -> Result<Vec<T>, ClientError> {
+        super::calls::all(&self.client, request.to_call(), usize::MAX).await
     }
 
     /// Where a form is sent, with its token.

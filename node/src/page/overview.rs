@@ -5,13 +5,14 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use allod_api::{
+    AskJson, AskWay, EntryJson, GrantDirection, GrantJson, ListAsks, ListChanges, ListGrants, ListPeers, PeerJson,
+    ReadLatest,
+};
+use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
 
 use super::{auth::PageContext, frame::Trouble, things::texts};
-use crate::{
-    api::json::{AskJson, ChangesJson, EntryJson, GrantJson, PeerJson},
-    client::Url,
-};
 
 /// How many log entries are cached.
 pub const LATEST: usize = 500;
@@ -31,7 +32,7 @@ impl Company {
     fn of(peer: &PeerJson) -> (String, Self) {
         let company = Self {
             id: peer.id.to_owned(),
-            is_closed: peer.state == "closed",
+            is_closed: peer.state == PeerState::Closed,
             is_doubted: is_news(peer),
             grants: Vec::new(),
         };
@@ -60,8 +61,8 @@ impl PageContext {
         let (mut own, mut of_a_shard) = (self.page.0.overview.lock().await, None);
         // Another shard counts its revisions anew at each start, which this node would not notice.
         let cached = if self.shard.is_some() { &mut of_a_shard } else { &mut *own };
-        let after = cached.as_ref().map(|known| known.revision.to_string());
-        let changes: ChangesJson = self.get(&Url::new("/v1/changes").with_some("after", after.as_deref())).await?;
+        let after = cached.as_ref().map(|known| known.revision);
+        let changes = self.call(ListChanges::new().after(after)).await?;
         let changed = texts(changes.peers.as_deref().unwrap_or_default());
         let updated = match cached.as_ref().filter(|_| changes.peers.is_some()) {
             Some(known) if changed.is_empty() && known.asks_revision == Some(changes.asks) => {
@@ -76,9 +77,8 @@ impl PageContext {
             None => Overview::read(self).await?,
         };
         if overview.asks_revision != Some(changes.asks) {
-            let asks: Vec<AskJson> =
-                self.all(&Url::new("/v1/asks").with("direction", "in").with("open", "true"), usize::MAX).await?;
-            overview.asks = asks.into_iter().filter(|ask| ask.state == "open").collect();
+            let asks = self.all(ListAsks::new().direction(AskWay::In).open(true)).await?;
+            overview.asks = asks.into_iter().filter(|ask| ask.state == AskState::Open).collect();
             overview.asks_revision = Some(changes.asks);
         }
         // Nothing can be lent in a relationship that has ended.
@@ -93,15 +93,14 @@ impl PageContext {
 
     /// The newest entries of all logs, or of one company's.
     pub async fn latest(&self, peer: Option<&str>, skip: usize, limit: usize) -> Result<Vec<Arc<EntryJson>>, Trouble> {
-        let url = Url::new("/v1/latest").with_some("peer", peer).with("skip", &skip.to_string());
-        let entries = self.items(&url.with("limit", &limit.to_string())).await?;
+        let entries = self.items(ReadLatest::new().peer(peer).skip(skip).limit(limit)).await?;
         Ok(entries.into_iter().map(Arc::new).collect())
     }
 }
 
 impl Overview {
     async fn read(context: &PageContext) -> Result<Self, Trouble> {
-        let peers = context.items(&Url::new("/v1/peers")).await?;
+        let peers = context.items(ListPeers::new()).await?;
         let mut overview = Self { companies: peers.iter().map(Company::of).collect(), ..Self::default() };
         overview.add(context, None).await?;
         Ok(overview)
@@ -115,15 +114,14 @@ impl Overview {
             self.add(context, Some(id)).await?;
         }
         // The sort is stable, so entries of one company with the same time keep their order.
-        self.latest.sort_by_cached_key(|entry| std::cmp::Reverse(entry.at.to_owned()));
+        self.latest.sort_by_cached_key(|entry| std::cmp::Reverse(entry.at));
         self.latest.truncate(LATEST);
         Ok(self)
     }
 
     /// Adds the grants and the newest entries of one company, or of all.
     async fn add(&mut self, context: &PageContext, peer: Option<&str>) -> Result<(), Trouble> {
-        let url = Url::new("/v1/grants").with("direction", "given").with_some("peer", peer);
-        for grant in context.all::<GrantJson>(&url, usize::MAX).await? {
+        for grant in context.all(ListGrants::new().direction(GrantDirection::Given).peer(peer)).await? {
             if let Some(company) = self.companies.get_mut(&grant.peer) {
                 company.grants.push(Arc::new(grant));
             }

@@ -34,11 +34,11 @@ impl PageContext {
                 p.actions {
                     @if skipped > 0 {
                         a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(each)) } {
-                            (self.locale.word("page-previous"))
+                            (self.locale.say("page-previous"))
                         }
                     }
                     @if skipped + each < lines {
-                        a rel="next" href={ "?" (others) "skip=" (skipped + each) } { (self.locale.word("page-more")) }
+                        a rel="next" href={ "?" (others) "skip=" (skipped + each) } { (self.locale.say("page-more")) }
                     }
                 }
             }

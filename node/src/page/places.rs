@@ -1,9 +1,9 @@
 //! The addresses of screens that many others link to, and the tabs between them.
 
+use allod_api::Url;
 use maud::Markup;
 
 use super::{frame::local, locale::Locale, things::parts};
-use crate::client::Url;
 
 const COMPANY_PLACES: &[(&str, &str)] = &[
     ("/companies", "page-companies-all"),

@@ -1,8 +1,8 @@
-//! Helpers with which several screens fetch and summarise the person's own records.
+//! Fetches and summarises the user's own records for several screens.
 
+use allod_api::FieldJson;
 use allod_protocol::operations::customer_list::NUMBER;
 use maud::html;
-use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::{
@@ -12,24 +12,24 @@ use super::{
     places::record_path,
     things::{self, ME},
 };
-use crate::{api::json::FieldJson, client::Url};
+use crate::client::Typed;
 
 /// How long a page waits for the search index.
 const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 
 /// Calls a route that needs the search index. If the index is still being built, after unlocking or a large import,
 /// returns a waiting screen instead.
-pub async fn indexed<T: DeserializeOwned>(context: &PageContext, url: &Url) -> Result<T, Trouble> {
-    tokio::time::timeout(INDEX_AWAITED, context.get(url)).await.unwrap_or_else(|_| {
+pub async fn indexed<R: Typed>(context: &PageContext, request: R) -> Result<R::Answer, Trouble> {
+    tokio::time::timeout(INDEX_AWAITED, context.call(request)).await.unwrap_or_else(|_| {
         let locale = &context.locale;
         let content = html! {
-            div.top { h1 { (locale.word("page-data-reading")) } p.lead { (locale.word("page-data-reading-how")) } }
+            (locale.heading("page-data-reading", "page-data-reading-how"))
             div.actions data-wait {
-                a.button href=(context.here.to_string()) { (locale.word("page-look-again")) }
-                a href=(record_path(ME)) { (locale.word("page-about-me")) }
+                a.button href=(context.here.to_string()) { (locale.say("page-look-again")) }
+                (locale.link(record_path(ME), "page-about-me"))
             }
         };
-        Err(context.screen(Tab::Data, &locale.text("page-place-data", []), &content).into())
+        Err(context.screen(Tab::Data, &locale.text("page-place-data"), &content).into())
     })
 }
 

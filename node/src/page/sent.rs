@@ -1,13 +1,12 @@
 //! The fields that a form or a query sent.
 
+use allod_api::Url;
 use axum::{
     body::Bytes,
     extract::{Form, FromRequest, Multipart, Query, Request, multipart::MultipartError},
     http::{Method, Uri},
     response::{IntoResponse, Response},
 };
-
-use crate::client::Url;
 
 /// The fields of a form or a query. They are wiped on drop, since one may be a passphrase.
 #[derive(Default)]

@@ -6,6 +6,7 @@
 
 use std::sync::{Arc, Weak};
 
+use allod_api::FindShard;
 use allod_gateway::shards::Shards;
 use axum::{
     Router,
@@ -17,10 +18,7 @@ use axum::{
 use maud::{Markup, PreEscaped, html};
 
 use super::{Page, auth::PageContext, frame::Trouble};
-use crate::{
-    api::json::WhereJson,
-    client::{Url, shards::listed},
-};
+use crate::client::shards::listed;
 
 const PREFIX: &str = "/shard/";
 /// The id of the refusal for a shard that does not answer.
@@ -122,7 +120,7 @@ impl PageContext {
     /// The shard that has this id, if it is another than this node's.
     pub async fn shard_of(&self, id: &str) -> Result<Option<u8>, Trouble> {
         let Some((own, _)) = self.page.several_shards() else { return Ok(None) };
-        let found = self.page.client().afresh().fetch::<WhereJson>(&Url::new("/v1/shards").part(id)).await;
+        let found = self.page.client().afresh().call(FindShard::new(id)).await;
         Ok(found.map_err(|error| self.trouble(&error))?.shard.filter(|shard| *shard != own))
     }
 
@@ -141,7 +139,7 @@ impl PageContext {
 
     /// The title that gives a count. That there is nothing is not said while a shard is missing.
     pub fn counted(&self, count: usize, title: Markup) -> Markup {
-        if count > 0 || self.is_complete() { title } else { self.locale.word("page-shards-incomplete") }
+        if count > 0 || self.is_complete() { title } else { self.locale.say("page-shards-incomplete") }
     }
 
     /// Says that customers are left out, if a shard is missing.
@@ -150,7 +148,7 @@ impl PageContext {
         html! {
             @if !missing.is_empty() {
                 p.note #missing role="status" {
-                    b { (self.locale.word("page-shards-missing")) } " " (self.tell_operator(&missing))
+                    b { (self.locale.say("page-shards-missing")) } " " (self.tell_operator(&missing))
                 }
             }
         }
@@ -158,15 +156,14 @@ impl PageContext {
 
     /// The sentence that names these shards for whoever can bring them back.
     pub fn tell_operator(&self, shards: &[u8]) -> Markup {
-        let parts = [("count", shards.len().into()), ("shards", listed(shards).into())];
-        self.locale.say("page-shards-operator", parts)
+        self.locale.say(msg!("page-shards-operator", count = shards.len(), shards = listed(shards)))
     }
 
     /// Says with this message that a screen covers one shard only, if there are others.
     pub fn one_shard_note(&self, id: &str) -> Markup {
         html! {
             @if let Some((own, _)) = self.page.several_shards() {
-                p.soft { (self.locale.say(id, [("shard", usize::from(self.shard.unwrap_or(own)).into())])) }
+                p.soft { (self.locale.say(msg!(id, shard = self.shard.unwrap_or(own)))) }
             }
         }
     }
@@ -178,10 +175,10 @@ impl PageContext {
         html! {
             div.tight {
                 (self.one_shard_note(id))
-                nav.local aria-label=(self.locale.text("page-shards-groups", [])) {
+                nav.local aria-label=(self.locale.text("page-shards-groups")) {
                     @for shard in all {
                         a href=(on_shard(Some(shard), path)) aria-current=[(shard == current).then_some("true")] {
-                            (self.locale.say("page-shards-group", [("shard", usize::from(shard).into())]))
+                            (self.locale.say(msg!("page-shards-group", shard)))
                         }
                     }
                 }

@@ -2,11 +2,13 @@
 //!
 //! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for `1991-04-17`.
 
+use allod_api::FieldJson;
 use allod_protocol::{
     model::{
         market::ComputedAnswer,
         path::{FieldName, Kind, Selector},
         schema::Schema,
+        value::Type,
     },
     sharing::summary::Summary,
 };
@@ -15,7 +17,7 @@ use serde_json::Value;
 
 use super::locale::{Locale, bdi, time};
 use crate::{
-    api::json::{FieldJson, Text},
+    api::json::Text,
     letter::long_date,
     messages::{Lang, answers, plain},
 };
@@ -64,11 +66,11 @@ pub fn schema(kind: &str) -> Option<&'static Schema> {
 #[must_use]
 pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     if let Some(concluded) = field.strip_suffix(allod_protocol::exchanges::rights::CONCLUDED) {
-        return locale.text("page-answer-criteria-of", [("thing", field_label(locale, kind, concluded).into())]);
+        return locale.text(msg!("page-answer-criteria-of", thing = field_label(locale, kind, concluded)));
     }
     let worded = format!("page-label-{kind}-{field}");
     if locale.has(&worded) {
-        return locale.text(&worded, []);
+        return locale.text(&worded);
     }
     let (base, number) = match field.rsplit_once('_') {
         Some((base, number)) if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() => (base, number),
@@ -83,8 +85,8 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
     match known(base) {
         Some(label) if number.is_empty() => label,
         Some(label) => format!("{label} {number}"),
-        None if field == "their_id" => locale.text("page-answer-their-id", []),
-        None if field == allod_protocol::operations::customer_list::NUMBER => locale.text("customer-list-number", []),
+        None if field == "their_id" => locale.text("page-answer-their-id"),
+        None if field == allod_protocol::operations::customer_list::NUMBER => locale.text("customer-list-number"),
         None => as_words(field),
     }
 }
@@ -110,7 +112,7 @@ pub fn place(selector: &str) -> usize {
 pub fn kind_label(locale: &Locale, kind: &str) -> String {
     let id = format!("page-kind-{kind}");
     if locale.has(&id) {
-        return locale.text(&id, []);
+        return locale.text(&id);
     }
     match schema(kind) {
         Some(schema) if locale.lang() == Lang::French => schema.fr.clone(),
@@ -140,33 +142,33 @@ pub fn selector_label(locale: &Locale, selector: &str) -> String {
         return answers::unproven_label(locale.lang(), answer);
     }
     match selector.parse().ok().as_ref().and_then(Summary::at) {
-        Some(Summary::Regular) => return locale.text("agent-label-regular", []),
-        Some(Summary::Months) => return locale.text("agent-label-months", []),
+        Some(Summary::Regular) => return locale.text("agent-label-regular"),
+        Some(Summary::Months) => return locale.text("agent-label-months"),
         Some(Summary::Month { year, month }) => {
             let name = crate::letter::month_name(jiff::civil::date(year, month, 1), locale.lang());
-            return locale.text("agent-label-month", [("month", format!("{name} {year}").into())]);
+            return locale.text(msg!("agent-label-month", month = format!("{name} {year}")));
         }
         None => {}
     }
     let (kind, id, field) = parts(selector);
-    let label = if field == "id" { locale.text("page-thing-exists", []) } else { field_label(locale, kind, field) };
+    let label = if field == "id" { locale.text("page-thing-exists") } else { field_label(locale, kind, field) };
     match id {
         _ if format!("{kind}/{id}") == ME => label,
-        "*" => locale.text("page-thing-all", [("thing", label.into()), ("kind", kind_label(locale, kind).into())]),
-        _ => locale.text("page-thing-of", [("thing", label.into()), ("record", as_name(locale, kind, id).into())]),
+        "*" => locale.text(msg!("page-thing-all", thing = label, kind = kind_label(locale, kind))),
+        _ => locale.text(msg!("page-thing-of", thing = label, record = as_name(locale, kind, id))),
     }
 }
 
 /// Words one of the person's own details for a sentence, such as "your address".
 #[must_use]
 pub fn yours(locale: &Locale, label: &str) -> String {
-    locale.text("page-your", [("thing", in_sentence(label).into())])
+    locale.text(msg!("page-your", thing = in_sentence(label)))
 }
 
 /// Words one of the other side's own details for a sentence, such as "their address".
 #[must_use]
 pub fn theirs(locale: &Locale, label: &str) -> String {
-    locale.text("page-their", [("thing", in_sentence(label).into())])
+    locale.text(msg!("page-their", thing = in_sentence(label)))
 }
 
 fn in_sentence(label: &str) -> String {
@@ -177,7 +179,7 @@ fn in_sentence(label: &str) -> String {
 /// A field's value as people read it.
 #[must_use]
 pub fn value(locale: &Locale, field: &FieldJson) -> String {
-    written(locale, &field.path, &field.r#type, &field.value)
+    written(locale, &field.path, field.r#type.as_str(), &field.value)
 }
 
 /// The type and the value of one field, out of the fields of a record as the search index gives them by name.
@@ -205,20 +207,20 @@ pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> Str
     if let Some(answer) = ComputedAnswer::parse(path) {
         return answers::json_value(locale.lang(), answer, value);
     }
-    match (of_type, value) {
-        ("date", Value::String(written)) => {
+    match (Type::parse(of_type), value) {
+        (Some(Type::Date), Value::String(written)) => {
             written.parse().map_or_else(|_| written.clone(), |date| long_date(date, locale.lang()))
         }
-        ("decimal", _) if matches!(parts(path), ("transaction" | "document", _, "amount" | "balance")) => {
+        (Some(Type::Decimal), _) if matches!(parts(path), ("transaction" | "document", _, "amount" | "balance")) => {
             money(locale, value)
         }
-        ("decimal", written) => locale.amount(&read(locale, written)),
-        ("instant", written) => match time(written) {
+        (Some(Type::Decimal), written) => locale.amount(&read(locale, written)),
+        (Some(Type::Instant), written) => match time(written) {
             Some(at) => format!("{}, {}", locale.date(at), locale.clock(at)),
             None => plain(written.as_text()),
         },
-        ("bytes", Value::String(base64)) => {
-            locale.text("page-file-size", [("kib", (base64.len() * 3 / 4).div_ceil(1024).into())])
+        (Some(Type::Bytes), Value::String(base64)) => {
+            locale.text(msg!("page-file-size", kib = (base64.len() * 3 / 4).div_ceil(1024)))
         }
         _ => read(locale, value),
     }
@@ -243,7 +245,7 @@ pub fn shortened(value: &str) -> String {
 pub fn read(locale: &Locale, value: &Value) -> String {
     match value {
         Value::Null => String::new(),
-        Value::Bool(yes) => locale.text(if *yes { "page-yes" } else { "page-no" }, []),
+        Value::Bool(yes) => locale.text(if *yes { "page-yes" } else { "page-no" }),
         Value::String(text) => plain(text),
         Value::Array(items) => items.iter().map(|item| read(locale, item)).collect::<Vec<_>>().join(", "),
         Value::Object(pairs) => {
@@ -289,6 +291,11 @@ pub fn of_fields<'f>(locale: &Locale, fields: impl IntoIterator<Item = &'f Field
     gather(locale, fields.into_iter().map(|field| (field.path.as_str(), Some(field))).collect())
 }
 
+/// The things that these selectors name, without values.
+pub fn of_selectors(locale: &Locale, selectors: &[impl AsRef<str>]) -> Vec<Thing> {
+    gather(locale, selectors.iter().map(|selector| (selector.as_ref(), None)).collect())
+}
+
 /// Owned texts as the borrowed ones that sentences take.
 #[must_use]
 pub fn texts(texts: &[String]) -> Vec<&str> {
@@ -316,9 +323,9 @@ fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, St
         last = Some(*place);
     }
     let (kind, id, _) = parts(group);
-    let mut label = locale.text("page-thing-address", []);
+    let mut label = locale.text("page-thing-address");
     if format!("{kind}/{id}") != ME && kind != "address" {
-        label = locale.text("page-thing-of", [("thing", label.into()), ("record", as_name(locale, kind, id).into())]);
+        label = locale.text(msg!("page-thing-of", thing = label, record = as_name(locale, kind, id)));
     }
     Thing { label, value: written, ..thing }
 }
@@ -327,7 +334,7 @@ fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, St
 #[must_use]
 pub fn purpose(locale: &Locale, purpose: &str) -> Markup {
     let id = format!("page-for-{purpose}");
-    if locale.has(&id) { locale.word(&id) } else { bdi(purpose) }
+    if locale.has(&id) { locale.say(&id) } else { bdi(purpose) }
 }
 
 #[cfg(test)]

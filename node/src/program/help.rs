@@ -21,7 +21,7 @@ use crate::{
         error::{CliError, Done},
     },
     features,
-    messages::{Facts, Lang, Messages},
+    messages::{Lang, Messages},
 };
 
 /// The headings of `allod --help`, each with the commands that stand under it.
@@ -70,9 +70,9 @@ pub fn command(lang: Lang) -> Command {
     let template = overview(&command, messages);
     let mut command = texts(command, "allod", messages)
         .help_template(template)
-        .after_help(format!("{}\n\n{}", messages.word("help-first-steps"), messages.word("help-exit-codes")))
-        .subcommand_value_name(messages.word("help-value-command"))
-        .subcommand_help_heading(messages.word("help-heading-commands"));
+        .after_help(format!("{}\n\n{}", messages.text("help-first-steps"), messages.text("help-exit-codes")))
+        .subcommand_value_name(messages.text("help-value-command"))
+        .subcommand_help_heading(messages.text("help-heading-commands"));
     for verb in verbs {
         command = command.mut_subcommand(verb.clone(), |command| {
             let command = texts(command, &verb, messages);
@@ -83,7 +83,7 @@ pub fn command(lang: Lang) -> Command {
                     let id = format!("{verb}-{action}");
                     command.mut_subcommand(action, |command| texts(command, &id, messages))
                 })
-                .subcommand_help_heading(messages.word("help-heading-commands"))
+                .subcommand_help_heading(messages.text("help-heading-commands"))
         });
     }
     command
@@ -100,24 +100,24 @@ pub fn long(lang: Lang) -> Command {
 /// The template of `allod --help`. Clap lists all commands under one heading, so each group is rendered by itself.
 fn overview(command: &Command, messages: &Messages) -> String {
     let style = command.get_styles().get_header();
-    let heading = |id: &str| format!("{style}{}:{style:#}", messages.word(id));
+    let heading = |id: &str| format!("{style}{}:{style:#}", messages.text(id));
     let width = command.get_subcommands().map(|verb| verb.get_name().len()).max().unwrap_or_default();
-    let row = |verb: &str| Command::new(format!("{verb:width$}")).about(messages.word(&format!("help-{verb}")));
+    let row = |verb: &str| Command::new(format!("{verb:width$}")).about(messages.text(format!("help-{verb}")));
     let groups = HEADINGS.map(|(id, verbs)| {
         let group = Command::new("allod").disable_help_subcommand(true).subcommands(verbs.split(' ').map(row));
         let rows = group.help_template("{subcommands}").render_help();
         format!("{}\n{}\n", heading(id), rows.ansi())
     });
-    let (usage, options) = (messages.word("help-heading-usage"), heading("help-heading-options"));
+    let (usage, options) = (messages.text("help-heading-usage"), heading("help-heading-options"));
     format!("{{about-with-newline}}\n{usage} {{usage}}\n\n{}{options}\n{{options}}{{after-help}}", groups.concat())
 }
 
 fn texts(command: Command, id: &str, messages: &Messages) -> Command {
     let template = format!(
         "{{about-with-newline}}\n{} {{usage}}\n\n{{all-args}}{{after-help}}",
-        messages.word("help-heading-usage")
+        messages.text("help-heading-usage")
     );
-    let command = command.about(messages.word(&format!("help-{id}"))).help_template(template);
+    let command = command.about(messages.text(format!("help-{id}"))).help_template(template);
     let mut place = 0;
     command.mut_args(|arg| {
         if arg.is_hide_set() {
@@ -131,10 +131,10 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
             _ => 0,
         };
         let heading =
-            messages.word(if arg.is_positional() { "help-heading-arguments" } else { "help-heading-options" });
+            messages.text(if arg.is_positional() { "help-heading-arguments" } else { "help-heading-options" });
         let own = format!("help-{id}-{}", arg.get_id().as_str().replace('_', "-"));
         let shared = format!("help-any-{}", arg.get_id().as_str().replace('_', "-"));
-        let text = messages.word(if messages.has(&own) { &own } else { &shared });
+        let text = messages.text(if messages.has(&own) { &own } else { &shared });
         arg.help(text)
             .help_heading(heading)
             .display_order(order + place)
@@ -149,11 +149,11 @@ fn after_help(verb: &str, messages: &Messages) -> String {
     let mut text = String::new();
     let warning = format!("help-{verb}-more");
     if messages.has(&warning) {
-        text.push_str(&messages.word(&warning));
+        text.push_str(&messages.text(&warning));
         text.push_str("\n\n");
     }
     if !keys.is_empty() {
-        text.push_str(&messages.text("help-json", &Facts::none().text("keys", keys)));
+        text.push_str(&messages.text(msg!("help-json", keys)));
     }
     text.trim_end().to_owned()
 }
@@ -163,7 +163,7 @@ fn with_exit_codes(command: Command, messages: &Messages) -> Command {
         return command;
     }
     let after = command.get_after_long_help().map(ToString::to_string).unwrap_or_default();
-    command.after_long_help(format!("{after}\n\n{}", messages.word("help-exit-codes")).trim_start().to_owned())
+    command.after_long_help(format!("{after}\n\n{}", messages.text("help-exit-codes")).trim_start().to_owned())
 }
 
 pub(super) fn completions(session: &Session, args: Completions) -> Done {
@@ -185,10 +185,7 @@ pub(super) fn man(session: &Session, args: Man) -> Done {
         Some(verb) => all
             .find_subcommand(verb)
             .cloned()
-            .ok_or_else(|| {
-                let facts = Facts::none().text("verb", verb.clone()).text("help", "allod --help");
-                CliError::usage("cli-unknown-verb", facts)
-            })?
+            .ok_or_else(|| CliError::usage(msg!("cli-unknown-verb", verb = verb.clone(), help = "allod --help")))?
             .display_name(format!("allod-{verb}")),
     };
     let mut text = Vec::new();
@@ -270,7 +267,7 @@ mod tests {
             let (messages, help) = (Messages::of(lang), command(lang).render_help().to_string());
             for (id, verbs) in HEADINGS {
                 assert!(messages.has(id), "{lang:?} lacks {id}");
-                let heading = format!("{}:", messages.word(id));
+                let heading = format!("{}:", messages.text(id));
                 let below = help.lines().skip_while(|line| *line != heading).skip(1);
                 let rows = below.take_while(|line| !line.is_empty()).filter(|line| !line.starts_with("   "));
                 let shown: Vec<&str> = rows.filter_map(|line| line.split_whitespace().next()).collect();

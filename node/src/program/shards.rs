@@ -1,21 +1,18 @@
-//! Commands of a company with several shards. One that names an id runs whole on the shard that has it, since it may go
-//! on by a name, and names are each shard's own.
+//! Sends a command that names an id to the shard that has it.
+//!
+//! The whole command runs there, since its later requests may use a name, and each shard has its own names.
 
+use allod_api::{FindShard, ListShards, ShardsJson};
 use allod_protocol::model::refusal::Code;
 use allod_store::postgres::MARKS_FILE;
 use clap::ArgMatches;
 
-use crate::{
-    api::json::{ShardsJson, WhereJson},
-    cli::{CliError, Done, Session},
-    client::Url,
-    messages::Facts,
-};
+use crate::cli::{CliError, Done, Session};
 
 /// The arguments that can name a customer, or something of theirs.
 const NAMING: [&str; 11] =
     ["peer", "who", "old", "from", "about", "target", "request", "ask", "grant", "proposal", "id"];
-/// The beginnings of the ids that `/v1/shards/{id}` finds.
+/// The beginnings of the ids that [`FindShard`] finds.
 const FOUND: [&str; 6] = ["c-", "r-", "a-", "g-", "t-", "s-"];
 /// The commands that cover this node's shard only, unless they name an id.
 const OF_ONE_SHARD: [&str; 12] = [
@@ -48,25 +45,24 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
         return Ok(false);
     }
     // If the node does not answer this, the command meets the same failure, and reports it.
-    let Ok(ShardsJson { shard, shards }) = session.client.fetch(&Url::new("/v1/shards")).await else {
+    let Ok(ShardsJson { shard, shards }) = session.client.call(ListShards::new()).await else {
         return Ok(false);
     };
     if shards.len() == 1 {
         return Ok(false);
     }
-    let facts = |shard: u8| Facts::none().number("shard", shard.into()).number("count", shards.len() as u64);
     if let Some(id) = named.iter().find(|name| FOUND.iter().any(|prefix| name.starts_with(prefix))) {
-        let found = session.client.afresh().fetch::<WhereJson>(&Url::new("/v1/shards").part(id)).await;
+        let found = session.client.afresh().call(FindShard::new(id)).await;
         if let Some(shard) = found.map_err(|error| session.explain(error))?.shard {
             session.client.keep_to(shard);
             if verb == "rights" {
-                session.screen.remark("shards-records-of-one", &facts(shard));
+                session.screen.remark(msg!("shards-records-of-one", shard, count = shards.len()));
             }
         }
         return Ok(false);
     }
     if OF_ONE_SHARD.contains(&verb) {
-        session.screen.remark("shards-only-this", &facts(shard));
+        session.screen.remark(msg!("shards-only-this", shard, count = shards.len()));
         return Ok(false);
     }
     Ok(named.iter().any(|name| name.get(1..2) != Some("-")))
@@ -76,6 +72,6 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
 pub fn after(session: &Session, outcome: &Done, is_by_name: bool) {
     session.remark_missing();
     if is_by_name && matches!(outcome, Err(CliError::Failed(failure)) if failure.code() == Code::NotFound) {
-        session.screen.remark("shards-names", &Facts::none());
+        session.screen.remark("shards-names");
     }
 }

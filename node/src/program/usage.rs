@@ -66,7 +66,7 @@ pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command, form: 
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if form == Form::Text => {
             let screen = Screen::of_environment(form, lang);
             screen.note(error.render().to_string().trim_end());
-            Err(CliError::usage("cli-no-verb", Facts::none()))
+            Err(CliError::usage("cli-no-verb"))
         }
         _ => Err(explain(error, &help_of(typed, command))),
     }
@@ -76,54 +76,54 @@ fn explain(error: &clap::Error, help: &str) -> CliError {
     let of = |kind: ContextKind| error.get(kind).map(words).unwrap_or_default();
     // Clap writes `<PATH>...` for what may be repeated.
     let option = of(ContextKind::InvalidArg).replace("...", "");
-    let facts = Facts::none().text("help", help).text("option", option.clone());
+    let facts = facts!(help, option = option.clone());
     match error.kind() {
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => {
-            CliError::usage("cli-no-verb", Facts::none())
+            CliError::usage("cli-no-verb")
         }
         ErrorKind::UnknownArgument => match of(ContextKind::SuggestedArg) {
-            nearest if nearest.is_empty() => CliError::usage("cli-unknown-option", facts),
-            nearest => CliError::usage("cli-unknown-option-near", facts.text("nearest", nearest)),
+            nearest if nearest.is_empty() => CliError::usage(msg!("cli-unknown-option", ..facts)),
+            nearest => CliError::usage(msg!("cli-unknown-option-near", nearest, ..facts)),
         },
         ErrorKind::InvalidSubcommand => {
-            let facts = facts.text("verb", of(ContextKind::InvalidSubcommand));
+            let facts = facts.with("verb", of(ContextKind::InvalidSubcommand));
             match of(ContextKind::SuggestedSubcommand) {
-                nearest if nearest.is_empty() => CliError::usage("cli-unknown-verb", facts),
-                nearest => CliError::usage("cli-unknown-verb-near", facts.text("nearest", nearest)),
+                nearest if nearest.is_empty() => CliError::usage(msg!("cli-unknown-verb", ..facts)),
+                nearest => CliError::usage(msg!("cli-unknown-verb-near", nearest, ..facts)),
             }
         }
         ErrorKind::MissingRequiredArgument if option.starts_with("--price") => {
-            CliError::usage("wishes-price-missing", facts)
+            CliError::usage(msg!("wishes-price-missing", ..facts))
         }
         ErrorKind::MissingRequiredArgument if option.starts_with("--category <C|own>") => {
-            CliError::usage("companies-set-missing", facts)
+            CliError::usage(msg!("companies-set-missing", ..facts))
         }
         ErrorKind::MissingRequiredArgument => missing(&option, facts, help),
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => match of(ContextKind::InvalidValue) {
             value if value.is_empty() && option.starts_with('<') => missing(&option, facts, help),
-            value if value.is_empty() => CliError::usage("cli-option-needs-value", facts),
+            value if value.is_empty() => CliError::usage(msg!("cli-option-needs-value", ..facts)),
             value => {
-                let facts = facts.text("value", value);
+                let facts = facts.with("value", value);
                 match of(ContextKind::ValidValue) {
-                    valid if valid.is_empty() => CliError::usage("cli-bad-option-value", facts),
-                    valid => CliError::usage("cli-bad-option-word", facts.text("valid", valid)),
+                    valid if valid.is_empty() => CliError::usage(msg!("cli-bad-option-value", ..facts)),
+                    valid => CliError::usage(msg!("cli-bad-option-word", valid, ..facts)),
                 }
             }
         },
         ErrorKind::ArgumentConflict => {
             let other = of(ContextKind::PriorArg);
             if other == option || other.is_empty() {
-                CliError::usage("cli-option-twice", facts)
+                CliError::usage(msg!("cli-option-twice", ..facts))
             } else {
-                CliError::usage("cli-options-conflict", facts.text("other", other))
+                CliError::usage(msg!("cli-options-conflict", other, ..facts))
             }
         }
         ErrorKind::TooFewValues | ErrorKind::WrongNumberOfValues | ErrorKind::NoEquals => {
-            CliError::usage("cli-option-needs-value", facts)
+            CliError::usage(msg!("cli-option-needs-value", ..facts))
         }
-        ErrorKind::TooManyValues => CliError::usage("cli-too-many-values", facts),
-        ErrorKind::InvalidUtf8 => CliError::usage("cli-not-utf8", facts),
-        _ => CliError::usage("cli-wrong-usage", facts),
+        ErrorKind::TooManyValues => CliError::usage(msg!("cli-too-many-values", ..facts)),
+        ErrorKind::InvalidUtf8 => CliError::usage(msg!("cli-not-utf8", ..facts)),
+        _ => CliError::usage(msg!("cli-wrong-usage", ..facts)),
     }
 }
 
@@ -134,10 +134,7 @@ fn missing(option: &str, facts: Facts, help: &str) -> CliError {
     let what = named.split(['>', '[']).next().unwrap_or_default().to_lowercase().replace('|', "-");
     let verb = help.split(' ').nth(1).unwrap_or_default();
     let example = features::notes(verb).example.unwrap_or(help);
-    CliError::usage(
-        "cli-missing",
-        facts.text("what", what).text("example", example).text("command", format!("allod {verb}")),
-    )
+    CliError::usage(msg!("cli-missing", what, example, command = format!("allod {verb}"), ..facts))
 }
 
 /// `allod COMMAND --help` for the command that was typed.

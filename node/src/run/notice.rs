@@ -9,7 +9,7 @@ use allod_core::daemon::event_buffer::{EventBuffer, EventJson};
 
 use crate::{
     api::json::Text,
-    messages::{Facts, Messages, plain},
+    messages::{Messages, plain},
 };
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.
@@ -18,14 +18,14 @@ pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, l
     let show = |line: String| tokio::task::spawn_blocking(move || writeln!(io::stdout().lock(), "{line}"));
     let first = [(locked, "run-locked"), (true, "run-stays")];
     for (_, said) in first.into_iter().filter(|(holds, _)| *holds) {
-        let _ = show(messages.word(said)).await;
+        let _ = show(messages.text(said)).await;
     }
     loop {
         let (number, asked) = event_buffer.next_of("asked", after).await;
         after = number;
         let Ok(asked) = serde_json::from_value::<EventJson>(asked) else { continue };
         let (count, peer) = (asked.selectors.len() as u64, plain(asked.peer.as_text()));
-        let line = messages.text("asked-of-you", &Facts::none().text("peer", peer).number("count", count));
+        let line = messages.text(msg!("asked-of-you", peer, count));
         let _ = show(line).await;
     }
 }

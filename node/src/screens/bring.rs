@@ -7,6 +7,10 @@ mod undo;
 
 use std::{collections::BTreeSet, sync::Mutex};
 
+use allod_api::{
+    BroughtState, HeldBackJson, ImportFile, ImportJson, ImportedJson, ListImports, RemovePath, SetFields, SetItemJson,
+    SkippedJson,
+};
 use allod_formats::import::{EXPORTS, Format, Member, Understood};
 use axum::{
     Router,
@@ -15,18 +19,15 @@ use axum::{
 };
 use http_body_util::{BodyExt, Full};
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::{
-    client::{self, Body, ClientError, IMPORT_DEADLINE, Url},
-    features::imports::{
-        routes::{HeldBackJson, ImportJson, ImportedJson, SkippedJson},
-        survey::send_survey,
-    },
+    client::{self, Body, ClientError},
+    features::imports::survey::send_survey,
     messages::Facts,
     page::{
         Locale, Page, PageContext, Sent, Shown, Tab, Upload, back, bdi, data_places, get, get_post, go, is_refusal,
-        locked, marked, post, things, time,
+        locked, marked, post, things,
     },
 };
 
@@ -68,8 +69,8 @@ struct Outcome {
     is_packed: bool,
     /// The file, if it is a table that waits for answers, or one whose reading can still be corrected.
     table: Option<Table>,
-    /// The file and the address that imports it, if it is a company's list that waits for its column of numbers.
-    list: Option<(Bytes, Url)>,
+    /// The file and the request that imports it, if it is a company's list that waits for its column of numbers.
+    list: Option<(Bytes, ImportFile)>,
 }
 
 /// A table, and how it is understood with the answers so far.
@@ -80,6 +81,10 @@ struct Table {
 }
 
 impl Outcome {
+    const fn new(name: String, read: Result<ImportedJson, String>) -> Self {
+        Self { name, read, is_packed: false, table: None, list: None }
+    }
+
     /// Whether it is imported only after the person has answered.
     const fn waits(&self) -> bool {
         self.read.is_err() && self.table.is_some()
@@ -87,28 +92,28 @@ impl Outcome {
 }
 
 async fn choose(context: PageContext) -> Shown {
-    let mut brought: Vec<ImportJson> = context.items(&Url::new("/v1/imports").with("limit", "20")).await?;
+    let mut brought = context.items(ListImports::new().limit(20)).await?;
     brought.retain(|import| import.new + import.changed > 0 && import.from_mailbox.is_none());
     let folders = crate::features::collect::page::section(&context).await?;
     let mailboxes = crate::features::mailboxes::page::section(&context).await?;
     let locale = &context.locale;
     let content = html! {
         div.top {
-            h1 { (locale.word("page-import-title")) }
+            h1 { (locale.say("page-import-title")) }
             (data_places(locale, "/import"))
-            p.lead { (locale.word("page-import-lead")) }
+            p.lead { (locale.say("page-import-lead")) }
             (context.one_shard_note("page-shards-import"))
         }
         (file_form(&context))
         @if context.is_company() {
-            p { (locale.word("page-import-customers")) }
+            p { (locale.say("page-import-customers")) }
         } @else {
             (mailboxes)
             section.part {
-                h2 { (locale.word("page-import-where")) }
+                h2 { (locale.say("page-import-where")) }
                 ul.ledger {
                     @for export in EXPORTS {
-                        @let from = locale.word(&format!("import-from-{export}"));
+                        @let from = locale.say(format!("import-from-{export}"));
                         li { h3 { a href={ "/import/how/" (export) } { (from) } } }
                     }
                 }
@@ -117,20 +122,20 @@ async fn choose(context: PageContext) -> Shown {
         (folders)
         @if !brought.is_empty() {
             section.part {
-                h2 { (locale.word("page-import-brought")) }
+                h2 { (locale.say("page-import-brought")) }
                 ul.ledger {
                     @for import in &brought {
                         li {
                             div.row {
                                 span.yours { (bdi(&files_of(locale, import))) }
                                 span.end.soft {
-                                    (time(&import.at).map(|at| locale.moment(at)).unwrap_or_default()) " "
+                                    (locale.when(&import.at)) " "
                                     @if import.undone.is_none() {
                                         a href={ "/import/" (import.import) "/undo" } {
-                                            (locale.word("page-undo")) span.unseen { " " (files_of(locale, import)) }
+                                            (locale.say("page-undo")) span.unseen { " " (files_of(locale, import)) }
                                         }
                                     } @else {
-                                        (locale.word("page-undone"))
+                                        (locale.say("page-undone"))
                                     }
                                 }
                             }
@@ -140,7 +145,7 @@ async fn choose(context: PageContext) -> Shown {
             }
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-import-title", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("page-import-title"), &content))
 }
 
 /// How to get one export, step by step.
@@ -149,10 +154,9 @@ async fn how(context: PageContext, export: String) -> Shown {
         return Ok(go("/import"));
     }
     let locale = &context.locale;
-    let (title, steps) =
-        (locale.text(&format!("import-from-{export}"), []), locale.text(&format!("import-how-{export}"), []));
+    let (title, steps) = (locale.text(format!("import-from-{export}")), locale.text(format!("import-how-{export}")));
     let content = html! {
-        (back("/import", locale.word("page-import-title")))
+        (back("/import", locale.say("page-import-title")))
         div.top { h1 { (title) } }
         ol.way {
             @for (step, more) in steps.lines().map(|line| line.split_once(". ").unwrap_or((line, ""))) {
@@ -160,7 +164,7 @@ async fn how(context: PageContext, export: String) -> Shown {
             }
         }
         @if export == "mail" && !context.is_company() {
-            div.actions { a.button href="/mail" { (locale.word("page-mailbox-add")) } }
+            div.actions { a.button href="/mail" { (locale.say("page-mailbox-add")) } }
         }
         (file_form(&context))
     };
@@ -172,24 +176,22 @@ fn file_form(context: &PageContext) -> Markup {
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.to("/import")) {
             div.field {
-                label for="file" {
-                    (locale.word("page-import-choose")) " " span.hint { (locale.word("page-import-several")) }
-                }
+                label for="file" { (locale.hinted("page-import-choose", "page-import-several")) }
                 input type="file" id="file" name="file" multiple required;
             }
             details {
-                summary { (locale.word("page-import-kind")) }
+                summary { (locale.say("page-import-kind")) }
                 div.opened {
                     div.field {
-                        label for="kind" { (locale.word("page-import-kind-what")) }
+                        label for="kind" { (locale.say("page-import-kind-what")) }
                         select #kind name="kind" {
-                            option value="" { (locale.word("page-import-kind-self")) }
+                            option value="" { (locale.say("page-import-kind-self")) }
                             @for kind in KINDS { option value=(kind) { (things::kind_label(locale, kind)) } }
                         }
                     }
                 }
             }
-            div.actions { button { (locale.word("page-import-read")) } }
+            (locale.submit("page-import-read"))
         }
     }
 }
@@ -219,30 +221,30 @@ fn import_of(outcomes: &[Outcome]) -> Option<&str> {
     outcomes.iter().find_map(|outcome| outcome.read.as_ref().ok()?.import.as_deref())
 }
 
-/// Returns the URL that adds a file to the same import.
-fn next_of(outcomes: &[Outcome]) -> Url {
-    Url::new("/v1/import").with_some("import", import_of(outcomes))
+/// Returns the request that adds a file to the same import.
+fn next_of(outcomes: &[Outcome]) -> ImportFile {
+    ImportFile::new().import(import_of(outcomes))
 }
 
 async fn bring_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
     let mut outcomes = Vec::new();
     for (name, why) in upload.stopped {
         let read = Err(context.locale.stopped(&name, why).0);
-        outcomes.push(Outcome { name, read, is_packed: false, table: None, list: None });
+        outcomes.push(Outcome::new(name, read));
     }
     for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
             Ok(bytes) => bring(context, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,
             Err(looks_like) => {
-                let why = context.locale.text("node-import-unknown", [("looks_like", looks_like.as_str().into())]);
-                Outcome { name, read: Err(why), is_packed, table: None, list: None }
+                let why = context.locale.text(msg!("node-import-unknown", looks_like = looks_like.as_str()));
+                Outcome::new(name, Err(why))
             }
         };
         outcomes.push(Outcome { is_packed, ..outcome });
     }
     if let Some((name, survey)) = upload.mail {
         let read = Ok(send_survey(context.page.client(), &name, &survey, import_of(&outcomes), false).await?);
-        outcomes.push(Outcome { name, read, is_packed: false, table: None, list: None });
+        outcomes.push(Outcome::new(name, read));
         *locked(&context.page.kept::<Brought>().people) = survey.people;
     }
     Ok(outcomes)
@@ -250,25 +252,21 @@ async fn bring_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>
 
 async fn bring(
     context: &PageContext,
-    url: Url,
+    request: ImportFile,
     name: String,
     bytes: Bytes,
     kind: &str,
 ) -> Result<Outcome, ClientError> {
-    let url = url.with("name", &name).with_some("kind", Some(kind).filter(|kind| !kind.is_empty()));
-    let asking = url.clone().with_some("ask_number", context.is_company().then_some("true"));
-    let outcome = send(context, &asking, name, bytes.clone()).await?;
+    let request = request.name(&name).kind(Some(kind).filter(|kind| !kind.is_empty()));
+    let outcome = send(context, request.clone().ask_number(context.is_company()), name, bytes.clone()).await?;
     let is_list = outcome.read.as_ref().is_ok_and(|answer| !answer.columns.is_empty());
-    Ok(Outcome { list: is_list.then_some((bytes, url)), ..outcome })
+    Ok(Outcome { list: is_list.then_some((bytes, request)), ..outcome })
 }
 
-async fn send(context: &PageContext, url: &Url, name: String, bytes: Bytes) -> Result<Outcome, ClientError> {
+async fn send(context: &PageContext, request: ImportFile, name: String, bytes: Bytes) -> Result<Outcome, ClientError> {
     let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-    let (understood, read) = match context.page.client().call(hyper::Method::POST, url, body, IMPORT_DEADLINE).await {
-        Ok(answer) => {
-            let answer: ImportedJson = client::read(answer)?;
-            (answer.table.clone().filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer))
-        }
+    let (understood, read) = match context.page.client().upload(request, body).await {
+        Ok(answer) => (answer.table.clone().filter(|_| bytes.len() <= CORRECTED_MAX_BYTES), Ok(answer)),
         Err(ClientError::Answered(error)) if is_refusal(&error) => {
             (error.table.clone().map(|table| client::read(*table)).transpose()?, Err(context.reason(&error)))
         }
@@ -281,9 +279,9 @@ async fn send(context: &PageContext, url: &Url, name: String, bytes: Bytes) -> R
 /// The names of an import's files.
 fn files_of(locale: &Locale, import: &ImportJson) -> String {
     match &import.files[..] {
-        [] => locale.text("page-import-unnamed", []),
+        [] => locale.text("page-import-unnamed"),
         [first, others @ ..] if others.len() > 2 => {
-            locale.text("import-names-more", [("names", first.into()), ("count", others.len().into())])
+            locale.text(msg!("import-names-more", names = first, count = others.len()))
         }
         files => files.join(", "),
     }
@@ -334,10 +332,10 @@ async fn held(context: PageContext) -> Shown {
     peers.sort_unstable();
     peers.dedup();
     let content = html! {
-        (back("/import/done", locale.word("page-import-title")))
+        (back("/import/done", locale.say("page-import-title")))
         div.top {
             h1 { (locale.about_all("page-held-title", &peers)) }
-            p.lead { (locale.say("page-held-lead", [("file", first.file.into())])) }
+            p.lead { (locale.say(msg!("page-held-lead", file = first.file))) }
         }
         form.stack method="post" action=(context.to("/import/held")) {
             @for (place, held) in all.iter().enumerate() {
@@ -350,14 +348,12 @@ async fn held(context: PageContext) -> Shown {
                 }
             }
             div.part {
-                p { (locale.word("page-held-until")) }
-                div.actions {
-                    button { (locale.word("page-held-keep")) } a href="/import/done" { (locale.word("page-ask-later")) }
-                }
+                p { (locale.say("page-held-until")) }
+                (locale.submit_or("page-held-keep", "/import/done", "page-ask-later"))
             }
         }
     };
-    Ok(context.question(Tab::Data, &locale.text("page-import-title", []), &content))
+    Ok(context.question(Tab::Data, &locale.text("page-import-title"), &content))
 }
 
 /// One of two values to choose from. The current one is preselected.
@@ -372,9 +368,9 @@ fn choice(locale: &Locale, held: &Held<'_>, id: &str, is_now: bool) -> Markup {
         div.item {
             input type="radio" id=(id) name=(held.path) value=(if is_now { "now" } else { "then" }) checked[is_now];
             label for=(id) {
-                span.what { span { (locale.say(what, [("file", held.file.into())])) } } " "
+                span.what { span { (locale.say(msg!(what, file = held.file))) } } " "
                 span.value {
-                    @if shown.is_empty() { span.soft { (locale.word("page-value-none")) } } @else { (marked(&shown)) }
+                    @if shown.is_empty() { span.soft { (locale.say("page-value-none")) } } @else { (marked(&shown)) }
                 }
                 " "
                 span.small { (locale.about_all(who, &held.peers)) }
@@ -389,18 +385,18 @@ async fn choose_values(context: PageContext, sent: Sent) -> Shown {
     let chosen: Vec<Held<'_>> = waiting(&outcomes).into_iter().filter(|held| sent.one(held.path) == "then").collect();
     let (gone, new): (Vec<&Held<'_>>, Vec<&Held<'_>>) = chosen.iter().partition(|held| held.then.is_null());
     if !new.is_empty() {
-        let items: Vec<Value> = new.iter().map(|held| json!({ "path": held.path, "value": held.then })).collect();
-        context.post(&Url::new("/v1/set"), json!({ "items": items })).await?;
+        let items: Vec<_> = new.iter().map(|held| SetItemJson::new(held.path, held.then.clone())).collect();
+        context.call(SetFields::new(items)).await?;
     }
     for held in gone {
-        context.post(&Url::new("/v1/remove"), json!({ "path": held.path })).await?;
+        context.call(RemovePath::new(held.path)).await?;
     }
     for outcome in locked(&context.page.kept::<Brought>().outcomes).iter_mut() {
         if let Ok(answer) = &mut outcome.read {
             answer.held_back.clear();
         }
     }
-    Ok(context.tell("/import/done", context.locale.say("page-held-kept", [("count", chosen.len().into())])))
+    Ok(context.tell("/import/done", context.locale.say(msg!("page-held-kept", count = chosen.len()))))
 }
 
 async fn done(context: PageContext) -> Shown {
@@ -419,10 +415,10 @@ async fn done(context: PageContext) -> Shown {
     let (originals, shown): (Vec<_>, Vec<_>) =
         shown.into_iter().partition(|(_, one)| one.read.as_ref().is_ok_and(|answer| answer.originals.is_some()));
     let title = match &outcomes[..] {
-        [only] if only.waits() => locale.say("page-table-waits", [("file", (&only.name).into())]),
-        [Outcome { name, read: Err(_), .. }] => locale.say("page-import-nothing", [("file", name.into())]),
-        [_] => locale.say("page-import-new", [("count", new.into())]),
-        several => locale.say("page-import-files", [("read", read.into()), ("count", several.len().into())]),
+        [only] if only.waits() => locale.say(msg!("page-table-waits", file = &only.name)),
+        [Outcome { name, read: Err(_), .. }] => locale.say(msg!("page-import-nothing", file = name)),
+        [_] => locale.say(msg!("page-import-new", count = new)),
+        several => locale.say(msg!("page-import-files", read, count = several.len())),
     };
     let has_payments = outcomes.iter().flat_map(|outcome| &outcome.read).any(ImportedJson::has_payments);
     let formats = outcomes.iter().flat_map(|outcome| &outcome.read).map(|answer| Format::parse(&answer.format));
@@ -430,11 +426,11 @@ async fn done(context: PageContext) -> Shown {
     let top = match has_payments && !context.is_company() {
         true => contracts::top(&context, &title).await,
         false => {
-            html! { div.top { h1 { (title) } @if read > 0 { p.lead { (locale.word("page-import-only-here")) } } } }
+            html! { div.top { h1 { (title) } @if read > 0 { p.lead { (locale.say("page-import-only-here")) } } } }
         }
     };
     let content = html! {
-        (back("/import", locale.word("page-import-title")))
+        (back("/import", locale.say("page-import-title")))
         (top)
         @for (place, outcome) in &shown {
             section.part {
@@ -443,21 +439,21 @@ async fn done(context: PageContext) -> Shown {
                     Err(why) if outcome.waits() => {
                         p { (why) }
                         div.actions {
-                            a.button href={ "/import/table/" (place) } { (locale.word("page-table-answer")) }
+                            a.button href={ "/import/table/" (place) } { (locale.say("page-table-answer")) }
                         }
                     }
                     Err(why) => {
-                        div.note.bad role="alert" { p { b { (why) } " " (locale.word("page-trouble-safe")) } }
+                        div.note.bad role="alert" { p { b { (why) } " " (locale.say("page-trouble-safe")) } }
                     }
                     Ok(answer) => {
                         (file(locale, answer))
                         @if answer.other_papers.is_some() && !outcome.is_packed {
-                            p { a href="/import/how/bank" { (locale.word("page-import-pdf")) } }
+                            p { (locale.link("/import/how/bank", "page-import-pdf")) }
                         }
                         @if let Some(read) = &answer.table {
                             @if !read.rows.is_empty() {
                                 h3 {
-                                    (locale.word(if read.remembered {
+                                    (locale.say(if read.remembered {
                                         "page-table-read-as-before"
                                     } else {
                                         "page-table-read"
@@ -466,17 +462,17 @@ async fn done(context: PageContext) -> Shown {
                                 (table::payments(locale, read))
                             }
                             @if outcome.table.is_some() {
-                                p { a href={ "/import/table/" (place) } { (locale.word("page-table-correct")) } }
+                                p { a href={ "/import/table/" (place) } { (locale.say("page-table-correct")) } }
                             }
                         }
                     }
                 }
             }
         }
-        @if !originals.is_empty() { p { (locale.say("files-returned", [("count", originals.len().into())])) } }
+        @if !originals.is_empty() { p { (locale.say(msg!("files-returned", count = originals.len()))) } }
         @if !passed_over.is_empty() {
             details {
-                summary { (locale.say("page-import-passed-over", [("count", passed_over.len().into())])) }
+                summary { (locale.say(msg!("page-import-passed-over", count = passed_over.len()))) }
                 ul.opened { @for (_, one) in passed_over.iter().take(FILES_SHOWN) {
                     li { span.yours { (bdi(&one.name)) } " " @if let Err(why) = &one.read { span.soft { (why) } } }
                 } }
@@ -486,16 +482,16 @@ async fn done(context: PageContext) -> Shown {
             (file_form(&context))
         } @else if read > 0 {
             div.actions {
-                @if papers < read { a.button href="/data" { (locale.word("page-import-see")) } }
-                @if papers > 0 { a.button.second[papers < read] href="/documents" { (locale.word("documents-see")) } }
-                a href="/import" { (locale.word("page-import-more")) }
+                @if papers < read { a.button href="/data" { (locale.say("page-import-see")) } }
+                @if papers > 0 { a.button.second[papers < read] href="/documents" { (locale.say("documents-see")) } }
+                (locale.link("/import", "page-import-more"))
                 @if let Some(id) = import_of(&outcomes) {
-                    a href={ "/import/" (id) "/undo" } { (locale.word("page-undo-this")) }
+                    a href={ "/import/" (id) "/undo" } { (locale.say("page-undo-this")) }
                 }
             }
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-import-title", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("page-import-title"), &content))
 }
 
 /// Renders the result of a file that was read.
@@ -503,24 +499,24 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
     let skipped = &answer.skipped;
     let first = answer.brought.first().map_or("", |first| &first.record);
     let held = held_for_a_yes(answer).map(|held| &held.path).collect::<BTreeSet<_>>().len();
-    let names = |state: &str, count: u64| {
-        let brought = answer.brought.iter().filter(|record| record.state == state);
+    let names = |state: Option<BroughtState>, count: u64| {
+        let brought = answer.brought.iter().filter(|record| state.is_some_and(|state| record.state == state));
         let mut names: Vec<Markup> =
             brought.filter_map(|record| record.name.as_deref()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
         if count > 4 && !names.is_empty() {
-            names.push(locale.say("page-others", [("count", (count - names.len() as u64).into())]));
+            names.push(locale.say(msg!("page-others", count = count - names.len() as u64)));
         }
-        let kind = first.split_once('/').filter(|_| state == "new");
+        let kind = first.split_once('/').filter(|_| state == Some(BroughtState::New));
         html! {
             @if !names.is_empty() { p.yours { (locale.list(&names)) } }
             @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(locale, kind)) } }
         }
     };
-    let line = |id: &str, state: &str, count: u64| {
+    let line = |id: &str, state: Option<BroughtState>, count: u64| {
         html! {
             @if count > 0 {
                 li {
-                    div.row { h3.name { (locale.word(id)) } p.end { (locale.amount(&count.to_string())) } }
+                    div.row { h3.name { (locale.say(id)) } p.end { (locale.amount(&count.to_string())) } }
                     (names(state, count))
                 }
             }
@@ -530,36 +526,36 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
     html! {
         (list::numbered(locale, answer))
         @if has_payments && !locale.for_company {
-            p { a href="/insights" { (locale.word("page-import-spending")) } }
+            p { (locale.link("/insights", "page-import-spending")) }
         }
         @if answer.is_health() && !locale.for_company {
-            p { a href="/insights/health" { (locale.word("insights-health-see")) } }
+            p { (locale.link("/insights/health", "insights-health-see")) }
         }
         @if !locale.for_company && (answer.format == "mail" || has_payments) {
             p {
                 @if let Some(mails) = answer.mails {
-                    (locale.say("companies-mail-read", [("count", mails.into())])) " "
+                    (locale.say(msg!("companies-mail-read", count = mails))) " "
                 }
-                a href="/companies/found" { (locale.word("page-found-see")) }
+                (locale.link("/companies/found", "page-found-see"))
             }
         }
         @if held > 0 {
             div.note {
                 p {
-                    b { (locale.say("page-import-held", [("count", held.into())])) }
+                    b { (locale.say(msg!("page-import-held", count = held))) }
                     " "
-                    (locale.word("page-import-held-how"))
+                    (locale.say("page-import-held-how"))
                 }
-                div.actions { a.button href="/import/held" { (locale.word("page-import-held-see")) } }
+                div.actions { a.button href="/import/held" { (locale.say("page-import-held-see")) } }
             }
         }
         ul.ledger {
-            (line("page-import-is-new", "new", answer.new))
-            (line("page-import-changed", "changed", answer.changed))
-            (line("page-import-before", "unchanged", answer.unchanged))
+            (line("page-import-is-new", Some(BroughtState::New), answer.new))
+            (line("page-import-changed", Some(BroughtState::Changed), answer.changed))
+            (line("page-import-before", None, answer.unchanged))
             @if !skipped.is_empty() {
                 li {
-                    div.row { h3.name { (locale.word("page-import-left-out")) } p.end { (skipped.len()) } }
+                    div.row { h3.name { (locale.say("page-import-left-out")) } p.end { (skipped.len()) } }
                     ul.tight {
                         @for part in skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(locale, part)) } }
                     }
@@ -574,7 +570,7 @@ fn left_out(locale: &Locale, part: &SkippedJson) -> String {
     let id = &part.id;
     if locale.has(id) {
         let (place, why) = crate::messages::skipped(locale.lang(), id, &Facts::of_map(&part.facts));
-        return locale.text("import-where-why", [("place", place.into()), ("why", why.into())]);
+        return locale.text(msg!("import-where-why", place, why));
     }
     format!("{}: {}", part.r#where, part.why)
 }

@@ -2,17 +2,20 @@
 
 use std::collections::BTreeMap;
 
+use allod_api::{
+    AskJson, FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, ListUses, OptionalWord, PeerJson,
+    ReadFields, RenamePeer, ResumePeer, ShowPeer, Time, Url, UsedJson,
+};
 use allod_formats::import::mail::key;
+use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
 use crate::{
-    api::json::{AskJson, FieldJson, GrantJson, PeerJson, Text, UsedJson},
-    client::Url,
+    api::json::Text,
     features::{
         agents::page as assistants,
-        asks::page::needs,
+        asks::page::{needs, things as asked_things},
         companies::page as register,
         documents::page as documents,
         grants::page::values,
@@ -21,9 +24,10 @@ use crate::{
     },
     page::{
         Holding, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company, company_path,
-        company_places, covers, get, get_post, go, happened, marked, mention_own, post, search_form, take_back_path,
-        tally, texts,
-        things::{self, gather, of_fields},
+        company_places, concerns, covers, get, get_post, go, happened,
+        lent::is_running,
+        marked, mention_own, post, search_form, take_back_path, tally, texts,
+        things::{self, gather, of_fields, of_selectors},
         time, usual,
     },
 };
@@ -41,7 +45,7 @@ pub fn routes() -> Router<Page> {
 }
 
 fn count_things(locale: &Locale, holding: &Holding) -> usize {
-    gather(locale, holding.selectors.iter().map(|selector| (selector.as_str(), None)).collect()).len()
+    of_selectors(locale, &holding.selectors).len()
 }
 
 /// Renders a tally and a text such as "4 things until 3 March".
@@ -49,7 +53,7 @@ pub fn things_until(locale: &Locale, holding: &Holding) -> Markup {
     let count = count_things(locale, holding);
     html! {
         (tally(count))
-        (locale.say("page-things-until", [("count", count.into()), ("until", locale.until(holding.until).into())]))
+        (locale.say(msg!("page-things-until", count, until = locale.until(holding.until))))
     }
 }
 
@@ -82,11 +86,11 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
         |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant.last_use)).max();
     let title = if !words.is_empty() {
         let count = names.len() + others.len();
-        locale.say("page-companies-found", [("count", count.into()), ("words", wanted.exact("q").into())])
+        locale.say(msg!("page-companies-found", count, words = wanted.exact("q")))
     } else if names.is_empty() && !others.is_empty() {
-        locale.say("page-register-count", [("count", others.len().into())])
+        locale.say(msg!("page-register-count", count = others.len()))
     } else {
-        locale.say("page-companies-title", [("count", lent_to.into())])
+        locale.say(msg!("page-companies-title", count = lent_to))
     };
     let content = html! {
         div.top {
@@ -95,8 +99,8 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
             @if known > LINES || !words.is_empty() {
                 (search_form(locale, "/companies", ["page-companies-search"; 2], wanted.exact("q")))
             } @else if known == 0 {
-                p.lead { (locale.word("page-companies-empty")) }
-                div.actions { a.button href="/connect" { (locale.word("page-connect-title")) } }
+                p.lead { (locale.say("page-companies-empty")) }
+                div.actions { a.button href="/connect" { (locale.say("page-connect-title")) } }
             }
         }
         @if !peers.is_empty() {
@@ -108,21 +112,16 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
                             h2.name { (company(name)) }
                             p.end.until {
                                 (holdings.get(name).map_or_else(
-                                    || locale.word("page-has-nothing"),
+                                    || locale.say("page-has-nothing"),
                                     |holding| things_until(locale, holding),
                                 ))
                             }
                         }
                         @for ask in asks.iter().filter(|ask| ask.peer == *name).take(1) {
                             p {
-                                b {
-                                    (locale.say(
-                                        "page-company-it-asks",
-                                        [("count", crate::features::asks::page::things(locale, ask, &[]).len().into())],
-                                    ))
-                                }
-                                " "
-                                a href={ "/asks/" (ask.ask) } { (locale.word("page-ask-see")) }
+                                @let count = asked_things(locale, ask, &[]).len();
+                                b { (locale.say(msg!("page-company-it-asks", count))) } " "
+                                a href={ "/asks/" (ask.ask) } { (locale.say("page-ask-see")) }
                             }
                         }
                         @let state = crate::features::peers::page::first(locale, peer)
@@ -131,7 +130,7 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
                         @if let Some(state) = state {
                             p { (state) }
                         } @else if let Some(at) = last_use(name) {
-                            p { (locale.say("page-company-used", [("when", locale.moment(at).into())])) }
+                            p { (locale.say(msg!("page-company-used", when = locale.moment(at)))) }
                         }
                     }
                 }
@@ -141,27 +140,20 @@ async fn all(context: PageContext, wanted: Sent) -> Shown {
         @if has_agents { (agents) }
         (without_allod)
         (context.pager(names.len().max(others.len())))
-        @if known > 0 { div.actions { a.button href="/connect" { (locale.word("page-connect-title")) } } }
+        @if known > 0 { div.actions { a.button href="/connect" { (locale.say("page-connect-title")) } } }
         @if !has_agents { (agents) }
     };
-    Ok(context.screen(Tab::Companies, &locale.text("page-place-companies", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("page-place-companies"), &content))
 }
 
 /// Describes a company's state if it is unusual.
 fn standing(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
-    let name = &peer.peer;
-    match peer.state.as_str() {
-        "frozen" if !peer.doubts.is_empty() => None,
-        "frozen" => Some(locale.about("page-company-frozen", name)),
-        "restored" => Some(locale.about("page-company-paused", name)),
-        "closed" => Some(locale.about("page-ended", name)),
-        "pending" => Some(locale.word("page-company-pending")),
-        _ if peer.is_within_reach() => crate::page::concerns::about(locale, peer),
-        _ => {
-            let since = time(&peer.last_seen).or_else(|| time(&peer.since)).map(|at| locale.since(at));
-            Some(locale.say("page-company-away", [("since", since.unwrap_or_default().into())]))
-        }
-    }
+    let otherwise = if peer.is_within_reach() {
+        concerns::about(locale, peer)
+    } else {
+        Some(locale.say(msg!("page-company-away", since = locale.since(peer.last_seen.unwrap_or(peer.since).0))))
+    };
+    concerns::standing(locale, peer, otherwise)
 }
 
 async fn one(context: PageContext, name: String) -> Shown {
@@ -172,7 +164,7 @@ async fn one(context: PageContext, name: String) -> Shown {
     if assistants::all(&context).await?.iter().any(|agent| agent.agent == name) {
         return Ok(go(&crate::features::agents::shown::path(&name, "")));
     }
-    let Some(peer) = context.get_or_none::<PeerJson>(&Url::new("/v1/peers").part(&name)).await? else {
+    let Some(peer) = context.call_or_none(ShowPeer::new(&name)).await? else {
         let bills = documents::of_company(&context, &name).await?;
         return register::one(&context, &name, open_requests(&context).await?, bills).await;
     };
@@ -180,15 +172,15 @@ async fn one(context: PageContext, name: String) -> Shown {
         return Ok(go(&company_path(&peer.peer)));
     }
     let entry = register::read(&context, &peer.id).await?;
-    let (besides, is_company) = (register::besides_loans(&context, &entry).await?, peer.kind.as_text() == "vendor");
+    let (besides, is_company) = (register::besides_loans(&context, &entry).await?, peer.kind.is(NodeKind::Vendor));
     let bills = documents::of_company(&context, &peer.id).await?;
     let lent = Lent::to(&context, &name).await?;
     let events = happened::of_late(&context, Some(&name), 8).await?;
     let asks: Vec<AskJson> = context.overview().await?.asks.iter().filter(|ask| ask.peer == name).cloned().collect();
-    let mut used: Vec<UsedJson> = context.all(&Url::new("/v1/used").with("peer", &name), usize::MAX).await?;
+    let mut used = context.all(ListUses::new().peer(&name)).await?;
     // That a system keeps something is said only while it is lent.
     let is_lent = |used: &UsedJson| lent.grants.iter().any(|grant| grant.grant == used.grant);
-    used.retain(|used| used.direction == "given" && (used.count > 0 || is_lent(used)));
+    used.retain(|used| used.direction == GrantDirection::Given && (used.count > 0 || is_lent(used)));
     let unconfirmed = unconfirmed(&context, &name).await?;
     let may_ask = is_company && !context.is_company();
     let requests = if may_ask {
@@ -196,11 +188,11 @@ async fn one(context: PageContext, name: String) -> Shown {
     } else {
         html! {}
     };
-    let offers = match may_ask && peer.state == "paired" {
+    let offers = match may_ask && peer.state == PeerState::Paired {
         true => crate::features::wishes::page::sources::of_company(&context, &peer).await?,
         false => Markup::default(),
     };
-    let held = context.all(&Url::new("/v1/grants").with("direction", "held").with("peer", &name), 1_000).await?;
+    let held = context.at_least(1_000, ListGrants::new().direction(GrantDirection::Held).peer(&name)).await?;
     let told = told_us(&context, &name, &held).await?;
     let holding = lent.by_company().pop();
     let ended_early = ended_early(&context, &name, holding.as_ref()).await?;
@@ -208,15 +200,15 @@ async fn one(context: PageContext, name: String) -> Shown {
     let locale = &context.locale;
     let values = apart_by_age(locale, &lent, &values);
     let count = values.len();
-    let heard = time(&peer.last_seen).map(|at| locale.moment(at)).unwrap_or_default();
-    let since = locale.day(&peer.since);
+    let heard = locale.when(&peer.last_seen);
+    let state = standing(locale, &peer).filter(|_| peer.untold.is_none() || peer.state != PeerState::Paired);
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
+        (back("/companies", locale.say("page-place-companies")))
         div.top {
-            h1 { (locale.say("page-company-title", [("peer", (&name).into()), ("count", count.into())])) }
+            h1 { (locale.say(msg!("page-company-title", peer = &name, count))) }
             @if let Some(holding) = &holding { p.lead.sentence { (why(locale, &lent, holding)) } }
             p.soft {
-                (locale.say("page-company-since", [("since", since.into()), ("heard", heard.into())]))
+                (locale.say(msg!("page-company-since", since = peer.since, heard)))
                 " " (crate::features::domain::page::identity(locale, &peer))
             }
             (crate::features::markets::page::way(locale, &peer))
@@ -225,15 +217,15 @@ async fn one(context: PageContext, name: String) -> Shown {
             @if let Some(note) = untold::note(locale, &peer) { (note) }
             @if let Some(said) = unconfirmed { div.note { p { (said) } } }
             @if let Some(ended) = ended_early { div.note { p { (ended) } } }
-            @if let Some(state) = standing(locale, &peer).filter(|_| peer.untold.is_none() || peer.state != "paired") {
+            @if let Some(state) = state {
                 div.note {
                     p { (state) }
                     @if is_company && peer.last_problem.is_some() && peer.untold.is_none() {
                         p { a href=(untold::moved_path(&name)) { (locale.about("page-relocated-link", &name)) } }
                     }
-                    @if peer.state == "restored" {
+                    @if peer.state == PeerState::Restored {
                         form.actions method="post" action=(context.to(&format!("{}/resume", company_path(&name)))) {
-                            button { (locale.word("page-resume")) }
+                            button { (locale.say("page-resume")) }
                         }
                     }
                 }
@@ -244,13 +236,13 @@ async fn one(context: PageContext, name: String) -> Shown {
             section.part {
                 (values_list(locale, &name, &values, &used))
                 div.actions {
-                    a.button.second href=(take_back_path(&name, &[])) { (locale.word("page-take-back-all")) }
+                    a.button.second href=(take_back_path(&name, &[])) { (locale.say("page-take-back-all")) }
                 }
             }
         }
         (crate::features::grants::page::downloads(locale, &name, &used))
-        @if may_ask && peer.state == "paired" {
-            div.actions { a.button.second href=(super::lending::path(&peer.id)) { (locale.word("page-lend-link")) } }
+        @if may_ask && peer.state == PeerState::Paired {
+            div.actions { a.button.second href=(super::lending::path(&peer.id)) { (locale.say("page-lend-link")) } }
         }
         (besides)
         (bills)
@@ -260,7 +252,7 @@ async fn one(context: PageContext, name: String) -> Shown {
         @if !told.is_empty() {
             // Each read of these values is counted and reported, so the page does not refresh by itself.
             section.part data-still {
-                h2 { (locale.word("page-company-told")) }
+                h2 { (locale.say("page-company-told")) }
                 ul.ledger {
                     @for thing in told.iter().take(LINES) {
                         li {
@@ -277,25 +269,23 @@ async fn one(context: PageContext, name: String) -> Shown {
         (offers)
         @if !events.is_empty() {
             section.part {
-                h2 { (locale.word("page-happened-short")) }
+                h2 { (locale.say("page-happened-short")) }
                 (happened::list(&events))
-                p {
-                    a href=(Url::new("/happened").with("peer", &name).as_str()) { (locale.word("page-happened-title")) }
-                }
+                p { (locale.link(Url::new("/happened").with("peer", &name).as_str(), "page-happened-title")) }
             }
         }
         @if is_company { (register::same::section(&context, &entry)) }
         @let new_name = crate::features::peers::page::name_field(locale, &peer);
         (context.drawer(
-            locale.word("page-company-rename"),
+            locale.say("page-company-rename"),
             &format!("{}/name", company_path(&name)),
             "page-save",
             new_name,
         ))
         section.note {
             h2 { (locale.about("page-end-short", &name)) }
-            p { (locale.say("page-end-what", [("peer", (&name).into()), ("count", count.into())])) }
-            p { a href={ (company_path(&name)) "/end" } { (locale.word("page-end-link")) } }
+            p { (locale.say(msg!("page-end-what", peer = &name, count))) }
+            p { a href={ (company_path(&name)) "/end" } { (locale.say("page-end-link")) } }
         }
     };
     Ok(context.screen(Tab::Companies, &name, &content))
@@ -309,8 +299,7 @@ async fn ended_early(context: &PageContext, peer: &str, holding: Option<&Holding
         grants.filter(|grant| grant.ended_early).flat_map(|grant| texts(&grant.selectors)).collect();
     ended.retain(|selector| holding.is_none_or(|holding| holding.selectors.iter().all(|lent| lent != selector)));
     let things = mention_own(&context.locale, &ended);
-    Ok((!ended.is_empty())
-        .then(|| context.locale.say("page-ended-early", [("peer", peer.into()), ("things", things.into())])))
+    Ok((!ended.is_empty()).then(|| context.locale.say(msg!("page-ended-early", peer, things))))
 }
 
 /// Says what the company knows to be taken back, while it has not confirmed that its copies are dropped.
@@ -318,16 +307,16 @@ async fn unconfirmed(context: &PageContext, peer: &str) -> Result<Option<Markup>
     let overview = context.overview().await?;
     let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
     let mut taken: Vec<&str> = Vec::new();
-    for grant in grants.filter(|grant| grant.purge == "awaited" && grant.unconfirmed.as_text() == "heard") {
-        let ended = grant.selectors.iter().filter(|_| !matches!(grant.state.as_str(), "active" | "suspended"));
+    for grant in grants.filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard)) {
+        let ended = grant.selectors.iter().filter(|_| !is_running(grant));
         for selector in ended.chain(&grant.taken_back) {
             if !taken.contains(&selector.as_str()) {
                 taken.push(selector);
             }
         }
     }
-    let parts = [("peer", peer.into()), ("things", mention_own(&context.locale, &taken).into())];
-    Ok((!taken.is_empty()).then(|| context.locale.say("page-company-unconfirmed", parts)))
+    let things = mention_own(&context.locale, &taken);
+    Ok((!taken.is_empty()).then(|| context.locale.say(msg!("page-company-unconfirmed", peer, things))))
 }
 
 /// Renders until when and for what purposes the company has its loans.
@@ -339,7 +328,7 @@ fn why(locale: &Locale, lent: &Lent, holding: &Holding) -> Markup {
         }
     }
     let until = locale.until(holding.until);
-    locale.say("page-company-why", [("until", until.into()), ("purposes", locale.list(&purposes).into())])
+    locale.say(msg!("page-company-why", until, purposes = locale.list(&purposes)))
 }
 
 /// Gathers the values, but never joins the current part of an address with a part that was lent once.
@@ -348,12 +337,12 @@ fn apart_by_age(locale: &Locale, lent: &Lent, values: &[(String, Option<FieldJso
     for (selector, value) in values {
         let is_fixed = things::is_of_address(selector) && following.holders(selector).is_empty();
         let loans = lent.grants.iter().filter(|grant| is_fixed && grant.selectors.contains(selector));
-        let latest = loans.max_by_key(|grant| time(&grant.from)).filter(|grant| grant.mode == "once");
-        let lent_at = latest.and_then(|grant| time(&grant.from));
+        let latest = loans.max_by_key(|grant| grant.from).filter(|grant| grant.mode == Mode::Once);
+        let lent_at = latest.map(|grant| grant.from);
         groups.entry(lent_at).or_default().push((selector.as_str(), value.as_ref()));
     }
     let of_group = |(lent_at, fields): (Option<_>, _)| {
-        let label = lent_at.map(|_| locale.text("page-address-as-lent", []));
+        let label = lent_at.map(|_| locale.text("page-address-as-lent"));
         let named = move |thing: things::Thing| match label.clone().filter(|_| thing.selectors.len() > 1) {
             Some(label) => things::Thing { label, ..thing },
             None => thing,
@@ -364,13 +353,14 @@ fn apart_by_age(locale: &Locale, lent: &Lent, values: &[(String, Option<FieldJso
 }
 
 fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[UsedJson]) -> Markup {
-    let month = allod_formats::time_text::rfc3339(allod_formats::time_text::now());
+    let month = usual::month_of(Time(allod_formats::time_text::now()));
+    let of_month = Vec::from_iter(used.iter().filter(|used| usual::month_of(used.at) == month));
     html! {
         dl.record {
             @for thing in things.iter().take(VALUES_SHOWN) {
                 // The lines of an address are used together, and count once.
-                @let times = thing.selectors.iter().map(|selector| used.iter()
-                    .filter(|used| used.at.get(..7) == month.get(..7) && covers(selector, &used.path))
+                @let times = thing.selectors.iter().map(|selector| of_month.iter()
+                    .filter(|used| covers(selector, &used.path))
                     .map(|used| used.count).fold(0, u64::saturating_add)).max().unwrap_or(0);
                 @let is_kept =
                     used.iter().any(|used| used.kept && thing.selectors.iter().any(|one| covers(one, &used.path)));
@@ -378,19 +368,19 @@ fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Us
                     dt { (bdi(&thing.label)) }
                     dd.value {
                         @if thing.value.is_empty() {
-                            span.soft { (locale.word("page-value-none")) }
+                            span.soft { (locale.say("page-value-none")) }
                         } @else {
                             (marked(&thing.value))
                         }
                     }
                     dd.row.small {
                         span.soft {
-                            @if times > 0 || !is_kept { (locale.say("page-used-month", [("count", times.into())])) }
+                            @if times > 0 || !is_kept { (locale.say(msg!("page-used-month", count = times))) }
                             @if times > 0 && is_kept { br; }
-                            @if is_kept { (locale.word("page-used-kept")) }
+                            @if is_kept { (locale.say("page-used-kept")) }
                         }
                         a.end href=(take_back_path(peer, &thing.selectors)) {
-                            (locale.word("page-take-back")) span.unseen { " " (thing.label) }
+                            (locale.say("page-take-back")) span.unseen { " " (thing.label) }
                         }
                     }
                 }
@@ -406,24 +396,23 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
         return html! {};
     };
     let mut rows: BTreeMap<(&str, &str, &str), u64> = BTreeMap::new();
-    for use_of in used.iter().filter(|used| used.count > 0 && used.at.starts_with(newest)) {
+    for use_of in used.iter().filter(|used| used.count > 0 && usual::month_of(used.at) == newest) {
         *rows.entry((&use_of.path, &use_of.purpose, use_of.reason.as_text())).or_default() += usual::count(use_of);
     }
-    let month_name =
-        |month: &str| crate::letter::month_name(format!("{month}-01").parse().unwrap_or_default(), locale.lang());
-    let shown: Vec<(&str, u64)> = months.iter().rev().take(11).map(|(month, times)| (*month, *times)).collect();
+    let month_name = |month| crate::letter::month_name(month, locale.lang());
+    let shown: Vec<_> = months.iter().rev().take(11).map(|(month, times)| (*month, *times)).collect();
     let most = shown.iter().map(|(_, times)| *times).max().unwrap_or(1).max(1);
     let step = 100.0 / 11.0;
-    let title = locale.say("page-used-title", [("count", times.into()), ("month", month_name(newest).into())]);
+    let title = locale.say(msg!("page-used-title", count = times, month = month_name(newest)));
     html! {
         section.part #used {
             h2 { (title) }
             @if let Some(usual) = usual::exceeded(used) {
-                p { (locale.say("page-used-unusual", [("count", usual.into())])) }
+                p { (locale.say(msg!("page-used-unusual", count = usual))) }
             }
             @if shown.len() > 1 {
                 figure.chart {
-                    svg height="150" role="img" aria-label=(locale.text("page-used-chart", [])) {
+                    svg height="150" role="img" aria-label=(locale.text("page-used-chart")) {
                         @for (place, (month, times)) in shown.iter().rev().enumerate() {
                             @let height = (*times * 100).div_ceil(most);
                             @let x = step * (place + 11 - shown.len()) as f64;
@@ -432,7 +421,7 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
                             {}
                             text.say x=(format!("{:.2}%", x + 4.5)) y=(120 - height) { (times) }
                             text x=(format!("{:.2}%", x + 4.5)) y="145" {
-                                (month_name(month).chars().take(3).collect::<String>())
+                                (month_name(*month).chars().take(3).collect::<String>())
                             }
                         }
                         line.axis x1="0" x2="100%" y1="126" y2="126" {}
@@ -441,15 +430,15 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
                 }
             }
             details {
-                summary { (locale.word("page-used-see")) }
+                summary { (locale.say("page-used-see")) }
                 div.opened.scroll {
                     table {
-                        caption { (locale.say("page-used-caption", [("month", month_name(newest).into())])) }
+                        caption { (locale.say(msg!("page-used-caption", month = month_name(newest)))) }
                         thead {
                             tr {
-                                th scope="col" { (locale.word("page-used-what")) }
-                                th scope="col" { (locale.word("page-used-for")) }
-                                th.number scope="col" { (locale.word("page-used-times")) }
+                                th scope="col" { (locale.say("page-used-what")) }
+                                th scope="col" { (locale.say("page-used-for")) }
+                                th.number scope="col" { (locale.say("page-used-times")) }
                             }
                         }
                         tbody {
@@ -457,7 +446,7 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
                                 tr {
                                     th scope="row" { (things::selector_label(locale, path)) }
                                     td {
-                                        (locale.text(&format!("purpose-{purpose}"), []))
+                                        (locale.text(format!("purpose-{purpose}")))
                                         @if !reason.is_empty() { " " q { (bdi(reason)) } }
                                     }
                                     td.number { (times) }
@@ -473,14 +462,15 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
 
 /// What the company lends us.
 async fn told_us(context: &PageContext, peer: &str, held: &[GrantJson]) -> Result<Vec<things::Thing>, Trouble> {
-    let active =
-        held.iter().filter(|grant| grant.state == "active" && matches!(grant.mode.as_str(), "follow" | "once"));
+    let active = held.iter().filter(|grant| {
+        grant.state == GrantState::Active && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Once))
+    });
     let records = active.flat_map(|grant| texts(&grant.selectors)).filter(|selector| !selector.contains("/*/"));
     let paths: Vec<&str> = records.take(50).collect();
     let mut told = Vec::new();
     for path in paths {
         // A value that has not arrived yet is left out.
-        let fields = context.items_if_any(&Url::new("/v1/fields").with("path", path).with("from", peer)).await?;
+        let fields = context.items_if_any(ReadFields::new([path]).from(peer)).await?;
         told.extend(of_fields(&context.locale, &fields));
     }
     Ok(told)
@@ -492,12 +482,12 @@ async fn rename(context: PageContext, name: String, sent: Sent) -> Shown {
     if to.is_empty() || sent.one("name") == name {
         return Ok(go(&company_path(&name)));
     }
-    context.post(&Url::new("/v1/peers").part(&name).word("rename"), json!({ "to": to })).await?;
+    context.call(RenamePeer::new(&name, to)).await?;
     Ok(context.done(&company_path(to), context.locale.about("page-renamed", to)))
 }
 
 async fn resume(context: PageContext, name: String) -> Shown {
-    context.post(&Url::new("/v1/peers").part(&name).word("resume"), json!({})).await?;
+    context.call(ResumePeer::new(&name)).await?;
     Ok(context.done(&company_path(&name), context.locale.about("page-resumed", &name)))
 }
 
@@ -509,10 +499,10 @@ async fn end_first(context: PageContext, name: String) -> Shown {
         (back(&company_path(&name), bdi(&name)))
         div.top { h1 { (locale.about("page-end-title", &name)) } }
         ul.terms {
-            li { span { (locale.say("page-end-takes", [("peer", (&name).into()), ("count", count.into())])) } }
+            li { span { (locale.say(msg!("page-end-takes", peer = &name, count))) } }
             li { span { (locale.about("page-end-silence", &name)) } }
             li { span { (locale.about("page-end-lent-you", &name)) } }
-            li { span { (locale.word("page-may-remember")) } }
+            li { span { (locale.say("page-may-remember")) } }
         }
         (context.confirm(
             &format!("{}/end", company_path(&name)),
@@ -522,10 +512,10 @@ async fn end_first(context: PageContext, name: String) -> Shown {
             "page-end-not",
         ))
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-end-title", [("peer", (&name).into())]), &content))
+    Ok(context.question(Tab::Companies, &locale.text(msg!("page-end-title", peer = &name)), &content))
 }
 
 async fn end(context: PageContext, name: String) -> Shown {
-    context.post(&Url::new("/v1/peers").part(&name).word("forget"), json!({})).await?;
+    context.call(ForgetPeer::new(&name)).await?;
     Ok(context.done("/companies", context.locale.about("page-ended", &name)))
 }

@@ -12,22 +12,21 @@ mod terms;
 
 use std::collections::BTreeSet;
 
+use allod_api::{
+    AskJson, AskWay, DealingsJson, FieldJson, GrantDirection, GrantJson, ListGrants, OptionalWord, PeerJson, ReadLent,
+    ReadLentJson, RequestState, ShowDealings, ShowPeer,
+};
+use allod_protocol::step::command::{AskState, GrantState, Mode, NodeKind, PeerState, Purge, Via};
 use axum::{Router, response::Response};
 use maud::{Markup, html};
-use serde_json::json;
 
 use crate::{
-    api::json::{AskJson, FieldJson, GrantJson, PeerJson, Text},
-    client::Url,
-    features::{
-        domain::page::identity,
-        peers,
-        relationships::dealings::{DealingsJson, ReadLentJson},
-        rights, terms as signed,
-    },
+    features::{domain::page::identity, peers, rights, terms as signed},
     page::{
-        Choice, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, covers,
-        customer_path, get, get_post, go, lent_row, marked, mention_theirs, record_path, take_back_path, texts,
+        Choice, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, concerns, covers,
+        customer_path, get, get_post, go,
+        lent::is_running,
+        lent_row, marked, mention_theirs, record_path, take_back_path, texts,
         things::{self, kind_label, of_fields, parts},
         time,
     },
@@ -55,8 +54,8 @@ pub async fn instead_of_company(context: &PageContext, name: &str) -> Result<Opt
     if !context.is_company() {
         return Ok(None);
     }
-    let peer: Option<PeerJson> = context.get_or_none(&Url::new("/v1/peers").part(name)).await?;
-    Ok(peer.filter(|peer| peer.kind.as_text() == "person").map(|peer| {
+    let peer = context.call_or_none(ShowPeer::new(name)).await?;
+    Ok(peer.filter(|peer| peer.kind.is(NodeKind::Person)).map(|peer| {
         context.said.iter().for_each(|said| context.say_next(said.clone()));
         go(&customer_path(&peer.id))
     }))
@@ -71,7 +70,7 @@ fn for_a_company(context: &PageContext) -> Result<(), Trouble> {
 async fn open(context: &mut PageContext, id: &str) -> Result<PeerJson, Trouble> {
     for_a_company(context)?;
     let peer = context.peer(id).await?;
-    context.locale.of_person = peer.kind.as_text() != "vendor";
+    context.locale.of_person = !peer.kind.is(NodeKind::Vendor);
     Ok(peer)
 }
 
@@ -87,14 +86,14 @@ fn back_to(peer: &PeerJson) -> Markup {
 /// Says who this is. Every screen with a decision about a customer shows it.
 fn who(locale: &Locale, peer: &PeerJson) -> Markup {
     html! {
-        @if let Some(number) = &peer.customer { (locale.say("page-serve-number", [("number", number.into())])) " " }
+        @if let Some(number) = &peer.customer { (locale.say(msg!("page-serve-number", number))) " " }
         @if let Some(account) = &peer.account {
-            (locale.say("page-company-account", [("account", account.into())])) " "
+            (locale.say(msg!("page-company-account", account))) " "
         }
         @if peer.self_named {
             (identity(locale, peer))
         } @else if peer.customer.is_none() && peer.account.is_none() {
-            (locale.word("page-serve-named"))
+            (locale.say("page-serve-named"))
         }
     }
 }
@@ -103,20 +102,18 @@ fn purpose(locale: &Locale, purpose: &str) -> Markup {
     bdi(&crate::features::customers::wording::purpose_name(locale, purpose))
 }
 
-fn is_running(grant: &GrantJson) -> bool {
-    matches!(grant.state.as_str(), "active" | "suspended")
-}
-
 /// All grants between the company and a customer, newest first.
 async fn grants(context: &PageContext, peer: &PeerJson) -> Result<Vec<GrantJson>, Trouble> {
-    let mut all: Vec<GrantJson> = context.all(&Url::new("/v1/grants").with("peer", &peer.id), usize::MAX).await?;
+    let mut all = context.all(ListGrants::new().peer(&peer.id)).await?;
     all.reverse();
     Ok(all)
 }
 
 /// Whether a running gift to the customer covers one of these fields.
 fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
-    let gifts = grants.iter().filter(|grant| grant.direction == "given" && grant.mode == "give" && is_running(grant));
+    let gifts = grants
+        .iter()
+        .filter(|grant| grant.direction == GrantDirection::Given && grant.mode == Mode::Give && is_running(grant));
     gifts.flat_map(|gift| &gift.selectors).any(|selector| fields.iter().any(|field| covers(selector, &field.path)))
 }
 
@@ -126,28 +123,28 @@ async fn to_customer(_: PageContext, id: String) -> Shown {
 
 async fn one(mut context: PageContext, id: String) -> Shown {
     let peer = open(&mut context, &id).await?;
-    let dealings: DealingsJson = context.get(&Url::new("/v1/peers").part(&peer.id).word("dealings")).await?;
+    let dealings = context.call(ShowDealings::new(&peer.id)).await?;
     let (grants, locale, name) = (grants(&context, &peer).await?, &context.locale, &peer.peer);
-    let held = Vec::from_iter(grants.iter().filter(|grant| grant.direction == "held" && grant.mode != "give"));
+    let held = Vec::from_iter(
+        grants.iter().filter(|grant| grant.direction == GrantDirection::Held && grant.mode != Mode::Give),
+    );
     let loans = Vec::from_iter(held.iter().copied().filter(|grant| is_running(grant)));
     let lent = BTreeSet::from_iter(loans.iter().flat_map(|loan| texts(&loan.selectors)));
-    let count = things::gather(locale, lent.into_iter().map(|selector| (selector, None)).collect()).len();
-    let heard = time(&peer.last_seen).or(time(&peer.since)).map(|at| locale.moment(at)).unwrap_or_default();
+    let count = things::of_selectors(locale, &Vec::from_iter(lent)).len();
+    let heard = locale.when(&peer.last_seen.unwrap_or(peer.since));
     let content = html! {
-        (back("/customers", locale.word("page-place-customers")))
+        (back("/customers", locale.say("page-place-customers")))
         div.top {
-            h1 { (locale.say("page-serve-title", [("peer", name.into()), ("count", count.into())])) }
+            h1 { (locale.say(msg!("page-serve-title", peer = name, count))) }
             p.lead { (who(locale, &peer)) }
-            p.soft {
-                (locale.say("page-company-since", [("since", locale.day(&peer.since).into()), ("heard", heard.into())]))
-            }
+            p.soft { (locale.say(msg!("page-company-since", since = peer.since, heard))) }
             (peers::page::notes(&context, &peer))
             (standing(&context, &peer))
-            @if peer.via.as_deref() == Some("market") { (crate::features::markets::page::way(&context.locale, &peer)) }
-            @if peer.state == "paired" {
+            @if peer.via.is(Via::Market) { (crate::features::markets::page::way(locale, &peer)) }
+            @if peer.state == PeerState::Paired {
                 div.actions {
-                    a.button.second href=(below(&peer, "ask")) { (locale.word("page-serve-ask")) }
-                    a.button.second href=(below(&peer, "invoice")) { (locale.word("page-serve-invoice")) }
+                    a.button.second href=(below(&peer, "ask")) { (locale.say("page-serve-ask")) }
+                    a.button.second href=(below(&peer, "invoice")) { (locale.say("page-serve-invoice")) }
                 }
             }
         }
@@ -165,22 +162,15 @@ async fn one(mut context: PageContext, id: String) -> Shown {
 /// Describes the relationship's state if it is unusual. That a customer is offline is not.
 fn standing(context: &PageContext, peer: &PeerJson) -> Markup {
     let locale = &context.locale;
-    let said = match peer.state.as_str() {
-        "frozen" if !peer.doubts.is_empty() => None,
-        "frozen" => Some(locale.about("page-company-frozen", &peer.peer)),
-        "restored" => Some(locale.about("page-company-paused", &peer.peer)),
-        "closed" => Some(locale.about("page-ended", &peer.peer)),
-        "pending" => Some(locale.word("page-company-pending")),
-        _ => crate::page::concerns::about(locale, peer),
-    };
+    let said = concerns::standing(locale, peer, concerns::about(locale, peer));
     html! {
         @if let Some(said) = said {
             div.note {
                 p { (said) }
-                @if peer.state == "restored" {
+                @if peer.state == PeerState::Restored {
                     @let resume = format!("{}/resume", company_path(&peer.peer));
                     form.actions method="post" action=(context.to(&resume)) {
-                        button { (locale.word("page-serve-resume")) }
+                        button { (locale.say("page-serve-resume")) }
                     }
                 }
             }
@@ -193,19 +183,19 @@ fn requests(locale: &Locale, dealings: &DealingsJson) -> Markup {
     html! {
         @if !dealings.requests.is_empty() || !dealings.proposals.is_empty() {
             section.part #requests {
-                h2 { (locale.word("page-serve-requests")) }
+                h2 { (locale.say("page-serve-requests")) }
                 ul.ledger {
-                    @for request in dealings.requests.iter().filter(|request| request.direction == "in") {
+                    @for request in dealings.requests.iter().filter(|request| !request.is_ours()) {
                         li {
-                            a href=(rights::shown::path(&request.request)) {
-                                (locale.word(&request.right.message("right")))
+                            (locale.link(rights::shown::path(&request.request), request.right.message("right")))
+                            p.late[request.state == RequestState::Overdue] {
+                                (rights::queue_page::standing(locale, request))
                             }
-                            p.late[request.state == "overdue"] { (rights::queue_page::standing(locale, request)) }
                         }
                     }
                     @for one in &dealings.proposals {
                         li {
-                            a href=(signed::page::path(&one.proposal)) { (locale.word("page-serve-their-terms")) }
+                            (locale.link(signed::page::path(&one.proposal), "page-serve-their-terms"))
                             p { (locale.about(&one.standing(), &one.who)) }
                         }
                     }
@@ -223,7 +213,7 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
     html! {
         @if !loans.is_empty() {
             section.part #lent {
-                h2 { (locale.word("page-serve-lends")) }
+                h2 { (locale.say("page-serve-lends")) }
                 ul.ledger {
                     @for loan in loans.iter().take(LINES) {
                         li {
@@ -231,14 +221,14 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
                                 span { (marked(mention_theirs(locale, &texts(&loan.selectors)))) }
                                 span.end.until {
                                     @match time(&loan.until) {
-                                        None => (locale.word("page-serve-no-end")),
+                                        None => (locale.say("page-serve-no-end")),
                                         until => (locale.until(until)),
                                     }
                                 }
                             }
                             p.soft {
                                 (purpose(locale, &loan.purpose)) ". "
-                                (locale.word(&format!("page-serve-mode-{}", loan.mode)))
+                                (locale.say(format!("page-serve-mode-{}", loan.mode)))
                             }
                             @if time(&loan.lease_until).is_some_and(|until| until < now) {
                                 p.late { (locale.about("page-serve-unheard", &peer.peer)) }
@@ -249,19 +239,19 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
                 @if !purposes.is_empty() {
                     form.part method="post" action=(context.to(&below(peer, "values"))) {
                         fieldset {
-                            legend.label { (locale.word("page-serve-show-for")) }
+                            legend.label { (locale.say("page-serve-show-for")) }
                             @for one in &purposes {
                                 (Choice::new("radio", "purpose", one, one).required(true).label(purpose(locale, one)))
                             }
                         }
                         div.field {
                             label for="reason" {
-                                (locale.word("page-serve-show-why")) " "
+                                (locale.say("page-serve-show-why")) " "
                                 span.hint { (locale.about("page-serve-show-counts", &peer.peer)) }
                             }
                             input #reason type="text" name="reason" autocomplete="off" maxlength="60";
                         }
-                        div.actions { button { (locale.word("page-serve-show")) } }
+                        (locale.submit("page-serve-show"))
                     }
                 }
             }
@@ -274,10 +264,9 @@ async fn show_values(mut context: PageContext, id: String, sent: Sent) -> Shown 
     let peer = open(&mut context, &id).await?;
     let (locale, here) = (&context.locale, customer_path(&peer.id));
     let Some(wanted) = sent.some("purpose") else {
-        return Ok(context.tell(&here, locale.word("page-asking-no-purpose")));
+        return Ok(context.tell(&here, locale.say("page-asking-no-purpose")));
     };
-    let (url, why) = (Url::new("/v1/peers").part(&peer.id).word("read"), sent.one("reason"));
-    let read = context.try_post_for(&url, json!({ "purpose": wanted, "reason": why })).await;
+    let read = context.try_call(ReadLent::new(&peer.id, wanted).reason(sent.one("reason"))).await;
     let ReadLentJson { values, live, is_cut } = read.map_err(|error| context.refused(&here, &error))?;
     let is_cut = is_cut || values.len() > VALUES_SHOWN;
     let (mut fields, mut lent_once) = (Vec::new(), std::collections::BTreeMap::<_, Vec<String>>::new());
@@ -292,23 +281,22 @@ async fn show_values(mut context: PageContext, id: String, sent: Sent) -> Shown 
         (back_to(&peer))
         div.top data-still {
             h1 { (locale.about("page-serve-values", &peer.peer)) }
-            p.lead { (locale.say("page-serve-values-only", [("purpose", purpose(locale, wanted).into())])) }
+            p.lead { (locale.say(msg!("page-serve-values-only", purpose = purpose(locale, wanted)))) }
         }
         @if things.is_empty() {
-            p { (locale.word("page-serve-values-none")) }
+            p { (locale.say("page-serve-values-none")) }
         } @else {
             dl.record { @for thing in &things { (lent_row(&thing.label, &things::shortened(&thing.value))) } }
             @for (at, paths) in &lent_once {
                 @let things = mention_theirs(locale, &texts(paths));
-                @let facts = [("things", things.into()), ("day", locale.date(*at).into())];
-                p { (locale.say("page-serve-values-as-of", facts)) }
+                p { (locale.say(msg!("page-serve-values-as-of", things, day = *at))) }
             }
-            @if fields.iter().any(|field| parts(&field.path).0 == "answer") { p { (locale.word("answers-held")) } }
+            @if fields.iter().any(|field| parts(&field.path).0 == "answer") { p { (locale.say("answers-held")) } }
             p { (locale.about("page-serve-values-counted", &peer.peer)) }
         }
-        @if is_cut { p { (locale.word("page-serve-values-cut")) } }
+        @if is_cut { p { (locale.say("page-serve-values-cut")) } }
         @if !live.is_empty() {
-            p { (locale.say("page-serve-values-live", [("things", mention_theirs(locale, &texts(&live)).into())])) }
+            p { (locale.say(msg!("page-serve-values-live", things = mention_theirs(locale, &texts(&live))))) }
         }
         div.actions { a.button href=(here) { span { (locale.about("page-back-company", &peer.peer)) } } }
     };
@@ -319,17 +307,17 @@ async fn show_values(mut context: PageContext, id: String, sent: Sent) -> Shown 
 fn ended(locale: &Locale, name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
     let ended = Vec::from_iter(held.iter().filter(|grant| !is_running(grant) || !grant.taken_back.is_empty()));
     let systems = locale.list(&Vec::from_iter(waits_for.iter().map(|system| bdi(system))));
-    let waiting = [("peer", name.into()), ("systems", systems.into()), ("count", waits_for.len().into())];
+    let waiting = msg!("page-serve-waits", peer = name, systems, count = waits_for.len());
     html! {
         @if !ended.is_empty() || !waits_for.is_empty() {
             section.part #ended {
-                h2 { (locale.word("page-serve-ended")) }
-                @if !waits_for.is_empty() { div.note { p { (locale.say("page-serve-waits", waiting)) } } }
+                h2 { (locale.say("page-serve-ended")) }
+                @if !waits_for.is_empty() { div.note { p { (locale.say(waiting)) } } }
                 ul.ledger {
                     @for grant in ended.iter().take(LINES) {
                         @let gone = if is_running(grant) { &grant.taken_back } else { &grant.selectors };
-                        @let how = match grant.state.as_str() {
-                            "expired" => "page-serve-expired",
+                        @let how = match grant.state.known() {
+                            Some(GrantState::Expired) => "page-serve-expired",
                             _ if grant.given_back => "page-serve-given-back",
                             _ => "page-serve-taken-back",
                         };
@@ -339,10 +327,10 @@ fn ended(locale: &Locale, name: &str, held: &[&GrantJson], waits_for: &[String])
                                 span.end.until { (locale.day(&grant.ended_at)) }
                             }
                             p.soft {
-                                (purpose(locale, &grant.purpose)) ". " (locale.word(how)) " "
-                                @match grant.purge.as_str() {
-                                    "confirmed" => (locale.word("page-serve-dropped")),
-                                    "awaited" => (locale.word("page-serve-dropping")),
+                                (purpose(locale, &grant.purpose)) ". " (locale.say(how)) " "
+                                @match grant.purge.known() {
+                                    Some(Purge::Confirmed) => (locale.say("page-serve-dropped")),
+                                    Some(Purge::Awaited) => (locale.say("page-serve-dropping")),
                                     _ => {},
                                 }
                             }
@@ -357,13 +345,13 @@ fn ended(locale: &Locale, name: &str, held: &[&GrantJson], waits_for: &[String])
 /// What the company asked for, and what the customer asks of it.
 fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
     let locale = &context.locale;
-    let (ours, mut theirs): (Vec<_>, Vec<_>) = asks.iter().cloned().partition(|ask| ask.direction == "out");
-    theirs.retain(|ask| ask.state == "open");
+    let (ours, mut theirs): (Vec<_>, Vec<_>) = asks.iter().cloned().partition(|ask| ask.direction == AskWay::Out);
+    theirs.retain(|ask| ask.state == AskState::Open);
     html! {
         @if !theirs.is_empty() { (crate::features::asks::page::needs(locale, &theirs)) }
         @if !ours.is_empty() {
             section.part #asked {
-                h2 { (locale.word("page-serve-asked")) }
+                h2 { (locale.say("page-serve-asked")) }
                 ul.ledger {
                     @for ask in &ours {
                         @let selectors = Vec::from_iter(ask.selectors.iter().map(|one| one.selector.as_str()));
@@ -372,13 +360,13 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
                             div.row { span { (things) } span.end.until { (locale.day(&ask.at)) } }
                             p.soft {
                                 (purpose(locale, &ask.purpose)) ". "
-                                (locale.word(&format!("page-serve-ask-{}", ask.state)))
+                                (locale.say(format!("page-serve-ask-{}", ask.state)))
                                 @if let Some(why) = &ask.declined_because { " " q { (bdi(&things::shortened(why))) } }
                             }
-                            @if ask.state == "open" {
+                            @if ask.state == AskState::Open {
                                 form method="post" action=(context.to(&below(peer, "withdraw"))) {
                                     button.plain name="ask" value=(ask.ask) {
-                                        (locale.word("page-serve-withdraw")) span.unseen { " " (things) }
+                                        (locale.say("page-serve-withdraw")) span.unseen { " " (things) }
                                     }
                                 }
                             }
@@ -395,7 +383,7 @@ fn records(locale: &Locale, dealings: &DealingsJson, grants: &[GrantJson]) -> Ma
     html! {
         @if dealings.record_count > 0 {
             section.part #records {
-                h2 { (locale.word("page-serve-records")) }
+                h2 { (locale.say("page-serve-records")) }
                 ul.ledger {
                     @for fields in dealings.records.iter().filter(|fields| !fields.is_empty()) {
                         @let (kind, id, _) = parts(&fields[0].path);
@@ -406,14 +394,14 @@ fn records(locale: &Locale, dealings: &DealingsJson, grants: &[GrantJson]) -> Ma
                                 a href=(record_path(&format!("{kind}/{id}"))) {
                                     (bdi(&kind_label(locale, kind))) " · " (bdi(id))
                                 }
-                                @if is_given(grants, fields) { span.end.until { (locale.word("page-serve-given")) } }
+                                @if is_given(grants, fields) { span.end.until { (locale.say("page-serve-given")) } }
                             }
                             p.yours { (bdi(&Vec::from_iter(values).join(" · "))) }
                         }
                     }
                 }
                 @if dealings.record_count > dealings.records.len() as u64 {
-                    p.soft { (locale.say("page-serve-records-more", [("count", dealings.records.len().into())])) }
+                    p.soft { (locale.say(msg!("page-serve-records-more", count = dealings.records.len()))) }
                 }
             }
         }
@@ -422,12 +410,12 @@ fn records(locale: &Locale, dealings: &DealingsJson, grants: &[GrantJson]) -> Ma
 
 /// What the company lends or gives, while changes go to the customer or where the customer refused it.
 fn given(locale: &Locale, peer: &PeerJson, grants: &[GrantJson]) -> Markup {
-    let ours = grants.iter().filter(|grant| grant.direction == "given");
+    let ours = grants.iter().filter(|grant| grant.direction == GrantDirection::Given);
     let shown = Vec::from_iter(ours.filter(|grant| is_running(grant) || grant.given_back).take(LINES));
     html! {
         @if !shown.is_empty() {
             section.part #given {
-                h2 { (locale.word("page-serve-gives")) }
+                h2 { (locale.say("page-serve-gives")) }
                 ul.ledger {
                     @for grant in shown {
                         @let kinds = BTreeSet::from_iter(grant.selectors.iter().map(|selector| parts(selector).0));
@@ -437,14 +425,14 @@ fn given(locale: &Locale, peer: &PeerJson, grants: &[GrantJson]) -> Markup {
                                 span { (kinds) }
                                 @if is_running(grant) {
                                     a.end href=(take_back_path(&peer.peer, &grant.selectors)) {
-                                        (locale.word("page-serve-stop")) span.unseen { " " (kinds) }
+                                        (locale.say("page-serve-stop")) span.unseen { " " (kinds) }
                                     }
                                 }
                             }
                             p.soft {
-                                (locale.word(match grant.mode.as_str() {
+                                (locale.say(match grant.mode.known() {
                                     _ if grant.given_back => "page-serve-refused",
-                                    "give" => "page-serve-gift",
+                                    Some(Mode::Give) => "page-serve-gift",
                                     _ => "page-serve-loan",
                                 }))
                             }

@@ -2,22 +2,19 @@
 
 use std::collections::BTreeSet;
 
+use allod_api::{FieldJson, FoundJson, ListKinds, ListOfKind, ReadFields, ReadHistory, Search, SortedRecordJson, Url};
+use allod_protocol::model::value::Type;
 use axum::Router;
 use futures::future::try_join_all;
 use maud::{Markup, html};
 
 use crate::{
-    api::{
-        json::{FieldJson, Text},
-        reply::Items,
-    },
-    client::Url,
+    api::json::Text,
     features::{
         companies::{page as register, page::Holders},
         customer_list,
         insights::health::day_title,
         payments::{self, table::ROWS},
-        records::search::{FoundJson, KindJson, SortedRecordJson},
     },
     page::{
         Field, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, beside, company,
@@ -25,7 +22,6 @@ use crate::{
         records::text_in,
         search_form, take_back_path, tally,
         things::{self, ME, field_label, kind_label, of_fields, parts},
-        time,
     },
 };
 
@@ -64,7 +60,7 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
     if let Some(words) = asked.some("q") {
         return found(&context, words).await;
     }
-    let kinds: Items<KindJson> = indexed(&context, &Url::new("/v1/kinds")).await?;
+    let kinds = indexed(&context, ListKinds::new()).await?;
     let mine = own_details(&context).await?;
     let lent = Lent::all(&context).await?;
     let (locale, others) = (&context.locale, register::without_allod(&context).await?);
@@ -75,17 +71,17 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
         !lent.holders(path).is_empty() || fields.any(|field| register::holders(&others, field).sure > 0)
     };
     let content = html! {
-        div.top { h1 { (locale.word("page-place-data")) } (data_places(locale, "/data")) }
+        div.top { h1 { (locale.say("page-place-data")) } (data_places(locale, "/data")) }
         (context.shard_places("page-shards-records", "/data"))
         (search_box(locale, ""))
         ul.ledger {
             li {
                 div.row {
-                    h2.name { a href=(record_path(ME)) { (locale.word("page-about-me")) } }
+                    h2.name { (locale.link(record_path(ME), "page-about-me")) }
                     (who_has_some(locale, lent.having(things::is_mine).len() + holders))
                 }
                 p.yours {
-                    @if mine.is_empty() { span.soft { (locale.word("page-value-none")) } }
+                    @if mine.is_empty() { span.soft { (locale.say("page-value-none")) } }
                     @for (place, thing) in of_fields(locale, &mine).iter().take(4).enumerate() {
                         @if place > 0 { ", " }
                         @if thing.selectors.iter().any(is_marked) { (marked(&thing.value)) } @else { (thing.value) }
@@ -96,7 +92,7 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
                 @let name = &kind.kind;
                 @let others = kind.records.saturating_sub(u64::from(name == "contact" && !mine.is_empty()));
                 @if let Some((screen, title)) = own_screen(name) {
-                    @if !context.is_company() { li { h2.name { a href=(screen) { (locale.word(title)) } } } }
+                    @if !context.is_company() { li { h2.name { a href=(screen) { (locale.say(title)) } } } }
                 } @else if others > 0 {
                     li {
                         div.row {
@@ -107,34 +103,30 @@ async fn all(context: PageContext, asked: Sent) -> Shown {
                             ))
                         }
                         @let counted = format!("page-records-{name}");
-                        p.yours {
-                            (locale.say(
-                                if locale.has(&counted) { &counted } else { "page-records" },
-                                [("count", others.into())],
-                            ))
-                        }
+                        @let id = if locale.has(&counted) { &counted } else { "page-records" };
+                        p.yours { (locale.say(msg!(id, count = others))) }
                     }
                 }
             }
         }
         details {
-            summary.button.second { (locale.word("page-add")) }
+            summary.button.second { (locale.say("page-add")) }
             form.opened action="/add" {
                 div.field {
-                    label for="kind" { (locale.word("page-add-what")) }
+                    label for="kind" { (locale.say("page-add-what")) }
                     select #kind name="kind" {
                         @for (kind, _) in ADDED {
                             @if !context.is_company() || !matches!(kind, "identity" | "preference") {
-                                option value=(kind) { (locale.word(&format!("page-add-{kind}"))) }
+                                option value=(kind) { (locale.say(format!("page-add-{kind}"))) }
                             }
                         }
                     }
                 }
-                div.actions { button { (locale.word("page-go-on")) } }
+                (locale.submit("page-go-on"))
             }
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-place-data", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("page-place-data"), &content))
 }
 
 /// Renders "4 companies have some of it", or that it is not lent.
@@ -142,12 +134,11 @@ fn who_has_some(locale: &Locale, count: usize) -> Markup {
     if locale.for_company {
         return Markup::default();
     }
-    html! { p.end.until { (tally(count)) (locale.say("page-have-some", [("count", count.into())])) } }
+    html! { p.end.until { (tally(count)) (locale.say(msg!("page-have-some", count))) } }
 }
 
 async fn found(context: &PageContext, words: &str) -> Shown {
-    let url = Url::new("/v1/search").with("q", words).with("limit", &LINES.to_string());
-    let answer: Items<FoundJson> = indexed(context, &url).await?;
+    let answer = indexed(context, Search::new(words).limit(LINES)).await?;
     let (locale, lent) = (&context.locale, Lent::all(context).await?);
     let (mine, others) = (own_details(context).await?, register::without_allod(context).await?);
     let elsewhere =
@@ -159,20 +150,15 @@ async fn found(context: &PageContext, words: &str) -> Shown {
     let paid = if has_payments { payments::page::of_search(context, words).await } else { Markup::default() };
     let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
     let content = html! {
-        (back("/data", locale.word("page-place-data")))
+        (back("/data", locale.say("page-place-data")))
         div.top {
-            h1 {
-                (locale.say(
-                    if is_all { "page-found-title" } else { "page-found-many" },
-                    [("count", count.into()), ("words", words.into())],
-                ))
-            }
+            h1 { (locale.say(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words))) }
         }
         (context.shard_places("page-shards-records", Url::new("/data").with("q", words).as_str()))
         (search_box(locale, words))
         (paid)
         ul.ledger {
-            @for (screen, title) in screens { li { a href=(screen) { (locale.word(title)) } } }
+            @for (screen, title) in screens { li { a href=(screen) { (locale.say(title)) } } }
             @for field in found {
                 @let path = &field.path;
                 @let (kind, _, name) = parts(path);
@@ -180,16 +166,17 @@ async fn found(context: &PageContext, words: &str) -> Shown {
                 li {
                     div.row {
                         a.yours href=(record_path(path)) {
-                            @let shown = hits(&things::written(locale, path, &field.r#type, &field.value), words);
+                            @let value = things::written(locale, path, field.r#type.as_str(), &field.value);
+                            @let shown = hits(&value, words);
                             @if holders > 0 { (marked(shown)) } @else { (shown) }
                         }
                         @if !context.is_company() {
-                            p.end.until { (locale.say("page-have", [("count", holders.into())])) }
+                            p.end.until { (locale.say(msg!("page-have", count = holders))) }
                         }
                     }
                     p.small.soft {
                         @if things::is_mine(path) {
-                            (locale.word("page-about-me"))
+                            (locale.say("page-about-me"))
                         } @else {
                             (kind_label(locale, kind))
                         }
@@ -201,7 +188,7 @@ async fn found(context: &PageContext, words: &str) -> Shown {
                 }
             }
         }
-        p.soft { (locale.word("page-found-not")) }
+        p.soft { (locale.say("page-found-not")) }
     };
     Ok(context.screen(Tab::Data, words, &content))
 }
@@ -225,9 +212,7 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
     if let Some((screen, _)) = own_screen(&kind) {
         return Ok(go(screen));
     }
-    let url = Url::new("/v1/kinds").part(&kind).with("skip", &context.skipped().to_string());
-    let listed: Items<SortedRecordJson> = indexed(&context, &url.with("limit", &(LINES + 1).to_string())).await?;
-    let records = listed.items;
+    let records = indexed(&context, ListOfKind::new(&kind).skip(context.skipped()).limit(LINES + 1)).await?.items;
     if records.is_empty() {
         context.said.iter().for_each(|said| context.say_next(said.clone()));
         return Ok(go("/data"));
@@ -237,7 +222,7 @@ async fn of_kind(context: PageContext, kind: String) -> Shown {
     }
     let locale = &context.locale;
     let content = html! {
-        (back("/data", locale.word("page-place-data")))
+        (back("/data", locale.say("page-place-data")))
         div.top { h1 { (kind_label(locale, &kind)) } (context.one_shard_note("page-shards-records")) }
         (search_box(locale, ""))
         ul.ledger {
@@ -269,8 +254,8 @@ async fn money(context: &PageContext, records: &[SortedRecordJson]) -> Shown {
     let (locale, title) = (&context.locale, kind_label(&context.locale, "transaction"));
     let table = payments::page::of_records(context, &records[..records.len().min(ROWS)]).await?;
     let content = html! {
-        (back("/data", locale.word("page-place-data")))
-        div.top { h1 { (title) } p { a href="/insights" { (locale.word("page-import-spending")) } } }
+        (back("/data", locale.say("page-place-data")))
+        div.top { h1 { (title) } p { (locale.link("/insights", "page-import-spending")) } }
         (search_box(locale, ""))
         div.part { (table) (context.pager_by(context.skipped() + records.len(), ROWS)) }
     };
@@ -298,8 +283,12 @@ async fn record(context: PageContext, path: String) -> Shown {
     if let Some((screen, _)) = own_screen(&path) {
         return Ok(go(screen));
     }
-    let (kind, url) = (parts(&path).0.to_owned(), Url::new("/v1/fields").with("path", &path));
-    let fields = if path == ME { own_details(&context).await? } else { things::in_order(&context.items(&url).await?) };
+    let kind = parts(&path).0.to_owned();
+    let fields = if path == ME {
+        own_details(&context).await?
+    } else {
+        things::in_order(&context.items(ReadFields::new([&path])).await?)
+    };
     let lent = Lent::all(&context).await?;
     let following = lent.following();
     let others = if path == ME { register::without_allod(&context).await? } else { Vec::new() };
@@ -313,7 +302,7 @@ async fn record(context: PageContext, path: String) -> Shown {
         html! {}
     };
     let (up, up_name) = if path == ME || fields.is_empty() {
-        ("/data".to_owned(), locale.text("page-place-data", []))
+        ("/data".to_owned(), locale.text("page-place-data"))
     } else {
         (format!("/data/{kind}"), kind_label(locale, &kind))
     };
@@ -321,7 +310,7 @@ async fn record(context: PageContext, path: String) -> Shown {
     let bill = crate::features::documents::page::of_record(&context, &path).await?;
     let content = html! {
         (back(&up, up_name))
-        div.top { h1 { (bdi(&title)) } p { (locale.word("page-record-marked")) } }
+        div.top { h1 { (bdi(&title)) } p { (locale.say("page-record-marked")) } }
         (link)
         (guess)
         (bill)
@@ -332,13 +321,13 @@ async fn record(context: PageContext, path: String) -> Shown {
             }
         }
         (context.pager(fields.len()))
-        @if path == ME && !context.is_company() { p { a href="/move" { (locale.word("page-move-link")) } } }
+        @if path == ME && !context.is_company() { p { (locale.link("/move", "page-move-link")) } }
         details open[fields.is_empty()] {
-            summary.button.second { (locale.word("page-add-line")) }
+            summary.button.second { (locale.say("page-add-line")) }
             form.opened method="post" action=(context.to("/set")) {
                 input type="hidden" name="record" value=(path);
                 div.field {
-                    label for="what" { (locale.word("page-add-what")) }
+                    label for="what" { (locale.say("page-add-what")) }
                     input #what name="what" list="known" required;
                     datalist #known {
                         @for field in things::schema(&kind).iter().flat_map(|schema| &schema.fields) {
@@ -346,12 +335,12 @@ async fn record(context: PageContext, path: String) -> Shown {
                         }
                     }
                 }
-                (Field::text("is", locale.word("page-write-down"), ""))
-                div.actions { button { (locale.word("page-keep")) } }
+                (Field::text("is", locale.say("page-write-down"), ""))
+                (locale.submit("page-keep"))
             }
         }
         @if path != ME && !fields.is_empty() {
-            p { a href=(Url::new("/remove").with("path", &path).as_str()) { (locale.word("page-remove-record")) } }
+            p { (locale.link(Url::new("/remove").with("path", &path).as_str(), "page-remove-record")) }
         }
     };
     Ok(context.screen(Tab::Data, &title, &content))
@@ -359,7 +348,7 @@ async fn record(context: PageContext, path: String) -> Shown {
 
 pub fn title_of(locale: &Locale, record: &str, fields: &[FieldJson]) -> String {
     if record == ME {
-        return locale.text("page-about-me", []);
+        return locale.text("page-about-me");
     }
     let field = |name: &str| fields.iter().rfind(|field| parts(&field.path).2 == name);
     let stored = |field: &FieldJson| field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned);
@@ -372,9 +361,8 @@ async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJs
     if field.version < 2 {
         return Ok(vec![field.clone()]);
     }
-    let url = Url::new("/v1/history").with("path", &field.path).with("limit", "50");
     // If the history can't be read, the record is still shown.
-    let versions: Option<Items<FieldJson>> = context.get_if_any(&url).await?;
+    let versions = context.call_if_any(ReadHistory::new(&field.path).limit(50)).await?;
     Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
 }
 
@@ -404,28 +392,24 @@ fn one_field(
         details name=(group) {
             summary {
                 @if holders.len() + sure == 0 && maybe > 0 {
-                    (locale.say("page-having-may", [("count", maybe.into())]))
+                    (locale.say(msg!("page-having-may", count = maybe)))
                 } @else if holders.len() + sure == 0 && earlier > 0 {
-                    (locale.say("page-having-earlier", [("count", earlier.into())]))
+                    (locale.say(msg!("page-having-earlier", count = earlier)))
                 } @else {
-                    (locale.say("page-have", [("count", (holders.len() + sure).into())]))
+                    (locale.say(msg!("page-have", count = holders.len() + sure)))
                 }
             }
             div.opened {
                 @if sure + maybe + earlier > 0 {
-                    p {
-                        a href=(Url::new("/companies").with("has", path).as_str()) {
-                            (locale.word("page-having-see"))
-                        }
-                    }
+                    p { (locale.link(Url::new("/companies").with("has", path).as_str(), "page-having-see")) }
                 } @else if holders.is_empty() {
-                    p { (locale.word("page-have-nobody")) }
+                    p { (locale.say("page-have-nobody")) }
                 }
                 ul.tight {
                     @if holders.len() > HOLDERS_SHOWN {
                         li {
                             a href=(Url::new("/companies").with("has", path).as_str()) {
-                                (locale.say("page-all-companies", [("count", holders.len().into())]))
+                                (locale.say(msg!("page-all-companies", count = holders.len())))
                             }
                         }
                     }
@@ -435,7 +419,7 @@ fn one_field(
                             span.end.until {
                                 (locale.until(*until)) " "
                                 a href=(take_back_path(peer, &[path.to_owned()])) {
-                                    (locale.word("page-take-back"))
+                                    (locale.say("page-take-back"))
                                     span.unseen { " " (locale.about("page-from", peer)) }
                                 }
                             }
@@ -450,9 +434,9 @@ fn one_field(
             dt { (label) }
             dd.value { @if holders.len() + sure == 0 { (value) } @else { (marked(&value)) } }
             dd.drawers {
-                @if field.r#type != "bytes" {
+                @if field.r#type != Type::Bytes {
                     details name=(group) {
-                        summary { (locale.word("page-change")) span.unseen { " " (label) } }
+                        summary { (locale.say("page-change")) span.unseen { " " (label) } }
                         form.opened method="post" action=(context.to("/set")) {
                             input type="hidden" name="path" value=(path);
                             div.field {
@@ -465,17 +449,15 @@ fn one_field(
                                 @if is_long {
                                     textarea id=(input) name="value" { (written) }
                                 } @else {
-                                    @let kind = if field.r#type == "date" { "date" } else { "text" };
-                                    @let is_localised = field.r#type == "decimal" || field.r#type == "boolean";
+                                    @let kind = if field.r#type == Type::Date { "date" } else { "text" };
+                                    @let is_localised = field.r#type == Type::Decimal || field.r#type == Type::Boolean;
                                     input type=(kind) id=(input) name="value"
                                         value=(if is_localised { &value } else { &written });
                                 }
                             }
                             div.actions {
-                                button { (locale.word("page-save")) }
-                                a href=(Url::new("/remove").with("path", path).as_str()) {
-                                    (locale.word("page-remove"))
-                                }
+                                button { (locale.say("page-save")) }
+                                (locale.link(Url::new("/remove").with("path", path).as_str(), "page-remove"))
                             }
                         }
                     }
@@ -487,7 +469,7 @@ fn one_field(
                         ul.happened {
                             @for version in versions {
                                 li {
-                                    time { (time(&version.at).map(|at| locale.moment(at)).unwrap_or_default()) }
+                                    time { (locale.when(&version.at)) }
                                     p {
                                         span.yours { (things::value(locale, version)) }
                                         br;
@@ -506,10 +488,10 @@ fn one_field(
 /// Names a value's source, such as "typed by you", "from contacts.vcf" or "from Clairval".
 fn source(locale: &Locale, field: &FieldJson) -> Markup {
     match field.source.as_str() {
-        "typed" => locale.word("page-source-typed"),
+        "typed" => locale.say("page-source-typed"),
         source => {
             let name = source.split_once(':').map_or(source, |(_, name)| name);
-            locale.say("page-source-file", [("file", name.into())])
+            locale.say(msg!("page-source-file", file = name))
         }
     }
 }

@@ -1,15 +1,13 @@
-//! Adding, changing and removing the person's own values.
+//! Screens that add, change and remove the user's own values.
 
+use allod_api::{ErrorBody, ReadFields, RemovePath, SetFields, SetItemJson, Url, WrittenJson};
+use allod_protocol::{model::value::Type, step::command::Delivery};
 use axum::Router;
 use maud::{Markup, html};
-use serde::de::IgnoredAny;
-use serde_json::{Value, json};
 
 use super::data::{ADDED, title_of};
 use crate::{
-    api::errors::ErrorBody,
-    client::{ClientError, Url},
-    features::records::routes::WrittenJson,
+    client::ClientError,
     page::{
         Field, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, covers, get_post, go, is_refusal,
         post, record_path,
@@ -28,8 +26,8 @@ pub fn routes() -> Router<Page> {
 
 /// Writes fields. If a value is refused, the person gets the form back.
 pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str) -> Result<WrittenJson, Trouble> {
-    let items: Vec<Value> = fields.iter().map(|(path, value)| json!({ "path": path, "text": value })).collect();
-    context.try_post_for(&Url::new("/v1/set"), json!({ "items": items })).await.map_err(|error| match error {
+    let items: Vec<_> = fields.iter().map(|(path, value)| SetItemJson::new(path, *value)).collect();
+    context.try_call(SetFields::new(items)).await.map_err(|error| match error {
         ClientError::Answered(error) if is_refusal(&error) => not_kept(context, fields, &error, then).into(),
         error => context.trouble(&error),
     })
@@ -38,12 +36,12 @@ pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str)
 /// Renders a confirmation such as "Saved. Clairval has the new one."
 #[must_use]
 fn saved(locale: &Locale, answer: &WrittenJson) -> Markup {
-    let told = |state: &str| -> Vec<&str> {
+    let told = |state: Delivery| -> Vec<&str> {
         answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()).collect()
     };
-    let (have, wait, kept) = (told("delivered"), told("queued"), told("kept"));
+    let (have, wait, kept) = (told(Delivery::Delivered), told(Delivery::Queued), told(Delivery::Kept));
     html! {
-        span.best { (locale.word("page-saved")) }
+        span.best { (locale.say("page-saved")) }
         @if !have.is_empty() { " " (locale.about_all("page-saved-have", &have)) }
         @if !wait.is_empty() { " " (locale.about_all("page-saved-wait", &wait)) }
         @if !kept.is_empty() { " " (locale.about_all("markets-told-kept", &kept)) }
@@ -79,18 +77,18 @@ fn not_kept(
     let locale = &context.locale;
     let label = |path: &str| field_label(locale, parts(path).0, parts(path).2);
     let wrong = fields.iter().position(|(path, _)| error.fact("path") == path).unwrap_or(0);
-    let title = locale.text("page-not-kept", [("thing", label(&fields[wrong].0).into())]);
+    let title = locale.text(msg!("page-not-kept", thing = label(&fields[wrong].0)));
     let example = format!("page-write-{}", error.fact("expected"));
-    let why = if locale.has(&example) { locale.text(&example, []) } else { context.reason(error) };
+    let why = if locale.has(&example) { locale.text(&example) } else { context.reason(error) };
     let content = html! {
-        (back("/data", locale.word("page-place-data")))
+        (back("/data", locale.say("page-place-data")))
         div.top { h1 { (title) } }
-        div.note.bad role="alert" { p { (locale.word("page-trouble-safe")) " " b #said { (why) } } }
+        div.note.bad role="alert" { p { (locale.say("page-trouble-safe")) " " b #said { (why) } } }
         form.part method="post" action=(context.to(Url::new("/set/again").with("then", then).as_str())) {
             @for (place, (path, value)) in fields.iter().enumerate() {
                 (Field::text(path, html! { (label(path)) }, value).checked(place == wrong))
             }
-            div.actions { button { (locale.word("page-try-again")) } }
+            (locale.submit("page-try-again"))
         }
     };
     context.question(Tab::Data, &title, &content)
@@ -116,15 +114,15 @@ async fn add(context: PageContext, sent: Sent) -> Shown {
     };
     let (locale, schema) = (&context.locale, things::schema(kind));
     let fields = asked.iter().filter_map(|name| schema?.fields.iter().find(|field| field.name.as_str() == *name));
-    let title = locale.text(&format!("page-add-{kind}"), []);
+    let title = locale.text(format!("page-add-{kind}"));
     let content = html! {
-        (back("/data", locale.word("page-place-data")))
+        (back("/data", locale.say("page-place-data")))
         form.stack method="post" action=(context.to("/add")) {
             input type="hidden" name="kind" value=(kind);
             div.part {
-                div.top { h1 { (title) } p.lead { (locale.word("page-add-lead")) } }
+                div.top { h1 { (title) } p.lead { (locale.say("page-add-lead")) } }
                 @for field in fields {
-                    @let input = if field.value_type.as_str() == "date" { "date" } else { "text" };
+                    @let input = if field.value_type == Type::Date { "date" } else { "text" };
                     (Field {
                         name: field.name.as_str(),
                         label: html! { (field_label(locale, kind, field.name.as_str())) },
@@ -134,7 +132,7 @@ async fn add(context: PageContext, sent: Sent) -> Shown {
                     })
                 }
             }
-            div.actions { button { (locale.word("page-keep")) } a href="/data" { (locale.word("page-not-now")) } }
+            (locale.submit_or("page-keep", "/data", "page-not-now"))
         }
     };
     Ok(context.question(Tab::Data, &title, &content))
@@ -145,7 +143,7 @@ async fn added(context: PageContext, sent: Sent) -> Shown {
     let mut typed = sent.filled("");
     typed.retain(|(name, _)| name != "kind");
     let Some((_, first)) = typed.first() else {
-        return Ok(context.tell(&format!("/add?kind={kind}"), context.locale.word("page-add-nothing")));
+        return Ok(context.tell(&format!("/add?kind={kind}"), context.locale.say("page-add-nothing")));
     };
     let record = format!("{kind}/{}", free_id(&context, kind, first).await?);
     let fields: Vec<_> = typed.iter().map(|(name, value)| (format!("{record}/{name}"), *value)).collect();
@@ -158,9 +156,7 @@ async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String
     for number in 1..1_000 {
         let id = if number == 1 { base.clone() } else { format!("{base}-{number}") };
         let record = format!("{kind}/{id}");
-        if record != ME
-            && context.get_or_none::<IgnoredAny>(&Url::new("/v1/fields").with("path", &record)).await?.is_none()
-        {
+        if record != ME && context.call_or_none(ReadFields::new([&record])).await?.is_none() {
             return Ok(id);
         }
     }
@@ -173,7 +169,7 @@ async fn remove_first(context: PageContext, sent: Sent) -> Shown {
     let locale = &context.locale;
     let (kind, id, name) = parts(&path);
     let what = if name.is_empty() {
-        let fields = context.items(&Url::new("/v1/fields").with("path", &path)).await?;
+        let fields = context.items(ReadFields::new([&path])).await?;
         title_of(locale, &path, &fields)
     } else {
         field_label(locale, kind, name)
@@ -183,18 +179,18 @@ async fn remove_first(context: PageContext, sent: Sent) -> Shown {
     let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
     let holding = crate::features::backups::page::holding(&context).await;
     let content = html! {
-        (back(&record_path(&path), locale.word("page-place-data")))
-        div.top { h1 { (locale.say("page-remove-title", [("thing", (&what).into())])) } }
+        (back(&record_path(&path), locale.say("page-place-data")))
+        div.top { h1 { (locale.say(msg!("page-remove-title", thing = &what))) } }
         ul.terms {
-            li { span { (locale.word("page-remove-gone")) } }
+            li { span { (locale.say("page-remove-gone")) } }
             @if let Some(holding) = &holding { li { span { (holding) } } }
-            @if context.is_company() { li { span { (locale.word("page-remove-customers")) } } }
+            @if context.is_company() { li { span { (locale.say("page-remove-customers")) } } }
             @if !holders.is_empty() { li { span { (locale.about_all("page-remove-told", &holders)) } } }
         }
         (context.confirm(
             "/remove",
             &[("path", &path)],
-            locale.word("page-remove-do"),
+            locale.say("page-remove-do"),
             &record_path(&path),
             "page-remove-not",
         ))
@@ -204,11 +200,10 @@ async fn remove_first(context: PageContext, sent: Sent) -> Shown {
 
 async fn remove(context: PageContext, sent: Sent) -> Shown {
     let path = sent.one("path");
-    context.post(&Url::new("/v1/remove"), json!({ "path": path })).await?;
-    context.say_next(html! { span.best { (context.locale.word("page-removed")) } });
+    context.call(RemovePath::new(path)).await?;
+    context.say_next(html! { span.best { (context.locale.say("page-removed")) } });
     let (kind, id, name) = parts(path);
-    let is_gone =
-        context.try_get::<IgnoredAny>(&Url::new("/v1/fields").with("path", &format!("{kind}/{id}"))).await.is_err();
+    let is_gone = context.try_call(ReadFields::new([&format!("{kind}/{id}")])).await.is_err();
     Ok(go(&if name.is_empty() || is_gone { format!("/data/{kind}") } else { record_path(path) }))
 }
 
@@ -220,7 +215,7 @@ async fn me(context: PageContext, sent: Sent) -> Shown {
     }
     let answer = write(&context, &fields, &then).await?;
     Ok(match answer.told[..] {
-        [] => context.done(&then, context.locale.word("page-details-kept")),
+        [] => context.done(&then, context.locale.say("page-details-kept")),
         _ => context.tell(&then, saved(&context.locale, &answer)),
     })
 }

@@ -1,27 +1,22 @@
 //! Screens that add companies to the register from mail and payments, from the public list, or by hand.
 
+use allod_api::{
+    AddCompany, CNIL, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory, SetFields, SetItemJson,
+    ShowDirectoryLists, UpdateDirectory, Url,
+};
+use allod_protocol::model::refusal::Code;
 use axum::{
     Router,
     extract::{DefaultBodyLimit, Request},
     response::Response,
 };
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::{bring::Brought, data::hits};
 use crate::{
     api::json::Text,
-    client::{ClientError, Url},
-    features::{
-        companies::{
-            directory::{CNIL, ListedJson, ListsJson},
-            page as register,
-            recipient::Who,
-            routes::DirectoryJson,
-        },
-        imports::survey::send_survey,
-        records::search::KindJson,
-    },
+    client::ClientError,
+    features::{companies::page as register, imports::survey::send_survey},
     page::{
         Choice, Field, Page, PageContext, Sent, Shown, Tab, Upload, back, bdi, company_path, get, get_post, go, late,
         locked, own_details,
@@ -40,33 +35,30 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn find(context: PageContext) -> Shown {
-    let kinds: Vec<KindJson> = context.items(&Url::new("/v1/kinds")).await?;
+    let kinds = context.items(ListKinds::new()).await?;
     let payments = kinds.iter().find(|kind| kind.kind == "transaction").map_or(0, |kind| kind.records);
-    let (locale, title) = (&context.locale, context.locale.text("page-find-title", []));
+    let (locale, title) = (&context.locale, context.locale.text("page-find-title"));
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
+        (back("/companies", locale.say("page-place-companies")))
         form.stack method="post" enctype="multipart/form-data" action=(context.to("/companies/find")) {
             div.part {
-                div.top { h1 { (title) } p.lead { (locale.word("page-find-lead")) } }
+                div.top { h1 { (title) } p.lead { (locale.say("page-find-lead")) } }
                 div.field {
-                    label for="file" { (locale.word("page-find-mail")) }
+                    label for="file" { (locale.say("page-find-mail")) }
                     input type="file" id="file" name="file" multiple aria-describedby="only";
                     p.hint #only {
-                        (locale.word("page-find-only")) " " a href="/import/how/mail" { (locale.word("page-find-how")) }
+                        (locale.say("page-find-only")) " " (locale.link("/import/how/mail", "page-find-how"))
                     }
                 }
                 p {
                     @if payments > 0 {
-                        (locale.say("page-find-payments", [("count", payments.into())]))
+                        (locale.say(msg!("page-find-payments", count = payments)))
                     } @else {
-                        a href="/import/how/bank" { (locale.word("page-find-no-payments")) }
+                        (locale.link("/import/how/bank", "page-find-no-payments"))
                     }
                 }
             }
-            div.actions {
-                button { (locale.word("page-find-do")) }
-                a href="/companies/search" { (locale.word("page-find-by-name")) }
-            }
+            (locale.submit_or("page-find-do", "/companies/search", "page-find-by-name"))
         }
     };
     Ok(context.question(Tab::Companies, &title, &content))
@@ -78,10 +70,10 @@ async fn read_mail(context: PageContext, form: Request) -> Shown {
         send_survey(context.page.client(), &name, &survey, None, false)
             .await
             .map_err(|error| context.trouble(&error))?;
-        context.say_next(context.locale.say("companies-mail-read", [("count", survey.mails.into())]));
+        context.say_next(context.locale.say(msg!("companies-mail-read", count = survey.mails)));
         *locked(&context.page.kept::<Brought>().people) = survey.people;
     } else if !files.is_empty() && stopped.is_empty() {
-        return Ok(context.tell("/companies/find", late(context.locale.word("page-find-no-mail"))));
+        return Ok(context.tell("/companies/find", late(context.locale.say("page-find-no-mail"))));
     }
     if let Some((name, why)) = stopped.first() {
         return Ok(context.tell("/companies/find", late(context.locale.stopped(name, *why).0)));
@@ -95,34 +87,34 @@ async fn found(context: PageContext) -> Shown {
     let (paid, mut writing): (Vec<_>, Vec<_>) = all.filter(|one| !one.shop).partition(|one| one.bank.is_some());
     let (locale, count) = (&context.locale, paid.len() + writing.len());
     // A company with a note of the person is certain, and unticking it would remove the note.
-    writing.retain(|one| one.known_by == ["mail"]);
+    writing.retain(|one| one.known_by == [KnownBy::Mail]);
     writing.sort_by_key(|one| std::cmp::Reverse(one.mails()));
     let people: Vec<Markup> = locked(&context.page.kept::<Brought>().people).iter().map(|name| bdi(name)).collect();
-    let title = locale.text("page-found-companies", [("count", count.into())]);
+    let title = locale.text(msg!("page-found-companies", count));
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
+        (back("/companies", locale.say("page-place-companies")))
         div.top {
             h1 { (title) }
             @if count > 0 {
-                p.lead { (locale.word("page-found-companies-lead")) }
+                p.lead { (locale.say("page-found-companies-lead")) }
             } @else {
-                p { a href="/companies/find" { (locale.word("page-register-find")) } }
+                p { (locale.link("/companies/find", "page-register-find")) }
             }
         }
         @if !paid.is_empty() && context.skipped() == 0 {
             section.part {
-                h2 { (locale.word("page-found-paid")) }
+                h2 { (locale.say("page-found-paid")) }
                 (register::ledger(locale, &paid[..paid.len().min(PAID_SHOWN)], &[]))
                 @if paid.len() > PAID_SHOWN {
-                    p { a href="/companies" { (locale.say("page-all-companies", [("count", count.into())])) } }
+                    p { (locale.link("/companies", msg!("page-all-companies", count))) }
                 }
             }
         }
         @if !context.paged(&writing).is_empty() {
             form.stack method="post" action=(context.to("/companies/found")) {
                 fieldset.part {
-                    legend { (locale.word("page-found-writing")) }
-                    p { (locale.word("page-found-untick")) }
+                    legend { (locale.say("page-found-writing")) }
+                    p { (locale.say("page-found-untick")) }
                     div.choices {
                         @for (place, one) in context.paged(&writing).iter().enumerate() {
                             (Choice::new("checkbox", "kept", &format!("c{place}"), &one.who.handle)
@@ -136,18 +128,18 @@ async fn found(context: PageContext) -> Shown {
                     input type="hidden" name="skipped" value=(context.skipped());
                 }
                 div.actions {
-                    button { (locale.word("page-found-keep")) }
-                    button.second name="none" value="true" { (locale.word("page-found-keep-none")) }
+                    button { (locale.say("page-found-keep")) }
+                    button.second name="none" value="true" { (locale.say("page-found-keep-none")) }
                 }
             }
         }
         (context.pager(writing.len()))
         @if !people.is_empty() {
             details {
-                summary { (locale.say("page-found-people", [("count", people.len().into())])) }
+                summary { (locale.say(msg!("page-found-people", count = people.len()))) }
                 div.opened {
-                    p { span.yours { (locale.some_of(&people)) } ". " (locale.word("page-found-people-why")) }
-                    p { a href="/companies/add" { (locale.word("page-found-people-add")) } }
+                    p { span.yours { (locale.some_of(&people)) } ". " (locale.say("page-found-people-why")) }
+                    p { (locale.link("/companies/add", "page-found-people-add")) }
                 }
             }
         }
@@ -158,9 +150,9 @@ async fn found(context: PageContext) -> Shown {
 async fn keep(context: PageContext, sent: Sent) -> Shown {
     let kept = if sent.one("none").is_empty() { sent.all("kept") } else { Vec::new() };
     for name in sent.all("shown").into_iter().filter(|name| !kept.contains(name)) {
-        context.post(&Url::new("/v1/companies").part(name).word("remove"), json!({})).await?;
+        context.call(RemoveCompany::new(name)).await?;
     }
-    context.say_next(html! { span.best { (context.locale.say("page-found-kept", [("count", kept.len().into())])) } });
+    context.say_next(html! { span.best { (context.locale.say(msg!("page-found-kept", count = kept.len()))) } });
     let Ok(skipped) = sent.one("skipped").parse::<u32>() else { return Ok(go("/companies")) };
     Ok(go(&format!("/companies/found?skip={}", skipped as usize + kept.len())))
 }
@@ -173,25 +165,25 @@ fn with_search(context: &PageContext, path: &str) -> Url {
 
 async fn search(context: PageContext, wanted: Sent) -> Shown {
     let (words, name) = (wanted.exact("q"), wanted.exact("name"));
-    let list: DirectoryJson = context.get(&Url::new("/v1/directory").with("q", words)).await?;
+    let list = context.call(SearchDirectory::new().q(words)).await?;
     let (locale, listed) = (&context.locale, list.companies);
     let title = match listed == 0 || words.trim().is_empty() {
-        true => locale.text("page-directory-search", []),
-        false => locale.text("page-companies-found", [("count", list.found.into()), ("words", words.into())]),
+        true => locale.text("page-directory-search"),
+        false => locale.text(msg!("page-companies-found", count = list.found, words)),
     };
-    let (day, lists) = (locale.day(&list.date), context.get::<ListsJson>(&Url::new("/v1/directory/lists")).await?);
+    let (day, lists) = (locale.day(&list.date), context.call(ShowDirectoryLists::new()).await?);
     let card = own_details(&context).await?;
     let country =
         card.iter().find(|field| field.path == "contact/me/country").map_or("", |field| field.value.as_text());
     let may_be_french = country.is_empty() || allod_core::country::code(country) == Some("fr");
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
+        (back("/companies", locale.say("page-place-companies")))
         div.top { h1 { (title) } }
-        @if lists.lost.contains(&true) { p.note { (locale.word("page-directory-lost-why")) } }
+        @if lists.lost.contains(&true) { p.note { (locale.say("page-directory-lost-why")) } }
         @if listed > 0 {
             form.search role="search" {
-                input type="search" name="q" value=(words) aria-label=(locale.text("page-companies-search", []));
-                button { (locale.word("page-search")) }
+                input type="search" name="q" value=(words) aria-label=(locale.text("page-companies-search"));
+                button { (locale.say("page-search")) }
                 input type="hidden" name="name" value=(name);
             }
         }
@@ -207,7 +199,7 @@ async fn search(context: PageContext, wanted: Sent) -> Shown {
                                 bdi { (hits(&one.company, words)) }
                             }
                             p.end.until {
-                                (locale.word(if known.is_some() {
+                                (locale.say(if known.is_some() {
                                     "page-directory-known"
                                 } else {
                                     "page-directory-unknown"
@@ -224,43 +216,39 @@ async fn search(context: PageContext, wanted: Sent) -> Shown {
         (context.pager(list.items.len()))
         form.part method="post" action=(context.to(with_search(&context, "/companies/search").as_str())) {
             @if listed > 0 {
-                p.soft { (locale.say("companies-updated", [("count", listed.into()), ("day", day.into())])) }
+                p.soft { (locale.say(msg!("companies-updated", count = listed, day))) }
             }
             @if country.is_empty() {
-                @let label = html! {
-                    (locale.word("page-register-country")) " " span.hint { (locale.word("page-directory-country")) }
-                };
+                @let label = locale.hinted("page-register-country", "page-directory-country");
                 (Field { name: "country", label, kind: "text", complete: "country-name", value: "" })
             }
             @let [has_general, has_french] = [0, 1].map(|list| lists.here.get(list) == Some(&true));
-            @if !has_general { p { (locale.word("page-directory-none")) } }
+            @if !has_general { p { (locale.say("page-directory-none")) } }
             div.actions {
                 button.second[has_general] {
-                    (locale.word(if has_general { "page-directory-newest" } else { "page-directory-fetch" }))
+                    (locale.say(if has_general { "page-directory-newest" } else { "page-directory-fetch" }))
                 }
             }
             @if may_be_french || lists.lost.get(1) == Some(&true) {
-                @if !has_french { p { (locale.word("page-directory-cnil")) } }
+                @if !has_french { p { (locale.say("page-directory-cnil")) } }
                 div.actions {
                     @let id = if has_french { "page-directory-cnil-newest" } else { "page-directory-cnil-fetch" };
-                    button.second name="from" value=(CNIL) { (locale.word(id)) }
+                    button.second name="from" value=(CNIL) { (locale.say(id)) }
                 }
             }
         }
-        p { a href=(with_search(&context, "/companies/add").as_str()) { (locale.word("page-directory-by-hand")) } }
+        p { (locale.link(with_search(&context, "/companies/add").as_str(), "page-directory-by-hand")) }
     };
     Ok(context.screen(Tab::Companies, &title, &content))
 }
 
 async fn update(context: PageContext, sent: Sent) -> Shown {
     if let Some(country) = sent.some("country") {
-        context
-            .post(&Url::new("/v1/set"), json!({ "items": [{ "path": "contact/me/country", "value": country }] }))
-            .await?;
+        context.call(SetFields::new(vec![SetItemJson::new("contact/me/country", country)])).await?;
     }
     let from = sent.some("from").filter(|from| *from == CNIL);
     let back = with_search(&context, "/companies/search");
-    let fetched = context.try_post(&Url::new("/v1/directory"), json!({ "from": from })).await;
+    let fetched = context.try_call(UpdateDirectory::new().from(from)).await;
     fetched.map_err(|error| context.refused(back.as_str(), &error))?;
     Ok(go(back.as_str()))
 }
@@ -269,7 +257,7 @@ async fn add_first(context: PageContext, wanted: Sent) -> Shown {
     let (words, name) = (wanted.exact("q"), wanted.exact("name"));
     let (company, [email, address, web]) = match wanted.one("pick").parse::<usize>().ok() {
         Some(place) => {
-            let listed: Vec<ListedJson> = context.items(&Url::new("/v1/directory").with("q", words)).await?;
+            let listed = context.call(SearchDirectory::new().q(words)).await?.items;
             listed
                 .into_iter()
                 .nth(place)
@@ -291,42 +279,39 @@ async fn add_first(context: PageContext, wanted: Sent) -> Shown {
 fn add_form(context: &PageContext, sent: &Sent, wrong: &str) -> Response {
     let (locale, known) = (&context.locale, sent.one("known"));
     let field = |name, id, kind| {
-        Field { name, label: locale.word(id), kind, complete: "off", value: sent.one(name) }.checked(name == wrong)
+        Field { name, label: locale.say(id), kind, complete: "off", value: sent.one(name) }.checked(name == wrong)
     };
     let shown = sent.some("name").unwrap_or(known);
     let (title, up) = match known {
-        "" => (locale.text("page-register-add-title", []), "/companies".to_owned()),
-        name => (locale.text("page-register-write", [("name", shown.into())]), company_path(name)),
+        "" => (locale.text("page-register-add-title"), "/companies".to_owned()),
+        name => (locale.text(msg!("page-register-write", name = shown)), company_path(name)),
     };
     let content = html! {
-        (back(&up, if known.is_empty() { locale.word("page-place-companies") } else { bdi(shown) }))
+        (back(&up, if known.is_empty() { locale.say("page-place-companies") } else { bdi(shown) }))
         form.stack method="post" action=(context.to("/companies/add")) {
             div.part {
                 div.top { h1 { (title) } }
                 @if known.is_empty() {
                     (field("name", "page-register-add-name", "text"))
                     div.field {
-                        label for="has" {
-                            (locale.word("page-register-add-has")) " "
-                            span.hint { (locale.word("page-register-add-has-how")) }
-                        }
+                        label for="has" { (locale.hinted("page-register-add-has", "page-register-add-has-how")) }
                         textarea #has name="has" { (sent.one("has")) }
                     }
                 }
             }
             fieldset.part {
-                legend { (locale.word("page-register-where")) }
-                p { (locale.word("page-register-where-how")) }
+                legend { (locale.say("page-register-where")) }
+                p { (locale.say("page-register-where-how")) }
                 (field("email", "companies-thing-email", "email"))
                 div.field {
-                    label for="address" { (locale.word("companies-thing-address")) }
+                    label for="address" { (locale.say("companies-thing-address")) }
                     textarea #address name="address" autocomplete="off" { (sent.one("address")) }
                 }
                 (field("web", "page-register-add-web", "text"))
             }
             div.actions {
-                button { (locale.word(if known.is_empty() { "page-register-add-do" } else { "page-save" })) }
-                a href=(up) { (locale.word("page-not-now")) }
+                button { (locale.say(if known.is_empty() { "page-register-add-do" } else { "page-save" })) }
+                a href=(up) { (locale.say("page-not-now")) }
             }
             input type="hidden" name="known" value=(known);
             @if !known.is_empty() { input type="hidden" name="name" value=(shown); }
@@ -341,20 +326,17 @@ async fn add(mut context: PageContext, sent: Sent) -> Shown {
     // The form for a new company did not show what may be known under that name, so it clears nothing.
     let [email, address, web] =
         ["email", "address", "web"].map(|way| Some(sent.one(way)).filter(|text| !is_new || !text.is_empty()));
-    let url = Url::new("/v1/companies");
-    let mut added = context
-        .try_post_for::<Who>(&url, json!({ "name": name, "email": email, "address": address, "web": web }))
-        .await;
+    let mut added = context.try_call(AddCompany::new(name).email(email).address(address).web(web)).await;
     let has: Vec<&str> = sent.one("has").lines().filter(|line| !line.trim().is_empty()).collect();
-    if let Some(id) = added.as_ref().ok().filter(|_| !has.is_empty()).map(|added| added.id.to_owned()) {
-        added = context.try_post_for(&url.part(&id).word("note"), json!({ "what": has })).await;
+    if let Some(id) = added.as_ref().ok().filter(|_| !has.is_empty()).map(|added| added.who.id.to_owned()) {
+        added = context.try_call(NoteCompany::new(id, has)).await;
     }
-    match added {
+    match added.map(|added| added.who) {
         Ok(added) => {
             let (name, id) = (&added.company, if is_new { "companies-added" } else { "companies-noted" });
-            Ok(context.done(&company_path(&added.handle), context.locale.say(id, [("name", name.into())])))
+            Ok(context.done(&company_path(&added.handle), context.locale.say(msg!(id, name))))
         }
-        Err(ClientError::Answered(error)) if error.code == "usage" => {
+        Err(ClientError::Answered(error)) if error.code == Code::Usage => {
             context.said = Some(late(context.reason(&error)));
             Ok(add_form(&context, &sent, error.fact("what")))
         }

@@ -8,6 +8,7 @@ mod trial;
 
 use std::time::Duration;
 
+use allod_api::{ShowStatus, StatusJson};
 use allod_core::{
     daemon::{self, InitOptions, RestoreOptions, init, restore::read_backup},
     failure::Failure,
@@ -22,13 +23,11 @@ use axum::{
 };
 use maud::{Markup, html};
 use rand_core::Rng;
-use serde::de::IgnoredAny;
 use tokio::sync::oneshot;
 use zeroize::Zeroizing;
 
 use crate::{
-    client::Url,
-    features::{backups, node::routes::StatusJson},
+    features::backups,
     messages::{Facts, Lang, Messages},
     page::{
         Field, Locale, Page, PageContext, Sent, Shown, back,
@@ -67,12 +66,12 @@ impl PageContext {
 
     fn failed(&self, failure: &Failure) -> Markup {
         let facts: Facts = failure.facts.clone().into();
-        late(Messages::of(self.locale.lang()).two_lines(failure.id, &facts).0)
+        late(Messages::of(self.locale.lang()).two_lines(msg!(failure.id, ..facts)).0)
     }
 }
 
 fn step(locale: &Locale, number: u64) -> Markup {
-    html! { p.soft { (locale.say("page-first-step", [("number", number.into())])) } }
+    html! { p.soft { (locale.say(msg!("page-first-step", number))) } }
 }
 
 async fn language(context: PageContext) -> Response {
@@ -83,14 +82,14 @@ async fn language(context: PageContext) -> Response {
         let locale = Locale::new(lang);
         html! {
             div.part lang=(lang.as_str()) {
-                p.lead { (locale.word("page-first-benefit")) }
+                p.lead { (locale.say("page-first-benefit")) }
                 ul.tight.gains {
                     @for gain in ["renews", "dearer", "letters"] {
-                        li.best { (locale.word(&format!("page-first-gain-{gain}"))) }
+                        li.best { (locale.say(format!("page-first-gain-{gain}"))) }
                     }
                 }
-                p { (locale.word("page-first-what")) }
-                div.actions { button name="lang" value=(lang.as_str()) { (locale.word("page-first-language")) } }
+                p { (locale.say("page-first-what")) }
+                div.actions { button name="lang" value=(lang.as_str()) { (locale.say("page-first-language")) } }
             }
         }
     };
@@ -103,8 +102,8 @@ async fn language(context: PageContext) -> Response {
             @for locale in [english, french] {
                 @let lang = locale.lang().as_str();
                 p lang=(lang) {
-                    (locale.word("page-first-before")) " "
-                    button.plain form="before" name="lang" value=(lang) { (locale.word("page-first-use-words")) }
+                    (locale.say("page-first-before")) " "
+                    button.plain form="before" name="lang" value=(lang) { (locale.say("page-first-use-words")) }
                 }
             }
         }
@@ -123,21 +122,21 @@ async fn who(context: PageContext) -> Response {
     }
     let locale = &context.locale;
     let content = html! {
-        (back("/first", locale.word("page-first-language-word")))
-        div.top { h1 { (locale.word("page-first-who")) } }
+        (back("/first", locale.say("page-first-language-word")))
+        div.top { h1 { (locale.say("page-first-who")) } }
         form.sides.even method="post" action=(context.to("/first/who")) {
             @for kind in ["person", "company"] {
                 div.part {
-                    p.lead { (locale.word(&format!("page-first-who-{kind}-how"))) }
+                    p.lead { (locale.say(format!("page-first-who-{kind}-how"))) }
                     div.actions {
-                        button name="kind" value=(kind) { (locale.word(&format!("page-first-who-{kind}-do"))) }
+                        button name="kind" value=(kind) { (locale.say(format!("page-first-who-{kind}-do"))) }
                     }
                 }
             }
         }
-        p.soft { (locale.word("page-first-who-final")) }
+        p.soft { (locale.say("page-first-who-final")) }
     };
-    context.step(&locale.text("page-first-who", []), &content)
+    context.step(&locale.text("page-first-who"), &content)
 }
 
 async fn answered(context: PageContext, sent: Sent) -> Response {
@@ -156,30 +155,30 @@ async fn name(context: PageContext) -> Response {
     };
     let locale = &context.locale;
     let content = html! {
-        (back("/first/who", locale.word("page-first-who")))
+        (back("/first/who", locale.say("page-first-who")))
         (context.said_first())
         form.stack method="post" action=(context.to("/first/name")) {
             div.part {
-                div.top { (step(locale, 1)) h1 { label for="name" { (locale.word("page-first-name")) } } }
+                div.top { (step(locale, 1)) h1 { label for="name" { (locale.say("page-first-name")) } } }
                 div.field {
                     input #name name="name" autocomplete=(if context.is_company() { "organization" } else { "name" })
                         required
                         aria-describedby=(if context.said.is_some() { "said where" } else { "where" })
                         autofocus[context.said.is_some()] value=(known);
-                    span.hint #where { (locale.word("page-first-name-where")) }
+                    span.hint #where { (locale.say("page-first-name-where")) }
                 }
             }
-            div.actions { button { (locale.word("page-go-on")) } }
+            (locale.submit("page-go-on"))
             @if !context.is_company() {
                 section.note {
-                    h2 { (locale.word("page-first-try-offer")) }
-                    p { (locale.word("page-first-try-how")) }
-                    p { button.second name="try" value="yes" { (locale.word("page-first-try-do")) } }
+                    h2 { (locale.say("page-first-try-offer")) }
+                    p { (locale.say("page-first-try-how")) }
+                    p { button.second name="try" value="yes" { (locale.say("page-first-try-do")) } }
                 }
             }
         }
     };
-    context.step(&locale.text("page-first-name", []), &content)
+    context.step(&locale.text("page-first-name"), &content)
 }
 
 async fn named(context: PageContext, sent: Sent) -> Response {
@@ -188,7 +187,7 @@ async fn named(context: PageContext, sent: Sent) -> Response {
     match (&mut *context.page.first().stage(), typed) {
         (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
         (Stage::Asking { .. }, None) => {
-            return context.tell("/first/name", context.locale.word("page-first-name-none"));
+            return context.tell("/first/name", context.locale.say("page-first-name-none"));
         }
         _ => {}
     }
@@ -201,32 +200,32 @@ async fn passphrase(context: PageContext) -> Response {
     }
     let locale = &context.locale;
     let content = html! {
-        (back("/first/name", locale.word("page-first-your-name")))
+        (back("/first/name", locale.say("page-first-your-name")))
         (context.said_first())
         form.stack method="post" action=(context.to("/first/passphrase")) {
             div.part {
                 div.top {
                     (step(locale, 2))
-                    h1 { (locale.word("page-first-passphrase")) }
-                    p.lead { (locale.word("page-first-passphrase-how")) }
+                    h1 { (locale.say("page-first-passphrase")) }
+                    p.lead { (locale.say("page-first-passphrase-how")) }
                 }
                 (Field::new_passphrase(locale, "page-passphrase", context.said.is_some()))
             }
             section.part {
-                h2 { (locale.word("page-restart-title")) }
-                p { (locale.word("page-restart-what")) }
+                h2 { (locale.say("page-restart-title")) }
+                p { (locale.say("page-restart-what")) }
                 (crate::screens::restart::choice(locale, false))
             }
-            div.actions { button { (locale.word("page-go-on")) } }
+            (locale.submit("page-go-on"))
         }
     };
-    context.step(&locale.text("page-first-passphrase", []), &content)
+    context.step(&locale.text("page-first-passphrase"), &content)
 }
 
 async fn chosen(context: PageContext, sent: Sent) -> Response {
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return context.tell("/first/passphrase", context.locale.word(wrong)),
+        Err(wrong) => return context.tell("/first/passphrase", context.locale.say(wrong)),
     };
     let page = context.page.clone();
     let made = tokio::task::spawn_blocking(move || make(&page, typed, sent.one("auto") == "yes")).await;
@@ -278,13 +277,13 @@ async fn words(context: PageContext) -> Response {
     let locale = &context.locale;
     let content = html! {
         div.top {
-            (step(locale, 3)) h1 { (locale.word("page-first-words")) } p.lead { (locale.word("page-first-words-why")) }
+            (step(locale, 3)) h1 { (locale.say("page-first-words")) } p.lead { (locale.say("page-first-words-why")) }
         }
         ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } }
-        section.note { h2 { (locale.word("page-first-words-once")) } p { (locale.word("page-first-words-care")) } }
-        form.actions action="/first/check" { button { (locale.word("page-first-words-done")) } }
+        (locale.note("page-first-words-once", "page-first-words-care"))
+        form.actions action="/first/check" { button { (locale.say("page-first-words-done")) } }
     };
-    context.step(&locale.text("page-first-words", []), &content)
+    context.step(&locale.text("page-first-words"), &content)
 }
 
 async fn check(context: PageContext) -> Response {
@@ -294,21 +293,21 @@ async fn check(context: PageContext) -> Response {
         Stage::Over => return go("/"),
     };
     let locale = &context.locale;
-    let [one, two, three] = asked.map(|place| (place as u64 + 1).into());
+    let [one, two, three] = asked.map(|place| place + 1);
     let content = html! {
-        (back("/first/words", locale.word("page-first-words-again")))
+        (back("/first/words", locale.say("page-first-words-again")))
         (context.said_first())
         form.stack method="post" action=(context.to("/first/check")) {
             div.part {
                 div.top {
                     (step(locale, 4))
-                    h1 { (locale.say("page-first-check", [("one", one), ("two", two), ("three", three)])) }
-                    p.lead { (locale.word("page-first-check-why")) }
+                    h1 { (locale.say(msg!("page-first-check", one, two, three))) }
+                    p.lead { (locale.say("page-first-check-why")) }
                 }
                 @for place in asked {
                     @let name = format!("w{}", place + 1);
                     div.field {
-                        label for=(name) { (locale.say("page-first-word", [("number", (place as u64 + 1).into())])) }
+                        label for=(name) { (locale.say(msg!("page-first-word", number = place + 1))) }
                         input id=(name) name=(name) autofocus[context.said.is_some() && place == asked[0]]
                             aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off"
                             autocapitalize="none" spellcheck="false";
@@ -316,14 +315,14 @@ async fn check(context: PageContext) -> Response {
                 }
             }
             section.part {
-                h2 { (locale.word("backups-first-title")) }
-                p { (locale.word("backups-first-why")) }
-                (Field::text("folder", locale.word("backups-first-which"), &folder))
+                h2 { (locale.say("backups-first-title")) }
+                p { (locale.say("backups-first-why")) }
+                (Field::text("folder", locale.say("backups-first-which"), &folder))
             }
-            div.actions { button { (locale.word("page-check")) } }
+            (locale.submit("page-check"))
         }
     };
-    context.step(&locale.text("page-words-word", []), &content)
+    context.step(&locale.text("page-words-word"), &content)
 }
 
 async fn checked(context: PageContext, sent: Sent) -> Response {
@@ -336,7 +335,7 @@ async fn checked(context: PageContext, sent: Sent) -> Response {
         right.then(|| std::mem::take(&mut *stage))
     };
     let Some(Stage::Words { home, passphrase, made, keyring, .. }) = passed else {
-        return context.tell("/first/check", context.locale.word("page-first-check-wrong"));
+        return context.tell("/first/check", context.locale.say("page-first-check-wrong"));
     };
     if let Err(failure) = home.finish() {
         return context.step("Allod", &context.failed(&failure));
@@ -349,11 +348,11 @@ async fn checked(context: PageContext, sent: Sent) -> Response {
     };
     let backups = backups::page::begin(&context, sent.some("folder")).await;
     context.say_next(html! {
-        (context.locale.word("page-first-check-right"))
+        (context.locale.say("page-first-check-right"))
         (backups)
-        @if brought == Some(true) { " " (context.locale.word("page-first-try-kept")) }
-        @if brought == Some(false) { " " (late(context.locale.word("page-first-try-not-in"))) }
-        @if failed { " " span.late { (context.locale.word("page-keyring-failed")) } }
+        @if brought == Some(true) { " " (context.locale.say("page-first-try-kept")) }
+        @if brought == Some(false) { " " (late(context.locale.say("page-first-try-not-in"))) }
+        @if failed { " " span.late { (context.locale.say("page-keyring-failed")) } }
     });
     go(match brought {
         _ if context.is_company() => "/",
@@ -372,35 +371,33 @@ async fn start(
     context.page.start_at_login().await;
     let _ = made.send(passphrase);
     let begun = std::time::Instant::now();
-    while begun.elapsed() < START_WITHIN && context.try_get::<IgnoredAny>(&Url::new("/v1/status")).await.is_err() {
+    while begun.elapsed() < START_WITHIN && context.try_call(ShowStatus::new()).await.is_err() {
         tokio::time::sleep(Duration::from_millis(100)).await;
     }
 }
 
 async fn details(context: PageContext) -> Shown {
-    let StatusJson { name, .. } = context.get(&Url::new("/v1/status")).await?;
+    let StatusJson { name, .. } = context.call(ShowStatus::new()).await?;
     let locale = &context.locale;
-    let field = |name, id, kind, complete, value| Field { name, label: locale.word(id), kind, complete, value };
+    let field = |name, id, kind, complete, value| Field { name, label: locale.say(id), kind, complete, value };
     let content = html! {
         (context.said_first())
         form.stack method="post" action=(context.to("/me")) {
             div.part {
                 div.top {
                     (step(locale, 5))
-                    h1 { (locale.word("page-first-details")) }
-                    p.lead { (locale.word("page-first-details-why")) }
+                    h1 { (locale.say("page-first-details")) }
+                    p.lead { (locale.say("page-first-details-why")) }
                 }
                 (field("name", "page-field-name", "text", "name", &name))
                 (crate::screens::today::address_fields(locale, ["", "", ""]))
                 (field("phone", "page-field-phone", "tel", "tel", ""))
                 (field("email", "page-field-email", "email", "email", ""))
             }
-            div.actions {
-                button { (locale.word("page-first-details-keep")) } a href="/" { (locale.word("page-later")) }
-            }
+            (locale.submit_or("page-first-details-keep", "/", "page-later"))
         }
     };
-    Ok(context.step(&locale.text("page-first-details", []), &content))
+    Ok(context.step(&locale.text("page-first-details"), &content))
 }
 
 async fn restore_first(context: PageContext) -> Response {
@@ -409,34 +406,34 @@ async fn restore_first(context: PageContext) -> Response {
     }
     let locale = &context.locale;
     let content = html! {
-        (back("/first", locale.word("page-first-language-word")))
+        (back("/first", locale.say("page-first-language-word")))
         (context.said_first())
         form.stack method="post" enctype="multipart/form-data" action=(context.to("/first/restore")) {
             div.part {
-                div.top { h1 { (locale.word("page-restore-title")) } p.lead { (locale.word("page-restore-lead")) } }
+                (locale.heading("page-restore-title", "page-restore-lead"))
                 div.field {
-                    label for="file" { (locale.word("page-restore-file")) }
+                    label for="file" { (locale.say("page-restore-file")) }
                     input #file type="file" name="file" required;
                 }
                 div.field {
-                    label for="words" { (locale.word("page-restore-words")) }
+                    label for="words" { (locale.say("page-restore-words")) }
                     textarea #words name="words" autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
                         required
                     {}
                 }
                 (Field::new_passphrase(locale, "page-restore-passphrase", false))
             }
-            div.actions { button { (locale.word("page-restore-do")) } }
+            (locale.submit("page-restore-do"))
         }
     };
-    context.step(&locale.text("page-restore-title", []), &content)
+    context.step(&locale.text("page-restore-title"), &content)
 }
 
 async fn restore(context: PageContext, form: Multipart) -> Response {
     let (sent, mut files) = Sent::with_files(form).await.unwrap_or_default();
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return context.tell("/first/restore", context.locale.word(wrong)),
+        Err(wrong) => return context.tell("/first/restore", context.locale.say(wrong)),
     };
     let (home, passphrase) = (context.page.home().to_owned(), Some(typed.clone()));
     let work = move || {
@@ -450,7 +447,7 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
             if let Stage::Asking { made, .. } = stage {
                 start(&context, made, Some(typed)).await;
             }
-            context.tell("/", context.locale.word("page-restored"))
+            context.tell("/", context.locale.say("page-restored"))
         }
         Ok(Err(failure)) => context.tell("/first/restore", context.failed(&failure)),
         Err(_) => go("/first/restore"),

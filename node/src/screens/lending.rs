@@ -1,18 +1,17 @@
-//! Screens on which a person lends to a company that did not ask, and the requests that she can send it.
+//! Screens on which a person lends to a company that did not ask, and sees their requests to it.
 //!
-//! The purpose is chosen first, because her terms depend on it and she must see them before she lends.
+//! The purpose is chosen first, because the terms depend on it and the user must see them before lending.
 
+use allod_api::{
+    GrantDirection, Lend, ListGrants, PeerJson, RequestState, ShowDealings, ShowLoanTerms, TermsState, Url,
+};
+use allod_protocol::step::command::{Delivery, GrantState, Mode};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
 use crate::{
-    api::json::{GrantJson, PeerJson, TermsChoiceJson},
-    client::Url,
     features::{
         domain::page::{checked, identity},
-        grants::routes::GrantedJson,
-        relationships::dealings::DealingsJson,
         rights::shown,
         terms,
     },
@@ -39,8 +38,8 @@ pub fn path(id: &str) -> String {
 /// The part of a company's screen with the person's requests to it, and links to the usual new ones.
 pub async fn requests(context: &PageContext, peer: &PeerJson) -> Result<Markup, Trouble> {
     const SHOWN: usize = 5;
-    let dealings: DealingsJson = context.get(&Url::new("/v1/peers").part(&peer.id).word("dealings")).await?;
-    let (locale, ours) = (&context.locale, dealings.requests.iter().filter(|one| one.direction == "out"));
+    let dealings = context.call(ShowDealings::new(&peer.id)).await?;
+    let (locale, ours) = (&context.locale, dealings.requests.iter().filter(|one| one.is_ours()));
     let new = |right| Url::new("/requests/new").with("who", &peer.id).with("right", right);
     Ok(html! {
         section.part #requests {
@@ -48,15 +47,15 @@ pub async fn requests(context: &PageContext, peer: &PeerJson) -> Result<Markup, 
             ul.ledger {
                 @for request in ours.take(SHOWN) {
                     li {
-                        a href=(shown::path(&request.request)) { (locale.word(&request.right.message("right"))) }
-                        p.late[request.state == "overdue"] { (bdi(&shown::standing(locale, request))) }
+                        (locale.link(shown::path(&request.request), request.right.message("right")))
+                        p.late[request.state == RequestState::Overdue] { (bdi(&shown::standing(locale, request))) }
                     }
                 }
             }
             div.actions {
-                a.button.second href=(new("access").as_str()) { (locale.word("page-lend-see")) }
-                a.button.second href=(shown::correct_path(&peer.peer, ME)) { (locale.word("page-lend-correct")) }
-                a.button.second href=(new("erase").as_str()) { (locale.word("page-lend-erase")) }
+                a.button.second href=(new("access").as_str()) { (locale.say("page-lend-see")) }
+                a.button.second href=(shown::correct_path(&peer.peer, ME)) { (locale.say("page-lend-correct")) }
+                a.button.second href=(new("erase").as_str()) { (locale.say("page-lend-erase")) }
             }
         }
     })
@@ -79,21 +78,20 @@ async fn choose(context: PageContext, id: String, wanted: Sent) -> Shown {
                     @for one in PURPOSES {
                         (Choice::new("radio", "purpose", one, one)
                             .required(true)
-                            .label(html! { (locale.word(&format!("purpose-{one}"))) }))
+                            .label(locale.say(format!("purpose-{one}"))))
                     }
                 }
             }
-            div.actions { button { (locale.word("page-go-on")) } }
+            (locale.submit("page-go-on"))
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-lend-link", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-lend-link"), &content))
 }
 
 /// The person's own details that the company does not have for this purpose, and those that it has.
 async fn offered(context: &PageContext, peer: &PeerJson, purpose: &str) -> Result<(Vec<Thing>, Vec<Thing>), Trouble> {
-    let url = Url::new("/v1/grants").with("direction", "given").with("peer", &peer.id);
-    let mut loans: Vec<GrantJson> = context.all(&url, usize::MAX).await?;
-    loans.retain(|loan| loan.state == "active" && loan.mode == "follow" && loan.purpose == purpose);
+    let mut loans = context.all(ListGrants::new().direction(GrantDirection::Given).peer(&peer.id)).await?;
+    loans.retain(|loan| loan.state == GrantState::Active && loan.mode == Mode::Follow && loan.purpose == purpose);
     let details = own_details(context).await?;
     let (lent, new): (Vec<_>, Vec<_>) =
         details.iter().partition(|field| loans.iter().any(|loan| loan.selectors.contains(&field.path)));
@@ -104,46 +102,43 @@ async fn offered(context: &PageContext, peer: &PeerJson, purpose: &str) -> Resul
 async fn form(context: &PageContext, peer: &PeerJson, sent: &Sent, ticked: &[&str]) -> Shown {
     let (locale, name, wanted) = (&context.locale, &peer.peer, sent.one("purpose"));
     let (things, lent) = offered(context, peer, wanted).await?;
-    let url = Url::new("/v1/peers").part(&peer.id).word("terms").with("purpose", wanted);
-    let under: TermsChoiceJson = context.get(&url).await?;
+    let under = context.call(ShowLoanTerms::new(&peer.id, wanted)).await?;
     let content = html! {
-        (back(&path(&peer.id), locale.word("page-lend-other-purpose")))
+        (back(&path(&peer.id), locale.say("page-lend-other-purpose")))
         div.top {
             h1 { (locale.about("page-lend-title", name)) }
-            p.lead { (locale.say("page-lend-purpose", [("purpose", purpose(locale, wanted).into())])) }
+            p.lead { (locale.say(msg!("page-lend-purpose", purpose = purpose(locale, wanted)))) }
             p.soft { (identity(locale, peer)) }
             @if !lent.is_empty() {
-                p { (locale.say("page-lend-has", [("things", mention_own(locale, &selectors_of(&lent)).into())])) }
+                p { (locale.say(msg!("page-lend-has", things = mention_own(locale, &selectors_of(&lent))))) }
             }
         }
         @if things.is_empty() {
-            p { a href=(record_path(ME)) { (locale.word("page-lend-nothing")) } }
+            p { (locale.link(record_path(ME), "page-lend-nothing")) }
         } @else {
             form.stack method="post" action=(context.to(&path(&peer.id))) {
                 input type="hidden" name="purpose" value=(wanted);
                 fieldset.part {
                     legend { (locale.about("page-ask-exactly", name)) }
-                    p { (locale.word("page-lend-tick")) }
+                    p { (locale.say("page-lend-tick")) }
                     div.asked {
                         @for (place, thing) in things.iter().enumerate() { (item(locale, place, thing, ticked)) }
                     }
                 }
                 (until(locale, name, sent))
                 (terms::page::going_with(locale, &under, name))
-                @if let Some(proposal) = under.proposal.as_ref().filter(|_| under.state == "countered") {
+                @if let Some(proposal) = under.proposal.as_ref().filter(|_| under.state == TermsState::Countered) {
                     p { a href=(terms::page::path(proposal)) { (locale.about("terms-page-answer-do", name)) } }
                 }
-                section.note {
-                    h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-ask-may-remember", name)) }
-                }
+                (locale.note("page-ask-cannot-undo", msg!("page-ask-may-remember", peer = name)))
                 div.actions {
-                    button.counts { (locale.word("page-ask-lend")) }
-                    a href=(company_path(name)) { (locale.word("page-not-now")) }
+                    button.counts { (locale.say("page-ask-lend")) }
+                    (locale.link(company_path(name), "page-not-now"))
                 }
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-lend-link", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-lend-link"), &content))
 }
 
 fn item(locale: &Locale, place: usize, thing: &Thing, ticked: &[&str]) -> Markup {
@@ -155,7 +150,7 @@ fn item(locale: &Locale, place: usize, thing: &Thing, ticked: &[&str]) -> Markup
                 span.what { (bdi(&thing.label)) } " "
                 span.value { (marked(bdi(&shortened(&thing.value)))) } " "
                 span.stays {
-                    (locale.word("page-ask-stays")) @if thing.is_delicate() { " " (locale.word("page-ask-delicate")) }
+                    (locale.say("page-ask-stays")) @if thing.is_delicate() { " " (locale.say("page-ask-delicate")) }
                 }
             }
         }
@@ -168,7 +163,7 @@ fn until(locale: &Locale, name: &str, sent: &Sent) -> Markup {
     let chosen = sent.some("until").unwrap_or(&first);
     html! {
         fieldset.part {
-            legend { (locale.word("page-ask-until")) }
+            legend { (locale.say("page-ask-until")) }
             div.choices {
                 @for (place, day) in days.into_iter().enumerate() {
                     @let value = day.to_string();
@@ -178,19 +173,19 @@ fn until(locale: &Locale, name: &str, sent: &Sent) -> Markup {
                 }
                 (Choice::new("radio", "until", "never", "never")
                     .checked(chosen == "never")
-                    .label(html! { b { (locale.word("page-ask-until-taken")) } }))
+                    .label(html! { b { (locale.say("page-ask-until-taken")) } }))
                 div.choice {
                     input #other type="radio" name="until" value="day" checked[chosen == "day"];
                     div.field {
-                        label for="other" { b { (locale.word("page-ask-until-other")) } }
+                        label for="other" { b { (locale.say("page-ask-until-other")) } }
                         input type="date" name="day" min=(locale.day_ahead(0).to_string()) value=(sent.one("day"))
-                            aria-label=(locale.text("page-ask-until-which", []));
+                            aria-label=(locale.text("page-ask-until-which"));
                     }
                 }
             }
             (Choice::new("checkbox", "follow", "follow", "yes")
                 .checked(sent.some("until").is_none() || sent.some("follow").is_some())
-                .titled(locale.word("page-ask-follow"), locale.about("page-ask-follow-how", name)))
+                .titled(locale.say("page-ask-follow"), locale.about("page-ask-follow-how", name)))
         }
     }
 }
@@ -202,22 +197,19 @@ async fn lend(mut context: PageContext, id: String, sent: Sent) -> Shown {
     let day = sent.some("day").unwrap_or(sent.one("until"));
     let until = context.locale.end_of_day(day).filter(|_| day != "never");
     let why = if selectors.is_empty() {
-        late(context.locale.word("page-lend-nothing-ticked"))
+        late(context.locale.say("page-lend-nothing-ticked"))
     } else if until.is_none() && day != "never" {
-        late(context.locale.word("page-ask-no-day"))
+        late(context.locale.say("page-ask-no-day"))
     } else {
-        let mode = if sent.some("follow").is_some() { "follow" } else { "once" };
-        let loan = json!({
-            "peer": peer.id, "selectors": selectors, "purpose": sent.one("purpose"), "until": until, "mode": mode,
-            "terms": sent.some("terms"),
-        });
-        match context.try_post_for::<GrantedJson>(&Url::new("/v1/grants"), loan).await {
+        let mode = if sent.some("follow").is_some() { Mode::Follow } else { Mode::Once };
+        let loan = Lend::new(&peer.id, selectors, sent.one("purpose")).until(until).mode(mode.as_str());
+        match context.try_call(loan.terms(sent.some("terms"))).await {
             Err(error) => late(context.refusal(&error)?),
             Ok(lent) => {
-                let has_it = lent.told.iter().all(|told| told.state == "delivered");
+                let has_it = lent.told.iter().all(|told| told.state == Delivery::Delivered);
                 let things = mention_own(&context.locale, &texts(&lent.selectors));
-                let parts = [("peer", (&peer.peer).into()), ("things", things.into())];
-                let said = context.locale.say(if has_it { "page-lend-done" } else { "page-lend-queued" }, parts);
+                let id = if has_it { "page-lend-done" } else { "page-lend-queued" };
+                let said = context.locale.say(msg!(id, peer = &peer.peer, things));
                 return Ok(context.done(&company_path(&peer.peer), said));
             }
         }

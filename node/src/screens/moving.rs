@@ -1,12 +1,12 @@
 //! Screens that change the person's address, and show which companies have received it.
 
+use allod_api::{FieldJson, ReadFields};
 use axum::Router;
 use maud::{Markup, html};
 
 use super::{editing::write, today::address_fields};
 use crate::{
-    api::json::{FieldJson, Text},
-    client::Url,
+    api::json::Text,
     features::rights::{letters::page::moving as letters, shown::correct_path},
     page::{
         Holding, Lent, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company, covers, get, get_post, go,
@@ -29,7 +29,7 @@ fn paths() -> [String; 3] {
 
 /// The fields that a move changes: the person's own, and those of `address/home` while that is the same address.
 async fn moved(context: &PageContext, mine: &[FieldJson]) -> Result<Vec<String>, Trouble> {
-    let home = context.items_if_any(&Url::new("/v1/fields").with("path", "address/home")).await?;
+    let home = context.items_if_any(ReadFields::new(["address/home"])).await?;
     let name = |field: &FieldJson| things::parts(&field.path).2.to_owned();
     let lines = home.iter().filter(|line| FIELDS.contains(&name(line).as_str()));
     let is_same = lines.clone().all(|line| mine.iter().any(|own| name(own) == name(line) && own.value == line.value));
@@ -57,12 +57,7 @@ fn keep_the_old(context: &PageContext, lent: &Lent, paths: &[String], following:
     let left: Vec<Markup> = holders(lent, paths).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
     html! {
         @if !left.is_empty() {
-            p {
-                (context.locale.say(
-                    "page-move-old",
-                    [("peers", context.locale.some_of(&left).into()), ("count", left.len().into())],
-                ))
-            }
+            p { (context.locale.say(msg!("page-move-old", peers = context.locale.some_of(&left), count = left.len()))) }
         }
     }
 }
@@ -79,18 +74,18 @@ async fn form(context: &PageContext, sent: &Sent) -> Shown {
     let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
     let by_letter = letters::choices(context, &following, country(&mine), sent).await?;
     let content = html! {
-        (back("/", locale.word("page-place-today")))
+        (back("/", locale.say("page-place-today")))
         div.top {
-            h1 { (locale.word("page-move-title")) }
+            h1 { (locale.say("page-move-title")) }
             p.lead hidden[now.is_empty()] {
-                (locale.word("page-move-now")) " "
+                (locale.say("page-move-now")) " "
                 @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } }
             }
         }
         form.stack method="post" action=(context.to("/move")) {
             div.part { (address_fields(locale, FIELDS.map(|name| sent.one(name)))) (letters::day(context, sent)) }
             section.part hidden[self::holders(&lent, &paths).is_empty()] {
-                h2 { (locale.say("page-move-who", [("count", holders.len().into())])) }
+                h2 { (locale.say(msg!("page-move-who", count = holders.len()))) }
                 ul.ledger {
                     @for holding in context.paged(&holders) {
                         li {
@@ -106,14 +101,14 @@ async fn form(context: &PageContext, sent: &Sent) -> Shown {
                     } else {
                         "/companies".to_owned()
                     };
-                    p { (locale.word("page-move-not-know")) " " a href=(path) { (locale.word("page-move-take-back")) } }
+                    p { (locale.say("page-move-not-know")) " " a href=(path) { (locale.say("page-move-take-back")) } }
                 }
             }
             (by_letter)
-            div.actions { button { (locale.word("page-move-do")) } a href="/" { (locale.word("page-not-now")) } }
+            (locale.submit_or("page-move-do", "/", "page-not-now"))
         }
     };
-    Ok(context.question(Tab::Today, &locale.text("page-move-title", []), &content))
+    Ok(context.question(Tab::Today, &locale.text("page-move-title"), &content))
 }
 
 async fn change(mut context: PageContext, sent: Sent) -> Shown {
@@ -122,11 +117,11 @@ async fn change(mut context: PageContext, sent: Sent) -> Shown {
         paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))).collect();
     // Half an address would send somebody's parcel to a street in another city.
     if fields.iter().any(|(_, value)| value.is_empty()) {
-        context.said = Some(context.locale.word("page-move-whole"));
+        context.said = Some(context.locale.say("page-move-whole"));
         return form(&context, &sent).await;
     }
     if letters::lacks_day(&context, &sent).await? {
-        context.said = Some(context.locale.word("letter-move-which-day"));
+        context.said = Some(context.locale.say("letter-move-which-day"));
         return form(&context, &sent).await;
     }
     write(&context, &fields, "/move/sent").await?;
@@ -145,7 +140,7 @@ async fn sent(context: PageContext) -> Shown {
     let view = |name: &str| peers.iter().find(|peer| peer.peer == name);
     let has_it = |name: &str| view(name).is_some_and(|peer| peer.due == 0 && peer.queued == 0);
     let old = keep_the_old(&context, &lent, &paths, &holders);
-    let changed = mine.iter().filter(|field| paths.contains(&field.path)).map(|field| field.at.as_str());
+    let changed = mine.iter().filter(|field| paths.contains(&field.path)).map(|field| field.at);
     let (by_letter, unaddressed) = letters::rows(&context, changed.max().unwrap_or_default()).await?;
 
     // No event reports that a company has received a value.
@@ -154,16 +149,12 @@ async fn sent(context: PageContext) -> Shown {
     let content = html! {
         div.top {
             @if holders.is_empty() && !by_letter.is_empty() {
-                h1 { (locale.say("letter-move-title", [("count", by_letter.len().into())])) }
+                h1 { (locale.say(msg!("letter-move-title", count = by_letter.len()))) }
             } @else if holders.is_empty() && !unaddressed.is_empty() {
-                h1 { (locale.word("letter-move-saved")) }
+                h1 { (locale.say("letter-move-saved")) }
             } @else {
-                h1 {
-                    (locale.say(
-                        if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" },
-                        [("have", have.into()), ("count", holders.len().into())],
-                    ))
-                }
+                @let id = if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" };
+                h1 { (locale.say(msg!(id, have, count = holders.len()))) }
             }
             p.lead {
                 @if holders.is_empty() {
@@ -180,9 +171,9 @@ async fn sent(context: PageContext) -> Shown {
                         h2.name { (company(&holding.peer)) }
                         p.end {
                             @if has_it(&holding.peer) {
-                                span.best { (locale.word("page-moved-has")) }
+                                span.best { (locale.say("page-moved-has")) }
                             } @else {
-                                (locale.word("page-moved-waits"))
+                                (locale.say("page-moved-waits"))
                             }
                         }
                     }
@@ -191,7 +182,7 @@ async fn sent(context: PageContext) -> Shown {
                             .and_then(|peer| time(&peer.last_seen))
                             .map(|at| locale.since(at))
                             .unwrap_or_default();
-                        p { (locale.say("page-moved-away", [("since", since.into())])) }
+                        p { (locale.say(msg!("page-moved-away", since))) }
                     }
                 }
             }
@@ -204,9 +195,9 @@ async fn sent(context: PageContext) -> Shown {
         }
         (letters::public_bodies(&context, country(&mine)))
         div.actions {
-            a.button href="/" { (locale.word("page-back-today")) }
-            @if have < names.len() { a href="/move/sent" { (locale.word("page-look-again")) } }
+            a.button href="/" { (locale.say("page-back-today")) }
+            @if have < names.len() { (locale.link("/move/sent", "page-look-again")) }
         }
     };
-    Ok(context.question(Tab::Today, &locale.text("page-move-title", []), &content))
+    Ok(context.question(Tab::Today, &locale.text("page-move-title"), &content))
 }

@@ -9,18 +9,21 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_api::{
+    AskDetailJson, AskWay, GrantDirection, ListDownloads, ListGrants, ShowAsk, ShowStatus, Url, VaultState,
+};
 use allod_core::daemon::event_buffer::EventJson;
 use allod_formats::time_text;
 use allod_platform::desktop::{self, notification::Notification};
+use allod_protocol::step::command::{AskState, GrantState};
 use futures::future::join_all;
 use maud::Markup;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 
 use super::news::sources;
 use crate::{
-    api::json::{AskJson, GrantJson, Text},
-    client::{ClientError, Url},
-    features::node::routes::StatusJson,
+    api::json::Text,
+    client::ClientError,
     page::{Item, Locale, NEAR, Page, Rank, Reader, company_path, time},
 };
 
@@ -43,7 +46,7 @@ static OPEN: Semaphore = Semaphore::const_new(32);
 impl Page {
     fn notify(&self, title: String, line: String, screen: String) {
         let Ok(seat) = OPEN.try_acquire() else { return };
-        let (page, runtime, action) = (self.clone(), Handle::current(), Locale::new(self.lang()).text("page-open", []));
+        let (page, runtime, action) = (self.clone(), Handle::current(), Locale::new(self.lang()).text("page-open"));
         // Not a task of the runtime, which would wait for it when the node stops.
         let _ = std::thread::Builder::new().name("notification".to_owned()).spawn(move || {
             let shown = (0..TRIES).find_map(|tried| {
@@ -65,10 +68,13 @@ impl Page {
     /// dropped. `unattended` means that nobody is about to see the page.
     pub async fn speak_up(self, unattended: bool) {
         let start = async {
-            let status = self.client().fetch::<StatusJson>(&Url::new("/v1/status").with("brief", "true")).await;
-            if status.is_ok_and(|status| status.vault == "sealed") && !self.open_by_keyring().await && unattended {
+            let status = self.client().call(ShowStatus::new().brief(true)).await;
+            if status.is_ok_and(|status| status.vault == VaultState::Sealed)
+                && !self.open_by_keyring().await
+                && unattended
+            {
                 let locale = self.locale();
-                let [title, line] = ["page-locked-title", "page-notice-locked"].map(|id| locale.text(id, []));
+                let [title, line] = ["page-locked-title", "page-notice-locked"].map(|id| locale.text(id));
                 self.notify(title, line, "/".to_owned());
             }
             self.tell_of_news().await;
@@ -126,7 +132,7 @@ impl Page {
                 if event.event == "right_requested" && self.is_company() && !told.contains_key(&ANY_REQUEST) {
                     told.insert(ANY_REQUEST, Instant::now());
                     let ids = ["customers-request-new", "customers-request-new-how"];
-                    let [title, line] = ids.map(|id| self.locale().text(id, []));
+                    let [title, line] = ids.map(|id| self.locale().text(id));
                     self.notify(title, line, "/".to_owned());
                 }
                 // Anybody can scan a company's code, so its customers share one quiet time.
@@ -135,17 +141,16 @@ impl Page {
                     continue;
                 }
                 let id = event.ask.as_text();
-                let ask = self.client().fetch::<AskJson>(&Url::new("/v1/asks").part(id)).await;
-                if let Ok(ask) = ask
-                    && ask.state == "open"
-                    && ask.direction == "in"
+                let ask = self.client().call(ShowAsk::new(id)).await;
+                if let Ok(AskDetailJson { ask, .. }) = ask
+                    && ask.state == AskState::Open
+                    && ask.direction == AskWay::In
                 {
                     told.insert(peer, Instant::now());
                     let locale = Locale::new(self.lang());
                     let count = crate::features::asks::page::things(&locale, &ask, &[]).len();
-                    let title =
-                        locale.text("page-company-asks", [("peer", (&ask.peer).into()), ("count", count.into())]);
-                    self.notify(title, locale.text("page-notice-asks", []), format!("/asks/{id}"));
+                    let title = locale.text(msg!("page-company-asks", peer = &ask.peer, count));
+                    self.notify(title, locale.text("page-notice-asks"), format!("/asks/{id}"));
                 }
             }
             sleep(PAUSE).await;
@@ -158,15 +163,15 @@ async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
     let (locale, now) = (&reader.locale, time_text::now());
     if locale.for_company {
         // This finds out whether the node is locked, without reading all grants.
-        return reader.get::<serde::de::IgnoredAny>(&Url::new("/v1/downloads")).await.map(|_| None);
+        return reader.call(ListDownloads::new()).await.map(|_| None);
     }
-    let grants: Vec<GrantJson> = reader.all(&Url::new("/v1/grants").with("direction", "given")).await?;
-    let active = grants.iter().filter(|grant| grant.state == "active");
+    let grants = reader.all(ListGrants::new().direction(GrantDirection::Given)).await?;
+    let active = grants.iter().filter(|grant| grant.state == GrantState::Active);
     let ends = active.filter_map(|grant| Some((time(&grant.until)?, &grant.peer)));
     Ok(ends.filter(|(end, _)| (now..now.after(NEAR)).contains(end)).min().map(|(end, peer)| {
-        let title = locale.text("page-notice-ends", [("peer", peer.into()), ("day", locale.date(end).into())]);
+        let title = locale.text(msg!("page-notice-ends", peer, day = end));
         Item::new(Rank::Ends, Markup::default(), company_path(peer), Markup::default())
-            .notice(title, locale.text("page-notice-ends-then", []))
+            .notice(title, locale.text("page-notice-ends-then"))
     }))
 }
 

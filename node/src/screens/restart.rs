@@ -1,12 +1,12 @@
 //! The setting that lets the keyring unlock Allod after a restart. Without it, Allod stays locked.
 
+use allod_api::{Secret, Unlock};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 use zeroize::Zeroizing;
 
 use crate::{
-    client::{ClientError, Url},
+    client::ClientError,
     page::{Choice, Field, Locale, Page, PageContext, Sent, Shown, post},
 };
 
@@ -16,8 +16,8 @@ pub fn routes() -> Router<Page> {
 
 /// Renders the checkbox with its explanation.
 pub fn choice(locale: &Locale, ticked: bool) -> Markup {
-    let hint = html! { (locale.word("page-keyring-means")) " " (locale.word("agent-keyring-means")) };
-    Choice::new("checkbox", "auto", "auto", "yes").checked(ticked).titled(locale.word("page-keyring"), hint)
+    let hint = html! { (locale.say("page-keyring-means")) " " (locale.say("agent-keyring-means")) };
+    Choice::new("checkbox", "auto", "auto", "yes").checked(ticked).titled(locale.say("page-keyring"), hint)
 }
 
 /// Renders its entry in Settings.
@@ -25,22 +25,14 @@ pub fn setting(context: &PageContext) -> Markup {
     let (locale, chosen) = (&context.locale, context.page.uses_keyring());
     html! {
         li {
-            h3 { (locale.word("page-restart-title")) }
-            p { (locale.word(if chosen { "page-keyring-opens" } else { "page-restart-what" })) }
+            h3 { (locale.say("page-restart-title")) }
+            p { (locale.say(if chosen { "page-keyring-opens" } else { "page-restart-what" })) }
             details {
-                summary { (locale.word("page-change-it")) }
+                summary { (locale.say("page-change-it")) }
                 form.opened method="post" action=(context.to("/settings/restart")) {
                     (choice(locale, chosen))
-                    @if !chosen {
-                        (Field {
-                            name: "pass",
-                            label: locale.word("page-passphrase"),
-                            kind: "password",
-                            complete: "current-password",
-                            value: "",
-                        })
-                    }
-                    div.actions { button { (locale.word("page-save")) } }
+                    @if !chosen { (Field::passphrase("pass", locale.say("page-passphrase"))) }
+                    (locale.submit("page-save"))
                 }
             }
         }
@@ -52,12 +44,12 @@ async fn change(context: PageContext, sent: Sent) -> Shown {
     let wrong = if wanted == page.uses_keyring() {
         None
     } else if wanted {
-        match context.try_post(&Url::new("/v1/unlock"), json!({ "passphrase": pass })).await {
-            Ok(()) if page.set_keyring(Some(Zeroizing::new(pass.to_owned()))).await => {
+        match context.try_call(Unlock::new().passphrase(Secret::new(pass))).await {
+            Ok(_) if page.set_keyring(Some(Zeroizing::new(pass.to_owned()))).await => {
                 page.start_at_login().await;
                 None
             }
-            Ok(()) => Some("page-keyring-failed"),
+            Ok(_) => Some("page-keyring-failed"),
             Err(ClientError::Answered(_)) => Some("page-locked-wrong"),
             Err(error) => return Err(context.trouble(&error)),
         }
@@ -67,7 +59,7 @@ async fn change(context: PageContext, sent: Sent) -> Shown {
     Ok(context.tell(
         "/settings",
         html! {
-            span.late[wrong.is_some()].best[wrong.is_none()] { (context.locale.word(wrong.unwrap_or("page-saved"))) }
+            span.late[wrong.is_some()].best[wrong.is_none()] { (context.locale.say(wrong.unwrap_or("page-saved"))) }
         },
     ))
 }

@@ -1,9 +1,14 @@
 //! The Settings screens (status, passphrase, language, backup and export) and the unlock screen.
 
+use allod_api::{
+    ChangePassphrase, CheckJson, DownloadBackup, ExportPageJson, ExportRecords, Lock, NodeReach, RunDoctor, Secret,
+    ShowBackups, ShowStatus, Unlock, Url, VaultState, ZIP_FORMAT,
+};
 use allod_formats::{
     export::{Document, ExportFormat},
     time_text,
 };
+use allod_protocol::model::refusal::Code;
 use axum::{
     Router,
     body::Body,
@@ -17,15 +22,15 @@ use serde::Deserialize;
 use serde_json::json;
 
 use crate::{
-    client::{ClientError, Url},
+    client::ClientError,
     features::{
-        backups::{self, routes::BackupsJson},
-        files::archive::{Archive, Piece, ZIP},
-        node::routes::{CheckJson, DoctorJson, StatusJson},
-        records::routes::ExportPageJson,
+        backups,
+        files::archive::{Archive, Piece},
     },
     messages::{Facts, Lang},
-    page::{Field, Page, PageContext, Sent, Shown, Tab, auth::Sleeper, back, document::bare, get, go, late, post},
+    page::{
+        Field, Page, PageContext, Sent, Shown, Tab, auth::Sleeper, back, document::bare, get, go, late, post, time,
+    },
 };
 
 pub fn routes() -> Router<Page> {
@@ -42,123 +47,120 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn settings(context: PageContext) -> Shown {
-    let brief = context.is_company().then_some("true");
-    let status: StatusJson = context.get(&Url::new("/v1/status").with_some("brief", brief)).await?;
+    let status = context.call(ShowStatus::new().brief(context.is_company())).await?;
     let locale = &context.locale;
-    let backups: BackupsJson = context.get(&Url::new("/v1/backups")).await?;
-    let copied = backups.last.clone().or_else(|| context.page.place().copied.clone());
-    let copied = copied.and_then(|at| time_text::parse_rfc3339(&at));
+    let backups = context.call(ShowBackups::new()).await?;
+    let copied = time(&backups.last).or_else(|| time(&context.page.place().copied));
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
-    let is_old = days.is_none_or(|days| days >= crate::features::backups::routes::RECENT_DAYS.into());
+    let is_old = days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
     let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
-    let is_out_of_reach = context.is_company() && status.reach == "none";
+    let is_out_of_reach = context.is_company() && status.reach == NodeReach::None;
     let (online, paired) = status.peers.map_or((0, 0), |peers| (peers.online, peers.paired));
     let problem = status
         .last_problem
         // A problem with a peer is shown under Companies instead.
         .filter(|problem| problem.peer.is_none())
-        .and_then(|problem| locale.terminal(&problem.id, &Facts::none()));
+        .and_then(|problem| locale.terminal(&problem.id));
     let content = html! {
         div.top {
             h1 {
                 @if problem.is_some() {
-                    (locale.say("page-checked-title", [("count", 1_u64.into())]))
+                    (locale.say(msg!("page-checked-title", count = 1_u64)))
                 } @else if is_out_of_reach {
-                    (locale.word("page-settings-out-of-reach"))
+                    (locale.say("page-settings-out-of-reach"))
                 } @else {
-                    (locale.word(if is_old { "page-settings-copy-first" } else { "page-settings-well" }))
+                    (locale.say(if is_old { "page-settings-copy-first" } else { "page-settings-well" }))
                 }
             }
-            @if is_out_of_reach { p.lead { (locale.word("page-markets-needed-shop")) } }
+            @if is_out_of_reach { p.lead { (locale.say("page-markets-needed-shop")) } }
             @if is_old {
                 p.lead {
                     @match days {
-                        Some(days) => (locale.say("page-copy-days", [("count", days.into())])),
-                        None => (locale.word("page-copy-never")),
+                        Some(days) => (locale.say(msg!("page-copy-days", count = days))),
+                        None => (locale.say("page-copy-never")),
                     }
                 }
                 form.actions method="post" action=(context.to("/settings/copy")) data-download {
-                    button { (locale.word("page-copy-do")) }
+                    button { (locale.say("page-copy-do")) }
                 }
             }
         }
         section.part {
-            h2 { (locale.word("page-settings-doing")) }
+            h2 { (locale.say("page-settings-doing")) }
             ul.ledger {
                 li {
                     div.row {
-                        span { (locale.word("page-settings-runs")) } span.end { span.best { (locale.since(began)) } }
+                        span { (locale.say("page-settings-runs")) } span.end { span.best { (locale.since(began)) } }
                     }
                 }
                 li {
                     div.row {
-                        span { (locale.word("page-settings-companies")) }
+                        span { (locale.say("page-settings-companies")) }
                         span.end {
                             @if context.is_company() {
                                 @match (is_out_of_reach, status.reachable) {
-                                    (false, _) => (locale.word("page-yes")),
-                                    (true, true) => (locale.word("page-settings-nearby-only")),
-                                    (true, false) => (locale.word("page-no")),
+                                    (false, _) => (locale.say("page-yes")),
+                                    (true, true) => (locale.say("page-settings-nearby-only")),
+                                    (true, false) => (locale.say("page-no")),
                                 }
                             } @else {
-                                @let counts = [("online", online.into()), ("count", paired.into())];
-                                (locale.say("page-settings-online", counts))
+                                (locale.say(msg!("page-settings-online", online, count = paired)))
                             }
                         }
                     }
                 }
                 li {
                     div.row {
-                        span { (locale.word("page-settings-copied")) }
+                        span { (locale.say("page-settings-copied")) }
                         span.end.late[is_old] {
-                            @match copied { Some(at) => (locale.moment(at)), None => (locale.word("page-never")) }
+                            @match copied { Some(at) => (locale.moment(at)), None => (locale.say("page-never")) }
                         }
                     }
                 }
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
             }
-            p { a href="/settings/check" { (locale.word("page-settings-check")) } }
+            p { (locale.link("/settings/check", "page-settings-check")) }
         }
         @if context.is_company() {
             section.part {
-                h2 { (locale.word("page-settings-firm")) }
+                h2 { (locale.say("page-settings-firm")) }
                 ul.ledger {
                     @for name in ["terms", "domain", "leak"] {
                         li {
-                            h3 { a href={ "/shop/" (name) } { (locale.word(&format!("page-settings-firm-{name}"))) } }
-                            p { (locale.word(&format!("page-settings-firm-{name}-how"))) }
+                            h3 { a href={ "/shop/" (name) } { (locale.say(format!("page-settings-firm-{name}"))) } }
+                            p { (locale.say(format!("page-settings-firm-{name}-how"))) }
                         }
                     }
                 }
             }
         }
         (crate::features::agents::page::setting(locale))
-        (crate::features::markets::page::setting(locale, &status.reach))
+        (crate::features::markets::page::setting(locale, status.reach.as_str()))
         section.part {
-            h2 { (locale.word("page-settings-in")) }
+            h2 { (locale.say("page-settings-in")) }
             ul.ledger {
                 @if !context.page.is_of_shard() {
                     li {
-                        h3 { (locale.word("page-passphrase")) } p { (locale.word("page-passphrase-what")) }
-                        details { summary { (locale.word("page-change-it")) } (passphrase_form(&context)) }
+                        h3 { (locale.say("page-passphrase")) } p { (locale.say("page-passphrase-what")) }
+                        details { summary { (locale.say("page-change-it")) } (passphrase_form(&context)) }
                     }
                 }
                 li {
-                    h3 { (locale.word("page-words-word")) } p { (locale.word("page-words-what")) }
+                    h3 { (locale.say("page-words-word")) } p { (locale.say("page-words-what")) }
                     details {
-                        summary { (locale.word("page-words-check")) }
+                        summary { (locale.say("page-words-check")) }
                         form.opened method="post" action=(context.to("/settings/words")) {
-                            (words_field(&context, "", false)) div.actions { button { (locale.word("page-check")) } }
+                            (words_field(&context, "", false)) (locale.submit("page-check"))
                         }
                     }
                 }
                 @if context.is_protected() { (super::restart::setting(&context)) }
                 @if !context.page.is_of_shard() {
                     li {
-                        h3 { (locale.word("page-lock")) }
-                        p { (locale.word("page-lock-what")) }
+                        h3 { (locale.say("page-lock")) }
+                        p { (locale.say("page-lock-what")) }
                         form method="post" action=(context.to("/lock")) {
-                            button.second { (locale.word("page-lock-now")) }
+                            button.second { (locale.say("page-lock-now")) }
                         }
                     }
                 }
@@ -166,7 +168,7 @@ async fn settings(context: PageContext) -> Shown {
         }
         form.part method="post" action=(context.to("/settings/language")) {
             fieldset {
-                legend { (locale.word("page-first-language-word")) }
+                legend { (locale.say("page-first-language-word")) }
                 div.choices {
                     @for (lang, name) in [(Lang::English, "English"), (Lang::French, "Français")] {
                         div.choice {
@@ -177,22 +179,22 @@ async fn settings(context: PageContext) -> Shown {
                     }
                 }
             }
-            div.actions { button.second { (locale.word("page-language-use")) } }
+            div.actions { button.second { (locale.say("page-language-use")) } }
         }
         section.part #copies {
-            h2 { (locale.word("page-copy-title")) }
-            p { (locale.word("page-copy-what")) }
+            h2 { (locale.say("page-copy-title")) }
+            p { (locale.say("page-copy-what")) }
             (context.one_shard_note("page-shards-copy"))
             form method="post" action=(context.to("/settings/copy")) data-download {
-                button.plain { (locale.word("page-copy-do")) }
+                button.plain { (locale.say("page-copy-do")) }
             }
             (backups::page::setting(&context, &backups))
         }
         section.part {
-            h2 { (locale.word("page-leaving")) }
-            p { (locale.word("page-leaving-what")) }
+            h2 { (locale.say("page-leaving")) }
+            p { (locale.say("page-leaving-what")) }
             (context.one_shard_note("page-shards-copy"))
-            p { a href={ "/settings/everything?format=" (ZIP) } { (locale.word("page-leaving-do")) } }
+            p { a href={ "/settings/everything?format=" (ZIP_FORMAT) } { (locale.say("page-leaving-do")) } }
             @for (wanted, id) in [
                 ("json", "page-files-export"),
                 ("vcard", "page-export-contacts"),
@@ -200,34 +202,28 @@ async fn settings(context: PageContext) -> Shown {
                 ("csv&kind=transaction", "page-export-payments"),
                 ("csv&kind=consumption", "page-export-energy"),
             ].into_iter().take(if context.is_company() { 2 } else { usize::MAX }) {
-                p { a href={ "/settings/everything?format=" (wanted) } { (locale.word(id)) } }
+                p { a href={ "/settings/everything?format=" (wanted) } { (locale.say(id)) } }
             }
         }
     };
-    Ok(context.screen(Tab::Settings, &locale.text("page-place-settings", []), &content))
+    Ok(context.screen(Tab::Settings, &locale.text("page-place-settings"), &content))
 }
 
 fn passphrase_form(context: &PageContext) -> Markup {
     html! {
         form.opened method="post" action=(context.to("/settings/passphrase")) {
-            (Field {
-                name: "old",
-                label: context.locale.word("page-passphrase-now"),
-                kind: "password",
-                complete: "current-password",
-                value: "",
-            })
+            (Field::passphrase("old", context.locale.say("page-passphrase-now")))
             (Field::new_passphrase(&context.locale, "page-passphrase-new", false))
-            div.actions { button { (context.locale.word("page-change-it")) } }
+            (context.locale.submit("page-change-it"))
         }
     }
 }
 
 async fn passphrase(context: PageContext, sent: Sent) -> Shown {
-    let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(context.locale.word(wrong))))?;
+    let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(context.locale.say(wrong))))?;
     let old = Some(sent.exact("old")).filter(|old| !old.is_empty());
-    match context.try_post(&Url::new("/v1/passphrase"), json!({ "old": old, "new": new })).await {
-        Ok(()) => Ok(context.done("/settings", context.locale.word("page-passphrase-changed"))),
+    match context.try_call(ChangePassphrase::new().old(old.map(Secret::new)).next(Secret::new(new))).await {
+        Ok(_) => Ok(context.done("/settings", context.locale.say("page-passphrase-changed"))),
         Err(ClientError::Answered(error)) => Ok(context.tell("/settings", late(context.reason(&error)))),
         Err(error) => Err(context.trouble(&error)),
     }
@@ -236,7 +232,7 @@ async fn passphrase(context: PageContext, sent: Sent) -> Shown {
 fn words_field(context: &PageContext, typed: &str, is_wrong: bool) -> Markup {
     html! {
         div.field {
-            label for="words" { (context.locale.word("page-restore-words")) }
+            label for="words" { (context.locale.say("page-restore-words")) }
             textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
                 autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")]
             {
@@ -248,9 +244,9 @@ fn words_field(context: &PageContext, typed: &str, is_wrong: bool) -> Markup {
 
 /// Checks the 24 words. The node does not keep them, so it can't say which one is wrong.
 async fn words(context: PageContext, sent: Sent) -> Shown {
-    context.say_next(match context.try_post(&Url::new("/v1/unlock"), json!({ "phrase": sent.one("words") })).await {
-        Ok(_) => html! { span.best { (context.locale.word("page-words-right")) } },
-        Err(ClientError::Answered(_)) => late(context.locale.word("page-locked-wrong-words")),
+    context.say_next(match context.try_call(Unlock::new().phrase(Secret::new(sent.one("words")))).await {
+        Ok(_) => html! { span.best { (context.locale.say("page-words-right")) } },
+        Err(ClientError::Answered(_)) => late(context.locale.say("page-locked-wrong-words")),
         Err(error) => return Err(context.trouble(&error)),
     });
     Ok(go("/settings"))
@@ -263,38 +259,38 @@ async fn language(context: PageContext, sent: Sent) -> Response {
 
 /// Runs the doctor's checks. They read the whole store, which can take a while.
 async fn check(context: PageContext) -> Shown {
-    let answer: DoctorJson = context.get(&Url::new("/v1/doctor")).await?;
+    let answer = context.call(RunDoctor::new()).await?;
     let locale = &context.locale;
     let checks = &answer.checks;
     let bad = checks.iter().filter(|check| check.needs_action()).count();
     let gaps = Vec::from_iter(checks.iter().filter(|check| check.is_gap()));
     let said = |check: &CheckJson| {
-        locale.terminal(&check.id, &Facts::of_map(&check.facts)).unwrap_or_else(|| check.detail.clone())
+        locale.terminal(msg!(check.id, ..Facts::of_map(&check.facts))).unwrap_or_else(|| check.detail.clone())
     };
     let title = if bad == 0 && !gaps.is_empty() { "page-checked-but-gaps" } else { "page-checked-title" };
     let content = html! {
-        (back("/settings", locale.word("page-place-settings")))
-        div.top data-still { h1 { (locale.say(title, [("count", bad.into())])) } }
+        (back("/settings", locale.say("page-place-settings")))
+        div.top data-still { h1 { (locale.say(msg!(title, count = bad))) } }
         ul.ledger {
             @for check in checks.iter().filter(|check| check.needs_action()) {
                 li { p { b { (said(check)) } } }
             }
             li {
                 div.row {
-                    span { (locale.say("page-checked-others", [("count", (checks.len() - bad - gaps.len()).into())])) }
-                    span.end { span.best { (locale.word("page-checked-well")) } }
+                    span { (locale.say(msg!("page-checked-others", count = checks.len() - bad - gaps.len()))) }
+                    span.end { span.best { (locale.say("page-checked-well")) } }
                 }
             }
         }
         @if !gaps.is_empty() {
             section.part {
-                h2 { (locale.word("page-checked-gaps")) }
-                p { (locale.word("page-checked-gaps-lead")) }
+                h2 { (locale.say("page-checked-gaps")) }
+                p { (locale.say("page-checked-gaps-lead")) }
                 ul.ledger { @for gap in &gaps { li { p { (said(gap)) } } } }
             }
         }
     };
-    Ok(context.screen(Tab::Settings, &locale.text("page-place-settings", []), &content))
+    Ok(context.screen(Tab::Settings, &locale.text("page-place-settings"), &content))
 }
 
 fn attached(name: &str, kind: &'static str, body: Body) -> Response {
@@ -305,27 +301,27 @@ fn attached(name: &str, kind: &'static str, body: Body) -> Response {
 /// A backup, which the 24 words open.
 async fn copy(context: PageContext) -> Shown {
     let download =
-        context.page.client().download(&Url::new("/v1/backup")).await.map_err(|error| context.trouble(&error))?;
+        context.page.client().download(DownloadBackup::new()).await.map_err(|error| context.trouble(&error))?;
     Ok(attached("backup", "application/octet-stream", download.into_body()))
 }
 
 /// All records, or those of one kind, as one document for other programs.
 async fn everything(context: PageContext, wanted: Sent) -> Shown {
-    if wanted.some("format") == Some(ZIP) {
+    if wanted.some("format") == Some(ZIP_FORMAT) {
         return with_originals(context).await;
     }
     let format = ExportFormat::deserialize(json!(wanted.some("format").unwrap_or("json")));
     let format = format.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
-    let url = || Url::new("/v1/export").with("limit", "500").with_some("kind", wanted.some("kind").or(format.kind()));
-    let ExportPageJson { exported, mut page } = context.get(&url()).await?;
+    let request = || ExportRecords::new().limit(500).kind(wanted.some("kind").or(format.kind()));
+    let ExportPageJson { exported, mut page } = context.call(request()).await?;
     let broken = |_| context.trouble(&ClientError::Broken(String::new()));
-    let mut document = Document::begin(Vec::new(), format, &exported).map_err(broken)?;
+    let mut document = Document::begin(Vec::new(), format, &exported.to_string()).map_err(broken)?;
     loop {
         for record in &page.items {
             document.add(&json!(record)).map_err(broken)?;
         }
         let Some(next) = &page.next else { break };
-        page = context.get(&url().with("after", next)).await?;
+        page = context.call(request().after(next)).await?.page;
     }
     let (written, _) = document.end().map_err(broken)?;
     let (extension, media_type) = format.file();
@@ -341,11 +337,11 @@ async fn with_originals(context: PageContext) -> Shown {
             Err(_) => Err(std::io::Error::from(std::io::ErrorKind::UnexpectedEof)),
         }
     });
-    Ok(attached(ZIP, "application/zip", Body::from_stream(pieces)))
+    Ok(attached(ZIP_FORMAT, "application/zip", Body::from_stream(pieces)))
 }
 
 async fn lock(context: PageContext) -> Shown {
-    context.post(&Url::new("/v1/lock"), json!({})).await?;
+    context.call(Lock::new()).await?;
     Ok(go("/open"))
 }
 
@@ -367,8 +363,8 @@ async fn ask_first(Sleeper(context): Sleeper) -> Shown {
 /// Asks for the passphrase or the 24 words. The title says whether the node is locked or only the session.
 async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
     let locale = &context.locale;
-    let status = context.try_get::<StatusJson>(&Url::new("/v1/status").with("brief", "true")).await;
-    let sealed = !status.is_ok_and(|status| status.vault == "open");
+    let status = context.try_call(ShowStatus::new().brief(true)).await;
+    let sealed = !status.is_ok_and(|status| status.vault == VaultState::Open);
     let (title, lead) = match (sealed, context.page.auth().is_guarded()) {
         (true, _) => ("page-locked-title", "page-locked-lead"),
         (false, true) => ("agent-door", "agent-door-why"),
@@ -379,50 +375,52 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
     let wrong_pass = wrong.filter(|_| !by_words);
     let is_protected = context.is_protected();
     let content = html! {
-        div.top { h1 { (locale.word(title)) } p.lead { (locale.word(lead)) } }
+        (locale.heading(title, lead))
         form.part method="post" action=(action) {
             @if is_protected {
                 div.field {
-                    label for="pass" { (locale.word("page-passphrase")) }
-                    @if let Some(wrong) = wrong_pass { p.late #said { (locale.word(wrong)) } }
+                    label for="pass" { (locale.say("page-passphrase")) }
+                    @if let Some(wrong) = wrong_pass { p.late #said { (locale.say(wrong)) } }
                     input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words]
                         aria-invalid=[wrong_pass.map(|_| "true")] aria-describedby=[wrong_pass.map(|_| "said")];
                 }
             }
-            div.actions { button { (locale.word("page-open")) } }
+            (locale.submit("page-open"))
         }
         @if is_protected {
             details open[by_words] {
-                summary { (locale.word("page-forgotten")) }
+                summary { (locale.say("page-forgotten")) }
                 form.opened method="post" action=(action) {
-                    @if let Some(wrong) = wrong.filter(|_| by_words) { p.late #said { (locale.word(wrong)) } }
+                    @if let Some(wrong) = wrong.filter(|_| by_words) { p.late #said { (locale.say(wrong)) } }
                     (words_field(context, words, by_words))
                     (Field::new_passphrase(locale, "page-passphrase-new", false))
-                    div.actions { button.second { (locale.word("page-open")) } }
+                    div.actions { button.second { (locale.say("page-open")) } }
                 }
             }
         }
     };
-    bare(locale, StatusCode::OK, &locale.text(title, []), &content)
+    bare(locale, StatusCode::OK, &locale.text(title), &content)
 }
 
 async fn open(Sleeper(context): Sleeper, sent: Sent) -> Shown {
     let (pass, words) = (Some(sent.exact("pass")).filter(|pass| !pass.is_empty()), sent.one("words"));
-    let (body, wrong) = match sent.new_passphrase() {
-        _ if words.is_empty() => (json!({ "passphrase": pass }), "page-locked-wrong"),
-        Ok(_) => (json!({ "phrase": words }), "page-locked-wrong-words"),
+    let (unlock, wrong) = match sent.new_passphrase() {
+        _ if words.is_empty() => (Unlock::new().passphrase(pass.map(Secret::new)), "page-locked-wrong"),
+        Ok(_) => (Unlock::new().phrase(Secret::new(words)), "page-locked-wrong-words"),
         Err(wrong) => return Ok(ask(&context, words, Some(wrong)).await),
     };
-    match context.try_post(&Url::new("/v1/unlock"), body).await {
+    match context.try_call(unlock).await {
         Ok(_) => context.wake(),
-        Err(ClientError::Answered(error)) if matches!(error.code.as_str(), "locked" | "invalid" | "usage") => {
+        Err(ClientError::Answered(error))
+            if matches!(error.code.known(), Some(Code::Locked | Code::Invalid | Code::Usage)) =>
+        {
             return Ok(ask(&context, words, Some(wrong)).await);
         }
         Err(error) => return Err(context.trouble(&error)),
     }
     if !words.is_empty() {
-        context.post(&Url::new("/v1/passphrase"), json!({ "phrase": words, "new": sent.exact("p1") })).await?;
-        context.say_next(html! { span.best { (context.locale.word("page-passphrase-changed")) } });
+        context.call(ChangePassphrase::new().phrase(Secret::new(words)).next(Secret::new(sent.exact("p1")))).await?;
+        context.say_next(html! { span.best { (context.locale.say("page-passphrase-changed")) } });
     }
     Ok(go(&context.query.then()))
 }

@@ -1,18 +1,12 @@
 //! A company's Today, which shows what waits for it and what its customers did.
 
+use allod_api::{NodeReach, ShowAsk, ShowCustomerNews, ShowPeer, ShowStatus};
 use maud::{Markup, html};
-use serde::de::DeserializeOwned;
 
+use super::today::{listed, way};
 use crate::{
-    api::json::{AskJson, PeerJson},
-    client::Url,
-    features::{
-        asks::page::ask_items,
-        collect,
-        customers::{json::CustomerNewsJson, news},
-        node::routes::StatusJson,
-        offers, peers,
-    },
+    client::Typed,
+    features::{asks::page::ask_items, collect, customers::news, offers, peers},
     page::{Locale, PageContext, Reader, Shown, Tab, Trouble, shards::leading_to},
 };
 
@@ -21,8 +15,8 @@ const DEEDS_SHOWN: usize = 10;
 
 pub async fn today(context: PageContext) -> Shown {
     let (locale, reader) = (&context.locale, Reader::of(&context));
-    let status: StatusJson = context.get(&Url::new("/v1/status").with("brief", "true")).await?;
-    let known: CustomerNewsJson = context.get(&Url::new("/v1/customers/news")).await?;
+    let status = context.call(ShowStatus::new().brief(true)).await?;
+    let known = context.call(ShowCustomerNews::new()).await?;
     let waiting = futures::try_join!(
         news::items(&reader, &known),
         collect::page::news(&reader),
@@ -35,12 +29,12 @@ pub async fn today(context: PageContext) -> Shown {
         waiting.map_err(|error| context.trouble(&error))?;
     of_folders.extend(of_review.into_iter().chain(of_limits).chain(of_backups));
     let no_backup = crate::features::backups::page::reminder(&context).await;
-    let (mut asks, mut doubted) = (Vec::<AskJson>::new(), Vec::<(Option<u8>, PeerJson)>::new());
+    let (mut asks, mut doubted) = (Vec::new(), Vec::new());
     for id in &known.asks {
-        asks.push(from_its_shard(&context, "/v1/asks", id).await?.1);
+        asks.push(from_its_shard(&context, id, ShowAsk::new(id)).await?.1.ask);
     }
     for id in &known.doubted {
-        doubted.push(from_its_shard(&context, "/v1/peers", id).await?);
+        doubted.push(from_its_shard(&context, id, ShowPeer::new(id)).await?);
     }
     doubted.retain(|(_, peer)| !peer.doubts.is_empty());
     items.extend(of_folders.into_iter().chain(ask_items(locale, &asks)).chain(wishes));
@@ -48,21 +42,20 @@ pub async fn today(context: PageContext) -> Shown {
     let count = items.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
     let is_new = is_new && context.is_complete();
-    let (shown, rest) = items.split_at(items.len().min(NEEDS_SHOWN));
     let content = html! {
         div.top {
             @if is_new {
                 p.soft { (locale.today()) }
-                h1 { (locale.say("customers-welcome", [("name", (&status.name).into())])) }
-                p.lead { (locale.word("customers-welcome-lead")) }
+                h1 { (locale.say(msg!("customers-welcome", name = &status.name))) }
+                p.lead { (locale.say("customers-welcome-lead")) }
             } @else {
                 p.soft { (crate::page::bdi(&status.name)) " · " (locale.today()) }
-                h1 { (context.counted(count, locale.say("customers-today", [("count", count.into())]))) }
+                h1 { (context.counted(count, locale.say(msg!("customers-today", count)))) }
             }
         }
-        @if status.reach == "none" {
+        @if status.reach == NodeReach::None {
             p.note {
-                @if !status.reachable { (locale.word("customers-unreachable")) " " }
+                @if !status.reachable { (locale.say("customers-unreachable")) " " }
                 (crate::features::markets::page::suggestion(locale))
             }
         }
@@ -73,56 +66,49 @@ pub async fn today(context: PageContext) -> Shown {
             div.sides {
                 div.stack {
                     @for (shard, peer) in &doubted { (leading_to(*shard, &peers::page::notes(&context, peer))) }
-                    @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
-                    @if !rest.is_empty() {
-                        details {
-                            summary { (locale.say("page-today-more", [("count", rest.len().into())])) }
-                            ul.needs { @for item in rest { (item) } }
-                        }
-                    }
+                    (listed(locale, &items, NEEDS_SHOWN))
                     @if known.requests > known.due.len() {
-                        @let all = locale.say("customers-requests-all", [("count", known.requests.into())]);
+                        @let all = locale.say(msg!("customers-requests-all", count = known.requests));
                         p { a href="/requests" { (all) } }
                     }
                     @if let Some(selling) = &selling { (selling) }
                     section.part {
-                        h2 { (locale.word("customers-deeds")) }
-                        @if known.deeds.is_empty() { p { (locale.word("page-happened-nothing")) } }
+                        h2 { (locale.say("customers-deeds")) }
+                        @if known.deeds.is_empty() { p { (locale.say("page-happened-nothing")) } }
                         (news::deeds(locale, &known.deeds[..known.deeds.len().min(DEEDS_SHOWN)]))
                         @if known.deeds.len() > DEEDS_SHOWN {
-                            p { a href="/activity" { (locale.word("customers-deeds-more")) } }
+                            p { (locale.link("/activity", "customers-deeds-more")) }
                         }
                     }
                 }
                 aside.part aria-labelledby="now" {
-                    h2 #now { (locale.word("page-place-customers")) }
-                    @let counts = [("count", known.connected.into()), ("lending", known.lending.into())];
-                    p { (locale.say("customers-counts", counts)) }
-                    p { a href="/customers" { (locale.word("customers-see")) } }
-                    p { a href="/code" { (locale.word("page-place-code")) } }
+                    h2 #now { (locale.say("page-place-customers")) }
+                    p { (locale.say(msg!("customers-counts", count = known.connected, lending = known.lending))) }
+                    p { (locale.link("/customers", "customers-see")) }
+                    p { (locale.link("/code", "page-place-code")) }
                 }
             }
         }
     };
-    Ok(context.screen(Tab::Today, &locale.text("page-place-today", []), &content))
+    Ok(context.screen(Tab::Today, &locale.text("page-place-today"), &content))
 }
 
 /// Fetches what has this id, with its shard if that is another than this node's.
-async fn from_its_shard<T: DeserializeOwned>(
+async fn from_its_shard<R: Typed>(
     context: &PageContext,
-    route: &str,
     id: &str,
-) -> Result<(Option<u8>, T), Trouble> {
+    request: R,
+) -> Result<(Option<u8>, R::Answer), Trouble> {
     let (shard, client) = (context.shard_of(id).await?, context.client.afresh());
     shard.into_iter().for_each(|shard| client.keep_to(shard));
-    Ok((shard, client.fetch(&Url::new(route).part(id)).await.map_err(|error| context.trouble(&error))?))
+    Ok((shard, client.call(request).await.map_err(|error| context.trouble(&error))?))
 }
 
 fn ways(locale: &Locale) -> Markup {
     html! {
         ul.ledger {
             @for (path, id) in [("/code", "customers-way-code"), ("/customer-list", "customers-way-list")] {
-                li { h2.name { a href=(path) { (locale.word(id)) } } p { (locale.word(&format!("{id}-how"))) } }
+                (way(locale, path, id, &format!("{id}-how")))
             }
         }
     }

@@ -1,18 +1,14 @@
 //! The Today screen, which shows what needs the person, what happened, and who holds what.
 
+use allod_api::{ListMailboxes, ShowStatus};
 use axum::{Router, response::Response, routing};
 use futures::future::join_all;
 use maud::{Markup, html};
-use serde::de::IgnoredAny;
 
 use super::{companies::things_until, news::sources};
 use crate::{
     api::json::Text,
-    client::Url,
-    features::{
-        asks::page::{NEEDS_SHOWN, all_asks, ask_items},
-        node::routes::StatusJson,
-    },
+    features::asks::page::{NEEDS_SHOWN, all_asks, ask_items},
     page::{
         Field, Item, Lent, Locale, Page, PageContext, Reader, Shown, Tab, Trouble, bdi, company, frame, get, happened,
         own_details, things::ME,
@@ -39,8 +35,7 @@ async fn today(context: PageContext) -> Shown {
     let mine = own_details(&context).await?;
     let find = |name: &str| mine.iter().find(|field| field.path == format!("{ME}/{name}"));
     let name = find("given_name").or_else(|| find("name")).map(|field| field.value.as_text()).unwrap_or_default();
-    let status: Option<StatusJson> =
-        if name.is_empty() { Some(context.get(&Url::new("/v1/status")).await?) } else { None };
+    let status = if name.is_empty() { Some(context.call(ShowStatus::new()).await?) } else { None };
     let name = status.as_ref().map_or(name, |status| &status.name);
     let first_name = name.split_whitespace().next().unwrap_or_default().to_owned();
     let asks = context.overview().await?.asks.clone();
@@ -61,77 +56,74 @@ async fn today(context: PageContext) -> Shown {
         return Ok(screen(&context, &first_name, &html! { (ways) (no_backup) }));
     }
     let locale = &context.locale;
-    let greeting = [
-        ("part", locale.part_of_day().to_owned().into()),
-        ("name", bdi(&first_name).into()),
-        ("named", u64::from(!first_name.is_empty()).into()),
-        ("count", pressing.into()),
-        ("news", news.len().into()),
-    ];
+    let greeting = msg!(
+        "page-today-title",
+        part = locale.part_of_day().to_owned(),
+        name = bdi(&first_name),
+        named = u64::from(!first_name.is_empty()),
+        count = pressing,
+        news = news.len()
+    );
     let holdings = lent.by_company();
     // The title counts what needs the person, so other news has a heading of its own.
     let (needs, others) = news.split_at(news.partition_point(|item| item.rank.is_pressing()));
     let first = html! {
         (doubts)
-        (listed(locale, needs))
+        (listed(locale, needs, NEEDS_SHOWN))
         (all_asks(locale, &asks))
         @if pressing > 0 && !others.is_empty() {
-            h2 { (locale.say("page-today-also", [("count", others.len().into())])) }
+            h2 { (locale.say(msg!("page-today-also", count = others.len()))) }
         }
-        (listed(locale, others))
+        (listed(locale, others, NEEDS_SHOWN))
         (no_backup)
         @if !is_complete {
-            p.soft { (locale.word("page-today-incomplete")) " " a href="/" { (locale.word("page-look-again")) } }
+            p.soft { (locale.say("page-today-incomplete")) " " (locale.link("/", "page-look-again")) }
         }
     };
     let content = html! {
-        div.top { p.soft { (locale.today()) } h1 { (locale.say("page-today-title", greeting)) } }
+        div.top { p.soft { (locale.today()) } h1 { (locale.say(greeting)) } }
         @if is_alone {
             (first)
-            @if is_complete { p.soft { (locale.word("page-today-nothing-else")) } }
+            @if is_complete { p.soft { (locale.say("page-today-nothing-else")) } }
             (ways)
         } @else {
             div.sides {
                 div.stack {
                     (first)
                     section.part {
-                        h2 { (locale.word("page-happened-short")) }
-                        @if events.is_empty() { p { (locale.word("page-happened-nothing")) } }
+                        h2 { (locale.say("page-happened-short")) }
+                        @if events.is_empty() { p { (locale.say("page-happened-nothing")) } }
                         (happened::list(&events))
-                        p { a href="/happened" { (locale.word("page-happened-title")) } }
+                        p { (locale.link("/happened", "page-happened-title")) }
                     }
                 }
                 aside.part aria-labelledby="now" {
-                    h2 #now { (locale.word("page-who-has-what")) }
-                    @if holdings.is_empty() { p { (locale.word("page-companies-none")) } }
+                    h2 #now { (locale.say("page-who-has-what")) }
+                    @if holdings.is_empty() { p { (locale.say("page-companies-none")) } }
                     ul.ledger {
                         @for holding in holdings.iter().take(HOLDERS_SHOWN) {
                             li { (company(&holding.peer)) span.small.soft { (things_until(locale, holding)) } }
                         }
                     }
                     @if holdings.len() > HOLDERS_SHOWN {
-                        p {
-                            a href="/companies" {
-                                (locale.say("page-all-companies", [("count", holdings.len().into())]))
-                            }
-                        }
+                        p { (locale.link("/companies", msg!("page-all-companies", count = holdings.len()))) }
                     }
-                    @if has_address && !holdings.is_empty() { p.small.soft { (locale.word("page-moving")) } }
+                    @if has_address && !holdings.is_empty() { p.small.soft { (locale.say("page-moving")) } }
                 }
             }
         }
     };
-    Ok(context.screen(Tab::Today, &locale.text("page-place-today", []), &content))
+    Ok(context.screen(Tab::Today, &locale.text("page-place-today"), &content))
 }
 
 /// Renders the first items, and folds the rest away.
-fn listed(locale: &Locale, items: &[Item]) -> Markup {
-    let (shown, rest) = items.split_at(items.len().min(NEEDS_SHOWN));
+pub fn listed(locale: &Locale, items: &[Item], most: usize) -> Markup {
+    let (shown, rest) = items.split_at(items.len().min(most));
     html! {
         @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
         @if !rest.is_empty() {
             details {
-                summary { (locale.say("page-today-more", [("count", rest.len().into())])) }
+                summary { (locale.say(msg!("page-today-more", count = rest.len()))) }
                 ul.needs { @for item in rest { (item) } }
             }
         }
@@ -156,18 +148,16 @@ fn begin(context: &PageContext, name: &str, ways: &Markup) -> Response {
     let content = html! {
         div.top {
             p.soft { (locale.today()) }
-            h1 {
-                (locale.say("page-begin-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())]))
-            }
-            p.lead { (locale.word("page-begin-lead")) }
+            h1 { (locale.say(msg!("page-begin-title", name, named = u64::from(!name.is_empty())))) }
+            p.lead { (locale.say("page-begin-lead")) }
         }
         form.part method="post" action=(context.to("/me")) {
             (address_fields(locale, ["", "", ""]))
-            div.actions { button { (locale.word("page-begin-keep")) } }
+            (locale.submit("page-begin-keep"))
         }
-        section.part { h2 { (locale.word("page-begin-other")) } (ways) }
+        section.part { h2 { (locale.say("page-begin-other")) } (ways) }
     };
-    context.screen(Tab::Today, &locale.text("page-place-today", []), &content)
+    context.screen(Tab::Today, &locale.text("page-place-today"), &content)
 }
 
 /// Renders the fields for street, postcode and city.
@@ -176,7 +166,7 @@ pub fn address_fields(locale: &Locale, [street, postcode, city]: [&str; 3]) -> M
     // Values are only given when a form comes back with something left out.
     let is_back = [street, postcode, city] != [""; 3];
     let field = |name, id, complete, value| {
-        Field { name, label: locale.word(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
+        Field { name, label: locale.say(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
     };
     html! {
         (field("street", "page-field-street", "address-line1", street))
@@ -191,34 +181,28 @@ fn what_now(context: &PageContext, name: &str, ways: &Markup) -> Response {
     let locale = &context.locale;
     let content = html! {
         div.top {
-            h1 {
-                (locale.say("page-now-title", [("name", name.into()), ("named", u64::from(!name.is_empty()).into())]))
-            }
+            h1 { (locale.say(msg!("page-now-title", name, named = u64::from(!name.is_empty())))) }
         }
         (ways)
-        p.soft { (locale.word("page-now-no-hurry")) }
+        p.soft { (locale.say("page-now-no-hurry")) }
     };
-    context.screen(Tab::Today, &locale.text("page-place-today", []), &content)
+    context.screen(Tab::Today, &locale.text("page-place-today"), &content)
 }
 
 async fn ways(context: &PageContext) -> Result<Markup, Trouble> {
-    let (locale, mailboxes) = (&context.locale, context.items::<IgnoredAny>(&Url::new("/v1/mail")).await?);
+    let (locale, mailboxes) = (&context.locale, context.items(ListMailboxes::new()).await?);
     Ok(html! {
         ul.ledger {
-            li {
-                h2.name { a href="/import" { (locale.word("page-now-import")) } }
-                p { (locale.word("page-now-import-how")) }
-            }
+            (way(locale, "/import", "page-now-import", "page-now-import-how"))
             @if mailboxes.is_empty() {
-                li {
-                    h2.name { a href="/mail" { (locale.word("page-mailbox-title")) } }
-                    p { (locale.word("page-mailbox-lead")) }
-                }
+                (way(locale, "/mail", "page-mailbox-title", "page-mailbox-lead"))
             }
-            li {
-                h2.name { a href="/connect" { (locale.word("page-now-connect")) } }
-                p { (locale.word("page-now-connect-how")) }
-            }
+            (way(locale, "/connect", "page-now-connect", "page-now-connect-how"))
         }
     })
+}
+
+/// Renders one way to begin: a link with its title, and a line that explains it.
+pub fn way(locale: &Locale, path: &str, title: &str, how: &str) -> Markup {
+    html! { li { h2.name { (locale.link(path, title)) } p { (locale.say(how)) } } }
 }

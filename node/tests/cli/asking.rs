@@ -14,7 +14,7 @@ use std::{
 
 use allod_crypto::pairing::Invitation;
 
-use super::fake::{Answer, Fake, Request, words};
+use super::fake::{Answer, Fake, Request, meaning, words};
 
 /// Far longer than anything here takes.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -209,7 +209,8 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
 fn a_breach_is_reported_only_after_a_yes() {
     let answers = vec![answer(("POST", "/v1/breaches"), r#"{"told": [], "untold": ["ana", "ben"]}"#); 2];
     let line = "breach contact/me/email --text Copied";
-    let is_sent = |requests: &[Request]| requests.iter().any(|request| request.body.contains(r#""dry_run":false"#));
+    let is_real = |request: &Request| request.address == "/v1/breaches" && meaning(&request.body)["dry_run"] != true;
+    let is_sent = |requests: &[Request]| requests.iter().any(is_real);
     for (option, status, sent) in [("", 2, false), (" --dry-run", 0, false), (" --yes", 0, true)] {
         let running = vec![answer(("GET", "/v1/status"), "{}")];
         let fake = Fake::answering(if option.is_empty() { running } else { answers.clone() });
@@ -306,7 +307,7 @@ fn what_is_asked_for_and_stands_elsewhere_is_copied_only_to_whoever_says_so() {
     assert!(refused.screen.contains("(no value yet)"), "{}", refused.screen);
     let copied =
         talk(&[asked, answer(order, r#"{"written": [], "told": []}"#), afterwards], "asks show a-9k", &[(YES_NO, "y")]);
-    let sent = r#"{"items":[{"path":"contact/me/phone","text":"0611"}]}"#;
+    let sent = r#"{"items":[{"path":"contact/me/phone","value":"0611"}]}"#;
     assert_eq!((copied.status, copied.asked(order)), (0, Some(sent)), "{}", copied.screen);
     assert!(!copied.screen.contains("(no value yet)"), "{}", copied.screen);
 }
@@ -333,8 +334,10 @@ fn ones_own_details_are_asked_for_and_enter_keeps_what_is_there() {
         ("Email: ", ""),
     ];
     let talk = talk(&[card.clone(), written, card], "me", &typed);
-    let sent =
-        r#"{"items":[{"path":"contact/me/street","text":"3 rue des Lilas"},{"path":"contact/me/city","text":"Lyon"}]}"#;
+    let sent = concat!(
+        r#"{"items":[{"path":"contact/me/street","value":"3 rue des Lilas"},"#,
+        r#"{"path":"contact/me/city","value":"Lyon"}]}"#
+    );
     assert_eq!((talk.status, talk.asked(order)), (0, Some(sent)), "{}", talk.screen);
 }
 
@@ -485,7 +488,7 @@ fn two_passphrases_that_differ_are_none() {
     let order = ("POST", "/v1/passphrase");
     let changed = answer(order, r#"{"protection": "passphrase"}"#);
     for (again, status, sent) in
-        [("the secund one", 6, None), ("the second one", 0, Some(r#"{"new":"the second one","old":"first"}"#))]
+        [("the secund one", 6, None), ("the second one", 0, Some(r#"{"old":"first","new":"the second one"}"#))]
     {
         let typed = [(": ", "first"), ("New passphrase: ", "the second one"), ("Type it again: ", again)];
         let talk = talk(std::slice::from_ref(&changed), "passphrase", &typed);

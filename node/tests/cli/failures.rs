@@ -8,7 +8,7 @@ mod rows;
 use std::path::PathBuf;
 
 use allod_core::failure::Failure;
-use allod_node::messages::english;
+use allod_node::messages::{Message, english};
 use allod_protocol::model::refusal::Fact;
 use serde_json::{Value, json};
 
@@ -20,7 +20,7 @@ use self::rows::{
 use super::fake::{Answer, Fake, words};
 
 fn error_body(failure: &Failure) -> String {
-    let (message, attempt) = english(failure.id, &failure.facts.clone().into());
+    let (message, attempt) = english(Message::new(failure.id, failure.facts.clone().into()));
     let facts: serde_json::Map<String, Value> = failure
         .facts
         .iter()

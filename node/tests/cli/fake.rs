@@ -15,6 +15,8 @@ use std::{
     time::Duration,
 };
 
+use serde_json::{Value, json};
+
 /// One answer of the script.
 #[derive(Clone, Debug)]
 pub struct Answer {
@@ -33,7 +35,7 @@ impl Answer {
 
 const NEVER: u16 = 0;
 
-/// One request as it came.
+/// One request as it came, with its query parameters in the order of the script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Request {
     pub method: String,
@@ -135,20 +137,20 @@ impl Fake {
 
 fn serve(stream: &UnixStream, told: &Mutex<Told>, heard: &Condvar) -> Option<()> {
     let mut reader = BufReader::new(stream);
-    let request = read_request(&mut reader)?;
+    let mut request = read_request(&mut reader)?;
     let answer = {
         let mut told = told.lock().unwrap();
-        told.requests.push(request.clone());
-        heard.notify_all();
-        let place =
-            told.answers.iter().position(|answer| answer.method == request.method && answer.address == request.address);
-        match place {
-            Some(place) => told.answers.remove(place),
-            None => {
-                told.unexpected.push(request);
-                None
-            }
+        let is_it =
+            |answer: &Answer| answer.method == request.method && parts(&answer.address) == parts(&request.address);
+        let place = told.answers.iter().position(is_it);
+        let answer = place.and_then(|place| told.answers.remove(place));
+        match &answer {
+            Some(answer) => request.address.clone_from(&answer.address),
+            None => told.unexpected.push(request.clone()),
         }
+        told.requests.push(request);
+        heard.notify_all();
+        answer
     };
     let mut out = stream;
     let Some(answer) = answer else {
@@ -168,6 +170,22 @@ fn serve(stream: &UnixStream, told: &Mutex<Told>, heard: &Condvar) -> Option<()>
     };
     out.write_all(head.as_bytes()).ok()?;
     out.write_all(answer.body.as_bytes()).ok()
+}
+
+/// An address's path, and its query parameters by name. Those of one name keep their order.
+fn parts(address: &str) -> Vec<&str> {
+    let mut parts = Vec::from_iter(address.split(['?', '&']));
+    parts[1..].sort_by_key(|&parameter| parameter.split('=').next());
+    parts
+}
+
+/// A body as a node reads it: a member that is null, false or an empty list is absent. What is not JSON stays text.
+pub fn meaning(body: &str) -> Value {
+    let mut json: Value = serde_json::from_str(body).unwrap_or_else(|_| body.trim_end().into());
+    if let Some(members) = json.as_object_mut() {
+        members.retain(|_, value| ![json!(null), json!(false), json!([])].contains(value));
+    }
+    json
 }
 
 fn read_request(reader: &mut impl BufRead) -> Option<Request> {

@@ -11,7 +11,7 @@
 
 use std::{collections::BTreeMap, fs, path::PathBuf};
 
-use super::fake::{Answer, Fake, words};
+use super::fake::{Answer, Fake, meaning, words};
 
 /// A file's sections in their order; the text of each ends with a line end unless it is empty.
 struct Case {
@@ -77,7 +77,7 @@ impl Case {
             let sent = fake.requests();
             let found = sent.iter().find(|sent| format!("{} {}", sent.method, sent.address) == request);
             let found = found.unwrap_or_else(|| panic!("{}: {request} was not asked", self.name));
-            assert_eq!(found.body.trim_end(), body.trim_end(), "{}: {request}", self.name);
+            assert_eq!(meaning(&found.body), meaning(body), "{}: {request}", self.name);
         }
         let home = fake.home().display().to_string();
         let shown = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap().replace(&home, "HOME");

@@ -5,7 +5,7 @@ use std::{collections::HashSet, fs, path::PathBuf};
 use Type::{Bytes, Decimal, Integer, Text};
 use allod_core::failure::Failure;
 use allod_formats::import::{self, Format, Hints, ImportError, Imported, JsonFault, LooksLike, Reason};
-use allod_node::messages::{Lang, Messages};
+use allod_node::messages::{Lang, Message, Messages};
 use allod_protocol::model::{path::Kind, value::Type};
 use proptest::prelude::*;
 
@@ -274,7 +274,7 @@ fn what_went_wrong_is_said_in_the_language_of_the_reader() {
         let failure =
             Failure::from(import::read(bytes, Hints::of(name, None, Some(&kind("transaction")))).unwrap_err());
         assert!(failure.id.starts_with("node-import-"));
-        Lang::ALL.map(|lang| Messages::of(lang).two_lines(failure.id, &failure.facts.clone().into()))
+        Lang::ALL.map(|lang| Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into())))
     };
     let [english, french] = two_lines(b"Dear Ana,\nhello.\n", "x.txt");
     assert_eq!(english.0, "This is plain text, which Allod cannot read.");

@@ -12,7 +12,7 @@ use allod_formats::{
 };
 use allod_node::{
     client::Client,
-    messages::{Lang, Messages},
+    messages::{Lang, Message, Messages},
 };
 use allod_protocol::model::{
     codec::Coded,
@@ -43,7 +43,7 @@ fn imported(bytes: &[u8], format: Option<Format>, name: &str, kind: &str) {
 
 fn is_explained(failure: &Failure) {
     for lang in Lang::ALL {
-        let (what, attempt) = Messages::of(lang).two_lines(failure.id, &failure.facts.clone().into());
+        let (what, attempt) = Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into()));
         assert!(what.ends_with('.') && what.len() > failure.id.len() && !attempt.is_empty(), "{lang:?} {what}");
     }
 }

@@ -16,10 +16,11 @@ type Imports = BTreeMap<String, BTreeMap<String, String>>;
 const FOLDERS: [&str; 11] =
     ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
 
-pub const CRATES: [&str; 12] = [
+pub const CRATES: [&str; 13] = [
     "crypto",
     "protocol",
     "node",
+    "node/api",
     "node/core",
     "node/formats",
     "node/gateway",

@@ -11,10 +11,11 @@ use std::{
 };
 
 /// The directories in which bugs are planted.
-const SOURCES: [&str; 9] = [
+const SOURCES: [&str; 10] = [
     "crypto/src",
     "protocol/src",
     "node/src",
+    "node/api/src",
     "node/core/src",
     "node/formats/src",
     "node/market/src",

@@ -3,13 +3,12 @@
 use std::time::Duration;
 
 use allod_core::daemon::{engine, passphrase::Ways};
-use allod_formats::time_text::{now, parse_rfc3339};
+use allod_formats::time_text::{known_time, now, parse_rfc3339};
 use allod_platform::signals::Farewell;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
 
 use crate::{
-    api::reply::known_time,
     fixtures::{TestHome, call},
     run::{Daemon, Parts},
 };

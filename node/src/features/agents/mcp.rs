@@ -5,6 +5,7 @@
 
 use std::path::{Path, PathBuf};
 
+use allod_api::Url;
 use allod_protocol::{
     model::{
         limits::{AGENT_LOAN, AGENT_LOAN_MAX},
@@ -28,8 +29,7 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use super::tools::{FIELDS_MAX, NOT_RUNNING, REASON_MAX_CHARS};
 use crate::{
     cli::{CliError, Done, Session},
-    client::{Client, ClientError, Url},
-    messages::Facts,
+    client::{ANSWER_DEADLINE, Body, Client, ClientError},
 };
 
 const INSTRUCTIONS: &str = "Allod keeps one person's data, and lends you single fields for a short time. Ask for the \
@@ -73,7 +73,7 @@ pub async fn mcp(session: &Session, args: McpArgs) -> Done {
     let client = Client::at(socket);
     // The first call tells the page that the program was set up right. The node may also be started later.
     let first = client.clone();
-    tokio::spawn(async move { first.post(&Url::new("/lent"), json!({})).await });
+    tokio::spawn(async move { forward(&first, "lent", json!({})).await });
     serve(client, rmcp::transport::stdio()).await
 }
 
@@ -88,7 +88,7 @@ pub async fn serve(
     match (Server { client, tools: tools() }).serve(streams).await {
         Ok(running) => running.waiting().await.map(drop).map_err(CliError::internal),
         Err(ServerInitializeError::ConnectionClosed(_)) => Ok(()),
-        Err(_) => Err(CliError::failed(Code::Usage, "agent-not-mcp", Facts::none())),
+        Err(_) => Err(CliError::failed(Code::Usage, "agent-not-mcp")),
     }
 }
 
@@ -119,21 +119,24 @@ impl ServerHandler for Server {
         if self.tools.iter().all(|tool| tool.name != call.name) {
             return Err(ErrorData::invalid_params("There is no such tool.", None));
         }
-        let error =
-            match self.client.post(&Url::new("").part(&call.name), call.arguments.unwrap_or_default().into()).await {
-                Ok(answer) => return Ok(CallToolResult::structured(answer).into()),
-                // A tool's own error has no message id and no facts.
-                Err(ClientError::Answered(error)) if error.id.is_empty() => {
-                    json!({ "code": error.code, "message": error.message, "try": error.r#try })
-                }
-                Err(ClientError::Answered(error)) => json!(error),
-                Err(_) => NOT_RUNNING.json(),
-            };
+        let error = match forward(&self.client, &call.name, call.arguments.unwrap_or_default().into()).await {
+            Ok(answer) => return Ok(CallToolResult::structured(answer).into()),
+            // A tool's own error has no message id and no facts.
+            Err(ClientError::Answered(error)) if error.id.is_empty() => {
+                json!({ "code": error.code, "message": error.message, "try": error.r#try })
+            }
+            Err(ClientError::Answered(error)) => json!(error),
+            Err(_) => NOT_RUNNING.json(),
+        };
         let mut result = CallToolResult::structured_error(error);
         // Some clients check structured content against the output schema even in an error, and would hide the text.
         result.structured_content = None;
         Ok(result.into())
     }
+}
+
+async fn forward(client: &Client, tool: &str, arguments: Value) -> Result<Value, ClientError> {
+    client.exchange("POST", Url::new("").part(tool), Body::Json(arguments), ANSWER_DEADLINE).await
 }
 
 fn object(properties: Value, required: &[&str]) -> Value {

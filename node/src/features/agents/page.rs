@@ -5,19 +5,21 @@ use std::{
     time::Duration,
 };
 
+use allod_api::{
+    AddAgent, AgentJson, AskJson, AskWay, ListAgents, ListAsks, ListGrants, ListUses, RUNS_HERE, RemoveAgent,
+    RevokePeer, UsedJson,
+};
 use allod_formats::time_text;
-use allod_protocol::model::time::Timestamp;
+use allod_protocol::{
+    model::time::Timestamp,
+    step::command::{AskState, GrantState},
+};
 use axum::{Router, response::Response};
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::{
-    routes::{AgentJson, HERE},
-    shown::{goes_to, may_keep, passphrase, path, when, wrong},
-};
+use super::shown::{goes_to, may_keep, passphrase, path, when, wrong};
 use crate::{
-    api::json::{AskJson, GrantJson, Text, UsedJson},
-    client::Url,
+    api::json::Text,
     page::{
         Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, auth::ASSISTANTS, back, bdi, company_path,
         get, get_post, go, marked, mention_own, post, things::selector_label, time,
@@ -37,7 +39,7 @@ pub fn routes() -> Router<Page> {
 }
 
 pub async fn all(context: &PageContext) -> Result<Vec<AgentJson>, Trouble> {
-    context.items(&Url::new("/v1/agents")).await
+    context.items(ListAgents::new()).await
 }
 
 /// Finds an assistant by name. If it was removed, redirects to its history under Companies.
@@ -56,12 +58,9 @@ struct Week {
 
 impl Week {
     async fn of(context: &PageContext, agent: &AgentJson) -> Result<Self, Trouble> {
-        let since = time_text::rfc3339(time_text::now().before(WEEK));
-        let reads =
-            context.all(&Url::new("/v1/used").with("peer", &agent.id).with("since", &since), usize::MAX).await?;
-        let mut grants: Vec<GrantJson> =
-            context.all(&Url::new("/v1/grants").with("peer", &agent.id), usize::MAX).await?;
-        grants.retain(|grant| grant.state == "active");
+        let reads = context.all(ListUses::new().peer(&agent.id).since(time_text::now().before(WEEK))).await?;
+        let mut grants = context.all(ListGrants::new().peer(&agent.id)).await?;
+        grants.retain(|grant| grant.state == GrantState::Active);
         let has = grants.iter().flat_map(|grant| &grant.selectors).cloned().collect();
         Ok(Self { has, until: grants.iter().filter_map(|grant| time(&grant.until)).max(), reads })
     }
@@ -72,7 +71,7 @@ impl Week {
 
     fn holding(&self, locale: &Locale) -> Markup {
         let until = self.until.map(|until| when(locale, until)).unwrap_or_default();
-        locale.say("agent-has", [("count", self.has.len().into()), ("until", until.into())])
+        locale.say(msg!("agent-has", count = self.has.len(), until))
     }
 
     /// Returns a line for each ask under which the assistant read and for each declined ask, newest first.
@@ -84,14 +83,14 @@ impl Week {
                 Some(reads) => {
                     ("agent-did-read", &reads.last()?.at, reads.len(), reads.iter().map(|read| &read.path).collect())
                 }
-                None if ask.state == "declined" => {
+                None if ask.state == AskState::Declined => {
                     ("agent-was-refused", &ask.at, 0, ask.selectors.iter().map(|one| &one.selector).collect())
                 }
                 None => return None,
             };
             let things = Vec::from_iter(paths.into_iter().map(|path| mention_own(locale, &[path])));
-            let said = locale.say(id, [("things", locale.list(&things).into()), ("count", count.into())]);
-            let reason = locale.say("agent-quoted", [("reason", ask.reason.as_text().into())]);
+            let said = locale.say(msg!(id, things = locale.list(&things), count));
+            let reason = locale.say(msg!("agent-quoted", reason = ask.reason.as_text()));
             let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
             Some((at, html! { (said) " " span.soft { (reason) } }))
         };
@@ -107,17 +106,14 @@ pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Mark
     let weeks = futures::future::try_join_all(agents.iter().map(|agent| Week::of(context, agent))).await?;
     Ok(html! {
         section.part {
-            h2 { (locale.word("agent-yours")) }
+            h2 { (locale.say("agent-yours")) }
             @if !agents.is_empty() {
                 ul.ledger {
                     @for (agent, week) in agents.iter().zip(&weeks) {
                         li {
                             h3.name { a href=(path(&agent.agent, "")) { (bdi(&agent.agent)) } }
                             p {
-                                (locale.say(
-                                    "agent-read",
-                                    [("peer", (&agent.agent).into()), ("count", week.things_read().into())],
-                                ))
+                                (locale.say(msg!("agent-read", peer = &agent.agent, count = week.things_read())))
                                 ". "
                                 (week.holding(locale))
                             }
@@ -125,7 +121,7 @@ pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Mark
                     }
                 }
             }
-            p { a href=(ASSISTANTS) { (locale.word("agent-connect")) } }
+            p { (locale.link(ASSISTANTS, "agent-connect")) }
         }
     })
 }
@@ -134,40 +130,40 @@ pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Mark
 pub fn setting(locale: &Locale) -> Markup {
     html! {
         section.part {
-            h2 { (locale.word("agent-yours")) }
-            p { (locale.word("agent-connect-lead")) }
-            p { a href=(ASSISTANTS) { (locale.word("agent-connect")) } }
+            h2 { (locale.say("agent-yours")) }
+            p { (locale.say("agent-connect-lead")) }
+            p { (locale.link(ASSISTANTS, "agent-connect")) }
         }
     }
 }
 
 async fn new(context: PageContext) -> Shown {
-    let (locale, name) = (&context.locale, context.locale.text("agent-my", []));
+    let (locale, name) = (&context.locale, context.locale.text("agent-my"));
     // Without the passphrase this request connects nothing. Its error shows whether this home can have an assistant.
-    let tried = context.try_post(&Url::new("/v1/agents"), json!({ "name": name, "runs_at": HERE })).await;
+    let tried = context.try_call(AddAgent::new(&name, RUNS_HERE)).await;
     let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
         return Ok(form(&context, &Sent::of(&[("name", &name)]), None));
     };
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
-        div.top { h1 { (locale.word("agent-not-yet")) } p.lead { (wrong(&context, &error)?) } }
-        div.actions { a.button href="/settings" { (locale.word("page-place-settings")) } }
+        (back("/companies", locale.say("page-place-companies")))
+        div.top { h1 { (locale.say("agent-not-yet")) } p.lead { (wrong(&context, &error)?) } }
+        div.actions { a.button href="/settings" { (locale.say("page-place-settings")) } }
     };
-    Ok(context.question(Tab::Companies, &locale.text("agent-connect", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("agent-connect"), &content))
 }
 
 fn form(context: &PageContext, sent: &Sent, mistake: Option<Markup>) -> Response {
     let locale = &context.locale;
     let field = |name, label| Field::text(name, label, sent.one(name));
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
+        (back("/companies", locale.say("page-place-companies")))
         form.stack data-still method="post" action=(context.to(ASSISTANTS)) {
             div.part {
-                div.top { h1 { (locale.word("agent-connect")) } p.lead { (locale.word("agent-connect-lead")) } }
-                (field("name", locale.word("agent-name")))
+                (locale.heading("agent-connect", "agent-connect-lead"))
+                (field("name", locale.say("agent-name")))
             }
             fieldset.part {
-                legend { (locale.word("agent-where")) }
+                legend { (locale.say("agent-where")) }
                 div.choices {
                     @for (place, title, hint) in [
                         ("here", "agent-here", "agent-here-means"),
@@ -176,29 +172,28 @@ fn form(context: &PageContext, sent: &Sent, mistake: Option<Markup>) -> Response
                         (Choice::new("radio", "where", place, place)
                             .required(true)
                             .checked(sent.one("where") == place)
-                            .titled(locale.word(title), locale.word(hint)))
+                            .titled(locale.say(title), locale.say(hint)))
                     }
                 }
                 (field(
                     "whose",
-                    html! { (locale.word("agent-whose")) " " span.hint { (locale.word("agent-whose-why")) } },
+                    locale.hinted("agent-whose", "agent-whose-why"),
                 ))
             }
             section.part {
-                h2 { (locale.word("agent-more-often")) }
-                p { (locale.word("agent-more-often-when")) }
+                h2 { (locale.say("agent-more-often")) }
+                p { (locale.say("agent-more-often-when")) }
                 (passphrase(locale, None, mistake))
             }
-            div.actions { button { (locale.word("page-go-on")) } a href="/companies" { (locale.word("page-not-now")) } }
+            (locale.submit_or("page-go-on", "/companies", "page-not-now"))
         }
     };
-    context.question(Tab::Companies, &locale.text("agent-connect", []), &content)
+    context.question(Tab::Companies, &locale.text("agent-connect"), &content)
 }
 
 async fn add(context: PageContext, sent: Sent) -> Shown {
-    let runs_at = if sent.one("where") == "here" { HERE } else { sent.one("whose") };
-    let request = json!({ "name": sent.one("name"), "runs_at": runs_at });
-    match context.post_proved::<AgentJson>(&Url::new("/v1/agents"), request, sent.exact("pass")).await {
+    let runs_at = if sent.one("where") == "here" { RUNS_HERE } else { sent.one("whose") };
+    match context.call_proved(AddAgent::new(sent.one("name"), runs_at), sent.exact("pass")).await {
         Ok(added) => {
             context.wake();
             Ok(go(&path(&added.agent, "/lines")))
@@ -209,103 +204,93 @@ async fn add(context: PageContext, sent: Sent) -> Shown {
 
 async fn lines(context: PageContext, name: String) -> Shown {
     let (agent, locale) = (named(&context, &name).await?, &context.locale);
-    let [file, code, claude, codex] = agent.lines();
+    let [file, code, claude, codex] = super::setup::snippets(&agent);
     let block = |lines: &str| html! { pre.code tabindex="0" { (lines) } };
     let content = html! {
         (back(&path(&name, ""), bdi(&name)))
-        div.top { h1 { (locale.word("agent-lines")) } p.lead { (locale.word("agent-lines-lead")) } }
+        (locale.heading("agent-lines", "agent-lines-lead"))
         section.part {
-            h2 { (locale.word("agent-lines-file")) }
+            h2 { (locale.say("agent-lines-file")) }
             (block(&file))
             details {
-                summary { (locale.word("agent-lines-where")) }
+                summary { (locale.say("agent-lines-where")) }
                 div.opened {
-                    p { (locale.word("agent-lines-where-is")) } p { (locale.word("agent-lines-code")) } (block(&code))
+                    p { (locale.say("agent-lines-where-is")) } p { (locale.say("agent-lines-code")) } (block(&code))
                 }
             }
             details {
-                summary { (locale.word("agent-lines-typed")) }
-                div.opened { p { (locale.word("agent-lines-terminal")) } (block(&claude)) (block(&codex)) }
+                summary { (locale.say("agent-lines-typed")) }
+                div.opened { p { (locale.say("agent-lines-terminal")) } (block(&claude)) (block(&codex)) }
             }
         }
         ol.way aria-live="polite" {
             li {
-                b { (locale.word("agent-ready")) }
-                span.soft { (time_text::parse_rfc3339(&agent.since).map(|at| locale.moment(at)).unwrap_or_default()) }
+                b { (locale.say("agent-ready")) }
+                span.soft { (locale.moment(agent.since.0)) }
             }
             @if !agent.seen {
                 li.now data-wait {
-                    b { (locale.about("agent-waiting", &name)) } span.soft { (locale.word("agent-lines-restart")) }
+                    b { (locale.about("agent-waiting", &name)) } span.soft { (locale.say("agent-lines-restart")) }
                 }
             }
             li.ahead[!agent.seen] {
-                b { (locale.word("agent-connected")) } span.soft { (locale.word("agent-connected-then")) }
+                b { (locale.say("agent-connected")) } span.soft { (locale.say("agent-connected-then")) }
             }
         }
         div.actions {
             @if agent.seen {
-                a.button href=(path(&name, "")) { (locale.word("page-go-on")) }
+                a.button href=(path(&name, "")) { (locale.say("page-go-on")) }
             } @else {
-                a.button href=(path(&name, "/lines")) { (locale.word("page-look-again")) }
-                a href=(path(&name, "")) { (locale.word("page-not-now")) }
+                a.button href=(path(&name, "/lines")) { (locale.say("page-look-again")) }
+                (locale.link(path(&name, ""), "page-not-now"))
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("agent-lines", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("agent-lines"), &content))
 }
 
 async fn one(context: PageContext, name: String) -> Shown {
     let (agent, locale) = (named(&context, &name).await?, &context.locale);
     let week = Week::of(&context, &agent).await?;
-    let mut asks: Vec<AskJson> = context.all(&Url::new("/v1/asks").with("direction", "in"), usize::MAX).await?;
+    let mut asks = context.all(ListAsks::new().direction(AskWay::In)).await?;
     asks.retain(|ask| ask.peer == name);
     let has = Vec::from_iter(week.has.iter().map(String::as_str));
     let values = if has.is_empty() { Vec::new() } else { context.preview(&agent.id, &has).await? };
     let days = week.days(locale, &asks);
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
+        (back("/companies", locale.say("page-place-companies")))
         div.top {
-            h1 { (locale.say("agent-read", [("peer", (&name).into()), ("count", week.things_read().into())])) }
+            h1 { (locale.say(msg!("agent-read", peer = &name, count = week.things_read()))) }
             p.lead { (week.holding(locale)) " " (goes_to(locale, &agent.runs_at)) }
-            @for ask in asks.iter().filter(|ask| ask.state == "open") {
+            @for ask in asks.iter().filter(|ask| ask.state == AskState::Open) {
                 p {
-                    b {
-                        (locale.say(
-                            "page-company-asks",
-                            [("peer", (&name).into()), ("count", ask.selectors.len().into())],
-                        ))
-                        ". "
-                    }
-                    a href={ "/asks/" (ask.ask) } { (locale.word("page-ask-see")) }
+                    b { (locale.say(msg!("page-company-asks", peer = &name, count = ask.selectors.len()))) ". " }
+                    a href={ "/asks/" (ask.ask) } { (locale.say("page-ask-see")) }
                 }
             }
         }
-        @if let Some(why) = &agent.cut_off { p.note.bad { (locale.word(why)) } }
+        @if let Some(why) = &agent.cut_off { p.note.bad { (locale.say(why)) } }
         @if !week.has.is_empty() {
             section.part {
                 dl.record {
                     @for value in &values {
-                        @let reads = Vec::from_iter(
-                            week.reads.iter().filter(|read| read.path == value.path).filter_map(|read| time(&read.at)),
-                        );
-                        @let last = reads.last().map(|at| locale.moment(*at)).unwrap_or_default();
+                        @let reads = Vec::from_iter(week.reads.iter().filter(|read| read.path == value.path));
+                        @let last = reads.last().map(|read| locale.moment(read.at.0)).unwrap_or_default();
                         div {
                             dt { (bdi(&selector_label(locale, &value.path))) }
                             dd.value { (marked(super::shown::value(locale, value))) }
-                            dd.small.soft {
-                                (locale.say("agent-read-at", [("count", reads.len().into()), ("when", last.into())]))
-                            }
+                            dd.small.soft { (locale.say(msg!("agent-read-at", count = reads.len(), when = last))) }
                         }
                     }
                 }
                 form.actions method="post" action=(context.to(&path(&name, "/take-back"))) {
-                    button.second { (locale.say("agent-take-back", [("count", week.has.len().into())])) }
+                    button.second { (locale.say(msg!("agent-take-back", count = week.has.len()))) }
                 }
             }
         }
         @if !days.is_empty() {
             section.part {
-                h2 { (locale.word("agent-days")) }
+                h2 { (locale.say("agent-days")) }
                 ul.happened {
                     @for (at, line) in &days {
                         li { time datetime=(time_text::rfc3339(*at)) { (locale.moment(*at)) } div { p { (line) } } }
@@ -313,12 +298,12 @@ async fn one(context: PageContext, name: String) -> Shown {
                 }
             }
         }
-        p { a href=(path(&name, "/lines")) { (locale.word("agent-lines-again")) } }
+        p { (locale.link(path(&name, "/lines"), "agent-lines-again")) }
         section.note {
             h2 { (locale.about("agent-end", &name)) }
-            p { (locale.word("agent-end-means")) " " (may_keep(locale, &agent.runs_at)) }
+            p { (locale.say("agent-end-means")) " " (may_keep(locale, &agent.runs_at)) }
             form method="post" action=(context.to(&path(&name, "/end"))) {
-                button.second { (locale.word("agent-end-do")) }
+                button.second { (locale.say("agent-end-do")) }
             }
         }
     };
@@ -326,11 +311,11 @@ async fn one(context: PageContext, name: String) -> Shown {
 }
 
 async fn take_back(context: PageContext, name: String) -> Shown {
-    context.post(&Url::new("/v1/peers").part(&name).word("revoke"), json!({ "selectors": [] })).await?;
-    Ok(context.done(&path(&name, ""), context.locale.word("agent-taken-back")))
+    context.call(RevokePeer::new(&name)).await?;
+    Ok(context.done(&path(&name, ""), context.locale.say("agent-taken-back")))
 }
 
 async fn end(context: PageContext, name: String) -> Shown {
-    context.post(&Url::new("/v1/agents").part(&name).word("remove"), json!({})).await?;
+    context.call(RemoveAgent::new(&name)).await?;
     Ok(context.done("/companies", context.locale.about("agent-removed", &name)))
 }

@@ -4,20 +4,21 @@
 
 use std::time::Duration;
 
+use allod_api::{AnswerAsk, AskDetailJson, ShowAsk, Url};
 use allod_formats::time_text;
-use allod_protocol::model::{
-    limits::{AGENT_LOAN, AGENT_LOAN_MAX},
-    time::Timestamp,
+use allod_protocol::{
+    model::{
+        limits::{AGENT_LOAN, AGENT_LOAN_MAX},
+        time::Timestamp,
+    },
+    step::command::AskState,
 };
 use axum::response::Response;
 use maud::{Markup, html};
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use super::shown::{goes_to, may_keep, passphrase, when, wrong};
 use crate::{
-    api::json::{AskDetailJson, Text},
-    client::Url,
+    api::json::Text,
     page::{
         Choice, Locale, PageContext, Sent, Shown, Tab, back, bdi, go, lent_row, marked,
         things::{purpose, selector_label},
@@ -52,15 +53,15 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent
     let (locale, ask, id, runs_at) = (&context.locale, &detail.ask, &detail.ask.ask, runs_at(detail));
     let (span, (sent, mistake)) = (wished(detail).min(AGENT_LOAN), sent.unzip());
     let paths = Vec::from_iter(ask.selectors.iter().map(|each| each.selector.as_str()));
-    let minutes = || ("minutes", (span.as_secs() / 60).into());
-    let title = || [("peer", (&ask.peer).into()), ("count", paths.len().into()), minutes()];
+    let minutes = span.as_secs() / 60;
+    let title = msg!("agent-asks", peer = &ask.peer, count = paths.len(), minutes);
     let content = html! {
-        (back("/", locale.word("page-place-today")))
-        div.top { h1 { (locale.say("agent-asks", title())) } p.lead { (goes_to(locale, runs_at)) } }
+        (back("/", locale.say("page-place-today")))
+        div.top { h1 { (locale.say(title.clone())) } p.lead { (goes_to(locale, runs_at)) } }
         form.stack method="post" action=(context.to(&format!("/assistant-asks/{id}"))) {
             fieldset.part {
-                legend { (locale.word("agent-exactly")) }
-                p { (locale.word("page-ask-untick")) }
+                legend { (locale.say("agent-exactly")) }
+                p { (locale.say("page-ask-untick")) }
                 div.asked {
                     @for (place, path) in paths.iter().enumerate() {
                         @let value = value(locale, detail, path);
@@ -76,10 +77,10 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent
                                     span.value { (marked(value)) }
                                     " "
                                     span.stays {
-                                        (locale.word(if is_delicate { "page-ask-delicate" } else { "agent-stays" }))
+                                        (locale.say(if is_delicate { "page-ask-delicate" } else { "agent-stays" }))
                                     }
                                 } @else {
-                                    span.soft { (locale.word("agent-missing")) }
+                                    span.soft { (locale.say("agent-missing")) }
                                 }
                             }
                         }
@@ -87,43 +88,41 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Sent
                 }
             }
             section.part {
-                h2 { (locale.word("agent-why")) }
-                p.lead { (locale.say("agent-quoted", [("reason", ask.reason.as_text().into())])) }
-                p.soft { (locale.word("agent-own-words")) }
+                h2 { (locale.say("agent-why")) }
+                p.lead { (locale.say(msg!("agent-quoted", reason = ask.reason.as_text()))) }
+                p.soft { (locale.say("agent-own-words")) }
                 @if ask.purpose != "RequestedServiceProvision" {
-                    p { (locale.say("page-ask-purpose", [("purpose", purpose(locale, &ask.purpose).into())])) }
+                    p { (locale.say(msg!("page-ask-purpose", purpose = purpose(locale, &ask.purpose)))) }
                 }
             }
             fieldset.part {
-                legend { (locale.word("agent-how-long")) }
+                legend { (locale.say("agent-how-long")) }
                 div.choices {
-                    @let hour = locale
-                        .say("agent-hour", [minutes(), ("until", locale.clock(time_text::now().after(span)).into())]);
-                    (Choice::new("radio", "span", "u1", "").checked(true).titled(hour, locale.word("agent-hour-then")))
+                    @let until = locale.clock(time_text::now().after(span));
+                    @let hour = locale.say(msg!("agent-hour", minutes, until));
+                    (Choice::new("radio", "span", "u1", "").checked(true).titled(hour, locale.say("agent-hour-then")))
                     @if let Some(end) = longer(locale, detail) {
-                        @let until = locale.say(
-                            if wished(detail) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" },
-                            [("until", when(locale, end).into())],
-                        );
-                        (Choice::new("radio", "span", "u2", "longer").titled(until, locale.word("agent-longer-then")))
+                        @let how = if wished(detail) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" };
+                        @let until = locale.say(msg!(how, until = when(locale, end)));
+                        (Choice::new("radio", "span", "u2", "longer").titled(until, locale.say("agent-longer-then")))
                     }
                 }
             }
             section.note {
-                h2 { (locale.word("page-ask-cannot-undo")) }
-                p { (locale.word("agent-any-time")) " " (may_keep(locale, runs_at)) }
+                h2 { (locale.say("page-ask-cannot-undo")) }
+                p { (locale.say("agent-any-time")) " " (may_keep(locale, runs_at)) }
             }
             div.part {
                 (passphrase(locale, Some("agent-passphrase-why"), mistake))
                 div.actions {
-                    button.counts { (locale.word("page-ask-lend")) }
-                    button.second formaction=(context.to(&format!("/asks/{id}/why"))) { (locale.word("page-ask-no")) }
-                    a href="/" { (locale.word("page-ask-later")) }
+                    button.counts { (locale.say("page-ask-lend")) }
+                    button.second formaction=(context.to(&format!("/asks/{id}/why"))) { (locale.say("page-ask-no")) }
+                    (locale.link("/", "page-ask-later"))
                 }
             }
         }
     };
-    context.question(Tab::Companies, &locale.text("agent-asks", title()), &content)
+    context.question(Tab::Companies, &locale.text(title), &content)
 }
 
 /// Renders the second confirmation, which a loan of more than an hour needs. Nothing is lent yet.
@@ -135,10 +134,10 @@ fn once_more(
     mistake: Option<Markup>,
 ) -> Response {
     let (locale, ask, id) = (&context.locale, &detail.ask, &detail.ask.ask);
-    let title = || [("peer", (&ask.peer).into()), ("until", when(locale, end).into())];
+    let title = msg!("agent-longer-ask", peer = &ask.peer, until = when(locale, end));
     let content = html! {
-        (back(&format!("/asks/{id}"), locale.word("agent-back")))
-        div.top { h1 { (locale.say("agent-longer-ask", title())) } p.lead { (goes_to(locale, runs_at(detail))) } }
+        (back(&format!("/asks/{id}"), locale.say("agent-back")))
+        div.top { h1 { (locale.say(title.clone())) } p.lead { (goes_to(locale, runs_at(detail))) } }
         dl.record {
             @for path in sent.all("lend") {
                 (lent_row(&selector_label(locale, path), &value(locale, detail, path).unwrap_or_default()))
@@ -149,29 +148,30 @@ fn once_more(
             input type="hidden" name="until" value=(time_text::rfc3339(end));
             (passphrase(locale, None, mistake))
             div.actions {
-                button { (locale.word("agent-longer-do")) } a href={ "/asks/" (id) } { (locale.word("page-not-now")) }
+                button { (locale.say("agent-longer-do")) } a href={ "/asks/" (id) } { (locale.say("page-not-now")) }
             }
         }
     };
-    context.question(Tab::Companies, &locale.text("agent-longer-ask", title()), &content)
+    context.question(Tab::Companies, &locale.text(title), &content)
 }
 
 pub async fn lend(context: PageContext, id: String, sent: Sent) -> Shown {
-    let url = Url::new("/v1/asks").part(&id);
-    let detail: AskDetailJson = context.get(&url).await?;
-    if detail.ask.state != "open" || detail.agent.is_none() {
+    let detail = context.call(ShowAsk::new(&id)).await?;
+    if detail.ask.state != AskState::Open || detail.agent.is_none() {
         return Ok(go(Url::new("/asks").part(&id).as_str()));
     }
     if sent.all("lend").is_empty() {
-        return Ok(screen(&context, &detail, Some((&sent, context.locale.word("page-ask-nothing-ticked")))));
+        return Ok(screen(&context, &detail, Some((&sent, context.locale.say("page-ask-nothing-ticked")))));
     }
     if let Some(end) = longer(&context.locale, &detail).filter(|_| sent.one("span") == "longer") {
         return Ok(once_more(&context, &detail, &sent, end, None));
     }
     let until = time_text::parse_rfc3339(sent.one("until"));
-    let answer = json!({ "only": sent.all("lend"), "until": until.map(time_text::rfc3339) });
-    Ok(match (context.post_proved::<IgnoredAny>(&url.word("answer"), answer, sent.exact("pass")).await, until) {
-        (Ok(_), _) => context.done(&super::shown::path(&detail.ask.peer, ""), context.locale.word("agent-go-on")),
+    let answer = AnswerAsk::new(id)
+        .only(Vec::from_iter(sent.all("lend").into_iter().map(str::to_owned)))
+        .until(until.map(time_text::rfc3339));
+    Ok(match (context.call_proved(answer, sent.exact("pass")).await, until) {
+        (Ok(_), _) => context.done(&super::shown::path(&detail.ask.peer, ""), context.locale.say("agent-go-on")),
         (Err(error), Some(end)) => once_more(&context, &detail, &sent, end, Some(wrong(&context, &error)?)),
         (Err(error), None) => screen(&context, &detail, Some((&sent, wrong(&context, &error)?))),
     })

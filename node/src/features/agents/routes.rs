@@ -2,6 +2,7 @@
 
 use std::sync::PoisonError;
 
+use allod_api::{AddAgent, AgentAskJson, AgentJson, DoneJson, Items, ListAgents, RUNS_HERE, RemoveAgent, Time};
 use allod_core::{
     daemon::init::confirm_socket_path,
     failure::{Failure, NodeRefusal},
@@ -12,72 +13,24 @@ use allod_protocol::{
     sharing::agent::{self, AgentId},
     step::command::{self, AskView},
 };
-use axum::{Extension, Json};
-use serde::{Deserialize, Serialize};
-use serde_json::json;
+use axum::Extension;
 use unicode_normalization::UnicodeNormalization;
-use utoipa::ToSchema;
 
 use super::{
     sockets,
     tools::{Seen, check_passphrase_is_typed},
 };
 use crate::{
-    api::{Api, Body, DoneJson, Items, PathPart, Reply, Routes, gate::Proved, json::AgentAskJson, known_time, routes},
-    messages::{for_shell, plain},
+    api::{Api, Reply, Routes, gate::Proved, routes},
+    messages::plain,
 };
 
-/// `runs_at` of an assistant whose model runs on this computer.
-pub const HERE: &str = "this machine";
-/// Words that people may type for [`HERE`].
-const WORDS_FOR_HERE: [&str; 7] = [HERE, "this computer", "here", "local", "cet ordinateur", "cette machine", "ici"];
+/// Words that people may type for [`RUNS_HERE`].
+const WORDS_FOR_HERE: [&str; 7] =
+    [RUNS_HERE, "this computer", "here", "local", "cet ordinateur", "cette machine", "ici"];
 
 pub fn routes() -> Routes {
     routes!("agents", [agent_list, agent_add, agent_remove])
-}
-
-/// What `POST /v1/agents` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct AgentRequest {
-    name: String,
-    /// The words "this machine", or the company that runs its model.
-    runs_at: String,
-}
-
-/// A connected assistant.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AgentJson {
-    /// Its name as a peer.
-    pub agent: String,
-    /// The id of its relationship.
-    pub id: String,
-    pub runs_at: String,
-    pub since: String,
-    /// Whether its program has called since the node started.
-    pub seen: bool,
-    /// The id of the message that says why it can't call now.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub cut_off: Option<String>,
-    /// What its program starts, with `args`.
-    pub command: String,
-    pub args: Vec<String>,
-    /// All that a sandbox needs of the home.
-    pub socket: String,
-}
-
-impl AgentJson {
-    /// Returns four setup snippets: the settings for Claude Desktop, Cursor and LM Studio, the settings for VS Code,
-    /// the command for Claude Code, and the command for Codex.
-    pub fn lines(&self) -> [String; 4] {
-        let file = |top: &str, kind: &str| {
-            let server = format!("{kind}\"command\": {},\n      \"args\": {}", json!(self.command), json!(self.args));
-            format!("{{\n  \"{top}\": {{\n    \"allod\": {{\n      {server}\n    }}\n  }}\n}}")
-        };
-        let words = Vec::from_iter(std::iter::once(&self.command).chain(&self.args).map(|word| for_shell(word)));
-        let typed = |program: &str| format!("{program} mcp add allod -- {}", words.join(" "));
-        [file("mcpServers", ""), file("servers", "\"type\": \"stdio\",\n      "), typed("claude"), typed("codex")]
-    }
 }
 
 pub async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
@@ -89,8 +42,8 @@ pub async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
     let json = |(agent, peer, since): (agent::Agent, String, _)| AgentJson {
         agent: peer,
         id: agent.relationship.long(),
-        runs_at: agent.company.unwrap_or_else(|| HERE.to_owned()),
-        since: known_time(since),
+        runs_at: agent.company.unwrap_or_else(|| RUNS_HERE.to_owned()),
+        since: Time(since),
         seen: seen.0.lock().unwrap_or_else(PoisonError::into_inner).contains(&AgentId::of(&agent.name)),
         cut_off: check_passphrase_is_typed(api).err().map(|failure| failure.id.to_owned()),
         // Linux adds this word after an update has replaced the program.
@@ -129,16 +82,11 @@ pub async fn check_answer(api: &Api, ask: &str, proved: Option<Extension<Proved>
     Ok(())
 }
 
-/// The connected assistants.
-#[utoipa::path(get, path = "/v1/agents", responses((status = 200, body = Items<AgentJson>)))]
-async fn agent_list(api: Api) -> Reply<Items<AgentJson>> {
-    Ok(Json(Items::all(all(&api).await?)))
+async fn agent_list(api: Api, _: ListAgents) -> Reply<Items<AgentJson>> {
+    Ok(Items::all(all(&api).await?))
 }
 
-/// Connects an assistant. From then on, other requests need the header `allod-passphrase` too.
-#[utoipa::path(post, path = "/v1/agents", request_body = AgentRequest, responses((status = 200, body = AgentJson)),
-    params(("allod-passphrase" = String, Header, description = "The passphrase, as Base64 of its UTF-8")))]
-async fn agent_add(api: Api, proved: Option<Extension<Proved>>, Body(request): Body<AgentRequest>) -> Reply<AgentJson> {
+async fn agent_add(api: Api, proved: Option<Extension<Proved>>, request: AddAgent) -> Reply<AgentJson> {
     let (node, name) = (api.node(), request.name.trim().nfc().collect::<String>());
     if node.vault_file().read()?.protection() == ProtectionKind::None {
         return Err(NodeRefusal::AgentUnprotected {}.into());
@@ -156,14 +104,12 @@ async fn agent_add(api: Api, proved: Option<Extension<Proved>>, Body(request): B
     api.run(command::AddAgent { name: name.clone(), company }).await?;
     api.kept::<Seen>().0.lock().unwrap_or_else(PoisonError::into_inner).remove(&AgentId::of(&name));
     sockets::update(&api)?;
-    Ok(Json(named(&api, &name).await?))
+    Ok(named(&api, &name).await?)
 }
 
-/// Ends all that an assistant has, and disconnects it. The list of what it read stays.
-#[utoipa::path(post, path = "/v1/agents/{name}/remove", responses((status = 200, body = DoneJson)))]
-async fn agent_remove(api: Api, PathPart(name): PathPart) -> Reply<DoneJson> {
+async fn agent_remove(api: Api, RemoveAgent { name }: RemoveAgent) -> Reply<DoneJson> {
     api.run(command::Forget { peer: named(&api, &name).await?.id }).await?;
     sockets::update(&api)?;
     super::summary::sweep(api).await;
-    Ok(Json(DoneJson::done()))
+    Ok(DoneJson::done())
 }

@@ -1,12 +1,12 @@
 //! Markup shared by an assistant's screen and the screen of its ask.
 
+use allod_api::{FieldJson, RUNS_HERE};
 use allod_formats::time_text;
 use allod_protocol::model::{answer::SOURCE_COMPUTED, time::Timestamp};
 use maud::{Markup, html};
 
-use super::{routes::HERE, tools::handed};
+use super::tools::handed;
 use crate::{
-    api::json::FieldJson,
     client::ClientError,
     page::{Field, Locale, PageContext, Trouble, auth::ASSISTANTS, bdi, company_path, things},
 };
@@ -22,28 +22,24 @@ pub fn value(locale: &Locale, field: &FieldJson) -> String {
 }
 
 pub fn goes_to(locale: &Locale, runs_at: &str) -> Markup {
-    let id = if runs_at == HERE { "agent-runs-here" } else { "agent-runs-there" };
-    locale.say(id, [("company", html! { b { (bdi(runs_at)) } }.into())])
+    let id = if runs_at == RUNS_HERE { "agent-runs-here" } else { "agent-runs-there" };
+    locale.say(msg!(id, company = html! { b { (bdi(runs_at)) } }))
 }
 
 pub fn may_keep(locale: &Locale, runs_at: &str) -> Markup {
-    locale.say(if runs_at == HERE { "agent-keeps-here" } else { "agent-keeps-there" }, [("company", runs_at.into())])
+    locale.say(msg!(if runs_at == RUNS_HERE { "agent-keeps-here" } else { "agent-keeps-there" }, company = runs_at))
 }
 
 /// Formats a time within the next 24 hours.
 pub fn when(locale: &Locale, at: Timestamp) -> String {
     let clock = locale.clock(at);
-    if locale.date(at) == locale.date(time_text::now()) {
-        clock
-    } else {
-        locale.text("agent-tomorrow", [("clock", clock.into())])
-    }
+    if locale.date(at) == locale.date(time_text::now()) { clock } else { locale.text(msg!("agent-tomorrow", clock)) }
 }
 
 /// Renders the passphrase field, below the form's error if there is one.
 pub fn passphrase(locale: &Locale, hint: Option<&str>, mistake: Option<Markup>) -> Markup {
     let label =
-        html! { (locale.word("page-passphrase")) @if let Some(hint) = hint { " " span.hint { (locale.word(hint)) } } };
+        html! { (locale.say("page-passphrase")) @if let Some(hint) = hint { " " span.hint { (locale.say(hint)) } } };
     let field = Field { name: "pass", label, kind: "password", complete: "current-password", value: "" };
     html! {
         @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } } (field.checked(mistake.is_some()))
@@ -53,7 +49,7 @@ pub fn passphrase(locale: &Locale, hint: Option<&str>, mistake: Option<Markup>) 
 /// Returns the error that a form shows when the node refuses it.
 pub fn wrong(context: &PageContext, error: &ClientError) -> Result<Markup, Trouble> {
     match error {
-        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => Ok(context.locale.word("agent-wrong")),
+        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => Ok(context.locale.say("agent-wrong")),
         error => Ok(bdi(&context.refusal(error)?)),
     }
 }

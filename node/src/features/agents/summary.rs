@@ -1,6 +1,6 @@
-//! Words the summaries of payments that an assistant asks for; see [`allod_protocol::sharing::summary`].
+//! Writes the summaries of payments that an assistant asks for; see [`allod_protocol::sharing::summary`].
 //!
-//! They are written in the person's language, since she reads them first.
+//! They are written in the user's language, since the user reads them first.
 
 use std::cmp::Reverse;
 
@@ -64,15 +64,15 @@ fn text(locale: &Locale, books: &Books, summary: Summary) -> String {
             ("agent-summary-month", categories(locale, books, first), first)
         }
     };
-    let lead = locale.text(id, [("day", today.to_string().into()), ("month", month_text(month).into())]);
+    let lead = locale.text(msg!(id, day = today.to_string(), month = month_text(month)));
     if items.is_empty() {
-        return visible(&format!("{lead} {}", locale.text("agent-summary-none", [])));
+        return visible(&format!("{lead} {}", locale.text("agent-summary-none")));
     }
     let mut line = visible(&lead);
     for (place, item) in items.iter().map(|item| visible(item)).enumerate() {
         line.push_str(if place == 0 { " " } else { "; " });
         if line.chars().count() + item.chars().count() + MORE_MAX_CHARS > VALUE_MAX_CHARS {
-            return line + &visible(&locale.text("agent-summary-more", [("count", (items.len() - place).into())]));
+            return line + &visible(&locale.text(msg!("agent-summary-more", count = items.len() - place)));
         }
         line.push_str(&item);
     }
@@ -87,7 +87,7 @@ fn money(locale: &Locale, total: &Total<'_>) -> String {
     locale.money(total.amount.round_dp(2), total.currency)
 }
 
-/// The dearest come first, so that only the cheapest can be left out.
+/// The most expensive come first, so that only the cheapest can be left out.
 fn regular(locale: &Locale, books: &Books) -> Vec<String> {
     let mut contracts = Vec::from_iter(&books.contracts);
     contracts.sort_by_key(|contract| Reverse(contract.yearly()));
@@ -101,13 +101,8 @@ fn regular(locale: &Locale, books: &Books) -> Vec<String> {
         if let Some((end, _)) = name.char_indices().nth(NAME_MAX_CHARS) {
             name.replace_range(end.., "…");
         }
-        let parts = [
-            ("name", name.into()),
-            ("amount", locale.money(contract.price, &contract.currency).into()),
-            ("every", u64::from(every).into()),
-            ("day", contract.next.to_string().into()),
-        ];
-        locale.text(id, parts)
+        let amount = locale.money(contract.price, &contract.currency);
+        locale.text(msg!(id, name, amount, every, day = contract.next.to_string()))
     };
     contracts.into_iter().map(item).collect()
 }
@@ -122,8 +117,7 @@ fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
         });
         let has_payments = !spent.is_empty() || !earned.is_empty();
         let [spent, earned] = [spent, earned].map(|sum| if sum.is_empty() { "0".to_owned() } else { sum });
-        let parts = [("month", month_text(first).into()), ("spent", spent.into()), ("earned", earned.into())];
-        has_payments.then(|| locale.text("agent-summary-sums", parts))
+        has_payments.then(|| locale.text(msg!("agent-summary-sums", month = month_text(first), spent, earned)))
     };
     (0..MONTHS).filter_map(item).collect()
 }
@@ -133,6 +127,6 @@ fn categories(locale: &Locale, books: &Books, first: Date) -> Vec<String> {
     let filter = Filter::of(Flow::Spending, first..=first.last_of_month());
     let mut totals = books.totals(&filter, Step::Whole, Group::Category);
     totals.sort_by_key(|total| Reverse(total.amount));
-    let name = |total: &Total<'_>| locale.text(&format!("insights-group-{}", total.group), []);
+    let name = |total: &Total<'_>| locale.text(format!("insights-group-{}", total.group));
     totals.iter().map(|total| format!("{} {}", name(total), money(locale, total))).collect()
 }

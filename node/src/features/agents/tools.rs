@@ -11,6 +11,7 @@ use std::{
 };
 
 use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::time_text::known_time;
 use allod_platform::desktop::autostart::Autostart;
 use allod_protocol::{
     model::{
@@ -39,7 +40,7 @@ use serde_json::{Value, json};
 
 use super::summary;
 use crate::{
-    api::{Api, input::Whole, reply::known_time},
+    api::{Api, input::Whole},
     messages::plain,
 };
 

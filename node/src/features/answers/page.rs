@@ -1,19 +1,17 @@
 //! The screen of the person's computed answers: each value, what it comes from, who has it, and what is missing.
 
+use allod_api::{ComputedAnswerJson, ListComputedAnswers, Time};
 use allod_protocol::model::market::ComputedAnswer;
 use axum::Router;
 use jiff::civil::Date;
 use maud::{Markup, html};
 
-use super::routes::ComputedAnswerJson;
 use crate::{
-    api::reply::Items,
-    client::Url,
     letter::{long_date, month_name},
     messages::answers as wording,
     page::{
         Lent, Locale, Page, PageContext, Shown, Tab, company, data_places, get, indexed, marked, record_path,
-        take_back_path, things::ME, time,
+        take_back_path, things::ME,
     },
 };
 
@@ -22,15 +20,15 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn all(context: PageContext) -> Shown {
-    let listed: Items<ComputedAnswerJson> = indexed(&context, &Url::new("/v1/answers")).await?;
+    let listed = indexed(&context, ListComputedAnswers::new()).await?;
     let (lent, locale) = (Lent::all(&context).await?, &context.locale);
     let first: Date = listed.items.first().and_then(|item| item.as_of.parse().ok()).unwrap_or_default();
     let content = html! {
         div.top {
-            h1 { (locale.word("answers-page-title")) }
+            h1 { (locale.say("answers-page-title")) }
             (data_places(locale, "/answers"))
-            p.lead { (locale.word("answers-page-lead")) }
-            p { (locale.say("answers-as-of", [("day", long_date(first, locale.lang()).into())])) }
+            p.lead { (locale.say("answers-page-lead")) }
+            p { (locale.say(msg!("answers-as-of", day = long_date(first, locale.lang())))) }
         }
         ul.ledger {
             @for item in &listed.items {
@@ -38,48 +36,44 @@ async fn all(context: PageContext) -> Shown {
             }
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("answers-page-title", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("answers-page-title"), &content))
 }
 
 fn one(locale: &Locale, answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Date) -> Markup {
     let loans = Vec::from_iter(lent.grants.iter().filter(|grant| grant.selectors.contains(&item.path)));
-    let lent_in = |from: &String| time(from).and_then(|at| locale.local_date(at)).unwrap_or(first).first_of_month();
-    let is_held = item.fixed && loans.iter().any(|grant| lent_in(&grant.from) == first);
+    let lent_in = |from: Time| locale.local_date(from.0).unwrap_or(first).first_of_month();
+    let is_held = item.fixed && loans.iter().any(|grant| lent_in(grant.from) == first);
     html! {
         li {
             div.row {
                 h2.name { (wording::label(locale.lang(), answer)) }
-                p.end.until { (locale.say("page-have", [("count", lent.holders(&item.path).len().into())])) }
+                p.end.until { (locale.say(msg!("page-have", count = lent.holders(&item.path).len()))) }
             }
             @if let Some(value) = &item.value {
                 @let value = wording::json_value(locale.lang(), answer, value);
                 p.yours { @if is_held { (marked(&value)) } @else { (value) } }
                 p.small.soft {
-                    (locale.word(&format!("answers-from-{}", wording::key(answer))))
-                    @if item.fixed { " " (locale.word("answers-page-fixed")) }
-                    @if item.delicate { " " (locale.word("answers-page-delicate")) }
+                    (locale.say(format!("answers-from-{}", wording::key(answer))))
+                    @if item.fixed { " " (locale.say("answers-page-fixed")) }
+                    @if item.delicate { " " (locale.say("answers-page-delicate")) }
                 }
             } @else {
                 (lack(locale, item.missing.as_deref().unwrap_or_default()))
             }
             @for grant in loans {
-                @let month = lent_in(&grant.from);
+                @let month = lent_in(grant.from);
+                @let month = format!("{} {}", month_name(month, locale.lang()), month.year());
                 p.small {
-                    (locale.say("answers-page-holder", [
-                        ("peer", company(&grant.peer).into()),
-                        ("month", format!("{} {}", month_name(month, locale.lang()), month.year()).into()),
-                    ]))
+                    (locale.say(msg!("answers-page-holder", peer = company(&grant.peer), month)))
                     " "
-                    a href=(take_back_path(&grant.peer, std::slice::from_ref(&item.path))) {
-                        (locale.word("page-lent-take-back"))
-                    }
+                    (locale.link(take_back_path(&grant.peer, std::slice::from_ref(&item.path)), "page-lent-take-back"))
                 }
             }
         }
     }
 }
 
-/// Says what an answer lacks, with a link to where it is brought in.
+/// Says what an answer lacks, with a link to where it is imported.
 fn lack(locale: &Locale, missing: &str) -> Markup {
     let (path, link) = match missing {
         "birthday" | "address" => (record_path(ME), "answers-page-fill"),
@@ -87,8 +81,8 @@ fn lack(locale: &Locale, missing: &str) -> Markup {
     };
     html! {
         p.soft {
-            (locale.say("answers-page-lacks", [("missing", missing.to_owned().into())])) " "
-            a href=(path) { (locale.word(link)) }
+            (locale.say(msg!("answers-page-lacks", missing = missing.to_owned()))) " "
+            (locale.link(&path, link))
         }
     }
 }

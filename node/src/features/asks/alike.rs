@@ -3,6 +3,7 @@
 //! An example is `contact/moi/telephone` when `contact/me/phone` is empty. Only values typed by hand count, since a
 //! number in the address book is somebody else's.
 
+use allod_api::AlikeJson;
 use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_protocol::{
@@ -14,7 +15,7 @@ use allod_protocol::{
     step::command::{self, AskDirection, AskState, AskView, FieldView, Page},
 };
 
-use crate::api::{Api, json::AlikeJson};
+use crate::api::Api;
 
 /// Records are searched in pages of this size, up to [`PAGES_MAX`] pages.
 const PAGE: usize = 500;
@@ -57,7 +58,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
             selector: field.to_string(),
             path: best.path.clone(),
             value: json::to_json(&best.value),
-            r#type: best.value.kind_of().as_str().into(),
+            r#type: best.value.kind_of().into(),
         }));
     }
     Ok(found)

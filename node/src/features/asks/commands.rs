@@ -5,27 +5,28 @@
 
 use std::time::Duration;
 
+use allod_api::{
+    AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, DeclineAsk, FieldJson, ListAsks, ReadFields,
+    SendAsk, SetFields, SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, WithdrawAsk,
+};
 use allod_formats::time_text;
-use allod_protocol::model::{
-    limits::{AGENT_LOAN, AGENT_LOAN_MAX},
-    refusal::{Code, Refusal},
+use allod_protocol::{
+    model::{
+        limits::{AGENT_LOAN, AGENT_LOAN_MAX},
+        refusal::{Code, Refusal},
+    },
+    step::command::AskState,
 };
 use clap::{Args, Subcommand};
-use serde_json::json;
 
-use super::{everybody, routes::AskedJson};
+use super::everybody;
 use crate::{
-    api::json::{AgentAskJson, AskDetailJson, AskJson, FieldJson},
-    cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
-    client::Url,
+    api::json::MaybeTime,
+    cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, asking, forms},
     features::{
-        agents::commands::goes_to,
-        grants::{self, routes::GrantedJson},
-        peers::shown,
-        rules::commands::note_flags,
-        terms::commands::choice_lines,
+        agents::commands::goes_to, grants, peers::shown, rules::commands::note_flags, terms::commands::choice_lines,
     },
-    messages::{Facts, for_shell},
+    messages::for_shell,
 };
 
 #[derive(Args, Debug)]
@@ -69,28 +70,23 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
     let screen = &session.screen;
     match args.action {
         Some(AskAction::Withdraw { ask }) => {
-            let answer = session.post(&Url::new("/v1/asks").part(&ask).word("withdraw"), json!({})).await?;
-            return screen.json_or_say(&answer, "ask-withdrawn", &Facts::none().text("ask", ask));
+            return session.order(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask)).await;
         }
         Some(AskAction::Everybody(args)) => return everybody::ask(session, *args).await,
         None => {}
     }
-    let Some(args) = args.request else { return Err(CliError::usage("cli-no-verb", Facts::none())) };
+    let Some(args) = args.request else { return Err(CliError::usage("cli-no-verb")) };
     if args.paths.is_empty() && args.optional.is_empty() {
-        return Err(CliError::usage("cli-nothing-asked", Facts::none()));
+        return Err(CliError::usage("cli-nothing-asked"));
     }
-    let request = forms::without_nulls(json!({
-        "peer": args.peer, "selectors": args.paths, "optional": args.optional,
-        "purpose": forms::purpose(&args.purpose)?,
-        "reason": args.reason, "benefit": args.benefit, "until": forms::end(session, args.until.as_deref())?,
-        "terms": args.terms, "mode": args.mode,
-    }));
-    let answer = session.post(&Url::new("/v1/asks"), request).await?;
-    let Some(answer) = screen.json_or::<AskedJson>(&answer)? else { return Ok(()) };
-    let facts = Facts::none().text("ask", &answer.ask).text("peer", args.peer);
-    screen.say(if answer.state == "queued" { "ask-queued" } else { "ask-sent" }, &facts)?;
-    if args.mode.is_none() && forms::names_an_answer(&[args.paths, args.optional].concat()) {
-        screen.say("answers-asked-once", &Facts::none())?;
+    let (purpose, until) = (forms::purpose(&args.purpose)?, forms::end(session, args.until.as_deref())?);
+    let NewAskArgs { peer, paths: selectors, optional, reason, benefit, mode, terms, .. } = args;
+    let request = SendAsk { peer, selectors, purpose, optional, reason, benefit, until, mode, terms };
+    let Some(answer) = session.answer(&request).await? else { return Ok(()) };
+    let id = if answer.state == AskDelivery::Queued { "ask-queued" } else { "ask-sent" };
+    screen.say(msg!(id, ask = answer.ask, peer = request.peer))?;
+    if request.mode.is_none() && forms::names_an_answer(&[request.selectors, request.optional].concat()) {
+        screen.say("answers-asked-once")?;
     }
     Ok(())
 }
@@ -99,7 +95,7 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
 fn selectors(screen: &Screen, ask: &AskJson) -> String {
     let each = ask.selectors.iter().map(|item| {
         let selector = forms::text(&item.selector);
-        if item.required { selector } else { screen.text("optional", &Facts::none().text("selector", selector)) }
+        if item.required { selector } else { screen.text(msg!("optional", selector)) }
     });
     each.collect::<Vec<_>>().join(", ")
 }
@@ -125,8 +121,8 @@ pub async fn asks(session: &Session, args: AsksArgs) -> Done {
     if let Some(AsksAction::Show { ask }) = args.action {
         return show(session, &ask).await;
     }
-    let direction = args.incoming.then_some("in").or(args.outgoing.then_some("out"));
-    Pages::new(session, Url::new("/v1/asks").with_some("direction", direction), &args.page).show(row, "no-asks").await
+    let direction = args.incoming.then_some(AskWay::In).or(args.outgoing.then_some(AskWay::Out));
+    Pages::new(session, ListAsks::new().direction(direction), &args.page).show(row, "no-asks").await
 }
 
 fn row(screen: &Screen, ask: &AskJson) -> Row {
@@ -138,15 +134,15 @@ fn properties(screen: &Screen, ask: &AskJson) -> Row {
     vec![
         ("column-ask", forms::short(&ask.ask)),
         ("column-peer", forms::text(&ask.peer)),
-        ("column-direction", screen.term("ask-direction", &ask.direction)),
+        ("column-direction", screen.term("ask-direction", ask.direction.as_str())),
         ("column-selectors", selectors(screen, ask)),
         ("column-purpose", screen.purpose(&ask.purpose)),
         ("column-reason", forms::text(&ask.reason)),
         ("column-benefit", forms::text(&ask.benefit)),
-        ("column-mode", screen.term("mode", &ask.mode)),
+        ("column-mode", screen.term("mode", ask.mode.as_str())),
         ("column-until", forms::until(screen, &ask.until)),
         ("column-at", screen.time(&ask.at)),
-        ("column-state", screen.term("ask-state", &ask.state)),
+        ("column-state", screen.term("ask-state", ask.state.as_str())),
         ("column-declined-because", forms::text(&ask.declined_because)),
         ("column-grant", forms::short(&ask.grant)),
     ]
@@ -154,8 +150,7 @@ fn properties(screen: &Screen, ask: &AskJson) -> Row {
 
 async fn show(session: &Session, id: &str) -> Done {
     let screen = &session.screen;
-    let ask = session.get(&Url::new("/v1/asks").part(id)).await?;
-    let Some(detail) = screen.json_or::<AskDetailJson>(&ask)? else { return Ok(()) };
+    let Some(detail) = session.answer(ShowAsk::new(id)).await? else { return Ok(()) };
     let ask = &detail.ask;
     screen.properties(&properties(screen, ask))?;
     choice_lines(screen, &ask.ask, &ask.peer, detail.under.as_ref()).iter().try_for_each(|line| screen.print(line))?;
@@ -166,9 +161,9 @@ async fn show(session: &Session, id: &str) -> Done {
     if !values.is_empty() {
         screen.print("")?;
         let peer = forms::text(&ask.peer);
-        let leaving = screen.text("would-leave", &Facts::none().text("peer", &*peer));
+        let leaving = screen.text(msg!("would-leave", peer = &*peer));
         let who = match agent {
-            Some(agent) => crate::features::agents::commands::goes_to(screen, &agent.runs_at),
+            Some(agent) => goes_to(screen, &agent.runs_at),
             None => shown::unproven_of(session, &peer).await,
         };
         screen.print(&format!("{leaving} {who}"))?;
@@ -180,9 +175,8 @@ async fn show(session: &Session, id: &str) -> Done {
         lent.retain(|selector| is_preselected(&ask, selector));
         let lent = only(&lent);
         let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
-        let facts = Facts::none().text("ask", &ask.ask).text("lent", lent);
         screen.print("")?;
-        screen.say(if part { "asks-next-part" } else { "asks-next" }, &facts)?;
+        screen.say(msg!(if part { "asks-next-part" } else { "asks-next" }, ask = &ask.ask, lent))?;
     }
     Ok(())
 }
@@ -193,28 +187,24 @@ async fn with_alike(session: &Session, detail: AskDetailJson, may_ask: bool) -> 
     let mut items = Vec::new();
     for alike in detail.alike.iter().filter(|_| !screen.is_json()) {
         let (selector, value) = (forms::text(&alike.selector), forms::value(&alike.value));
-        let facts = Facts::none()
-            .text("peer", &ask.peer)
-            .text("selector", &selector)
-            .text("there", &alike.path)
-            .text("value", &value);
+        let facts = facts!(peer = &ask.peer, selector = &selector, there = &alike.path, value = &value);
         if !may_ask {
             let escaped = if value.starts_with('@') { format!("@{value}") } else { value };
             let line = format!("{selector}={}", for_shell(&escaped));
-            screen.note(&screen.text("ask-alike", &facts.text("line", line)));
-        } else if asking::confirm(session, "ask-alike-copy", &facts).await? {
-            items.push(json!({ "path": selector, "text": value }));
+            screen.note(&screen.text(msg!("ask-alike", line, ..facts)));
+        } else if asking::confirm(session, msg!("ask-alike-copy", ..facts)).await? {
+            items.push(SetItemJson::new(selector, value));
         }
     }
     if items.is_empty() {
         return Ok(detail);
     }
-    session.post(&Url::new("/v1/set"), json!({ "items": items })).await?;
-    session.fetch(&Url::new("/v1/asks").part(ask.ask.as_str())).await
+    session.json(SetFields::new(items)).await?;
+    session.call(ShowAsk::new(ask.ask.as_str())).await
 }
 
 fn is_ours_to_answer(ask: &AskJson) -> bool {
-    ask.state == "open" && ask.direction == "in"
+    ask.state == AskState::Open && ask.direction == AskWay::In
 }
 
 /// Whether the selector names one field. A field can be lent only if it has a value, but a column can be lent while
@@ -257,7 +247,7 @@ fn only(selectors: &[&str]) -> String {
 
 /// Returns the placeholder row for a selector without a value.
 fn no_value_yet(screen: &Screen, selector: &str) -> FieldJson {
-    FieldJson { path: selector.to_owned(), value: screen.word("no-value-yet").into(), ..FieldJson::default() }
+    FieldJson { path: selector.to_owned(), value: screen.text("no-value-yet").into(), ..FieldJson::default() }
 }
 
 fn values_table(screen: &Screen, values: &[FieldJson]) -> Table {
@@ -286,10 +276,10 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let consent = asking::consent(args.yes);
     let until = forms::end(session, args.until.as_deref())?;
     let screen = &session.screen;
-    let detail: AskDetailJson = session.fetch(&Url::new("/v1/asks").part(&args.ask)).await?;
+    let detail = session.call(ShowAsk::new(&args.ask)).await?;
     // An ask that has ended is refused before any question.
-    if detail.ask.state != "open" {
-        return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state }.into());
+    if detail.ask.state != AskState::Open {
+        return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state.to_string() }.into());
     }
     if let Some(agent) = &detail.agent {
         return answer_assistant(session, &detail, agent, args).await;
@@ -297,7 +287,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let peer = forms::text(&detail.ask.peer);
     let mut unproven = None;
     if consent != Consent::Given {
-        let known = session.fetch(&Url::new("/v1/peers").part(&peer)).await?;
+        let known = session.call(ShowPeer::new(&peer)).await?;
         shown::can_be_lent_to(&known)?;
         consent.required()?;
         unproven = Some(shown::unproven(screen, &known));
@@ -305,7 +295,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     }
     let under = detail.under.as_ref().filter(|_| args.terms.is_none() && !screen.is_json());
     choice_lines(screen, &detail.ask.ask, &peer, under).iter().for_each(|line| screen.note(line));
-    if under.is_some_and(|under| ["differs", "countered"].contains(&under.state.as_str())) {
+    if under.is_some_and(TermsChoiceJson::needs_answer) {
         return Err(Refusal::TermsDiffer { peer, id: detail.ask.ask }.into());
     }
     if consent == Consent::Asked || !screen.is_json() {
@@ -315,7 +305,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let unset = unset(&ask, &values);
     let chosen = choose(session, &ask, &unset, args.only, consent).await?;
     if chosen.is_empty() {
-        return Err(CliError::usage("cli-nothing-chosen", Facts::none().text("ask", args.ask)));
+        return Err(CliError::usage(msg!("cli-nothing-chosen", ask = args.ask)));
     }
     let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
     let missing: Vec<&str> =
@@ -323,17 +313,14 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
     forms::check_answer_mode(args.mode.as_deref(), &chosen)?;
     if let Some(answer) = missing.iter().find(|selector| forms::names_an_answer(&[(**selector).to_owned()])) {
         // Reading it fails, and says what it lacks.
-        session.get(&Url::new("/v1/fields").with("path", answer)).await?;
+        session.json(ReadFields::new([answer])).await?;
     }
     if let Some(first) = missing.first() {
         let mut lent = lendable(&ask, &unset);
         lent.retain(|selector| is_chosen(selector));
-        let facts = Facts::none()
-            .text("ask", &ask.ask)
-            .text("missing", missing.join(", "))
-            .text("path", *first)
-            .text("lent", only(&lent));
-        return Err(CliError::failed(Code::NotFound, "cli-ask-no-value", facts));
+        let message =
+            msg!("cli-ask-no-value", ask = &ask.ask, missing = missing.join(", "), path = *first, lent = only(&lent));
+        return Err(CliError::failed(Code::NotFound, message));
     }
     if consent == Consent::Asked || !screen.is_json() {
         values.retain(|value| is_chosen(leaves_as(value)));
@@ -341,7 +328,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
             let unset = unset.iter().filter(|selector| is_chosen(selector));
             values.extend(unset.map(|selector| no_value_yet(screen, selector)));
         }
-        let end = until.as_ref().or(ask.until.as_ref());
+        let end = until.timestamp().or(ask.until.timestamp());
         let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
         let unproven = match unproven {
             Some(known) => known,
@@ -350,10 +337,9 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
         let whom = grants::commands::Whom { name: &peer, unproven: &unproven };
         grants::commands::show_leaving(screen, whom, &values, &ask.purpose, end, mode, consent)?;
     }
-    asking::confirm_or_end(session, consent, "grant-ask", &Facts::none().text("peer", peer)).await?;
-    let request =
-        forms::without_nulls(json!({ "only": chosen, "until": until, "terms": args.terms, "mode": args.mode }));
-    let answer = session.post(&Url::new("/v1/asks").part(&args.ask).word("answer"), request).await?;
+    asking::confirm_or_end(session, consent, msg!("grant-ask", peer)).await?;
+    let answer =
+        session.json(AnswerAsk::new(args.ask).only(chosen).until(until).mode(args.mode).terms(args.terms)).await?;
     grants::commands::say_granted(session, &answer)
 }
 
@@ -362,36 +348,26 @@ pub async fn say_waiting(session: &Session) {
     if session.screen.is_json() || !asking::has_terminal() {
         return;
     }
-    let url = Url::new("/v1/asks").with("direction", "in").with("limit", "500");
-    let Ok(answer) = session.client.get(&url).await else { return };
-    let asks: Vec<AskJson> = answers::items(&answer).unwrap_or_default();
-    let open: Vec<&AskJson> = asks.iter().filter(|ask| ask.state == "open").collect();
+    let Ok(asks) = session.call(ListAsks::new().direction(AskWay::In).limit(500)).await else { return };
+    let open: Vec<&AskJson> = asks.items.iter().filter(|ask| ask.state == AskState::Open).collect();
     let line = match open[..] {
         [] => return,
-        [ask] => {
-            let facts = Facts::none().text("peer", &ask.peer).number("count", asked(ask).count() as u64);
-            session.screen.text("asked-of-you", &facts)
-        }
-        _ => session.screen.text("asks-wait", &Facts::none().number("count", open.len() as u64)),
+        [ask] => session.screen.text(msg!("asked-of-you", peer = &ask.peer, count = asked(ask).count())),
+        _ => session.screen.text(msg!("asks-wait", count = open.len())),
     };
     session.screen.note(&line);
 }
 
 /// Prints who asks, for what and why. This comes before the first prompt.
 fn say_who_asks(screen: &Screen, ask: &AskJson) {
-    let quoted = |id: &str, fact: &'static str, text: &Option<String>| {
-        let text = forms::text(text);
-        (!text.is_empty()).then(|| screen.text(id, &Facts::none().text(fact, text)))
-    };
-    let who = Facts::none().text("peer", &ask.peer).text("selectors", selectors(screen, ask));
-    let purpose = Facts::none().text("purpose", screen.purpose(&ask.purpose));
+    let (reason, benefit) = (forms::text(&ask.reason), forms::text(&ask.benefit));
     let lines = [
-        Some(screen.text("answer-who", &who)),
-        Some(screen.text("leaving-purpose", &purpose)),
-        quoted("answer-reason", "reason", &ask.reason),
-        quoted("answer-benefit", "benefit", &ask.benefit),
+        Some(msg!("answer-who", peer = &ask.peer, selectors = selectors(screen, ask))),
+        Some(msg!("leaving-purpose", purpose = screen.purpose(&ask.purpose))),
+        (!reason.is_empty()).then(|| msg!("answer-reason", reason)),
+        (!benefit.is_empty()).then(|| msg!("answer-benefit", benefit)),
     ];
-    screen.note(&format!("{}\n", lines.into_iter().flatten().collect::<Vec<_>>().join("\n")));
+    screen.note(&String::from_iter(lines.into_iter().flatten().map(|line| screen.text(line) + "\n")));
 }
 
 /// Returns the selectors to lend: those in `--only`, or else the required ones and those that the person confirms.
@@ -409,24 +385,23 @@ pub async fn choose(
     }
     let mut chosen = Vec::new();
     for item in &ask.selectors {
-        let selector = item.selector.clone();
+        let selector = item.selector.as_str();
         let asking = !item.required && consent == Consent::Asked;
-        if asking && is_field(&selector) && unset.contains(&&*selector) {
-            session.screen.note(&session.screen.text("answer-left-out", &Facts::none().text("selector", selector)));
+        if asking && is_field(selector) && unset.contains(&selector) {
+            session.screen.note(&session.screen.text(msg!("answer-left-out", selector)));
             continue;
         }
-        let facts = Facts::none().text("selector", selector.clone());
         let lent = match (item.delicate, consent) {
             (true, Consent::Given) => {
-                session.screen.remark("answer-delicate-left-out", &facts);
+                session.screen.remark(msg!("answer-delicate-left-out", selector));
                 false
             }
-            (true, _) => asking::confirm(session, "answer-delicate-ask", &facts).await?,
+            (true, _) => asking::confirm(session, msg!("answer-delicate-ask", selector)).await?,
             (false, Consent::Given) => true,
-            (false, _) => item.required || asking::confirm(session, "answer-optional-ask", &facts).await?,
+            (false, _) => item.required || asking::confirm(session, msg!("answer-optional-ask", selector)).await?,
         };
         if lent {
-            chosen.push(selector);
+            chosen.push(selector.to_owned());
         }
     }
     Ok(chosen)
@@ -440,9 +415,7 @@ pub struct DeclineArgs {
 }
 
 pub async fn decline(session: &Session, args: DeclineArgs) -> Done {
-    let request = args.reason.map_or_else(|| json!({}), |reason| json!({ "reason": reason }));
-    let answer = session.post(&Url::new("/v1/asks").part(&args.ask).word("decline"), request).await?;
-    session.screen.json_or_say(&answer, "decline-done", &Facts::none().text("ask", args.ask))
+    session.order(DeclineAsk::new(&args.ask).reason(args.reason), msg!("decline-done", ask = args.ask)).await
 }
 
 /// Answers an assistant's ask. Fields without a value are left out, since an assistant can only guess at paths.
@@ -450,43 +423,33 @@ async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &Age
     let (screen, ask, until) = (&session.screen, &detail.ask, forms::end(session, args.until.as_deref())?);
     let (now, consent) = (time_text::now(), asking::consent(args.yes));
     let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
-    let end = until.as_deref().and_then(time_text::parse_rfc3339).unwrap_or(usual);
+    let end = until.timestamp().unwrap_or(usual);
     if end > now.after(AGENT_LOAN_MAX) {
         return Err(Refusal::AgentTerms { peer: ask.peer.clone() }.into());
     }
-    let facts = Facts::none().text("peer", &ask.peer).text("ask", &ask.ask).text("until", screen.moment(end));
+    let facts = facts!(peer = &ask.peer, ask = &ask.ask, until = screen.moment(end));
     if detail.values.is_empty() {
-        return Err(CliError::failed(Code::NotFound, "agent-no-values", facts));
+        return Err(CliError::failed(Code::NotFound, msg!("agent-no-values", ..facts)));
     }
     let mut only = choose(session, ask, &[], args.only.clone(), consent).await?;
     only.retain(|path| args.only.contains(path) || detail.values.iter().any(|value| value.path == *path));
     if only.is_empty() {
-        return Err(CliError::usage("cli-nothing-chosen", facts));
+        return Err(CliError::usage(msg!("cli-nothing-chosen", ..facts)));
     }
     if consent == Consent::Asked || !screen.is_json() {
-        let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)));
-        let row = |_: &Screen, value: &&FieldJson| {
-            vec![("column-path", forms::text(&value.path)), ("column-value", forms::leaving_value(screen, value))]
-        };
-        screen.note(&screen.text("agent-would-get", &facts));
-        screen.note(&screen.draw(screen.tabulate(&values, row)));
-        screen.note(&screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(&ask.purpose))));
-        let reason = screen.text("agent-quoted", &Facts::none().text("reason", forms::text(&ask.reason)));
-        screen.note(&format!("{reason} {}\n{}", screen.word("agent-own-words"), goes_to(screen, &agent.runs_at)));
+        let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)).cloned());
+        screen.note(&screen.text(msg!("agent-would-get", ..facts)));
+        screen.note(&screen.draw(values_table(screen, &values)));
+        screen.note(&screen.text(msg!("leaving-purpose", purpose = screen.purpose(&ask.purpose))));
+        let reason = screen.text(msg!("agent-quoted", reason = forms::text(&ask.reason)));
+        screen.note(&format!("{reason} {}\n{}", screen.text("agent-own-words"), goes_to(screen, &agent.runs_at)));
     }
-    asking::confirm_or_end(session, consent, "grant-ask", &facts).await?;
+    asking::confirm_or_end(session, consent, msg!("grant-ask", ..facts)).await?;
     // `--yes` gives only the first confirmation. A loan of more than an hour needs a second one.
     if end > now.after(AGENT_LOAN) {
-        asking::confirm_or_end(session, Consent::Asked, "agent-longer-ask", &facts).await?;
+        asking::confirm_or_end(session, Consent::Asked, msg!("agent-longer-ask", ..facts)).await?;
     }
-    let request = json!({ "only": only, "until": until, "mode": args.mode.as_deref() });
-    let answer = session.post(&Url::new("/v1/asks").part(&ask.ask).word("answer"), request).await?;
-    let Some(granted) = screen.json_or::<GrantedJson>(&answer)? else { return Ok(()) };
-    screen.say(
-        "agent-lent",
-        &Facts::none()
-            .text("quoted", for_shell(&ask.peer))
-            .text("peer", &ask.peer)
-            .text("until", screen.time(&granted.until)),
-    )
+    let request = AnswerAsk::new(&ask.ask).only(only).until(until).mode(args.mode);
+    let Some(granted) = session.answer(request).await? else { return Ok(()) };
+    screen.say(msg!("agent-lent", quoted = for_shell(&ask.peer), peer = &ask.peer, until = screen.time(&granted.until)))
 }

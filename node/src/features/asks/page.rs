@@ -1,13 +1,12 @@
 //! Screens that show exactly what a company asks for, and let the person lend some or all of it, or decline.
 
+use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, FieldJson, ShowAsk, ShowGrant};
+use allod_protocol::step::command::{AskState, Mode};
 use axum::Router;
 use maud::{Markup, Render, html};
-use serde_json::json;
 
-use super::routes::AnswerRequest;
 use crate::{
-    api::json::{AskDetailJson, AskJson, FieldJson, GrantJson, Text},
-    client::Url,
+    api::json::Text,
     features::terms,
     page::{
         Choice, Field, Item, Locale, Page, PageContext, Rank, Sent, Shown, Tab, back, bdi, company_path, get, get_post,
@@ -47,7 +46,7 @@ pub fn things(locale: &Locale, ask: &AskJson, values: &[FieldJson]) -> Vec<(Thin
         } else {
             "page-column-many"
         };
-        (count > 0).then(|| text_field(locale.text(id, [("count", count.into())])))
+        (count > 0).then(|| text_field(locale.text(msg!(id, count))))
     };
     let mut things = Vec::new();
     for needed in [true, false] {
@@ -63,8 +62,8 @@ pub fn things(locale: &Locale, ask: &AskJson, values: &[FieldJson]) -> Vec<(Thin
 async fn all(context: PageContext) -> Shown {
     let (asks, locale) = (context.overview().await?.asks.clone(), &context.locale);
     let content = html! {
-        (back("/", locale.word("page-place-today")))
-        div.top { h1 { (locale.say("page-asks-title", [("count", asks.len().into())])) } }
+        (back("/", locale.say("page-place-today")))
+        div.top { h1 { (locale.say(msg!("page-asks-title", count = asks.len()))) } }
         (context.one_shard_note("page-shards-asks"))
         ul.ledger {
             @for ask in context.paged(&asks) {
@@ -73,7 +72,7 @@ async fn all(context: PageContext) -> Shown {
                         h2.name { a href={ "/asks/" (ask.ask) } { (asks_title(locale, ask)) } }
                         p.end.until {
                             (tally(things(locale, ask, &[]).len()))
-                            (time(&ask.at).map(|at| locale.moment(at)).unwrap_or_default())
+                            (locale.moment(ask.at.0))
                         }
                     }
                 }
@@ -81,22 +80,22 @@ async fn all(context: PageContext) -> Shown {
         }
         (context.pager(asks.len()))
     };
-    Ok(context.screen(Tab::Companies, &locale.text("page-asks-title", [("count", asks.len().into())]), &content))
+    Ok(context.screen(Tab::Companies, &locale.text(msg!("page-asks-title", count = asks.len())), &content))
 }
 
 async fn one(context: PageContext, id: String) -> Shown {
-    let detail: AskDetailJson = context.get(&Url::new("/v1/asks").part(&id)).await?;
+    let detail = context.call(ShowAsk::new(&id)).await?;
     let (ask, peer) = (&detail.ask, &detail.ask.peer);
     let view = context.peer(peer).await?;
     let context = context.about(peer).await;
     let locale = &context.locale;
-    if ask.state != "open" {
+    if ask.state != AskState::Open {
         let content = html! {
             (back(&company_path(peer), bdi(peer)))
-            div.top { h1 { (locale.word("page-ask-over")) } }
-            div.actions { a.button href="/" { (locale.word("page-back-today")) } }
+            div.top { h1 { (locale.say("page-ask-over")) } }
+            div.actions { a.button href="/" { (locale.say("page-back-today")) } }
         };
-        return Ok(context.question(Tab::Companies, &locale.text("page-ask-over", []), &content));
+        return Ok(context.question(Tab::Companies, &locale.text("page-ask-over"), &content));
     }
     if detail.agent.is_some() {
         return Ok(crate::features::agents::question::screen(&context, &detail, None));
@@ -111,19 +110,19 @@ async fn one(context: PageContext, id: String) -> Shown {
     let mine = own_details(&context).await?;
     let connected = locale.day(&view.since);
     let content = html! {
-        (back("/", locale.word("page-place-today")))
+        (back("/", locale.say("page-place-today")))
         div.top {
             h1 { (asks_title(locale, ask)) }
             p.lead {
-                (locale.say("page-ask-purpose", [("purpose", purpose(locale, &ask.purpose).into())]))
+                (locale.say(msg!("page-ask-purpose", purpose = purpose(locale, &ask.purpose))))
                 @if let Some(reason) = ask.reason.as_deref().filter(|reason| !reason.is_empty()) {
-                    br; (locale.say("page-ask-reason", [("reason", reason.into())]))
+                    br; (locale.say(msg!("page-ask-reason", reason)))
                 }
             }
             p.soft {
                 (crate::features::domain::page::identity(locale, &view)) " "
                 @let how = if view.by_code { "page-ask-by-code" } else { "page-ask-words" };
-                (locale.say(how, [("day", connected.into())]))
+                (locale.say(msg!(how, day = connected)))
             }
         }
         (crate::features::rules::page::flags(locale, &detail.flags))
@@ -132,31 +131,29 @@ async fn one(context: PageContext, id: String) -> Shown {
         form.stack method="post" action=(context.to(&format!("/asks/{id}"))) {
             fieldset.part {
                 legend { (locale.about("page-ask-exactly", peer)) }
-                p { (locale.word("page-ask-untick")) }
+                p { (locale.say("page-ask-untick")) }
                 div.asked {
                     @for (place, (thing, needed)) in things.iter().enumerate() {
                         (item(locale, ask, peer, place, thing, *needed))
                     }
                 }
                 @if detail.values.iter().any(|value| is_answer(&value.path)) {
-                    p.soft { (locale.word("answers-leaving")) }
+                    p.soft { (locale.say("answers-leaving")) }
                 }
             }
             (until(locale, ask, peer))
             (terms::page::in_ask(locale, &detail))
-            section.note {
-                h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-ask-may-remember", peer)) }
-            }
+            (locale.note("page-ask-cannot-undo", msg!("page-ask-may-remember", peer)))
             div.actions {
-                button.counts { (locale.word("page-ask-lend")) }
+                button.counts { (locale.say("page-ask-lend")) }
                 button.second formnovalidate formaction=(context.to(&format!("/asks/{id}/no"))) {
-                    (locale.word("page-ask-no"))
+                    (locale.say("page-ask-no"))
                 }
-                a href="/" { (locale.word("page-ask-later")) }
+                (locale.link("/", "page-ask-later"))
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-ask-title-plain", [("peer", peer.into())]), &content))
+    Ok(context.question(Tab::Companies, &locale.text(msg!("page-ask-title-plain", peer)), &content))
 }
 
 /// Says which of the computed answers that were asked for lack their inputs. They can't be typed in.
@@ -164,8 +161,8 @@ fn not_computed(locale: &Locale, answers: &[&str]) -> Markup {
     html! {
         @if !answers.is_empty() {
             p {
-                (locale.say("answers-ask-missing", [("things", mention_own(locale, answers).into())])) " "
-                a href="/answers" { (locale.word("answers-ask-see")) }
+                (locale.say(msg!("answers-ask-missing", things = mention_own(locale, answers)))) " "
+                (locale.link("/answers", "answers-ask-see"))
             }
         }
     }
@@ -182,15 +179,15 @@ fn item(locale: &Locale, ask: &AskJson, peer: &str, place: usize, thing: &Thing,
                 span.what {
                     (bdi(&thing.label)) " "
                     @if needed {
-                        b { (locale.word("page-ask-needed")) }
+                        b { (locale.say("page-ask-needed")) }
                     } @else {
-                        span { (locale.word("page-ask-choice")) }
+                        span { (locale.say("page-ask-choice")) }
                     }
                 }
                 " "
                 span.value {
                     @if thing.value.is_empty() {
-                        span.soft { (locale.word("page-value-none")) }
+                        span.soft { (locale.say("page-value-none")) }
                     } @else {
                         (marked(&thing.value))
                     }
@@ -200,11 +197,11 @@ fn item(locale: &Locale, ask: &AskJson, peer: &str, place: usize, thing: &Thing,
                     @if needed {
                         (locale.about("page-ask-stays-needed", peer))
                     } @else {
-                        (locale.word("page-ask-stays"))
+                        (locale.say("page-ask-stays"))
                     }
-                    @if thing.is_delicate() { " " (locale.word("page-ask-delicate")) }
+                    @if thing.is_delicate() { " " (locale.say("page-ask-delicate")) }
                     @if let Some(benefit) = ask.benefit.as_deref().filter(|benefit| !needed && !benefit.is_empty()) {
-                        " " (locale.say("page-ask-benefit", [("peer", peer.into()), ("benefit", benefit.into())]))
+                        " " (locale.say(msg!("page-ask-benefit", peer, benefit)))
                     }
                 }
             }
@@ -235,13 +232,13 @@ fn write_down(
     };
     html! {
         details open[fields.iter().any(is_needed)] {
-            summary { span { (locale.say("page-ask-missing", [("things", mention_own(locale, &fields).into())])) } }
+            summary { span { (locale.say(msg!("page-ask-missing", things = mention_own(locale, &fields)))) } }
             form.opened method="post" action=(context.to(&format!("/set/again?then=/asks/{id}"))) {
                 @for field in fields {
                     @let value = like(field).map_or("", Text::as_text);
                     (Field::text(field, bdi(&crate::page::things::selector_label(locale, field)), value))
                 }
-                div.actions { button { (locale.word("page-keep")) } }
+                (locale.submit("page-keep"))
             }
         }
     }
@@ -253,35 +250,35 @@ fn until(locale: &Locale, ask: &AskJson, peer: &str) -> Markup {
     let shorter_at = locale.end_of_day(&shorter).and_then(|end| time(&end));
     html! {
         fieldset.part {
-            legend { (locale.word("page-ask-until")) }
+            legend { (locale.say("page-ask-until")) }
             div.choices {
                 @let usual = Choice::new("radio", "until", "u1", "").checked(true);
                 @if let Some(asked) = asked {
                     (usual.titled(locale.date(asked).render(), locale.about("page-ask-until-asked", peer)))
                 } @else {
-                    (usual.label(html! { b { (locale.word("page-ask-until-taken")) } }))
+                    (usual.label(html! { b { (locale.say("page-ask-until-taken")) } }))
                 }
                 @if let Some(at) = shorter_at.filter(|shorter| asked.is_none_or(|asked| *shorter < asked)) {
                     (Choice::new("radio", "until", "u2", &shorter)
-                        .titled(locale.date(at).render(), locale.word("page-ask-until-shorter")))
+                        .titled(locale.date(at).render(), locale.say("page-ask-until-shorter")))
                 }
                 div.choice {
                     input type="radio" name="until" id="u3" value="day";
                     div.field {
-                        label for="u3" { b { (locale.word("page-ask-until-other")) } }
+                        label for="u3" { b { (locale.say("page-ask-until-other")) } }
                         input type="date" name="day" min=(locale.day_ahead(0).to_string())
-                            aria-label=(locale.text("page-ask-until-which", []));
+                            aria-label=(locale.text("page-ask-until-which"));
                     }
                 }
             }
-            @if ask.mode == "follow" {
+            @if ask.mode == Mode::Follow {
                 (Choice::new("checkbox", "follow", "follow", "yes")
                     .checked(true)
-                    .titled(locale.word("page-ask-follow"), locale.about("page-ask-follow-how", peer)))
-            } @else if ask.mode == "once" {
-                p.soft { (locale.word("page-ask-once")) }
+                    .titled(locale.say("page-ask-follow"), locale.about("page-ask-follow-how", peer)))
+            } @else if ask.mode == Mode::Once {
+                p.soft { (locale.say("page-ask-once")) }
             } @else {
-                p.soft { (locale.word("page-ask-reference")) }
+                p.soft { (locale.say("page-ask-reference")) }
             }
         }
     }
@@ -290,25 +287,22 @@ fn until(locale: &Locale, ask: &AskJson, peer: &str) -> Markup {
 async fn lend(context: PageContext, id: String, sent: Sent) -> Shown {
     let only: Vec<&str> = sent.all("lend").into_iter().flat_map(|selectors| selectors.split(' ')).collect();
     if only.is_empty() {
-        return Ok(context.tell(&format!("/asks/{id}"), context.locale.word("page-ask-nothing-ticked")));
+        return Ok(context.tell(&format!("/asks/{id}"), context.locale.say("page-ask-nothing-ticked")));
     }
-    let url = Url::new("/v1/asks").part(&id);
-    let ask: AskJson = context.get(&url).await?;
-    let mut answer =
-        AnswerRequest { only: Some(only.into_iter().map(str::to_owned).collect()), ..AnswerRequest::default() };
+    let ask = context.call(ShowAsk::new(&id)).await?.ask;
+    let mut answer = AnswerAsk::new(&id).only(Vec::from_iter(only.into_iter().map(str::to_owned)));
     // A day that was typed counts, also if its radio button was forgotten.
     let day = sent.some("day").unwrap_or(sent.one("until"));
     if let Some(until) = context.locale.end_of_day(day) {
         answer.until = Some(until);
     } else if sent.one("until") == "day" {
-        return Ok(context.tell(&format!("/asks/{id}"), context.locale.word("page-ask-no-day")));
+        return Ok(context.tell(&format!("/asks/{id}"), context.locale.say("page-ask-no-day")));
     }
-    if ask.mode == "follow" && sent.one("follow").is_empty() {
+    if ask.mode == Mode::Follow && sent.one("follow").is_empty() {
         answer.mode = Some("once".to_owned());
     }
-    answer.terms = sent.some("terms").map(str::to_owned);
-    if let Err(trouble) = context.post(&url.clone().word("answer"), json!(answer)).await {
-        if !sent.one("terms").is_empty() || !terms::page::holds_back(&context.get(&url).await?) {
+    if let Err(trouble) = context.call(answer.terms(sent.some("terms"))).await {
+        if !sent.one("terms").is_empty() || !terms::page::holds_back(&context.call(ShowAsk::new(&id)).await?) {
             return Err(trouble);
         }
         return Ok(context.tell(&format!("/asks/{id}"), context.locale.about("terms-page-held", &ask.peer)));
@@ -317,11 +311,11 @@ async fn lend(context: PageContext, id: String, sent: Sent) -> Shown {
 }
 
 async fn lent(context: PageContext, id: String) -> Shown {
-    let ask: AskJson = context.get(&Url::new("/v1/asks").part(&id)).await?;
+    let ask = context.call(ShowAsk::new(&id)).await?.ask;
     let Some(grant) = &ask.grant else { return Ok(go(&format!("/asks/{id}"))) };
-    let grant: GrantJson = context.get(&Url::new("/v1/grants").part(grant)).await?;
-    let answers: Option<GrantJson> = match &ask.answers_grant {
-        Some(answers) => Some(context.get(&Url::new("/v1/grants").part(answers)).await?),
+    let grant = context.call(ShowGrant::new(grant)).await?.grant;
+    let answers = match &ask.answers_grant {
+        Some(answers) => Some(context.call(ShowGrant::new(answers)).await?.grant),
         None => None,
     };
     let selectors = Vec::from_iter([&grant].into_iter().chain(&answers).flat_map(|one| texts(&one.selectors)));
@@ -335,29 +329,21 @@ async fn lent(context: PageContext, id: String) -> Shown {
     let (stayed, count, has_it) = (selectors_of(&stayed), lent.len(), grant.last_delivery.is_some());
     let content = html! {
         div.top {
-            h1 {
-                (locale.say(
-                    "page-lent-title",
-                    [("peer", peer.into()), ("until", locale.until(time(&grant.until)).into())],
-                ))
-            }
+            h1 { (locale.say(msg!("page-lent-title", peer, until = locale.until(time(&grant.until))))) }
             p.lead aria-live="polite" {
-                (locale.say(
-                    if has_it { "page-lent-has" } else { "page-lent-waits" },
-                    [("peer", peer.into()), ("count", count.into())],
-                ))
+                (locale.say(msg!(if has_it { "page-lent-has" } else { "page-lent-waits" }, peer, count)))
             }
         }
         dl.record { @for thing in &lent { (lent_row(&thing.label, &thing.value)) } }
         p {
             @if !stayed.is_empty() {
-                (locale.say("page-lent-stayed", [("things", mention_own(locale, &stayed).into())])) " "
+                (locale.say(msg!("page-lent-stayed", things = mention_own(locale, &stayed)))) " "
             }
-            (locale.word("page-lent-see"))
+            (locale.say("page-lent-see"))
         }
         div.actions {
-            a.button href="/" { (locale.word("page-back-today")) }
-            a href=(take_back_path(peer, &[])) { (locale.word("page-lent-take-back")) }
+            a.button href="/" { (locale.say("page-back-today")) }
+            (locale.link(take_back_path(peer, &[]), "page-lent-take-back"))
         }
     };
     Ok(context.question(Tab::Companies, peer, &content))
@@ -369,33 +355,29 @@ async fn say_no(_context: PageContext, id: String) -> Shown {
 
 /// Before declining, the person may give a reason.
 async fn ask_why(context: PageContext, id: String) -> Shown {
-    let ask: AskJson = context.get(&Url::new("/v1/asks").part(&id)).await?;
+    let ask = context.call(ShowAsk::new(&id)).await?.ask;
     let (locale, peer) = (&context.locale, &ask.peer);
     let content = html! {
-        (back(&format!("/asks/{id}"), locale.word("page-ask-back")))
-        div.top {
-            h1 { (locale.about("page-no-title", peer)) }
-            p.lead { (locale.about("page-no-learns", peer)) }
-        }
+        (back(&format!("/asks/{id}"), locale.say("page-ask-back")))
+        (locale.heading(msg!("page-no-title", peer), msg!("page-no-learns", peer)))
         form.part method="post" action=(context.to(&format!("/asks/{id}/why"))) {
             div.field {
                 label for="why" {
-                    (locale.word("page-no-why")) " " span.hint { (locale.about("page-no-why-how", peer)) }
+                    (locale.say("page-no-why")) " " span.hint { (locale.about("page-no-why-how", peer)) }
                 }
                 textarea #why name="why" maxlength="1000" {}
             }
             div.actions {
-                button { (locale.word("page-ask-no")) } a href={ "/asks/" (id) } { (locale.word("page-ask-later")) }
+                button { (locale.say("page-ask-no")) } a href={ "/asks/" (id) } { (locale.say("page-ask-later")) }
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-ask-no", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-ask-no"), &content))
 }
 
 async fn say_why(context: PageContext, id: String, sent: Sent) -> Shown {
-    let body = sent.some("why").map_or_else(|| json!({}), |why| json!({ "reason": why }));
-    context.post(&Url::new("/v1/asks").part(&id).word("decline"), body).await?;
-    Ok(context.done("/", context.locale.word("page-no-done")))
+    context.call(DeclineAsk::new(id).reason(sent.some("why"))).await?;
+    Ok(context.done("/", context.locale.say("page-no-done")))
 }
 
 /// The first asks, and a link to all of them.
@@ -406,7 +388,7 @@ pub fn needs(locale: &Locale, asks: &[AskJson]) -> Markup {
 pub fn all_asks(locale: &Locale, asks: &[AskJson]) -> Markup {
     html! {
         @if asks.len() > NEEDS_SHOWN {
-            p { a href="/asks" { (locale.say("page-asks-all", [("count", asks.len().into())])) } }
+            p { (locale.link("/asks", msg!("page-asks-all", count = asks.len()))) }
         }
     }
 }
@@ -415,10 +397,9 @@ pub fn ask_items(locale: &Locale, asks: &[AskJson]) -> Vec<Item> {
     let item = |(place, ask): (usize, &AskJson)| {
         let path = format!("/asks/{}", ask.ask);
         let needed = things(locale, ask, &[]).iter().filter(|(_, needed)| *needed).count();
-        let parts = [("needed", needed.into()), ("purpose", purpose(locale, &ask.purpose).into())];
-        let item =
-            Item::new(Rank::Asks, asks_title(locale, ask), path.clone(), locale.say("page-ask-why-short", parts));
-        if place == 0 { item.actions(html! { a.button href=(path) { (locale.word("page-ask-see")) } }) } else { item }
+        let why = locale.say(msg!("page-ask-why-short", needed, purpose = purpose(locale, &ask.purpose)));
+        let item = Item::new(Rank::Asks, asks_title(locale, ask), path.clone(), why);
+        if place == 0 { item.actions(html! { a.button href=(path) { (locale.say("page-ask-see")) } }) } else { item }
     };
     asks.iter().take(NEEDS_SHOWN).enumerate().map(item).collect()
 }
@@ -427,5 +408,5 @@ pub fn ask_items(locale: &Locale, asks: &[AskJson]) -> Vec<Item> {
 #[must_use]
 pub fn asks_title(locale: &Locale, ask: &AskJson) -> Markup {
     let count = things(locale, ask, &[]).len();
-    locale.say("page-company-asks", [("peer", (&ask.peer).into()), ("count", count.into())])
+    locale.say(msg!("page-company-asks", peer = &ask.peer, count))
 }

@@ -5,6 +5,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
 use allod_core::daemon::disk_space::Space;
 use allod_formats::time_text;
 use allod_protocol::model::refusal::Code;
@@ -12,14 +13,12 @@ use clap::Args;
 use hyper::header::CONTENT_LENGTH;
 use serde_json::json;
 
-use super::routes::{AT, RECORDS};
 use crate::{
     cli::{
         CliError, Done, Session,
         new_file::{Former, NewFile},
     },
-    client::Url,
-    messages::Facts,
+    messages::Argument,
 };
 
 #[derive(Args, Debug)]
@@ -32,21 +31,17 @@ pub struct BackupArgs {
 pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     let to = &args.file;
     if to == Path::new("-") {
-        return Err(CliError::usage("cli-backup-needs-file", Facts::none()));
+        return Err(CliError::usage("cli-backup-needs-file"));
     }
     let mut file = NewFile::begin(to, if args.force { Former::Replaced } else { Former::Kept })?;
-    let answer = session.client.download(&Url::new("/v1/backup")).await;
+    let answer = session.client.download(DownloadBackup::new()).await;
     let mut download = answer.map_err(|error| session.explain(error))?;
-    let records: u64 = download.header(RECORDS).and_then(|text| text.parse().ok()).unwrap_or_default();
-    let at = download.header(AT).unwrap_or_default().to_owned();
+    let records: u64 = download.header(BACKUP_RECORDS_HEADER).and_then(|text| text.parse().ok()).unwrap_or_default();
+    let at = download.header(BACKUP_TIME_HEADER).unwrap_or_default().to_owned();
     let announced = download.header(CONTENT_LENGTH.as_str()).and_then(|text| text.parse().ok()).unwrap_or_default();
     let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
     if !Space::fits(directory, announced, &session.home) {
-        return Err(CliError::failed(
-            Code::Failed,
-            "cli-backup-no-room",
-            Facts::none().text("file", to.display().to_string()),
-        ));
+        return Err(CliError::failed(Code::Failed, msg!("cli-backup-no-room", file = to.display())));
     }
     let mut size_bytes = 0;
     while let Some(piece) = download.next().await.map_err(|error| session.explain(error))? {
@@ -58,14 +53,10 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     if screen.is_json() {
         return screen.json(&json!({ "file": shown, "bytes": size_bytes, "records": records, "at": at }));
     }
-    let facts = Facts::none().text("file", shown).number("records", records).number("kib", size_bytes.div_ceil(1024));
-    let facts = match time_text::parse_rfc3339(&at) {
-        Some(time) => facts.time("at", time),
-        None => facts.text("at", at),
-    };
-    screen.say("backup-done", &facts)?;
+    let at = time_text::parse_rfc3339(&at).map_or(Argument::Text(at), Argument::Time);
+    screen.say(msg!("backup-done", file = shown, records, kib = size_bytes.div_ceil(1024), at))?;
     if let Some(shard) = allod_core::config::Settings::shard_of(&session.home) {
-        screen.say("store-backup", &Facts::none().number("shard", shard.into()))?;
+        screen.say(msg!("store-backup", shard))?;
     }
-    screen.say("backup-words", &Facts::none())
+    screen.say("backup-words")
 }

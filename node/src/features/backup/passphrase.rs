@@ -6,12 +6,13 @@
 
 use std::path::PathBuf;
 
-use allod_core::daemon::{
-    self,
-    vault_file::{Key, VaultFile},
-};
+use allod_api::{ChangePassphrase, Request, Secret};
 use allod_core::{
     config::Settings,
+    daemon::{
+        self,
+        vault_file::{Key, VaultFile},
+    },
     failure::{Failure, NodeRefusal},
 };
 use allod_crypto::ProtectionKind;
@@ -23,8 +24,7 @@ use crate::{
         Done, Session,
         asking::{self, Source, passphrase_question},
     },
-    client::{ClientError, Url},
-    messages::Facts,
+    client::ClientError,
 };
 
 /// Refuses a wrong key at once. The node reports any other problem with the vault.
@@ -55,7 +55,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         return Err(Failure::from(NodeRefusal::VaultInDatabase {}).into());
     }
     let screen = &session.screen;
-    let mut request = json!({ "new": null });
+    let mut request = ChangePassphrase::new();
     // Check that the new passphrase has a source before the person types anything.
     let new_source = if args.no_passphrase {
         None
@@ -75,7 +75,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
                 let old = source.read(screen, passphrase_question(session)).await?;
                 if !old.is_empty() {
                     confirm_opens(session, Key::Passphrase(old.clone())).await?;
-                    request["old"] = old.as_str().into();
+                    request.old = Some(Secret::new(&old));
                 }
             }
             Err(_) if args.passphrase_file.is_none() => {}
@@ -83,16 +83,14 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         }
         None
     };
-    if let Some(phrase) = &phrase {
-        request["phrase"] = phrase.trim().into();
-    }
+    request.phrase = phrase.as_ref().map(|phrase| Secret::new(phrase.trim()));
     let new = match &new_source {
         Some(source) => Some(source.read_new(screen).await?),
         None => None,
     };
-    request["new"] = new.as_ref().map(|new| new.as_str()).into();
+    request.next = new.as_ref().map(|new| Secret::new(new));
     let client = session.client.having_read_a_file(matches!(new_source, Some(Source::File(_))));
-    let answer = match (client.post(&Url::new("/v1/passphrase"), request).await, &phrase) {
+    let answer = match (client.call(request.to_call().untyped()).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
             let mut rng = allod_platform::rng();
             daemon::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut rng)?;
@@ -101,5 +99,5 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         (outcome, _) => outcome.map_err(|error| session.explain(error))?,
     };
     let done = if args.no_passphrase { "passphrase-removed" } else { "passphrase-changed" };
-    screen.json_or_say(&answer, done, &Facts::none())
+    screen.json_or_say(&answer, done)
 }

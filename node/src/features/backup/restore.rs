@@ -9,23 +9,23 @@ use std::{
     sync::{Arc, atomic::AtomicU64},
 };
 
+use allod_api::ReviewJson;
 use allod_core::{
     config::KindWord,
     daemon::{self, RestoreOptions, restore::read_backup},
 };
+use allod_formats::time_text::known_time;
 use allod_store::EngineName;
 use clap::{Args, ValueEnum};
 use serde_json::json;
 
 use crate::{
-    api::known_time,
     cli::{
         CliError, Done, Session,
         asking::{self, Source},
         progress::{Counted, with_progress},
     },
-    features::review::{self, routes::ReviewJson},
-    messages::Facts,
+    features::review,
 };
 
 #[derive(Args, Debug)]
@@ -103,21 +103,17 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         }
         return screen.json(&answer);
     }
-    let facts = Facts::none()
-        .text("name", &restored.name)
-        .text("home", home)
-        .number("records", restored.records)
-        .number("peers", restored.peers)
-        .time("at", restored.at);
-    screen.say("restore-done", &facts)?;
-    screen.say("restore-removed", &facts)?;
+    let facts =
+        facts!(name = &restored.name, home, records = restored.records, peers = restored.peers, at = restored.at);
+    screen.say(msg!("restore-done", ..facts))?;
+    screen.say(msg!("restore-removed", ..facts))?;
     if restored.peers > 0 {
-        screen.say("restore-suspended", &facts)?;
+        screen.say(msg!("restore-suspended", ..facts))?;
     }
-    screen.say("restore-old-node", &facts)?;
+    screen.say(msg!("restore-old-node", ..facts))?;
     review::commands::say(screen, &waiting)?;
     screen.print("")?;
-    screen.say(if is_company { "init-next-vendor" } else { "init-next" }, &Facts::none())
+    screen.say(if is_company { "init-next-vendor" } else { "init-next" })
 }
 
 /// Runs `work` on its own thread, so that Ctrl-C can still end the command.

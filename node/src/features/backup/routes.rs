@@ -2,7 +2,9 @@
 //!
 //! The file is complete before its first byte is sent, so a slow client blocks nobody.
 
+use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
 use allod_core::failure::NodeRefusal;
+use allod_formats::time_text::known_time;
 use axum::{
     body::Body,
     http::header::{CONTENT_LENGTH, CONTENT_TYPE},
@@ -12,34 +14,25 @@ use futures::stream;
 use tokio::{fs::File, io::AsyncReadExt};
 
 use crate::{
-    api::{Api, Routes, known_time, routes},
+    api::{Api, Reply, Routes, routes},
     features::backups::schedule,
 };
 
 /// How much of the file is read and sent at once.
 const PIECE_BYTES: usize = 64 * 1024;
-/// The header with the count of records.
-pub const RECORDS: &str = "allod-records";
-/// The header with the time of the snapshot.
-pub const AT: &str = "allod-at";
 
 pub fn routes() -> Routes {
     routes!("node", [backup])
 }
 
-/// A backup of this moment, which the recovery phrase opens. One is made or fetched at a time.
-#[utoipa::path(get, path = "/v1/backup",
-    responses((status = 200, body = Vec<u8>, content_type = "application/octet-stream", headers(
-            ("allod-records" = u64, description = "How many records are in it"),
-            ("allod-at" = String, description = "The moment that it shows, RFC 3339")))))]
-async fn backup(api: Api) -> Result<Response, crate::api::ApiError> {
+async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
     let place = api.backups().try_acquire_owned().map_err(|_| NodeRefusal::BackupUnderWay {})?;
     let made = api.node().backup().await?;
     let headers = [
         (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),
         (CONTENT_LENGTH.as_str(), made.size_bytes.to_string()),
-        (RECORDS, made.about.records.to_string()),
-        (AT, known_time(made.about.at)),
+        (BACKUP_RECORDS_HEADER, made.about.records.to_string()),
+        (BACKUP_TIME_HEADER, known_time(made.about.at)),
     ];
     // After an error the connection breaks off, so the caller sees that something is missing.
     let (at, state) = (made.about.at, (File::from_std(made.file), made.size_bytes, api, place));

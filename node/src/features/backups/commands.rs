@@ -2,15 +2,10 @@
 
 use std::path::PathBuf;
 
+use allod_api::{BACKUP_KEEP_DAYS_MAX, BackupFileJson, Request, ScheduleBackups, ShowBackups, StopBackups};
 use clap::{Args, Subcommand};
-use serde_json::json;
 
-use super::routes::{BackupFileJson, BackupsJson, KEEP_DAYS_MAX};
-use crate::{
-    cli::{CliError, Done, Screen, Session, forms},
-    client::Url,
-    messages::Facts,
-};
+use crate::cli::{CliError, Done, Screen, Session, forms};
 
 #[derive(Args, Debug)]
 pub struct BackupsArgs {
@@ -22,35 +17,29 @@ pub struct BackupsArgs {
 enum Action {
     Set {
         folder: PathBuf,
-        #[arg(long, value_name = "DAYS", value_parser = clap::value_parser!(u8).range(1..=i64::from(KEEP_DAYS_MAX)))]
+        #[arg(long, value_name = "DAYS")]
+        #[arg(value_parser = clap::value_parser!(u8).range(1..=i64::from(BACKUP_KEEP_DAYS_MAX)))]
         keep: Option<u8>,
     },
     Stop,
 }
 
 pub async fn backups(session: &Session, args: BackupsArgs) -> Done {
-    let (screen, url) = (&session.screen, Url::new("/v1/backups"));
-    let answer = match args.action {
-        None => session.get(&url).await?,
-        Some(Action::Stop) => {
-            return session.order(&url.word("stop"), json!({}), "backups-stopped", &Facts::none()).await;
-        }
+    let screen = &session.screen;
+    let call = match args.action {
+        None => ShowBackups::new().to_call(),
+        Some(Action::Stop) => return session.order(StopBackups::new(), "backups-stopped").await,
         Some(Action::Set { folder, keep }) => {
             let folder = std::path::absolute(&folder).map_err(|error| CliError::file(&folder, &error))?;
-            let mut body = json!({ "folder": folder.display().to_string() });
-            if let Some(keep) = keep {
-                body["keep"] = json!(keep);
-            }
-            session.post(&url, body).await?
+            ScheduleBackups { folder: folder.display().to_string(), keep }.to_call()
         }
     };
-    let Some(shown) = screen.json_or::<BackupsJson>(&answer)? else { return Ok(()) };
+    let Some(shown) = session.answer(call).await? else { return Ok(()) };
     if let Some(folder) = &shown.before_restore {
-        screen.say("backups-restored", &Facts::none().text("folder", folder))?;
+        screen.say(msg!("backups-restored", folder))?;
     }
-    let Some(folder) = &shown.folder else { return screen.say("backups-none", &Facts::none()) };
-    let facts = || Facts::none().text("folder", folder);
-    screen.say("backups-daily", &facts().number("days", shown.keep.unwrap_or_default().into()))?;
+    let Some(folder) = &shown.folder else { return screen.say("backups-none") };
+    screen.say(msg!("backups-daily", days = shown.keep.unwrap_or_default(), folder))?;
     let row = |screen: &Screen, one: &BackupFileJson| {
         let name = one.file.strip_prefix(folder).unwrap_or(&one.file).trim_start_matches(['/', '\\']);
         vec![
@@ -63,13 +52,13 @@ pub async fn backups(session: &Session, args: BackupsArgs) -> Done {
         screen.table(screen.tabulate(&shown.files, row))?;
     }
     if let Some(why) = &shown.problem {
-        screen.say("node-backup-folder", &facts().text("why", why))?;
+        screen.say(msg!("node-backup-folder", why, folder))?;
     }
     if shown.same_disk {
-        screen.say("backups-same-disk", &Facts::none())?;
+        screen.say("backups-same-disk")?;
     }
     if shown.holds_lent {
-        screen.say("backups-lent", &Facts::none())?;
+        screen.say("backups-lent")?;
     }
-    screen.say("backup-words", &Facts::none())
+    screen.say("backup-words")
 }

@@ -2,6 +2,10 @@
 
 use std::{path::Path, sync::PoisonError};
 
+use allod_api::{
+    BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson, ScheduleBackups,
+    ShowBackups, StopBackups, Time,
+};
 use allod_core::{
     config::KindWord,
     daemon::{doctor::Check, node::blocking},
@@ -9,89 +13,34 @@ use allod_core::{
 };
 use allod_platform::{disk, file::canonical, home::replace_file};
 use allod_protocol::model::refusal::Fact;
-use axum::Json;
 use rand_core::Rng;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::{
     folder::{DAY, Folder, Saved},
     schedule::{self, Schedule, Work},
 };
-use crate::api::{Api, Body, Reply, Routes, bad_parameter, known_time, routes};
-
-/// The days that a backup is kept unless the person says otherwise, and the most that she can say.
-pub const KEEP_DAYS: u8 = 7;
-pub const KEEP_DAYS_MAX: u8 = 90;
-
-/// A backup counts as recent for this many days.
-pub const RECENT_DAYS: u32 = 7;
+use crate::api::{Api, Reply, Routes, bad_parameter, routes};
 
 pub fn routes() -> Routes {
     routes!("node", [backups_show, backups_set, backups_stop])
 }
 
-/// What `POST /v1/backups` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct BackupsRequest {
-    /// The absolute path of a folder that exists.
-    folder: String,
-    /// The days that a backup is kept, from 1 to 90. The default is 7.
-    #[serde(default, deserialize_with = "allod_formats::json::integer")]
-    keep: Option<u8>,
-}
-
-/// The daily backups.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct BackupsJson {
-    /// Absent if none are made.
-    pub folder: Option<String>,
-    /// The days that a backup is kept, which is also the most backups.
-    pub keep: Option<u8>,
-    /// The backups in the folder, newest first.
-    pub files: Vec<BackupFileJson>,
-    /// The time of the last backup, also of one that was made by hand.
-    pub last: Option<String>,
-    /// Until when a backup in the folder may hold what is removed now.
-    pub holds_until: Option<String>,
-    /// Why the last attempt failed: `missing`, `full`, `forbidden` or `failed`.
-    pub problem: Option<String>,
-    /// Whether the folder is on the same disk as the home, and would be lost with it.
-    pub same_disk: bool,
-    /// Whether this is a company's home, whose backups keep what customers lent also after they took it back.
-    pub holds_lent: bool,
-    /// The folder that was used until this home was restored. No backups are made until one is chosen again.
-    pub before_restore: Option<String>,
-}
-
-/// One backup in the folder.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct BackupFileJson {
-    pub file: String,
-    pub at: String,
-    /// It is removed from then on, once there is a newer one.
-    pub until: String,
-}
-
-/// Where the daily backups go, and those that are there.
-#[utoipa::path(get, path = "/v1/backups", responses((status = 200, body = BackupsJson)))]
-async fn backups_show(api: Api) -> Reply<BackupsJson> {
+async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     let schedule: Schedule = api.row().await?;
     let holds_lent = api.node().settings().kind == KindWord::Vendor;
-    let mut shown = BackupsJson { last: schedule.last.map(known_time), holds_lent, ..BackupsJson::default() };
+    let mut shown = BackupsJson { last: schedule.last.map(Time), holds_lent, ..BackupsJson::default() };
     let Some(folder) = schedule.folder(&api).cloned() else {
         let before = schedule.chosen.filter(|_| schedule.last_saved.is_some());
-        return Ok(Json(BackupsJson { before_restore: before.map(|one| one.path.display().to_string()), ..shown }));
+        return Ok(BackupsJson { before_restore: before.map(|one| one.path.display().to_string()), ..shown });
     };
-    shown.holds_until = schedule::holds_until(&api).await.map(known_time);
+    shown.holds_until = schedule::holds_until(&api).await.map(Time);
     shown.problem = api.kept::<Work>().failure.lock().unwrap_or_else(PoisonError::into_inner).clone();
     let home = api.node().home().to_owned();
     let look = move || {
         let file = |saved: Saved| BackupFileJson {
             file: saved.file.display().to_string(),
-            at: known_time(saved.at),
-            until: known_time(folder.kept_until(&saved)),
+            at: Time(saved.at),
+            until: Time(folder.kept_until(&saved)),
         };
         match folder.saved() {
             Ok(all) => shown.files = all.into_iter().map(file).collect(),
@@ -101,13 +50,13 @@ async fn backups_show(api: Api) -> Reply<BackupsJson> {
         shown.same_disk = disk::is_same(&folder.path, &home);
         Ok(shown)
     };
-    Ok(Json(blocking(look).await?))
+    Ok(blocking(look).await?)
 }
 
 /// Checks that there is a recent backup. A home that was set up today has none yet, which is said but passes.
 pub async fn examine(api: &Api) -> Option<Check> {
     let last = api.row::<Schedule>().await.ok().filter(|_| api.shards().is_none())?.last;
-    let shown = backups_show(api.clone()).await.ok()?.0;
+    let shown = backups_show(api.clone(), ShowBackups::new()).await.ok()?;
     if let Some((folder, why)) = shown.folder.zip(shown.problem) {
         let facts = vec![("folder", Fact::Text(folder)), ("why", Fact::Text(why))];
         return Some(Check { name: "backup", ok: false, id: "node-backup-folder", facts });
@@ -116,18 +65,15 @@ pub async fn examine(api: &Api) -> Option<Check> {
     let is_new = settings.is_ok_and(|at| at.elapsed().is_ok_and(|age| age < DAY));
     let (ok, id) = match last {
         None => (is_new, "doctor-backup-none"),
-        Some(at) if api.node().clock().now().wall.since(at) > DAY * RECENT_DAYS => (false, "doctor-backup-old"),
+        Some(at) if api.node().clock().now().wall.since(at) > DAY * BACKUP_RECENT_DAYS => (false, "doctor-backup-old"),
         Some(_) => (true, "doctor-backup-recent"),
     };
     Some(Check { name: "backup", ok, id, facts: Vec::from_iter(last.map(|at| ("at", Fact::Time(at)))) })
 }
 
-/// Saves a backup to this folder now, and one each day from now on. If this one fails, nothing changes.
-#[utoipa::path(post, path = "/v1/backups", request_body = BackupsRequest,
-    responses((status = 200, body = BackupsJson)))]
-async fn backups_set(api: Api, Body(request): Body<BackupsRequest>) -> Reply<BackupsJson> {
-    let keep_days = request.keep.unwrap_or(KEEP_DAYS);
-    if !(1..=KEEP_DAYS_MAX).contains(&keep_days) {
+async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
+    let keep_days = request.keep.unwrap_or(BACKUP_KEEP_DAYS);
+    if !(1..=BACKUP_KEEP_DAYS_MAX).contains(&keep_days) {
         return Err(bad_parameter("keep", "is not between 1 and 90").into());
     }
     let refused = |why: &str| NodeRefusal::BackupFolder { folder: request.folder.clone(), why: why.to_owned() };
@@ -153,15 +99,13 @@ async fn backups_set(api: Api, Body(request): Body<BackupsRequest>) -> Reply<Bac
         schedule::in_folder(api, &folder, move |folder| folder.prune(at)).await
     };
     api.node().to_its_end(choose).await?;
-    backups_show(api).await
+    backups_show(api, ShowBackups::new()).await
 }
 
-/// Makes no more daily backups. Those in the folder stay until the person removes them.
-#[utoipa::path(post, path = "/v1/backups/stop", responses((status = 200, body = BackupsJson)))]
-async fn backups_stop(api: Api) -> Reply<BackupsJson> {
+async fn backups_stop(api: Api, _: StopBackups) -> Reply<BackupsJson> {
     let work = api.kept::<Work>();
     let _turn = work.turn.lock().await;
     // The folder's mark is kept, or its backups would never be pruned if it were chosen again.
     api.change_row(|row: &mut Schedule| row.last_saved = None).await?;
-    backups_show(api).await
+    backups_show(api, ShowBackups::new()).await
 }

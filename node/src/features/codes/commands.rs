@@ -2,17 +2,17 @@
 
 use std::path::PathBuf;
 
+use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReviewJson};
 use allod_protocol::model::{id::some_of, refusal::Refusal};
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::routes::CodeJson;
 use crate::{
     cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms},
-    client::{ANSWER_DEADLINE, Body, Url},
-    features::pairing::{commands::RequestArgs, pictures::Pictures},
-    features::review::{commands as review, routes::ReviewJson},
-    messages::Facts,
+    features::{
+        pairing::{commands::RequestArgs, pictures::Pictures},
+        review::commands as review,
+    },
 };
 
 #[derive(Args, Debug)]
@@ -52,19 +52,13 @@ pub async fn code(session: &Session, args: CodeArgs) -> Done {
 }
 
 async fn run(session: &Session, args: CodeArgs) -> Done {
-    let (screen, url) = (&session.screen, Url::new("/v1/codes"));
+    let screen = &session.screen;
     let answer = match &args.action {
-        Some(Action::Add { request, front }) => {
-            let front = Some(front).filter(|front| !front.is_empty());
-            session.post(&url, forms::without_nulls(json!({ "ask": request.json()?, "front": front }))).await?
-        }
+        Some(Action::Add { request, front }) => session.json(AddCode::new().ask(request.json()?).front(front)).await?,
         Some(Action::Show { code }) => named(session, Some(code)).await?,
-        Some(Action::Remove { code }) => {
-            let answer = session.call(hyper::Method::DELETE, &url.part(code), Body::None, ANSWER_DEADLINE).await?;
-            return screen.json_or_say(&answer, "code-removed", &Facts::none());
-        }
+        Some(Action::Remove { code }) => return session.order(RemoveCode::new(code), "code-removed").await,
         None if args.png.is_some() || args.svg.is_some() => named(session, None).await?,
-        None => return Pages::whole(session, url, &args.page).show(row, "code-none").await,
+        None => return Pages::whole(session, ListCodes::new(), &args.page).show(row, "code-none").await,
     };
     let code: CodeJson = answers::read(&answer)?;
     let text = forms::text(&code.code);
@@ -75,33 +69,33 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
     if review::to_mention(session).await.codes.iter().any(|off| off.code == code.id) {
         return pictures.show(screen, format!("{text}\n"), "code-too-small");
     }
-    let facts = Facts::none().text("id", forms::short(&code.id));
-    let (how, reach) = (screen.text("code-how", &facts), screen.word(&format!("code-reach-{}", code.reach)));
-    let risk = code.risk.as_ref().map(|risk| screen.word(&format!("code-risk-{risk}")) + "\n").unwrap_or_default();
+    let id = forms::short(&code.id);
+    let (how, reach) = (screen.text(msg!("code-how", id)), screen.text(format!("code-reach-{}", code.reach)));
+    let risk = code.risk.as_ref().map(|risk| screen.text(format!("code-risk-{risk}")) + "\n").unwrap_or_default();
     pictures.show(screen, format!("{text}\n\n{how}\n{reach}\n{risk}"), "code-too-small")
 }
 
 /// The code whose id begins like this, or else the only one.
 async fn named(session: &Session, beginning: Option<&str>) -> Done<serde_json::Value> {
-    let mut codes: Vec<CodeJson> = answers::items(&session.get(&Url::new("/v1/codes")).await?)?;
+    let mut codes = session.call(ListCodes::new()).await?.items;
     codes.retain(|code| code.id.starts_with(beginning.unwrap_or_default()));
     let fits = some_of(codes.iter().map(|code| code.id.clone()));
     match (&codes[..], beginning.map(str::to_owned)) {
         ([code], _) => Ok(json!(code)),
         ([], Some(id)) => Err(Refusal::NoSuchCode { id }.into()),
         (_, Some(beginning)) => Err(Refusal::Ambiguous { beginning, fits }.into()),
-        ([], None) => Err(CliError::usage("code-none-to-draw", Facts::none())),
-        ([newest, ..], None) => Err(CliError::usage("code-which", Facts::none().text("id", forms::short(&newest.id)))),
+        ([], None) => Err(CliError::usage("code-none-to-draw")),
+        ([newest, ..], None) => Err(CliError::usage(msg!("code-which", id = forms::short(&newest.id)))),
     }
 }
 
 fn row(screen: &Screen, code: &CodeJson) -> Row {
     let asked = code.ask.iter().flat_map(|ask| {
-        let optional = |selector| screen.text("optional", &Facts::none().text("selector", forms::text(selector)));
+        let optional = |selector| screen.text(msg!("optional", selector = forms::text(selector)));
         ask.selectors.iter().map(forms::text).chain(ask.optional.iter().map(optional))
     });
-    let risk = code.risk.iter().map(|risk| screen.term("code-only", risk));
-    let reach = Vec::from_iter([screen.term("code-from", &code.reach)].into_iter().chain(risk));
+    let risk = code.risk.iter().map(|risk| screen.term("code-only", risk.as_str()));
+    let reach = Vec::from_iter([screen.term("code-from", code.reach.as_str())].into_iter().chain(risk));
     vec![
         ("code-column-id", forms::short(&code.id)),
         ("column-since", forms::day(screen, &code.made)),

@@ -1,21 +1,18 @@
 //! A company's screens for its counter codes, and the six words on the page of a person who scanned one.
 
+use allod_api::{
+    AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PeerJson, PlannedAskJson, RemoveCode, ShowStatus, Url,
+};
+use allod_protocol::step::command::PeerState;
 use axum::{Router, http::StatusCode, response::IntoResponse};
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::routes::CodeJson;
 use crate::{
-    api::json::PeerJson,
-    client::{ANSWER_DEADLINE, Body, Url},
-    features::{
-        node::routes::StatusJson,
-        pairing::{page::drawn, routes::PlannedAskJson},
-    },
+    features::{customers::wording::labels, pairing::page::drawn},
     page::{
         Locale, Page, PageContext, Sent, Shown, Tab, Trouble,
         ask_form::{self, Wish},
-        back, bdi, company_places, get, get_post, go, nothing_there, things, time,
+        back, bdi, company_places, get, get_post, go, nothing_there, time,
     },
 };
 
@@ -29,12 +26,8 @@ pub fn routes() -> Router<Page> {
         .route("/code/{id}/withdraw", get_post(ask_to_withdraw, withdraw))
 }
 
-async fn all(context: &PageContext) -> Result<Vec<CodeJson>, Trouble> {
-    context.items(&Url::new("/v1/codes")).await
-}
-
 async fn one(context: &PageContext, id: &str) -> Result<Option<CodeJson>, Trouble> {
-    Ok(all(context).await?.into_iter().find(|code| code.id == id))
+    Ok(context.items(ListCodes::new()).await?.into_iter().find(|code| code.id == id))
 }
 
 fn path(code: &CodeJson) -> Url {
@@ -45,83 +38,79 @@ async fn list(context: PageContext) -> Shown {
     if !context.is_company() {
         return Ok(go("/connect"));
     }
-    let (codes, locale) = (all(&context).await?, &context.locale);
+    let (codes, locale) = (context.items(ListCodes::new()).await?, &context.locale);
     if codes.is_empty() {
         return Ok(form(&context, &Sent::default(), None));
     }
     let off = crate::features::review::page::codes_off(&context).await;
     let content = html! {
         div.top {
-            h1 { (locale.word("page-code-title")) }
+            h1 { (locale.say("page-code-title")) }
             (company_places(locale, "/code"))
-            p.lead { (locale.word("page-code-lead")) }
+            p.lead { (locale.say("page-code-lead")) }
         }
         (off)
         @for code in &codes {
             section.part {
-                h2 { (locale.say("page-code-made", [("day", locale.day(&code.made).into())])) }
+                h2 { (locale.say(msg!("page-code-made", day = locale.day(&code.made)))) }
                 (warning(locale, code))
                 (picture(locale, code))
                 (request(locale, code.ask.as_ref()))
-                details { summary { (locale.word("page-code-as-text")) } p.opened.code { (code.code) } }
+                details { summary { (locale.say("page-code-as-text")) } p.opened.code { (code.code) } }
                 div.actions {
-                    a.button href=(path(code).as_str()) { (locale.word("page-code-print")) }
-                    a href=(path(code).word("withdraw").as_str()) { (locale.word("page-code-withdraw")) }
+                    a.button href=(path(code).as_str()) { (locale.say("page-code-print")) }
+                    (locale.link(path(code).word("withdraw").as_str(), "page-code-withdraw"))
                 }
             }
         }
         section.part {
-            p { (locale.word("page-code-accounts")) }
-            div.actions { a.button.second href="/code/new" { (locale.word("page-code-another")) } }
+            p { (locale.say("page-code-accounts")) }
+            div.actions { a.button.second href="/code/new" { (locale.say("page-code-another")) } }
         }
     };
-    Ok(context.screen(Tab::Customers, &locale.text("page-place-code", []), &content))
+    Ok(context.screen(Tab::Customers, &locale.text("page-place-code"), &content))
 }
 
 fn picture(locale: &Locale, code: &CodeJson) -> Markup {
-    html! { div.qr role="img" aria-label=(locale.text("page-code-picture", [])) { (drawn(&code.code)) } }
+    html! { div.qr role="img" aria-label=(locale.text("page-code-picture")) { (drawn(&code.code)) } }
 }
 
 /// Says from where the code works, as far as its addresses tell.
 fn warning(locale: &Locale, code: &CodeJson) -> Markup {
-    let said = locale.word(&format!("page-code-reach-{}", code.reach));
+    let said = locale.say(format!("page-code-reach-{}", code.reach));
     html! {
-        @match code.reach.as_str() {
-            "internet" | "market" => p.soft { (said) },
-            reach => div.note.bad[reach != "network"] { p { (said) } },
+        @match code.reach.known() {
+            Some(CodeReach::Internet | CodeReach::Market) => p.soft { (said) },
+            reach => div.note.bad[reach != Some(CodeReach::Network)] { p { (said) } },
         }
         @if let Some(risk) = &code.risk {
-            div.note.bad[risk == "down"] { p { (locale.word(&format!("code-risk-{risk}"))) } }
+            div.note.bad[*risk == CodeRisk::Down] { p { (locale.say(format!("code-risk-{risk}"))) } }
         }
     }
 }
 
 /// Says what the code asks for.
 fn request(locale: &Locale, ask: Option<&PlannedAskJson>) -> Markup {
-    let Some(ask) = ask else { return html! { p { (locale.word("page-code-asks-nothing")) } } };
-    let named = |selectors: &[String]| {
-        let things = things::gather(locale, selectors.iter().map(|selector| (selector.as_str(), None)).collect());
-        locale.list(&Vec::from_iter(things.iter().map(|thing| bdi(&thing.label))))
-    };
+    let Some(ask) = ask else { return html! { p { (locale.say("page-code-asks-nothing")) } } };
+    let named =
+        |selectors: &[String]| locale.list(&Vec::from_iter(labels(locale, selectors).iter().map(|label| bdi(label))));
     let purpose = format!("purpose-{}", ask.purpose);
     html! {
         dl.record {
             @for (id, selectors) in [("page-code-needed", &ask.selectors), ("page-code-optional", &ask.optional)] {
-                @if !selectors.is_empty() { div { dt { (locale.word(id)) } dd { (named(selectors)) } } }
+                @if !selectors.is_empty() { div { dt { (locale.say(id)) } dd { (named(selectors)) } } }
             }
             div {
-                dt { (locale.word("page-code-purpose")) }
-                dd { @if locale.has(&purpose) { (locale.word(&purpose)) } @else { (bdi(&ask.purpose)) } }
+                dt { (locale.say("page-code-purpose")) }
+                dd { @if locale.has(&purpose) { (locale.say(&purpose)) } @else { (bdi(&ask.purpose)) } }
             }
             div {
-                dt { (locale.word("page-code-lasts")) }
+                dt { (locale.say("page-code-lasts")) }
                 dd {
                     @match (ask.lasts_s, time(&ask.until)) {
                         (_, Some(until)) => (locale.until(Some(until))),
-                        (Some(seconds), None) => {
-                            (locale.say("page-code-days", [("count", seconds.div_ceil(DAY_S).into())]))
-                        }
-                        (None, None) => (locale.word("page-code-no-end")),
+                        (Some(seconds), None) => (locale.say(msg!("page-code-days", count = seconds.div_ceil(DAY_S)))),
+                        (None, None) => (locale.say("page-code-no-end")),
                     }
                 }
             }
@@ -137,31 +126,29 @@ fn form(context: &PageContext, sent: &Sent, wrong: Option<Markup>) -> axum::resp
     let locale = &context.locale;
     let content = html! {
         div.top {
-            h1 { (locale.word("page-code-new-title")) }
+            h1 { (locale.say("page-code-new-title")) }
             (company_places(locale, "/code"))
-            p.lead { (locale.word("page-code-new-lead")) }
+            p.lead { (locale.say("page-code-new-lead")) }
         }
         @if let Some(wrong) = &wrong { div.note.bad role="alert" { p { b { (wrong) } } } }
         form.part method="post" action=(context.to("/code/new")) data-still {
             (ask_form::fields(locale, sent))
-            div.actions { button { (locale.word("page-code-make")) } }
+            (locale.submit("page-code-make"))
         }
     };
     let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
-    (status, context.screen(Tab::Customers, &locale.text("page-code-new-title", []), &content)).into_response()
+    (status, context.screen(Tab::Customers, &locale.text("page-code-new-title"), &content)).into_response()
 }
 
 async fn add(context: PageContext, sent: Sent) -> Shown {
-    let wish = match Wish::read(&sent) {
+    let Wish { selectors, optional, purpose, reason, days } = match Wish::read(&sent) {
         Ok(wish) => wish,
-        Err(id) => return Ok(form(&context, &sent, Some(context.locale.word(id)))),
+        Err(id) => return Ok(form(&context, &sent, Some(context.locale.say(id)))),
     };
-    let ask = json!({
-        "selectors": wish.selectors, "optional": wish.optional, "purpose": wish.purpose, "reason": wish.reason,
-        "lasts_s": wish.days.map(|days| u64::from(days) * DAY_S),
-    });
-    match context.try_post(&Url::new("/v1/codes"), json!({ "ask": ask })).await {
-        Ok(()) => Ok(context.done("/code", context.locale.word("page-code-added"))),
+    let lasts_s = days.map(|days| u64::from(days) * DAY_S);
+    let ask = PlannedAskJson { selectors, optional, purpose, reason, lasts_s, ..PlannedAskJson::default() };
+    match context.try_call(AddCode::new().ask(ask)).await {
+        Ok(_) => Ok(context.done("/code", context.locale.say("page-code-added"))),
         Err(error) => Ok(form(&context, &sent, Some(bdi(&context.refusal(&error)?)))),
     }
 }
@@ -169,54 +156,49 @@ async fn add(context: PageContext, sent: Sent) -> Shown {
 /// The sheet for the counter or a letter. Only the sheet is printed.
 async fn sheet(context: PageContext, id: String) -> Shown {
     let Some(code) = one(&context, &id).await? else { return Ok(nothing_there(context).await) };
-    let status: StatusJson = context.get(&Url::new("/v1/status").with("brief", "true")).await?;
+    let status = context.call(ShowStatus::new().brief(true)).await?;
     let locale = &context.locale;
     let content = html! {
-        (back("/code", locale.word("page-place-code")))
+        (back("/code", locale.say("page-place-code")))
         div.top.unprinted {
-            h1 { (locale.word("page-code-print-title")) }
-            p.lead { (locale.word("page-code-print-how")) }
+            h1 { (locale.say("page-code-print-title")) }
+            p.lead { (locale.say("page-code-print-how")) }
             (warning(locale, &code))
         }
         article.letter {
-            h2 { (locale.say("page-code-sheet-title", [("name", (&status.name).into())])) }
-            p { (locale.word("page-code-sheet-how")) }
+            h2 { (locale.say(msg!("page-code-sheet-title", name = &status.name))) }
+            p { (locale.say("page-code-sheet-how")) }
             (picture(locale, &code))
-            p { (locale.word("page-code-sheet-yours")) }
+            p { (locale.say("page-code-sheet-yours")) }
             p.code { (code.code) }
         }
     };
-    Ok(context.question(Tab::Customers, &locale.text("page-place-code", []), &content))
+    Ok(context.question(Tab::Customers, &locale.text("page-place-code"), &content))
 }
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> Shown {
     let Some(code) = one(&context, &id).await? else { return Ok(nothing_there(context).await) };
     let (locale, action) = (&context.locale, path(&code).word("withdraw"));
     let content = html! {
-        (back("/code", locale.word("page-place-code")))
-        div.top {
-            h1 { (locale.word("page-code-withdraw-title")) }
-            p.lead { (locale.word("page-code-withdraw-how")) }
-        }
+        (back("/code", locale.say("page-place-code")))
+        (locale.heading("page-code-withdraw-title", "page-code-withdraw-how"))
         (request(locale, code.ask.as_ref()))
-        (context.confirm(action.as_str(), &[], locale.word("page-code-withdraw"), "/code", "page-code-keep"))
+        (context.confirm(action.as_str(), &[], locale.say("page-code-withdraw"), "/code", "page-code-keep"))
     };
-    Ok(context.question(Tab::Customers, &locale.text("page-code-withdraw-title", []), &content))
+    Ok(context.question(Tab::Customers, &locale.text("page-code-withdraw-title"), &content))
 }
 
 async fn withdraw(context: PageContext, id: String) -> Shown {
-    let url = Url::new("/v1/codes").part(&id);
-    let removed = context.page.client().call(hyper::Method::DELETE, &url, Body::None, ANSWER_DEADLINE).await;
-    removed.map_err(|error| context.trouble(&error))?;
-    Ok(context.done("/code", context.locale.word("page-code-withdrawn")))
+    context.call(RemoveCode::new(id)).await?;
+    Ok(context.done("/code", context.locale.say("page-code-withdrawn")))
 }
 
 /// Renders the six words of a company whose code the person scanned, and nothing for any other.
 pub fn six_words(locale: &Locale, peer: &PeerJson) -> Markup {
     html! {
-        @if peer.by_code && peer.state != "closed" {
+        @if peer.by_code && peer.state != PeerState::Closed {
             section.part {
-                h2 { (locale.word("page-code-words")) }
+                h2 { (locale.say("page-code-words")) }
                 p { (locale.about("page-code-words-how", &peer.peer)) }
                 ol.words lang="en" { @for word in &peer.words { li { (word) } } }
             }

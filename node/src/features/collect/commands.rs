@@ -2,15 +2,10 @@
 
 use std::path::PathBuf;
 
+use allod_api::{AddFolder, CollectedJson, ListFolders, RemoveFolder, RetryFile};
 use clap::{Args, Subcommand};
-use serde_json::json;
 
-use super::routes::CollectedJson;
-use crate::{
-    cli::{CliError, Done, Page, Pages, Screen, Session, forms},
-    client::Url,
-    messages::Facts,
-};
+use crate::cli::{CliError, Done, Page, Pages, Screen, Session, forms};
 
 #[derive(Args, Debug)]
 pub struct CollectArgs {
@@ -27,22 +22,31 @@ enum Action {
 }
 
 pub async fn collect(session: &Session, args: CollectArgs) -> Done {
-    let url = Url::new("/v1/collect");
-    let (url, what, path, done) = match args.action.unwrap_or_else(|| Action::List(Page::default())) {
-        Action::List(page) => return list(session, Pages::whole(session, url, &page)).await,
-        Action::Add { folder } => (url, "folder", folder, "collect-added"),
-        Action::Remove { folder } => (url.word("remove"), "folder", folder, "collect-removed"),
-        Action::Retry { file } => (url.word("retry"), "file", file, "collect-retried"),
+    let absolute = |path: PathBuf| {
+        Done::Ok(std::path::absolute(&path).map_err(|error| CliError::file(&path, &error))?.display().to_string())
     };
-    let path = std::path::absolute(&path).map_err(|error| CliError::file(&path, &error))?.display().to_string();
-    session.order(&url, json!({ what: path }), done, &Facts::none().text(what, path)).await
+    match args.action.unwrap_or_else(|| Action::List(Page::default())) {
+        Action::List(page) => list(session, &page).await,
+        Action::Add { folder } => {
+            let folder = absolute(folder)?;
+            session.order(AddFolder::new(&folder), msg!("collect-added", folder)).await
+        }
+        Action::Remove { folder } => {
+            let folder = absolute(folder)?;
+            session.order(RemoveFolder::new(&folder), msg!("collect-removed", folder)).await
+        }
+        Action::Retry { file } => {
+            let file = absolute(file)?;
+            session.order(RetryFile::new(&file), msg!("collect-retried", file)).await
+        }
+    }
 }
 
-async fn list(session: &Session, mut pages: Pages<'_>) -> Done {
+async fn list(session: &Session, page: &Page) -> Done {
     let screen = &session.screen;
-    let Some(folders) = pages.json_or::<CollectedJson>().await? else { return Ok(()) };
+    let Some(folders) = Pages::whole(session, ListFolders::new(), page).json_or().await? else { return Ok(()) };
     if folders.is_empty() {
-        return screen.say("collect-none", &Facts::none());
+        return screen.say("collect-none");
     }
     let row = |screen: &Screen, one: &CollectedJson| {
         vec![
@@ -54,15 +58,14 @@ async fn list(session: &Session, mut pages: Pages<'_>) -> Done {
     screen.table(screen.tabulate(&folders, row))?;
     for folder in &folders {
         if !folder.readable {
-            screen.say("collect-unreadable", &Facts::none().text("folder", &folder.folder))?;
+            screen.say(msg!("collect-unreadable", folder = &folder.folder))?;
         }
         for waiting in &folder.waiting {
-            let facts = Facts::none().text("file", &waiting.file);
             let is_given_up = waiting.why.is_given_up();
             let inside = waiting.inside.iter().filter(|_| is_given_up);
             let name = inside.fold(waiting.file.clone(), |file, inside| format!("{file} ({inside})"));
-            screen.say(waiting.why.message(), &Facts::none().text("file", name))?;
-            screen.say(if is_given_up { "collect-again" } else { "collect-by-hand" }, &facts)?;
+            screen.say(msg!(waiting.why.message(), file = name))?;
+            screen.say(msg!(if is_given_up { "collect-again" } else { "collect-by-hand" }, file = &waiting.file))?;
         }
     }
     Ok(())

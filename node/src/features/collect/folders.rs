@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use allod_api::CollectWhy;
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
@@ -59,53 +60,17 @@ pub struct Waiting {
     pub file: String,
     /// The last part of its name, or of the name of the file inside it.
     pub name: String,
-    pub why: Why,
+    pub why: CollectWhy,
     pub at: Timestamp,
 }
 
-/// Why a file waits.
-///
-/// It would change or add to what is `lent`, or it leaves a `question` open, such as the order of day and month. Or it
-/// was given up: it needed too much `memory` or `time`, it became too much `output`, its reader `crashed`, or the node
-/// itself stopped, which left it `interrupted`.
-#[derive(Clone, Copy, PartialEq, Serialize, Deserialize, utoipa::ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[schema(as = CollectWhy)]
-pub enum Why {
-    Lent,
-    Question,
-    Memory,
-    Time,
-    Output,
-    Crashed,
-    Interrupted,
-}
-
-impl Why {
-    /// `None` if the file is not to blame.
-    pub const fn of(stopped: Stopped) -> Option<Self> {
-        match stopped {
-            Stopped::Memory => Some(Self::Memory),
-            Stopped::Time => Some(Self::Time),
-            Stopped::Output => Some(Self::Output),
-            Stopped::Crashed => Some(Self::Crashed),
-            Stopped::NotStarted => None,
-        }
-    }
-
-    pub const fn is_given_up(self) -> bool {
-        !matches!(self, Self::Lent | Self::Question)
-    }
-
-    pub const fn message(self) -> &'static str {
-        match self {
-            Self::Lent => "collect-why-lent",
-            Self::Question => "collect-why-question",
-            Self::Memory => "collect-why-memory",
-            Self::Time => "collect-why-time",
-            Self::Output => "collect-why-output",
-            Self::Crashed => "collect-why-crashed",
-            Self::Interrupted => "collect-why-interrupted",
-        }
+/// `None` if the file is not to blame.
+pub const fn why_given_up(stopped: Stopped) -> Option<CollectWhy> {
+    match stopped {
+        Stopped::Memory => Some(CollectWhy::Memory),
+        Stopped::Time => Some(CollectWhy::Time),
+        Stopped::Output => Some(CollectWhy::Output),
+        Stopped::Crashed => Some(CollectWhy::Crashed),
+        Stopped::NotStarted => None,
     }
 }

@@ -8,11 +8,12 @@ use std::{
     path::Path,
 };
 
+use allod_api::CollectWhy;
 use allod_core::failure::Failure;
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 
-use super::folders::{Waiting, Why};
+use super::folders::Waiting;
 use crate::api::{Api, rows::Row};
 
 /// This many notes fit in one row, even with the longest paths. A file whose note was dropped is read again after a
@@ -57,7 +58,7 @@ impl GivenUp {
     /// The notes, without those of files that this run is reading, or was reading when it was locked.
     pub async fn all(api: &Api) -> Result<Vec<Note>, Failure> {
         let (Self(mut notes), run) = (api.row().await?, api.kept::<Run>().0);
-        notes.retain(|note| note.waiting.why != Why::Interrupted || note.run != run);
+        notes.retain(|note| note.waiting.why != CollectWhy::Interrupted || note.run != run);
         Ok(notes)
     }
 

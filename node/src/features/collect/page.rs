@@ -2,15 +2,13 @@
 
 use std::path::PathBuf;
 
+use allod_api::{AddFolder, CollectWaitingJson, ListFolders, RemoveFolder, RetryFile};
 use allod_platform::{file::canonical, shell::typed_path};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::routes::{CollectWaitingJson, CollectedJson};
 use crate::{
-    api::json::Text,
-    client::{ClientError, Url},
+    client::{ClientError, Typed},
     page::{Field, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Trouble, bdi, go, post},
 };
 
@@ -42,17 +40,17 @@ fn why(locale: &Locale, waiting: &CollectWaitingJson) -> Markup {
     let name = last_part(&waiting.file);
     let inside = waiting.inside.as_deref().filter(|_| waiting.why.is_given_up());
     let name = inside.map_or_else(|| name.to_owned(), |inside| format!("{name} ({inside})"));
-    locale.say(&format!("collect-why-{}", json!(waiting.why).as_text()), [("file", name.into())])
+    locale.say(msg!(waiting.why.message(), file = name))
 }
 
 pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
-    let (folders, locale) = (context.items::<CollectedJson>(&Url::new("/v1/collect")).await?, &context.locale);
+    let (folders, locale) = (context.items(ListFolders::new()).await?, &context.locale);
     let is_new = |path: PathBuf| folders.iter().all(|known| Some(known.folder.as_str()) != path.to_str());
     let offered = USUAL.iter().filter(|(path, _)| canonical(&typed_path(path)).is_ok_and(is_new));
     Ok(html! {
         section.part #folders {
-            h2 { (locale.word("page-collect-title")) }
-            p { (locale.word("page-collect-lead")) }
+            h2 { (locale.say("page-collect-title")) }
+            p { (locale.say("page-collect-lead")) }
             @if !folders.is_empty() {
                 ul.ledger {
                     @for folder in &folders {
@@ -62,30 +60,26 @@ pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
                                 span.yours { (bdi(path)) }
                                 form.end method="post" action=(context.to("/collect/remove")) {
                                     button.plain name="folder" value=(path) {
-                                        (locale.word("page-collect-stop")) span.unseen { " " (path) }
+                                        (locale.say("page-collect-stop")) span.unseen { " " (path) }
                                     }
                                 }
                             }
                             @if !folder.readable {
-                                p.late { (locale.say("collect-unreadable", [("folder", path.into())])) }
+                                p.late { (locale.say(msg!("collect-unreadable", folder = path))) }
                             }
-                            p.soft {
-                                (locale.say(
-                                    "page-collect-brought",
-                                    [("count", folder.records.into()), ("day", locale.day(&folder.last).into())],
-                                ))
-                            }
+                            @let day = locale.day(&folder.last);
+                            p.soft { (locale.say(msg!("page-collect-brought", count = folder.records, day))) }
                             @for waiting in &folder.waiting {
                                 @if waiting.why.is_given_up() {
                                     @let file = &waiting.file;
-                                    p { b { (why(locale, waiting)) } " " (locale.word("page-collect-given-up")) }
+                                    p { b { (why(locale, waiting)) } " " (locale.say("page-collect-given-up")) }
                                     form.actions method="post" action=(context.to("/collect/retry")) {
                                         button.second name="file" value=(file) {
-                                            (locale.word("page-collect-retry")) span.unseen { " " (last_part(file)) }
+                                            (locale.say("page-collect-retry")) span.unseen { " " (last_part(file)) }
                                         }
                                     }
                                 } @else {
-                                    p { b { (why(locale, waiting)) } " " (locale.word("page-collect-by-hand")) }
+                                    p { b { (why(locale, waiting)) } " " (locale.say("page-collect-by-hand")) }
                                 }
                             }
                         }
@@ -94,18 +88,18 @@ pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
             }
             @let is_for_mail = context.query.one("for") == "mail";
             details open[is_for_mail] {
-                summary.button.second { (locale.word("page-collect-add")) }
+                summary.button.second { (locale.say("page-collect-add")) }
                 div.opened {
-                    @if is_for_mail { p { (locale.word("page-mailbox-thunderbird-folder")) } }
+                    @if is_for_mail { p { (locale.say("page-mailbox-thunderbird-folder")) } }
                     @for (path, id) in offered {
                         form.actions method="post" action=(context.to("/collect")) {
-                            button.second name="folder" value=(path) { (locale.word(id)) }
+                            button.second name="folder" value=(path) { (locale.say(id)) }
                             span.soft.small { (format!("~/{path}").replace('/', std::path::MAIN_SEPARATOR_STR)) }
                         }
                     }
                     form.part method="post" action=(context.to("/collect")) {
-                        (Field::text("folder", locale.word("page-collect-which"), ""))
-                        div.actions { button { (locale.word("page-collect-do")) } }
+                        (Field::text("folder", locale.say("page-collect-which"), ""))
+                        (locale.submit("page-collect-do"))
                     }
                 }
             }
@@ -114,35 +108,35 @@ pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
 }
 
 async fn add(context: PageContext, sent: Sent) -> Shown {
-    change(&context, &sent, "/v1/collect", "collect-added").await
+    change(&context, &sent, |folder| AddFolder { folder }, "collect-added").await
 }
 
 async fn remove(context: PageContext, sent: Sent) -> Shown {
-    change(&context, &sent, "/v1/collect/remove", "collect-removed").await
+    change(&context, &sent, |folder| RemoveFolder { folder }, "collect-removed").await
 }
 
 async fn retry(context: PageContext, sent: Sent) -> Shown {
     let file = sent.exact("file");
-    let asked = context.try_post(&Url::new("/v1/collect/retry"), json!({ "file": file })).await;
+    let asked = context.try_call(RetryFile::new(file)).await;
     asked.map_err(|error| context.refused("/import", &error))?;
-    Ok(context.tell("/import", context.locale.say("collect-retried", [("file", last_part(file).into())])))
+    Ok(context.tell("/import", context.locale.say(msg!("collect-retried", file = last_part(file)))))
 }
 
-async fn change(context: &PageContext, sent: &Sent, route: &str, done: &str) -> Shown {
+async fn change<R: Typed>(context: &PageContext, sent: &Sent, request: fn(String) -> R, done: &str) -> Shown {
     let folder = typed_path(sent.one("folder")).display().to_string();
     if !sent.one("folder").is_empty() {
-        let changed = context.try_post(&Url::new(route), json!({ "folder": folder })).await;
+        let changed = context.try_call(request(folder.clone())).await;
         changed.map_err(|error| context.refused("/import", &error))?;
-        context.say_next(html! { span.best { (context.locale.say(done, [("folder", folder.into())])) } });
+        context.say_next(html! { span.best { (context.locale.say(msg!(done, folder))) } });
     }
     Ok(go("/import"))
 }
 
 /// Returns a news item for the files that wait. A stray file is not worth a notification.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (folders, locale) = (reader.items::<CollectedJson>(&Url::new("/v1/collect")).await?, &reader.locale);
+    let (folders, locale) = (reader.items(ListFolders::new()).await?, &reader.locale);
     let waiting: Vec<_> = folders.iter().flat_map(|folder| &folder.waiting).collect();
-    let title = locale.say("page-collect-waits", [("count", waiting.len().into())]);
+    let title = locale.say(msg!("page-collect-waits", count = waiting.len()));
     let item = |first| Item::new(Rank::Waits, title, "/import#folders".to_owned(), why(locale, first));
     Ok(Vec::from_iter(waiting.first().copied().map(item)))
 }

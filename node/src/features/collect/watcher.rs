@@ -15,6 +15,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_api::{CollectWhy, ImportSenders, ImportedJson};
 use allod_core::{
     daemon::{
         limits::IMPORT_MAX_BYTES,
@@ -33,17 +34,17 @@ use tokio::sync::Notify;
 
 use super::{
     disk::{self, Seen},
-    folders::{Folder, Folders, MARKS_MAX, Mark, WAITING_MAX, Waiting, Why},
+    folders::{Folder, Folders, MARKS_MAX, Mark, WAITING_MAX, Waiting, why_given_up},
     given_up::GivenUp,
 };
 use crate::{
     api::{Api, rows::fingerprint},
     features::{
-        companies::mail::{self, SendersRequest},
+        companies::mail,
         imports::{
             files::{Content, Found, Looked, Opened, last_part},
             health,
-            routes::{ImportedJson, Writing, is_no_bill, strip_origins, undo_all, whole_id, would_leave},
+            routes::{Writing, is_no_bill, strip_origins, undo_all, whole_id, would_leave},
         },
     },
 };
@@ -195,7 +196,7 @@ impl<'v> Visit<'v> {
             Looked::One(Found { content: Content::LeftOut(_), .. }) => return self.clear(&file).await,
             looked => looked.into_files(),
         };
-        self.note(seen, self.waiting(&file, &seen.file.name, Why::Interrupted)).await?;
+        self.note(seen, self.waiting(&file, &seen.file.name, CollectWhy::Interrupted)).await?;
         let cut = before.and_then(|before| before.open_ended.filter(|_| before.size_bytes < seen.size_bytes));
         match self.bring_all(seen, &file, files, mark, cut).await? {
             Some(given_up) => self.note(seen, given_up).await,
@@ -229,7 +230,7 @@ impl<'v> Visit<'v> {
                 }
                 Content::Stopped(why) => {
                     given_up =
-                        Some(self.waiting(file, &name, Why::of(why).ok_or_else(|| Failure::stopped(why, &name))?));
+                        Some(self.waiting(file, &name, why_given_up(why).ok_or_else(|| Failure::stopped(why, &name))?));
                     continue;
                 }
                 Content::Unpacked(bytes) => bytes,
@@ -245,7 +246,7 @@ impl<'v> Visit<'v> {
             let is_open_ended = is_whole_file && !bytes.ends_with(b"\n");
             let why = match self.bring(&name, bytes, &mut budget, &mut import, cut.take()).await {
                 // One file that the engine refuses must not keep the others waiting.
-                Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Some(Why::Question),
+                Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Some(CollectWhy::Question),
                 outcome => outcome?,
             };
             if let Some(why) = why {
@@ -265,7 +266,7 @@ impl<'v> Visit<'v> {
     }
 
     /// `file` is the path within the folder, and `name` is that of the file itself or of one inside it.
-    fn waiting(&self, file: &str, name: &str, why: Why) -> Waiting {
+    fn waiting(&self, file: &str, name: &str, why: CollectWhy) -> Waiting {
         let name = last_part(Path::new(name)).chars().take(255).collect();
         Waiting { file: file.to_owned(), name, why, at: self.api.node().clock().now().wall }
     }
@@ -291,7 +292,7 @@ impl<'v> Visit<'v> {
         budget: &mut Budget,
         import: &mut Option<String>,
         cut: Option<String>,
-    ) -> Result<Option<Why>, Failure> {
+    ) -> Result<Option<CollectWhy>, Failure> {
         let (home, own_name) = (self.api.node().home().to_owned(), name.to_owned());
         let read = blocking(move || {
             let maps = TableMaps::load(&home);
@@ -300,11 +301,11 @@ impl<'v> Visit<'v> {
         });
         let (original, mut read) = match read.await {
             Ok(Ok(read)) => read,
-            Ok(Err(ImportError::Unsure(_))) => return Ok(Some(Why::Question)),
+            Ok(Err(ImportError::Unsure(_))) => return Ok(Some(CollectWhy::Question)),
             Ok(Err(ImportError::Stopped { file, why })) => {
-                return Why::of(why).map(Some).ok_or_else(|| Failure::stopped(why, &file));
+                return why_given_up(why).map(Some).ok_or_else(|| Failure::stopped(why, &file));
             }
-            Ok(Err(ImportError::TooManyRecords)) => return Ok(Some(Why::Output)),
+            Ok(Err(ImportError::TooManyRecords)) => return Ok(Some(CollectWhy::Output)),
             _ => return Ok(None),
         };
         let _turn = health::merge(self.api, name, &mut read).await?;
@@ -320,7 +321,7 @@ impl<'v> Visit<'v> {
         }
         let is_full = self.folder.records.saturating_add(records.len() as u64) > FOLDER_RECORDS_MAX;
         if is_full || !budget.takes_all(&records) || !budget.takes_original(original.as_ref().map_or(0, Vec::len)) {
-            return Ok(Some(Why::Output));
+            return Ok(Some(CollectWhy::Output));
         }
         let dry_run = would_leave(self.api, &kinds).await?;
         if let Some(cut) = cut.filter(|_| !dry_run) {
@@ -337,13 +338,14 @@ impl<'v> Visit<'v> {
             self.count(&imported);
             import.clone_from(&imported.import);
         }
-        Ok((!imported.held_back.is_empty() || dry_run && imported.new + imported.changed > 0).then_some(Why::Lent))
+        Ok((!imported.held_back.is_empty() || dry_run && imported.new + imported.changed > 0)
+            .then_some(CollectWhy::Lent))
     }
 
     async fn write_mail(&mut self, survey: Survey) -> Result<(), Failure> {
         if !survey.senders.is_empty() {
             let (name, senders) = (last_part(Path::new(&self.path)), survey.senders.into_values().collect());
-            let request = SendersRequest { name, senders, import: self.folder.mail_import.clone(), dry_run: false };
+            let request = ImportSenders { name, senders, import: self.folder.mail_import.clone(), dry_run: false };
             let imported = mail::keep(self.api, request).await?;
             self.count(&imported);
             self.folder.mail_import = imported.import;

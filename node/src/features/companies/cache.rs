@@ -1,4 +1,4 @@
-//! Keeps the relationships and their loans for the register, and reads only those again that a commit has touched.
+//! Caches the relationships and their loans for the register, and reloads only those that a commit has touched.
 //!
 //! Reading a thousand takes longer than a screen may. The cache lies with the books, so `lock` drops it. What is stored
 //! is always current, but a peer's `online`, `via`, `due` and the like may be old, and the register must not show them.

@@ -13,8 +13,9 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use allod_core::country;
+use allod_api::{CNIL, DirectoryListsJson, ListedCompanyJson};
 use allod_core::{
+    country,
     daemon::node::blocking,
     failure::{Failure, NodeRefusal},
     http_client::{self, Reach},
@@ -27,7 +28,6 @@ use allod_platform::{
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use super::{
     register::{Entry, short_key},
@@ -40,8 +40,7 @@ use crate::{
 };
 
 pub const SOURCE: &str = "https://www.datenanfragen.de/offline-data.json";
-/// What names the CNIL's list in place of an address.
-pub const CNIL: &str = "cnil";
+
 /// The lasting link to that list, and the server to which it leads.
 const CNIL_SOURCE: &str = "https://www.data.gouv.fr/api/1/datasets/r/c5d02b42-1008-4406-83f5-3a81c8b936a3";
 const CNIL_FILES: &str = "https://static.data.gouv.fr";
@@ -62,47 +61,19 @@ const LIMITS: Limits = Limits {
 
 pub static LIST: Job = Job::new("list", LIMITS, send_list);
 
-/// A company of a public list.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ListedJson {
-    pub company: String,
-    pub email: Option<String>,
-    pub address: Option<String>,
-    /// Its form for requests, or else its site.
-    pub web: Option<String>,
-    pub domain: Option<String>,
-    /// Other services for which it answers.
-    pub runs: Vec<String>,
-    /// Where it answers for them: country codes, or `all`.
-    pub countries: Vec<String>,
-    /// What to type for it in the person's register, if it is there.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub known_as: Option<String>,
-}
-
-impl ListedJson {
-    /// Whether it serves a person in the country `home`. `wrote` means that the person has mail from its domain.
-    fn serves(&self, home: Option<&str>, wrote: bool) -> bool {
-        let seat = self.address.as_deref().and_then(|address| country::code(address.lines().last()?));
-        let ending = self.domain.as_deref().and_then(|domain| country::code(domain.rsplit('.').next()?));
-        match self.countries.as_slice() {
-            [] => seat.is_none() || seat == home,
-            // A firm abroad with a site of that country is more likely a branch, or another firm of the same name.
-            all if all.iter().any(|code| code == "all") => {
-                let is_for_anybody = self.domain.is_some() && (ending.is_none() || ending == home);
-                wrote || seat.is_none() || seat == home || is_for_anybody
-            }
-            codes => codes.iter().any(|code| Some(code.as_str()) == home),
+/// Whether a company serves a person in the country `home`. `wrote` means that the person has mail from its domain.
+fn serves(listed: &ListedCompanyJson, home: Option<&str>, wrote: bool) -> bool {
+    let seat = listed.address.as_deref().and_then(|address| country::code(address.lines().last()?));
+    let ending = listed.domain.as_deref().and_then(|domain| country::code(domain.rsplit('.').next()?));
+    match listed.countries.as_slice() {
+        [] => seat.is_none() || seat == home,
+        // A firm abroad with a site of that country is more likely a branch, or another firm of the same name.
+        all if all.iter().any(|code| code == "all") => {
+            let is_for_anybody = listed.domain.is_some() && (ending.is_none() || ending == home);
+            wrote || seat.is_none() || seat == home || is_for_anybody
         }
+        codes => codes.iter().any(|code| Some(code.as_str()) == home),
     }
-}
-
-/// The state of the two lists: that of datenanfragen.de, and the CNIL's.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ListsJson {
-    pub here: Vec<bool>,
-    /// It was here once. A backup does not hold it, so a restore loses it.
-    pub lost: Vec<bool>,
 }
 
 /// Which of the lists this home has ever had. Unlike their files, it is in a backup.
@@ -115,20 +86,18 @@ impl Row for Fetched {
     const NAME: &'static str = "public-lists";
 }
 
-impl ListsJson {
-    /// Looks for the files, and notes those that are there.
-    pub async fn read(api: &Api) -> Result<Self, Failure> {
-        let here = FILES.map(|name| api.node().home().join(name).is_file());
-        let noted = move |row: &mut Fetched| row.0 = [0, 1].map(|list| row.0[list] || here[list]);
-        let Fetched(before) = api.change_row(noted).await?;
-        Ok(Self { here: here.into(), lost: [0, 1].map(|list| before[list] && !here[list]).into() })
-    }
+/// Looks for the files, and notes those that are there.
+pub async fn lists(api: &Api) -> Result<DirectoryListsJson, Failure> {
+    let here = FILES.map(|name| api.node().home().join(name).is_file());
+    let noted = move |row: &mut Fetched| row.0 = [0, 1].map(|list| row.0[list] || here[list]);
+    let Fetched(before) = api.change_row(noted).await?;
+    Ok(DirectoryListsJson { here: here.into(), lost: [0, 1].map(|list| before[list] && !here[list]).into() })
 }
 
 /// The result of looking up a register entry in the public list.
 #[derive(Clone, Copy, Default)]
 pub struct Match<'d> {
-    pub listed: Option<&'d ListedJson>,
+    pub listed: Option<&'d ListedCompanyJson>,
     /// The name is listed only for some countries, and the person's country is not known.
     pub needs_country: bool,
 }
@@ -137,7 +106,7 @@ pub struct Match<'d> {
 pub struct Directory {
     pub date: Option<String>,
     /// Each company with the keys of its names. The key of its own name comes first.
-    pub companies: Vec<(ListedJson, Vec<String>)>,
+    pub companies: Vec<(ListedCompanyJson, Vec<String>)>,
 }
 
 /// The size and the time of a list's file, if it exists.
@@ -192,11 +161,11 @@ impl Directory {
             })
         })
         .await?;
-        ListsJson::read(api).await.map(drop)
+        lists(api).await.map(drop)
     }
 
     /// Returns the companies with a name or domain that contains all of these words, closest first.
-    pub fn find(&self, text: &str) -> Vec<&ListedJson> {
+    pub fn find(&self, text: &str) -> Vec<&ListedCompanyJson> {
         let words: Vec<String> = text.split_whitespace().map(key).filter(|word| !word.is_empty()).collect();
         let fits = |name: &String| !words.is_empty() && words.iter().all(|word| name.contains(word));
         let mut found: Vec<_> = self.companies.iter().filter(|(_, keys)| keys.iter().any(fits)).collect();
@@ -210,13 +179,13 @@ impl Directory {
     /// Finds for each entry the listed company that has its domain or else its name, and that serves `country`. If
     /// several fit, none is chosen.
     pub fn matches(&self, entries: &[Entry], country: &str) -> Vec<Match<'_>> {
-        let mut by_key: HashMap<&str, Vec<&ListedJson>> = HashMap::new();
+        let mut by_key: HashMap<&str, Vec<&ListedCompanyJson>> = HashMap::new();
         for (listed, keys) in &self.companies {
             keys.iter().for_each(|key| by_key.entry(key).or_default().push(listed));
         }
         let home = country::code(country);
         let only = |key: &str, wrote: bool| {
-            let mut found = by_key.get(key)?.iter().copied().filter(|listed| listed.serves(home, wrote));
+            let mut found = by_key.get(key)?.iter().copied().filter(|listed| serves(listed, home, wrote));
             let first = found.next()?;
             found.all(|other| (&other.company, &other.email) == (&first.company, &first.email)).then_some(first)
         };
@@ -228,7 +197,7 @@ impl Directory {
             }
             let listed = keys.iter().find_map(|(key, wrote)| only(key, *wrote));
             let mut named = keys.iter().filter_map(|(key, _)| by_key.get(key.as_str())).flatten();
-            let is_withheld = listed.is_none() && named.any(|listed| !listed.serves(home, false));
+            let is_withheld = listed.is_none() && named.any(|listed| !serves(listed, home, false));
             Match { listed, needs_country: is_withheld && country.trim().is_empty() }
         };
         entries.iter().map(of).collect()
@@ -236,7 +205,7 @@ impl Directory {
 }
 
 /// The date of a list, which only that of datenanfragen.de has, and its companies.
-type List = (Option<String>, Vec<ListedJson>);
+type List = (Option<String>, Vec<ListedCompanyJson>);
 
 /// Parses a list in a child process. Returns `None` if the file is neither of the two lists.
 fn read_list(bytes: &[u8]) -> Result<Option<List>, Stopped> {
@@ -258,8 +227,8 @@ fn send_list(parent: &Parent) -> io::Result<()> {
 }
 
 /// Validates a company that the child process sent, because its addresses become links and recipients.
-fn checked(listed: ListedJson) -> Option<ListedJson> {
-    let ListedJson { company, email, address, web, domain, runs, countries, known_as } = &listed;
+fn checked(listed: ListedCompanyJson) -> Option<ListedCompanyJson> {
+    let ListedCompanyJson { company, email, address, web, domain, runs, countries, known_as } = &listed;
     let optional = [email, address, web, domain].map(Option::as_ref);
     let is_plain = |text: &String| plain_lines(text) == *text;
     let is_sound = optional.iter().flatten().copied().chain(runs).chain(countries).all(is_plain)
@@ -270,7 +239,7 @@ fn checked(listed: ListedJson) -> Option<ListedJson> {
     is_sound.then_some(listed)
 }
 
-fn with_keys(listed: ListedJson) -> (ListedJson, Vec<String>) {
+fn with_keys(listed: ListedCompanyJson) -> (ListedCompanyJson, Vec<String>) {
     let mut keys = vec![key(&listed.company), short_key(&listed.company)];
     keys.extend(listed.domain.iter().chain(&listed.runs).map(|name| key(name)));
     // A bank statement shows "Netflix" for Netflix International B.V., whose site is netflix.com.
@@ -306,7 +275,7 @@ fn domain_of(site: &str) -> Option<String> {
         .map(str::to_owned)
 }
 
-fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedJson>)> {
+fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedCompanyJson>)> {
     let file: Value = serde_json::from_slice(bytes).ok()?;
     let companies: Vec<Value> = serde_json::from_str(file["companies"].as_str()?).ok()?;
     let read = |company: &Value| {
@@ -314,7 +283,7 @@ fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedJson>)> {
         let texts = |name: &str| {
             company[name].as_array().into_iter().flatten().filter_map(|one| filled(one.as_str()?)).collect()
         };
-        Some(ListedJson {
+        Some(ListedCompanyJson {
             company: text("name")?,
             email: text("email").filter(|email| is_email(email)),
             address: text("address"),
@@ -329,7 +298,7 @@ fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedJson>)> {
 }
 
 /// Parses the CNIL's file, and finds its columns by the words in their titles. The officers' names are left out.
-fn cnil(bytes: &[u8]) -> Option<Vec<ListedJson>> {
+fn cnil(bytes: &[u8]) -> Option<Vec<ListedCompanyJson>> {
     let encoding = if str::from_utf8(bytes).is_ok() { encoding_rs::UTF_8 } else { encoding_rs::WINDOWS_1252 };
     let text = encoding.decode(bytes).0;
     let mut table = csv::ReaderBuilder::new().delimiter(b';').flexible(true).from_reader(text.as_bytes());
@@ -344,7 +313,7 @@ fn cnil(bytes: &[u8]) -> Option<Vec<ListedJson>> {
         let address = |[street, postcode, city]: [Option<usize>; 3]| {
             Some(format!("{}\n{} {}", cell(street)?, cell(postcode)?, cell(city)?))
         };
-        Some(ListedJson {
+        Some(ListedCompanyJson {
             company: cell(Some(name))?,
             email: cell(Some(email)).filter(|email| is_email(email)),
             address: addresses.into_iter().find_map(address),

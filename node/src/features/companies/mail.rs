@@ -4,6 +4,7 @@
 
 use std::collections::HashMap;
 
+use allod_api::{ImportSenders, ImportedJson};
 use allod_core::failure::Failure;
 use allod_formats::import::mail::{Sender, key, label};
 use allod_protocol::{
@@ -13,19 +14,16 @@ use allod_protocol::{
     },
     step::command::{self, ImportItem},
 };
-use axum::Json;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use super::stored::{Stored, Turn};
+use super::stored::{Stored, lock};
 use crate::{
     api::{
-        Api, Body, Reply, Routes, bad_parameter,
+        Api, Reply, Routes, bad_parameter,
         input::{path, read_kind},
         routes,
     },
     features::{
-        imports::routes::{ImportedJson, Writing, whole_id},
+        imports::routes::{Writing, whole_id},
         records::search::books,
     },
     letter::is_email,
@@ -38,29 +36,12 @@ pub fn routes() -> Routes {
     routes!("companies", [companies_senders])
 }
 
-/// What `POST /v1/senders` takes.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct SendersRequest {
-    /// The name of the archive.
-    pub name: String,
-    pub senders: Vec<Sender>,
-    /// The whole id of an import that they belong to.
-    pub import: Option<String>,
-    #[serde(default)]
-    pub dry_run: bool,
+pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<ImportedJson> {
+    Ok(keep(&api, request).await?)
 }
 
-/// Adds what the headers of a mail archive show to the register. Repeating it changes nothing.
-#[utoipa::path(post, path = "/v1/senders", request_body = SendersRequest,
-    responses((status = 200, body = ImportedJson)))]
-pub async fn companies_senders(api: Api, Body(request): Body<SendersRequest>) -> Reply<ImportedJson> {
-    Ok(Json(keep(&api, request).await?))
-}
-
-pub async fn keep(api: &Api, request: SendersRequest) -> Result<ImportedJson, Failure> {
-    let turn = api.kept::<Turn>();
-    let _turn = turn.0.lock().await;
+pub async fn keep(api: &Api, request: ImportSenders) -> Result<ImportedJson, Failure> {
+    let _lock = lock(api).await;
     let stored = Stored::all(api, "company").await?;
     let books = books(api).await?;
     let is_removed = |name: &&str| books.corrections.about(&key(name)).is_some_and(|said| said.is_removed);

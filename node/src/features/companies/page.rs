@@ -10,26 +10,26 @@ mod unknown;
 
 use std::{collections::HashSet, time::Duration};
 
+use allod_api::{
+    CompanyJson, KnownBy, ListCompanies, NoteCompany, RemoveCompany, ShowCompany, Time, Url, Who,
+    things::{answers, is_path, known, thing},
+};
 use allod_formats::time_text::{self, parse_rfc3339};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
-pub use self::holdings::{Holders, holders};
 use self::{holdings::holdings, suggestions::suggestions};
-use super::{
-    recipient::Who,
-    things::{answers, is_path, known, thing},
-    who::CompanyJson,
-};
 use crate::{
-    client::{ClientError, Url},
+    client::ClientError,
     page::{
         Item, Lent, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, company,
         company_path, get_post, go, marked, post,
         things::{is_mine, selector_label, yours},
     },
 };
+
+pub use self::holdings::{Holders, holders};
+
 /// A company counts as new for this long after its first mail or payment: a week, plus a bank's booking delay.
 const NEW_FOR: Duration = Duration::from_secs(9 * 86_400);
 
@@ -47,20 +47,16 @@ pub fn routes() -> Router<Page> {
         .route("/companies/{peer}/unsubscribe", post(newsletters::unsubscribe))
 }
 
-fn brief() -> Url {
-    Url::new("/v1/companies").with("brief", "true")
-}
-
 /// The companies that are not connected: contracts first and shops last.
 pub async fn without_allod(context: &PageContext) -> Result<Vec<CompanyJson>, Trouble> {
-    if context.is_company() { Ok(Vec::new()) } else { context.items(&brief()).await }
+    if context.is_company() { Ok(Vec::new()) } else { context.items(ListCompanies::new().brief(true)).await }
 }
 
 /// A request of the person that a company has not answered yet.
 pub struct OpenRequest {
     pub id: String,
     pub right: &'static str,
-    pub due: String,
+    pub due: Time,
     pub is_overdue: bool,
     /// The peer that got it over Allod.
     pub who: String,
@@ -76,11 +72,7 @@ fn went_to(request: &OpenRequest, one: &CompanyJson) -> bool {
 /// Returns a company's name for a list of choices. A peer is labelled as one.
 pub fn told_apart(locale: &Locale, company: &Who) -> String {
     let name = &company.company;
-    if company.id.starts_with("c-") {
-        locale.text("page-register-peer", [("name", name.into())])
-    } else {
-        name.to_owned()
-    }
+    if company.id.starts_with("c-") { locale.text(msg!("page-register-peer", name)) } else { name.to_owned() }
 }
 
 fn link(one: &CompanyJson) -> Markup {
@@ -89,15 +81,15 @@ fn link(one: &CompanyJson) -> Markup {
 
 fn due(locale: &Locale, request: &OpenRequest) -> Markup {
     // The deadline is a date. Using noon keeps it the same date in the reader's time zone.
-    let noon = format!("{}T12:00:00Z", request.due.get(..10).unwrap_or_default());
+    let noon = format!("{:.10}T12:00:00Z", request.due.to_string());
     let id = if request.is_overdue { "page-register-late" } else { "page-register-due" };
-    locale.say(id, [("day", locale.day(&noon).into())])
+    locale.say(msg!(id, day = locale.day(&noon)))
 }
 
 /// Names a thing for use in a sentence, such as "your address".
 fn in_sentence(locale: &Locale, what: &str) -> String {
     match what {
-        _ if known().any(|known| known == what) => locale.text(&format!("companies-your-{what}"), []),
+        _ if known().any(|known| known == what) => locale.text(format!("companies-your-{what}")),
         _ if is_mine(what) => yours(locale, &selector_label(locale, what)),
         _ => label(locale, what),
     }
@@ -106,7 +98,7 @@ fn in_sentence(locale: &Locale, what: &str) -> String {
 /// Names a thing for use as a label, such as "Address".
 fn label(locale: &Locale, what: &str) -> String {
     match what {
-        _ if known().any(|known| known == what) => locale.text(&format!("companies-thing-{what}"), []),
+        _ if known().any(|known| known == what) => locale.text(format!("companies-thing-{what}")),
         _ if is_path(what) => selector_label(locale, what),
         _ => what.to_owned(),
     }
@@ -114,12 +106,11 @@ fn label(locale: &Locale, what: &str) -> String {
 
 /// Renders a summary such as "58 mails and 61 payments. It has your email. It may have your address."
 pub fn summary(locale: &Locale, one: &CompanyJson) -> Markup {
-    let counts: Vec<_> =
-        one.counts().into_iter().map(|(id, count)| locale.say(id, [("count", count.into())])).collect();
-    let sentence = |id, sure| {
+    let counts: Vec<_> = one.counts().into_iter().map(|(id, count)| locale.say(msg!(id, count))).collect();
+    let sentence = |id: &str, sure| {
         let names = one.holds.iter().filter(|hold| hold.sure == sure).map(|hold| bdi(&in_sentence(locale, &hold.what)));
         let names: Vec<_> = names.map(|name| if sure { marked(name) } else { name }).collect();
-        html! { @if !names.is_empty() { (locale.say(id, [("things", locale.some_of(&names).into())])) " " } }
+        html! { @if !names.is_empty() { (locale.say(msg!(id, things = locale.some_of(&names)))) " " } }
     };
     html! {
         @if !counts.is_empty() { (locale.list(&counts)) ". " }
@@ -139,7 +130,7 @@ pub fn ledger(locale: &Locale, list: &[CompanyJson], requests: &[OpenRequest]) -
                             @if let Some(request) = requests.iter().find(|request| went_to(request, one)) {
                                 (due(locale, request))
                             } @else if let Some(first) = one.first.as_deref().and_then(parse_rfc3339) {
-                                (locale.say("page-register-since", [("month", locale.month(first).into())]))
+                                (locale.say(msg!("page-register-since", month = locale.month(first))))
                             }
                         }
                     }
@@ -160,39 +151,37 @@ pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[OpenRequ
         @if searched.is_empty() && context.skipped() == 0 { (suggestions(locale, list)) }
         section.part {
             @if !list.is_empty() {
-                h2 { (locale.word("page-register-title")) }
+                h2 { (locale.say("page-register-title")) }
                 p {
-                    (locale.word("page-register-lead")) " "
-                    a href="/companies?has=address" { (locale.word("page-register-who-address")) }
+                    (locale.say("page-register-lead")) " "
+                    (locale.link("/companies?has=address", "page-register-who-address"))
                 }
                 @for (title, part) in [("page-register-contracts", contracts), ("page-register-others", others)] {
                     @if !part.is_empty() {
-                        @if list.iter().any(is_contract) { p { b { (locale.word(title)) } } }
+                        @if list.iter().any(is_contract) { p { b { (locale.say(title)) } } }
                         (ledger(locale, part, requests))
                     }
                 }
                 @if !shops.is_empty() {
                     details open[!searched.is_empty()] {
-                        summary { (locale.say("page-register-shops", [("count", shops.len().into())])) }
-                        div.opened { p { (locale.word("page-register-shops-why")) } (ledger(locale, shops, requests)) }
+                        summary { (locale.say(msg!("page-register-shops", count = shops.len()))) }
+                        div.opened { p { (locale.say("page-register-shops-why")) } (ledger(locale, shops, requests)) }
                     }
                 }
             } @else if searched.is_empty() {
-                h2 { (locale.word("page-register-empty")) }
-                p { (locale.word("page-register-empty-how")) }
+                h2 { (locale.say("page-register-empty")) }
+                p { (locale.say("page-register-empty-how")) }
             }
             p.actions {
                 @if !searched.is_empty() {
-                    a href=(Url::new("/companies/search").with("q", searched).as_str()) {
-                        (locale.word("page-directory-search"))
-                    }
+                    (locale.link(Url::new("/companies/search").with("q", searched).as_str(), "page-directory-search"))
                 } @else {
                     a href="/companies/find" {
-                        (locale.word(if list.is_empty() { "page-register-find" } else { "page-register-find-others" }))
+                        (locale.say(if list.is_empty() { "page-register-find" } else { "page-register-find-others" }))
                     }
                 }
-                a href="/companies/add" { (locale.word("page-register-add")) }
-                a href="/corrections" { (locale.word("corrections-title")) }
+                (locale.link("/companies/add", "page-register-add"))
+                (locale.link("/corrections", "corrections-title"))
             }
         }
     }
@@ -200,7 +189,7 @@ pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[OpenRequ
 
 /// Answers a question such as "Who has my address?" from loans, notes and evidence together.
 pub async fn having(context: &PageContext, what: &str) -> Shown {
-    let all: Vec<CompanyJson> = context.items(&Url::new("/v1/companies").with("has", what)).await?;
+    let all = context.items(ListCompanies::new().has(what)).await?;
     // People and assistants borrow too, and are not in the register.
     let mut others = Lent::all(context).await?.having(|lent| answers(lent, what));
     let listed: HashSet<&String> = all.iter().flat_map(|one| &one.peers).collect();
@@ -211,12 +200,12 @@ pub async fn having(context: &PageContext, what: &str) -> Shown {
     let (locale, count) = (&context.locale, all.partition_point(is_sure));
     let name = in_sentence(locale, if is_path(what) { what } else { thing(what) });
     let (id, count) = if count == 0 { ("page-having-maybe-title", all.len()) } else { ("page-having-title", count) };
-    let title = locale.text(id, [("count", count.into()), ("thing", name.into())]);
+    let title = locale.text(msg!(id, count, thing = name));
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
+        (back("/companies", locale.say("page-place-companies")))
         div.top {
             h1 { (title) }
-            nav.local aria-label=(locale.text("page-having-other", [])) {
+            nav.local aria-label=(locale.text("page-having-other")) {
                 @for other in ["address", "email", "phone", "bank_account"] {
                     a href={ "/companies?has=" (other) } aria-current=[(other == what).then_some("page")] {
                         (label(locale, other))
@@ -224,29 +213,29 @@ pub async fn having(context: &PageContext, what: &str) -> Shown {
                 }
             }
         }
-        @if !sure.is_empty() { section.part { h2 { (locale.word("page-having-sure")) } (ledger(locale, sure, &[])) } }
-        @if !others.is_empty() { p { (locale.say("page-having-others", [("names", locale.list(&others).into())])) } }
+        @if !sure.is_empty() { section.part { h2 { (locale.say("page-having-sure")) } (ledger(locale, sure, &[])) } }
+        @if !others.is_empty() { p { (locale.say(msg!("page-having-others", names = locale.list(&others)))) } }
         @if !maybe.is_empty() {
             section.part {
-                h2 { (locale.word("page-having-maybe")) }
-                p { (locale.word("page-having-maybe-how")) }
+                h2 { (locale.say("page-having-maybe")) }
+                p { (locale.say("page-having-maybe-how")) }
                 (ledger(locale, maybe, &[]))
             }
         }
         (context.pager(all.len()))
-        @if what == "address" { p { a href="/move" { (locale.word("page-move-link")) } } }
-        p { a href="/companies/find" { (locale.word("page-register-find")) } }
+        @if what == "address" { p { (locale.link("/move", "page-move-link")) } }
+        p { (locale.link("/companies/find", "page-register-find")) }
     };
     Ok(context.screen(Tab::Companies, &title, &content))
 }
 
 pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, Trouble> {
-    context.get(&Url::new("/v1/companies").part(name)).await
+    context.call(ShowCompany::new(name)).await
 }
 
 /// The page of a company without Allod.
 pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenRequest>, bills: Markup) -> Shown {
-    let one: CompanyJson = match context.try_get(&Url::new("/v1/companies").part(name)).await {
+    let one = match context.try_call(ShowCompany::new(name)).await {
         Ok(one) => one,
         Err(error) => return choices::which(context, &error, company_path).await,
     };
@@ -259,33 +248,28 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
     let title = match sure {
         0 if one.shop => "page-register-one-shop",
         0 => "page-register-one-unknown",
-        _ if one.known_by == ["typed"] => "page-register-one-noted",
+        _ if one.known_by == [KnownBy::Typed] => "page-register-one-noted",
         _ => "page-register-one",
     };
     let (new, held) = (Url::new("/requests/new").with("who", &who.handle), holdings(context, &one).await?);
     let newsletters = newsletters::section(context, &one).await?;
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
+        (back("/companies", locale.say("page-place-companies")))
         div.top {
-            h1 {
-                (locale.say(
-                    title,
-                    [("name", name.into()), ("count", sure.into()), ("more", (one.holds.len() - sure).into())],
-                ))
-            }
-            p.lead { (locale.word(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" })) }
+            h1 { (locale.say(msg!(title, name, count = sure, more = one.holds.len() - sure))) }
+            p.lead { (locale.say(if one.shop { "page-register-shop-lead" } else { "page-register-one-lead" })) }
             (payments_link(locale, &one))
             (same::namesakes(context, &one))
         }
         (held)
         (bills)
         section.part {
-            h2 { (locale.say("page-register-write", [("name", name.into())])) }
+            h2 { (locale.say(msg!("page-register-write", name))) }
             ul.ledger {
                 @for request in &requests {
                     li {
                         div.row {
-                            a href={ "/requests/" (request.id) } { (locale.word(&format!("right-{}", request.right))) }
+                            a href={ "/requests/" (request.id) } { (locale.say(format!("right-{}", request.right))) }
                             span.end.until { (due(locale, request)) }
                         }
                     }
@@ -293,13 +277,11 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
                 @let is_new = |right: &&str| requests.iter().all(|open| open.right != *right);
                 @for right in ["access", "rectify", "erase"].into_iter().filter(is_new) {
                     li {
-                        a href=(new.clone().with("right", right).as_str()) {
-                            (locale.word(&format!("page-register-{right}")))
-                        }
-                        span.soft { (locale.word(&format!("page-register-{right}-how"))) }
+                        (locale.link(new.clone().with("right", right).as_str(), format!("page-register-{right}")))
+                        span.soft { (locale.say(format!("page-register-{right}-how"))) }
                     }
                 }
-                li { a href=(new.as_str()) { (locale.word("page-register-other")) } }
+                li { (locale.link(new.as_str(), "page-register-other")) }
             }
         }
         (newsletters)
@@ -307,11 +289,11 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<OpenReques
         (correct::section(context, &one))
         (same::section(context, &one))
         details {
-            summary { (locale.word("page-register-not-mine")) }
+            summary { (locale.say("page-register-not-mine")) }
             form.opened method="post" action=(context.to(&format!("{}/remove", company_path(&who.handle)))) {
-                @let is_typed = one.known_by == ["typed"];
-                p { (locale.word(if is_typed { "page-register-remove-how" } else { "page-register-hide-how" })) }
-                div.actions { button.second { (locale.word("page-register-remove")) } }
+                @let is_typed = one.known_by == [KnownBy::Typed];
+                p { (locale.say(if is_typed { "page-register-remove-how" } else { "page-register-hide-how" })) }
+                div.actions { button.second { (locale.say("page-register-remove")) } }
             }
         }
     };
@@ -325,11 +307,11 @@ fn payments_link(locale: &Locale, one: &CompanyJson) -> Markup {
     html! {
         p.actions {
             @if paid.payments > 0 {
-                a href=(payments.as_str()) { (locale.say("payments-of-company", [("count", paid.payments.into())])) }
+                (locale.link(payments.as_str(), msg!("payments-of-company", count = paid.payments)))
             }
             @if paid.salaries > 0 {
                 a href=(payments.with("category", "income").as_str()) {
-                    (locale.say("payments-see-income", [("name", (&one.who.company).into())]))
+                    (locale.say(msg!("payments-see-income", name = &one.who.company)))
                 }
             }
         }
@@ -339,37 +321,37 @@ fn payments_link(locale: &Locale, one: &CompanyJson) -> Markup {
 /// What a connected company has besides its loans.
 pub async fn besides_loans(context: &PageContext, one: &CompanyJson) -> Result<Markup, Trouble> {
     let mut one = one.clone();
-    one.holds.retain(|hold| hold.by != "peer");
+    one.holds.retain(|hold| hold.by != KnownBy::Peer);
     let payments = payments_link(&context.locale, &one);
     if one.holds.is_empty() {
         return Ok(payments);
     }
     let held = holdings(context, &one).await?;
     let newsletters = newsletters::section(context, &one).await?;
-    Ok(html! { section.part { h2 { (context.locale.word("page-register-besides")) } (held) (payments) } (newsletters) })
+    Ok(html! { section.part { h2 { (context.locale.say("page-register-besides")) } (held) (payments) } (newsletters) })
 }
 
 async fn note(context: PageContext, name: String, sent: Sent) -> Shown {
     if !sent.one("what").is_empty() {
-        let note = json!({ "what": [sent.one("what")], "not": sent.one("not") == "true", "since": sent.some("since") });
-        let noted: Who = context.post_for(&Url::new("/v1/companies").part(&name).word("note"), note).await?;
-        let said = context.locale.say("companies-noted", [("name", (&noted.company).into())]);
+        let note = NoteCompany::new(&name, [sent.one("what")]).not(sent.one("not") == "true");
+        let noted = context.call(note.since(sent.some("since"))).await?.who;
+        let said = context.locale.say(msg!("companies-noted", name = &noted.company));
         return Ok(context.done(&company_path(noted.peer.as_deref().unwrap_or(&name)), said));
     }
     Ok(go(&company_path(&name)))
 }
 
 async fn remove(context: PageContext, name: String) -> Shown {
-    let url = Url::new("/v1/companies").part(&name).word("remove");
-    let removed: CompanyJson = context.post_for(&url, json!({})).await?;
-    let said = context.locale.say("companies-removed", [("name", (&removed.who.company).into())]);
+    let removed = context.call(RemoveCompany::new(name)).await?;
+    let said = context.locale.say(msg!("companies-removed", name = &removed.who.company));
     Ok(correct::done(&context, "/companies", said, removed.corrections.get(..1).unwrap_or_default()))
 }
 
 /// Returns a news item for the companies whose first mail or payment is recent.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mut all, locale, now) = (reader.items::<CompanyJson>(&brief()).await?, &reader.locale, time_text::now());
-    all.retain(|one| one.known_by != ["typed"] && !one.shop);
+    let (mut all, locale, now) =
+        (reader.items(ListCompanies::new().brief(true)).await?, &reader.locale, time_text::now());
+    all.retain(|one| one.known_by != [KnownBy::Typed] && !one.shop);
     let is_new = |one: &&CompanyJson| {
         let first = one.first.as_deref().and_then(parse_rfc3339);
         first.is_some_and(|first| u128::from(now.as_millis().abs_diff(first.as_millis())) < NEW_FOR.as_millis())
@@ -380,22 +362,22 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         [] if all.is_empty() => return Ok(Vec::new()),
         // If no older company is known, none of them stands out as new.
         _ if new.is_empty() || new.len() == all.len() => {
-            let title = locale.say("page-found-companies", [("count", all.len().into())]);
+            let title = locale.say(msg!("page-found-companies", count = all.len()));
             let names: Vec<_> = all.iter().map(|one| bdi(&one.who.company)).collect();
             let line = html! { (locale.some_of(&names)) "." };
             return Ok(vec![Item::new(Rank::Figure, title, "/companies/found".to_owned(), line)]);
         }
         [one] => {
-            let title = locale.say("page-register-new", [("name", (&one.who.company).into())]);
+            let title = locale.say(msg!("page-register-new", name = &one.who.company));
             Item::new(Rank::NewCompany, title, company_path(&one.who.handle), summary(locale, one))
         }
         _ => {
             let names: Vec<_> = new.iter().map(|one| link(one)).collect();
-            let title = locale.say("page-register-news", [("count", new.len().into())]);
+            let title = locale.say(msg!("page-register-news", count = new.len()));
             Item::new(Rank::NewCompany, title, "/companies".to_owned(), html! { (locale.some_of(&names)) "." })
         }
     };
     // The notification names no company. Others may see it, and a clinic's name would reveal too much.
-    let line = locale.text("page-register-news", [("count", new.len().into())]) + ".";
-    Ok(vec![item.notice(locale.text("insights-notice", []), line)])
+    let line = locale.text(msg!("page-register-news", count = new.len())) + ".";
+    Ok(vec![item.notice(locale.text("insights-notice"), line)])
 }

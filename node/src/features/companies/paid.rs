@@ -5,60 +5,16 @@ use std::{
     sync::Arc,
 };
 
+use allod_api::{ContractPriceJson, PaidJson, PayeeGuessJson};
 use allod_core::finance::{Books, Payment};
 use allod_formats::{
     import::mail::{key, short_key},
     payee::{self, Payee, means::Means},
 };
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 /// A payment in one of these categories was made at a till, unless its label says otherwise.
 const AT_A_TILL: [&str; 2] = ["groceries", "restaurants"];
-
-/// The payments between the person and one company.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct PaidJson {
-    /// What it is called in the sums.
-    pub name: String,
-    /// The person's payments to it.
-    pub payments: u64,
-    /// Its salaries to the person.
-    pub salaries: u64,
-    pub first: String,
-    pub last: String,
-    #[schema(value_type = Vec<Means>)]
-    pub means: BTreeSet<Means>,
-    /// The first direct debit or salary, which proves that it has the person's bank account.
-    pub account_since: Option<String>,
-    /// Whether the person said that it is a contract, or else whether a rhythm, a direct debit, a salary or the rent
-    /// suggests one.
-    pub contract: bool,
-}
-
-/// What Allod guessed about the payments to a company, or what the person said instead.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-pub struct GuessJson {
-    /// That of most of its payments; `own` for the person's own account. Absent if the person never paid it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub category: Option<String>,
-    #[serde(default)]
-    pub category_guessed: bool,
-    /// The price of each regular payment that counts as a contract.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub contracts: Vec<PriceJson>,
-    /// The currencies in which it was paid.
-    #[serde(skip)]
-    pub currencies: BTreeSet<String>,
-}
-
-/// An amount of money.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct PriceJson {
-    pub amount: String,
-    pub currency: String,
-}
 
 /// One name in the books: a payee, an employer, or anybody else who sent or got money.
 pub struct Tally {
@@ -69,7 +25,7 @@ pub struct Tally {
     pub paid: Option<PaidJson>,
     /// Whether a payment shows that it is a company.
     pub is_company: bool,
-    pub guess: GuessJson,
+    pub guess: PayeeGuessJson,
 }
 
 /// The payments to one name while they are counted.
@@ -105,9 +61,9 @@ impl Tally {
                 }
             }
         }
-        let mut prices: HashMap<String, Vec<PriceJson>> = HashMap::new();
+        let mut prices: HashMap<String, Vec<ContractPriceJson>> = HashMap::new();
         for one in &books.contracts {
-            let price = PriceJson { amount: one.price.to_string(), currency: one.currency.clone() };
+            let price = ContractPriceJson { amount: one.price.to_string(), currency: one.currency.clone() };
             prices.entry(payee::key(&one.name)).or_default().push(price);
         }
         let tally = |(key, one): (&str, _)| Self::of(books, &one, prices.remove(key).unwrap_or_default());
@@ -118,17 +74,17 @@ impl Tally {
         all
     }
 
-    fn of(books: &Books, counted: &Counted<'_>, contracts: Vec<PriceJson>) -> Self {
+    fn of(books: &Books, counted: &Counted<'_>, contracts: Vec<ContractPriceJson>) -> Self {
         let payee = counted.payee;
         let mut paid = counted.spent.map(|(payments, first, last)| PaidJson {
             payments,
             last: noon(last),
-            ..PaidJson::new(payee, first)
+            ..first_paid(payee, first)
         });
         let (mut is_company, mut is_bound) = (paid.is_some() && payee.is_company(), false);
         if let Some((_, runs)) = books.dealings.0.get(&payee.key) {
             if let Some(run) = runs.get(&Means::Salary) {
-                let paid = paid.get_or_insert_with(|| PaidJson::new(payee, run.first));
+                let paid = paid.get_or_insert_with(|| first_paid(payee, run.first));
                 paid.salaries = run.payments;
                 paid.widen(noon(run.first), noon(run.last));
             }
@@ -149,52 +105,23 @@ impl Tally {
         let commonest = counted.categories.iter().max_by_key(|(_, count)| **count).map(|(category, _)| *category);
         let category = commonest.map(|(category, _)| category.to_owned());
         let currencies = counted.currencies.iter().map(|currency| (*currency).to_owned()).collect();
-        let guess = GuessJson { category, category_guessed: commonest.is_some_and(|one| one.1), contracts, currencies };
+        let guess =
+            PayeeGuessJson { category, category_guessed: commonest.is_some_and(|one| one.1), contracts, currencies };
         let keys = [key(&payee.name), short_key(&payee.name)];
         Self { payee: Arc::clone(payee), keys, paid, is_company, guess }
     }
 }
 
-impl PaidJson {
-    fn new(payee: &Payee, day: Date) -> Self {
-        Self {
-            name: payee.name.clone(),
-            payments: 0,
-            salaries: 0,
-            first: noon(day),
-            last: noon(day),
-            means: BTreeSet::from([Means::Unknown]),
-            account_since: None,
-            contract: false,
-        }
-    }
-
-    /// Adds the payments under another spelling of the name.
-    pub fn add(&mut self, more: Self) {
-        if more.payments > self.payments {
-            self.name = more.name;
-        }
-        self.payments += more.payments;
-        self.salaries += more.salaries;
-        self.means.extend(more.means);
-        self.account_since = self.account_since.take().into_iter().chain(more.account_since).min();
-        self.contract |= more.contract;
-        self.widen(more.first, more.last);
-    }
-
-    fn widen(&mut self, first: String, last: String) {
-        self.first = first.min(self.first.clone());
-        self.last = last.max(self.last.clone());
-    }
-
-    /// Whether it was only ever paid by card at a till, which tells it nothing about the person.
-    pub fn is_at_a_till(&self) -> bool {
-        !self.contract && self.means.iter().all(|means| *means == Means::Card)
-    }
-
-    /// Whether any payment may have shown it the person's account.
-    pub fn may_show_account(&self) -> bool {
-        self.means.iter().any(|means| !matches!(means, Means::Card | Means::Online))
+fn first_paid(payee: &Payee, day: Date) -> PaidJson {
+    PaidJson {
+        name: payee.name.clone(),
+        payments: 0,
+        salaries: 0,
+        first: noon(day),
+        last: noon(day),
+        means: BTreeSet::from([Means::Unknown]),
+        account_since: None,
+        contract: false,
     }
 }
 

@@ -8,6 +8,7 @@ mod entry;
 
 use std::{cmp::Reverse, collections::HashMap, sync::Arc};
 
+use allod_api::ID_PREFIX;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
@@ -15,7 +16,6 @@ use allod_core::{
         corrections::{Change, Correction, Corrections, Said},
     },
 };
-pub use allod_formats::import::mail::short_key;
 use allod_formats::{
     import::mail::{Sender, key, label},
     payee::brands,
@@ -23,12 +23,15 @@ use allod_formats::{
 use allod_protocol::step::command::{self, NodeKind, PeerState, PeerView};
 use tokio::sync::Mutex;
 
-pub use self::entry::{Entry, ID_PREFIX, undo};
 use super::{cache, paid::Tally, stored::Stored};
 use crate::{
     api::Api,
     features::records::search::{books, with_index},
 };
+
+pub use allod_formats::import::mail::short_key;
+
+pub use self::entry::{Entry, undo};
 
 /// The data from which the register is built.
 pub struct Sources {

@@ -8,7 +8,7 @@
 //! | `corner-shop_1798286400000` | one correction; see [`allod_core::finance::corrections`] |
 //! | `corner-shop_merged`, `corner-shop_removed` | the corrections of an older Allod |
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
 use allod_core::{daemon::limits::PAGE_MAX, failure::Failure, finance::corrections::MARKS};
 use allod_formats::{import::mail::Sender, json};
@@ -20,6 +20,7 @@ use allod_protocol::{
     step::command::{self, Input, Page, SetItem},
 };
 use serde_json::{Map, Value as Json};
+use tokio::sync::{Mutex, OwnedMutexGuard};
 
 use crate::api::{
     Api,
@@ -108,6 +109,10 @@ pub async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Lock that serializes changes, since each one reads the register before it writes.
 #[derive(Default)]
-pub struct Turn(pub tokio::sync::Mutex<()>);
+struct RegisterLock(Arc<Mutex<()>>);
+
+/// Serializes changes, since each one reads the register before it writes.
+pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
+    Arc::clone(&api.kept::<RegisterLock>().0).lock_owned().await
+}

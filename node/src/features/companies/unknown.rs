@@ -2,6 +2,10 @@
 
 use std::{cmp::Reverse, collections::HashMap};
 
+use allod_api::{
+    AnswerUnknownPayees, CorrectionJson, Items, LEAVE, ListUnknownPayees, UnknownAnswer, UnknownPayeeJson,
+    UnknownPayeesJson,
+};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{Books, corrections::Change},
@@ -10,48 +14,24 @@ use allod_formats::payee::{
     Payee,
     category::{OTHER, TRANSFERS},
 };
-use axum::Json;
 use jiff::civil::Date;
 use rust_decimal::{Decimal, prelude::ToPrimitive};
-use serde::Deserialize;
-use utoipa::ToSchema;
 
 use super::{
-    correction::{CorrectionJson, category, store},
+    correction::{category, store},
     register::Sources,
-    stored::Turn,
+    stored::lock,
 };
 use crate::{
-    api::{Api, Body, Items, Reply, Routes, routes},
-    features::{
-        corrections::{UnknownJson, UnknownPayeeJson},
-        records::search::books,
-    },
+    api::{Api, Reply, Routes, routes},
+    features::records::search::books,
 };
 
 /// How many payees Allod asks about at a time.
 const ASKED_MAX: usize = 10;
-/// The answer that leaves a payee as it is.
-pub const LEAVE: &str = "leave";
 
 pub fn routes() -> Routes {
     routes!("companies", [unknown_payees, unknown_payees_answer])
-}
-
-/// What `POST /v1/unknown-payees` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct UnknownAnswersRequest {
-    answers: Vec<UnknownAnswer>,
-}
-
-/// What the person says about one payee.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct UnknownAnswer {
-    payee: String,
-    /// A category, `own`, or `leave` if Allod shall not ask again.
-    category: String,
 }
 
 /// The payments to one payee in one currency that have no category.
@@ -62,7 +42,7 @@ struct Unknown<'b> {
     last: Date,
 }
 
-fn largest(books: &Books) -> UnknownJson {
+fn largest(books: &Books) -> UnknownPayeesJson {
     let mut spent: HashMap<&str, (u64, Decimal)> = HashMap::new();
     let mut unknown: HashMap<(&str, &str), Unknown<'_>> = HashMap::new();
     for (payment, amount) in books.spending() {
@@ -78,7 +58,7 @@ fn largest(books: &Books) -> UnknownJson {
         }
     }
     let Some((main, (_, total))) = spent.into_iter().max_by_key(|(currency, (count, _))| (*count, *currency)) else {
-        return UnknownJson::default();
+        return UnknownPayeesJson::default();
     };
     let mut all: Vec<_> = unknown.into_iter().filter(|(_, one)| one.amount > Decimal::ZERO).collect();
     all.sort_by_key(|((key, currency), one)| (*currency != main, Reverse(one.amount), *key));
@@ -101,21 +81,15 @@ fn largest(books: &Books) -> UnknownJson {
         }
     }
     let share = (asked * Decimal::ONE_HUNDRED).checked_div(total).and_then(|share| share.round().to_u64());
-    UnknownJson { items, share: share.unwrap_or(0).min(100) }
+    UnknownPayeesJson { items, share: share.unwrap_or(0).min(100) }
 }
 
-/// The ten largest payees whose payments count as `other`, or as `transfers` that nothing explains.
-#[utoipa::path(get, path = "/v1/unknown-payees", responses((status = 200, body = UnknownJson)))]
-async fn unknown_payees(api: Api) -> Reply<UnknownJson> {
-    Ok(Json(UnknownJson::clone(&books(&api).await?.derived(largest))))
+async fn unknown_payees(api: Api, _: ListUnknownPayees) -> Reply<UnknownPayeesJson> {
+    Ok(UnknownPayeesJson::clone(&books(&api).await?.derived(largest)))
 }
 
-/// Corrects several payees at once. If one answer is refused, none is stored.
-#[utoipa::path(post, path = "/v1/unknown-payees", request_body = UnknownAnswersRequest,
-    responses((status = 200, body = Items<CorrectionJson>)))]
-async fn unknown_payees_answer(api: Api, Body(request): Body<UnknownAnswersRequest>) -> Reply<Items<CorrectionJson>> {
-    let turn = api.kept::<Turn>();
-    let _turn = turn.0.lock().await;
+async fn unknown_payees_answer(api: Api, request: AnswerUnknownPayees) -> Reply<Items<CorrectionJson>> {
+    let _lock = lock(&api).await;
     let sources = Sources::without_peers(&api).await?;
     let register = sources.join();
     let correction = |answer: &UnknownAnswer| {
@@ -125,5 +99,5 @@ async fn unknown_payees_answer(api: Api, Body(request): Body<UnknownAnswersReque
         Ok(entry.correction(change))
     };
     let corrections = request.answers.iter().map(correction).collect::<Result<_, Failure>>()?;
-    Ok(Json(Items::all(store(&api, &sources.books.corrections, corrections).await?)))
+    Ok(Items::all(store(&api, &sources.books.corrections, corrections).await?))
 }

@@ -2,26 +2,24 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
+use allod_api::{
+    Items, ListUnsubscribed, MailingListJson, Time, Unsubscribe, UnsubscribeJson, UnsubscribeState, UnsubscribedJson,
+    addressee,
+};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     http_client::{WebError, host_of, post_one_click},
 };
-use allod_formats::{
-    import::mail::Sender,
-    time_text::{known_time, parse_rfc3339},
-};
+use allod_formats::{import::mail::Sender, time_text::parse_rfc3339};
 use allod_protocol::model::{codec::Coded, time::Timestamp};
-use axum::Json;
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::{
     register::{Entry, Register, Sources},
     stored::Stored,
-    who::addressee,
 };
 use crate::api::{
-    Api, Body, Items, PathPart, Reply, Routes, routes,
+    Api, Reply, Routes, routes,
     rows::{Row, fingerprint},
 };
 
@@ -56,71 +54,14 @@ impl Unsubscribed {
     }
 }
 
-/// What `POST /v1/companies/{who}/unsubscribe` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct UnsubscribeRequest {
-    /// The sites that the person agreed to call. A mail that came since the question may name another one.
-    #[serde(default)]
-    hosts: Vec<String>,
-    /// Only says which sites would be called.
-    #[serde(default)]
-    dry_run: bool,
-}
-
-#[derive(Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum UnsubscribeState {
-    /// The answer to a dry run, or to a request that named none of the sites.
-    Offered,
-    Unsubscribed,
-    NotOffered,
-}
-
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UnsubscribeJson {
-    pub company: String,
-    pub id: String,
-    pub state: UnsubscribeState,
-    pub lists: Vec<MailingListJson>,
-}
-
-/// A sender, and the site at which its newsletters are left.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MailingListJson {
-    pub sender: String,
-    pub host: String,
-}
-
-/// A sender whose newsletters the person left.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UnsubscribedJson {
-    pub company: String,
-    pub id: String,
-    pub sender: String,
-    pub at: String,
-    /// When its last newsletter arrived, if that was more than two days later.
-    pub goes_on: Option<String>,
-    /// Whether the person has written an objection to the company.
-    pub objected: bool,
-}
-
 /// The site at which a sender offers to unsubscribe.
 pub fn offered_by(sender: &Sender) -> Option<MailingListJson> {
     let host = host_of(&sender.unsubscribe).filter(|_| sender.proven)?;
     Some(MailingListJson { sender: sender.sender.clone(), host })
 }
 
-/// Calls each agreed site at which a sender of this company offers to unsubscribe. If one fails, the others are still
-/// called.
-#[utoipa::path(post, path = "/v1/companies/{who}/unsubscribe", request_body = UnsubscribeRequest,
-    responses((status = 200, body = UnsubscribeJson)))]
-async fn companies_unsubscribe(
-    api: Api,
-    PathPart(who): PathPart,
-    Body(request): Body<UnsubscribeRequest>,
-) -> Reply<UnsubscribeJson> {
-    let entry = Register::find(&api, &who).await?;
+async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<UnsubscribeJson> {
+    let entry = Register::find(&api, &request.who).await?;
     let mut offers: Vec<_> = entry.senders.iter().filter_map(|one| Some((one, offered_by(one)?))).collect();
     let is_agreed = |list: &MailingListJson| !request.dry_run && request.hosts.contains(&list.host);
     let state = match offers.iter().any(|(_, list)| is_agreed(list)) {
@@ -137,7 +78,7 @@ async fn companies_unsubscribe(
         outcome?;
     }
     let lists = offers.into_iter().map(|(_, list)| list).collect();
-    Ok(Json(UnsubscribeJson { id: entry.id(), company: entry.name.clone(), state, lists }))
+    Ok(UnsubscribeJson { id: entry.id(), company: entry.name.clone(), state, lists })
 }
 
 async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Result<(), Failure> {
@@ -151,12 +92,10 @@ async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Result<
     api.change_row(move |row: &mut Unsubscribed| row.add(sender, now)).await.map(drop)
 }
 
-/// The senders whose newsletters the person left, and whether they go on.
-#[utoipa::path(get, path = "/v1/unsubscribed", responses((status = 200, body = Items<UnsubscribedJson>)))]
-async fn companies_unsubscribed(api: Api) -> Reply<Items<UnsubscribedJson>> {
+async fn companies_unsubscribed(api: Api, _: ListUnsubscribed) -> Reply<Items<UnsubscribedJson>> {
     let (Unsubscribed(left), mut all) = (api.row().await?, Vec::new());
     if left.is_empty() {
-        return Ok(Json(Items::all(all)));
+        return Ok(Items::all(all));
     }
     let mut objections = Stored::all(&api, "request").await?;
     objections.retain(|letter| letter.text("right").is_some_and(|right| right == "object"));
@@ -174,11 +113,11 @@ async fn companies_unsubscribed(api: Api) -> Reply<Items<UnsubscribedJson>> {
                 company: entry.name.clone(),
                 id: entry.id(),
                 sender: sender.sender.clone(),
-                at: known_time(*at),
-                goes_on: parse_rfc3339(&sender.last_ad).filter(is_late).map(known_time),
+                at: Time(*at),
+                goes_on: parse_rfc3339(&sender.last_ad).filter(is_late).map(Time),
                 objected: entry.ids().any(|id| objected_to.contains(&id)),
             });
         }
     }
-    Ok(Json(Items::all(all)))
+    Ok(Items::all(all))
 }

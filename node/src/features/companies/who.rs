@@ -2,11 +2,9 @@
 
 use std::{collections::HashMap, sync::Arc};
 
+use allod_api::{CompanyJson, HoldJson, KnownBy, PaidJson, Who, addressee, things};
 use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
-use allod_formats::{
-    import::mail::{Sender, key},
-    time_text::known_time,
-};
+use allod_formats::time_text::known_time;
 use allod_protocol::{
     exchanges::rights,
     model::{
@@ -15,70 +13,23 @@ use allod_protocol::{
     },
     step::command::{GrantState, GrantView, NodeKind, Page, PeerState},
 };
-use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
-use utoipa::ToSchema;
 
-pub use super::recipient::Who;
 use super::{
     cache,
-    correction::CorrectionJson,
+    correction::paid_in,
     directory::{Directory, Match},
-    paid::{GuessJson, PaidJson},
-    register::{Entry, ID_PREFIX, Register, Sources},
+    recipient::recipient,
+    register::{Entry, Register, Sources},
     stored::Stored,
-    things,
 };
 use crate::{
-    api::{Api, json::HoldJson},
+    api::Api,
     features::{
         peers::routes::loans,
         records::{search::books, sender::sender},
     },
 };
-/// A company of the register.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct CompanyJson {
-    #[serde(flatten)]
-    pub who: Who,
-    /// Any of `mail`, `bank`, `typed` and `peer`.
-    pub known_by: Vec<String>,
-    pub first: Option<String>,
-    pub last: Option<String>,
-    pub holds: Vec<HoldJson>,
-    /// How many requests the person made to it.
-    pub requests: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub agreement: Option<String>,
-    pub mail: Vec<Sender>,
-    pub bank: Option<PaidJson>,
-    #[serde(flatten)]
-    pub guess: GuessJson,
-    /// It is a payee or a peer that is not on the list of companies.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub unlisted: bool,
-    /// What the person corrected, the newest first.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub corrections: Vec<CorrectionJson>,
-    /// It was only paid by card at a till, so nothing shows that it knows the person.
-    #[serde(default)]
-    pub shop: bool,
-    /// Every id that names it.
-    #[serde(default)]
-    pub ids: Vec<String>,
-    /// The petnames of all of its peers.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub peers: Vec<String>,
-    /// The names of the entries that the person merged into this one.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub merged: Vec<String>,
-    /// The ids of other entries that its name fits.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub namesakes: Vec<String>,
-    /// In the answer of `discover`: no earlier one has listed it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub new: Option<bool>,
-}
 
 /// The company of the register, or the peer, that `who` names.
 pub async fn resolve(api: &Api, who: &str) -> Result<Who, Failure> {
@@ -144,7 +95,7 @@ async fn brief(api: &Api) -> Result<Arc<[CompanyJson]>, Failure> {
     }
     let mut entries = sources.join().listed();
     entries.retain(|entry| !entry.is_connected() && (!entry.keys.is_empty() || !entry.typed.is_empty()));
-    let mut all: Vec<_> = entries.iter().map(|entry| CompanyJson::of(entry, &[], Match::default())).collect();
+    let mut all: Vec<_> = entries.iter().map(|entry| company_json(entry, &[], Match::default())).collect();
     all.sort_by_cached_key(CompanyJson::rank);
     Ok(Arc::clone(&cached.insert((basis, all.into())).1))
 }
@@ -159,11 +110,6 @@ pub async fn having(api: &Api, what: &str) -> Result<Vec<CompanyJson>, Failure> 
     companies.retain(|company| !company.holds.is_empty());
     companies.sort_by_key(|company| !company.holds.iter().any(|hold| hold.sure));
     Ok(companies)
-}
-
-/// The id of the company to which a letter went. Older letters have only its name.
-pub fn addressee(id: &str, name: &str) -> String {
-    if id.is_empty() { format!("{ID_PREFIX}{}", key(name)) } else { id.to_owned() }
 }
 
 /// How many requests went by letter to each id.
@@ -203,7 +149,7 @@ pub(super) async fn described(api: &Api, entries: &[Entry]) -> Result<Vec<Compan
     let country = sender(api).await?.country;
     let describe = |(entry, found): (&Entry, _)| {
         let loans = entry.peers.iter().filter_map(|peer| by_peer.get(peer.peer.as_str())).flatten();
-        let company = CompanyJson::of(entry, &loans.copied().collect::<Vec<_>>(), found);
+        let company = company_json(entry, &loans.copied().collect::<Vec<_>>(), found);
         let requests = company.ids.iter().chain(&company.peers).filter_map(|name| requests.get(name)).sum();
         CompanyJson { requests, ..company }
     };
@@ -212,65 +158,42 @@ pub(super) async fn described(api: &Api, entries: &[Entry]) -> Result<Vec<Compan
     Ok(companies)
 }
 
-impl CompanyJson {
-    pub(super) fn of(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> Self {
-        let Entry { peers, typed, senders, paid, .. } = entry;
-        let mut times: Vec<String> = senders.iter().flat_map(|sender| [&sender.first, &sender.last]).cloned().collect();
-        times.extend(paid.iter().flat_map(|paid| [&paid.first, &paid.last]).cloned());
-        times.extend(peers.iter().flat_map(|peer| [Some(peer.since), peer.last_seen]).flatten().map(known_time));
-        times.retain(|time| !time.is_empty());
-        if times.is_empty() {
-            times.extend(typed.iter().filter_map(|typed| typed.text("added")));
-        }
-        let ways = [
-            ("mail", !senders.is_empty()),
-            ("bank", paid.is_some()),
-            ("typed", !typed.is_empty()),
-            ("peer", !peers.is_empty()),
-        ];
-        let newest = loans.iter().filter(|loan| loan.state == GrantState::Active).max_by_key(|loan| loan.from);
-        let holds = holds(entry, loans);
-        Self {
-            shop: holds.is_empty() && peers.is_empty() && paid.as_ref().is_some_and(PaidJson::is_at_a_till),
-            ids: entry.ids().collect(),
-            peers: peers.iter().map(|peer| peer.peer.clone()).collect(),
-            merged: entry.parts().to_vec(),
-            namesakes: entry.namesakes.clone(),
-            who: Who::of(entry, found),
-            known_by: ways.iter().filter(|way| way.1).map(|way| way.0.to_owned()).collect(),
-            first: times.iter().min().cloned(),
-            last: times.into_iter().max(),
-            holds,
-            requests: 0,
-            agreement: newest.map(|loan| loan.agreement.clone()),
-            mail: senders.clone(),
-            bank: paid.clone(),
-            guess: entry.guess.clone(),
-            unlisted: !entry.is_listed,
-            corrections: entry
-                .corrections
-                .iter()
-                .map(|one| CorrectionJson::paid_in(one, &entry.guess.currencies))
-                .collect(),
-            new: None,
-        }
+pub(super) fn company_json(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> CompanyJson {
+    let Entry { peers, typed, senders, paid, .. } = entry;
+    let mut times: Vec<String> = senders.iter().flat_map(|sender| [&sender.first, &sender.last]).cloned().collect();
+    times.extend(paid.iter().flat_map(|paid| [&paid.first, &paid.last]).cloned());
+    times.extend(peers.iter().flat_map(|peer| [Some(peer.since), peer.last_seen]).flatten().map(known_time));
+    times.retain(|time| !time.is_empty());
+    if times.is_empty() {
+        times.extend(typed.iter().filter_map(|typed| typed.text("added")));
     }
-
-    /// Contracts come first and shops last, each by name.
-    pub(super) fn rank(&self) -> (bool, bool, String) {
-        (self.shop, !self.bank.as_ref().is_some_and(|paid| paid.contract), key(&self.who.company))
-    }
-
-    /// Returns the message id and count for its mails, payments and salaries. Counts of zero are left out.
-    pub fn counts(&self) -> Vec<(&'static str, u64)> {
-        let (payments, salaries) = self.bank.as_ref().map_or((0, 0), |paid| (paid.payments, paid.salaries));
-        let all =
-            [("companies-by-mail", self.mails()), ("companies-by-bank", payments), ("companies-by-salary", salaries)];
-        all.into_iter().filter(|(_, count)| *count > 0).collect()
-    }
-
-    pub fn mails(&self) -> u64 {
-        self.mail.iter().map(|sender| u64::from(sender.mails)).sum()
+    let ways = [
+        (KnownBy::Mail, !senders.is_empty()),
+        (KnownBy::Bank, paid.is_some()),
+        (KnownBy::Typed, !typed.is_empty()),
+        (KnownBy::Peer, !peers.is_empty()),
+    ];
+    let newest = loans.iter().filter(|loan| loan.state == GrantState::Active).max_by_key(|loan| loan.from);
+    let holds = holds(entry, loans);
+    CompanyJson {
+        shop: holds.is_empty() && peers.is_empty() && paid.as_ref().is_some_and(PaidJson::is_at_a_till),
+        ids: entry.ids().collect(),
+        peers: peers.iter().map(|peer| peer.peer.clone()).collect(),
+        merged: entry.parts().to_vec(),
+        namesakes: entry.namesakes.clone(),
+        who: recipient(entry, found),
+        known_by: ways.iter().filter(|way| way.1).map(|way| way.0.into()).collect(),
+        first: times.iter().min().cloned(),
+        last: times.into_iter().max(),
+        holds,
+        requests: 0,
+        agreement: newest.map(|loan| loan.agreement.clone()),
+        mail: senders.clone(),
+        bank: paid.clone(),
+        guess: entry.guess.clone(),
+        unlisted: !entry.is_listed,
+        corrections: entry.corrections.iter().map(|one| paid_in(one, &entry.guess.currencies)).collect(),
+        new: None,
     }
 }
 
@@ -278,21 +201,21 @@ impl CompanyJson {
 /// account. All else is a guess unless it is lent or the person noted it.
 fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
     let mut found = Vec::new();
-    let mut add = |what: &str, since: &str, sure, by: &str| {
+    let mut add = |what: &str, since: &str, sure, by: KnownBy| {
         let since = (!since.is_empty()).then(|| since.to_owned());
-        found.push(HoldJson { what: what.to_owned(), since, sure, lent: sure && by == "peer", by: by.to_owned() });
+        found.push(HoldJson { what: what.to_owned(), since, sure, lent: sure && by == KnownBy::Peer, by: by.into() });
     };
     for loan in loans {
         let (runs, since) = (matches!(loan.state, GrantState::Active | GrantState::Suspended), known_time(loan.from));
         // A company may remember what was taken back.
         for selector in loan.selectors.iter().chain(&loan.taken_back) {
-            add(&selector.to_string(), &since, runs && !loan.taken_back.contains(selector), "peer");
+            add(&selector.to_string(), &since, runs && !loan.taken_back.contains(selector), KnownBy::Peer);
         }
     }
     for sender in &entry.senders {
-        add("email", &sender.first, sender.proven, "mail");
+        add("email", &sender.first, sender.proven, KnownBy::Mail);
         if sender.ads < sender.mails {
-            add("address", &sender.first, false, "mail");
+            add("address", &sender.first, false, KnownBy::Mail);
         }
     }
     if let Some(paid) = entry.paid.as_ref().filter(|paid| !paid.is_at_a_till()) {
@@ -301,15 +224,15 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
                 "bank_account",
                 paid.account_since.as_ref().unwrap_or(&paid.first),
                 paid.account_since.is_some(),
-                "bank",
+                KnownBy::Bank,
             );
         }
-        add("address", &paid.first, false, "bank");
+        add("address", &paid.first, false, KnownBy::Bank);
     }
     let mut denied = Vec::new();
     for (what, since) in entry.notes() {
         match since {
-            Some(since) => add(&what, &since, true, "typed"),
+            Some(since) => add(&what, &since, true, KnownBy::Typed),
             None => denied.push(what),
         }
     }

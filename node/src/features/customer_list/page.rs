@@ -1,13 +1,13 @@
 //! Screens that show a company's customer list, and link a record to a customer or unlink it.
 
+use allod_api::{
+    CustomerListJson, LinkByNumber, LinkRecord, LinkedJson, RecordLinkJson, RecordLinkState, SetFields, SetItemJson,
+    ShowCustomerList, ShowPeer, ShowRecordLink,
+};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::routes::{CustomerListJson, LinkedJson, RecordLinkJson};
 use crate::{
-    api::json::PeerJson,
-    client::Url,
     features::domain::page::identity,
     page::{
         Field, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_places, customer_path,
@@ -32,18 +32,18 @@ pub fn routes() -> Router<Page> {
 fn standing(locale: &Locale, link: &RecordLinkJson) -> Markup {
     let customer = link.person.as_ref().zip(link.who.as_ref());
     let customer = html! { @if let Some((id, name)) = customer { a href=(customer_path(id)) { (bdi(name)) } } };
-    locale.say(&format!("customer-list-is-{}", link.state), [("peer", customer.into())])
+    locale.say(msg!(format!("customer-list-is-{}", link.state), peer = customer))
 }
 
 /// The button that links a record to the customer whose number it carries. `then` is `list` or `record`.
 fn offer(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson, then: &str) -> Markup {
     html! {
-        @if let Some(person) = link.person.as_ref().filter(|_| link.state == "offered") {
+        @if let Some(person) = link.person.as_ref().filter(|_| link.state == RecordLinkState::Offered) {
             form method="post" action=(context.to(LINK)) {
                 @for (name, value) in [("record", record), ("customer", person), ("then", then)] {
                     input type="hidden" name=(name) value=(value);
                 }
-                button.second { (context.locale.word("customer-list-link")) span.unseen { " " (bdi(title)) } }
+                button.second { (context.locale.say("customer-list-link")) span.unseen { " " (bdi(title)) } }
             }
         }
     }
@@ -54,32 +54,31 @@ async fn list(context: PageContext, asked: Sent) -> Shown {
         return Ok(go("/data"));
     }
     let are_linked = asked.one("show") == "linked";
-    let url = Url::new("/v1/customer-list").with("linked", &are_linked.to_string()).with("limit", &LINES.to_string());
-    let CustomerListJson { linked, unlinked, page } =
-        indexed(&context, &url.with("after", &context.skipped().to_string())).await?;
+    let request = ShowCustomerList::new().linked(are_linked).limit(LINES).after(context.skipped().to_string());
+    let CustomerListJson { linked, unlinked, page } = indexed(&context, request).await?;
     let locale = &context.locale;
     let title = match linked + unlinked {
-        0 => locale.word("customer-list-empty"),
-        all => locale.say("customer-list-title", [("count", linked.into()), ("all", all.into())]),
+        0 => locale.say("customer-list-empty"),
+        all => locale.say(msg!("customer-list-title", count = linked, all)),
     };
     let sides = [(false, LIST, "unlinked", unlinked), (true, "/customer-list?show=linked", "linked", linked)];
     let content = html! {
-        div.top { h1 { (title) } (company_places(locale, LIST)) p.lead { (locale.word("customer-list-lead")) } }
+        div.top { h1 { (title) } (company_places(locale, LIST)) p.lead { (locale.say("customer-list-lead")) } }
         (context.shard_places("page-shards-list", LIST))
-        div.actions { a.button.second[linked + unlinked > 0] href="/import" { (locale.word("customer-list-bring")) } }
+        div.actions { a.button.second[linked + unlinked > 0] href="/import" { (locale.say("customer-list-bring")) } }
         @if unlinked > 0 {
             form.part method="post" action=(context.to("/customer-list/link-all")) {
-                p { (locale.word("customer-list-later")) }
-                div.actions { button { (locale.word("customer-list-link-all")) } }
+                p { (locale.say("customer-list-later")) }
+                (locale.submit("customer-list-link-all"))
             }
         }
         @if linked + unlinked > 0 {
             (search_form(locale, "/data", ["customer-list-search", "customer-list-search-for"], ""))
             section.part {
-                nav.local aria-label=(locale.text("customer-list-rows", [])) {
+                nav.local aria-label=(locale.text("customer-list-rows")) {
                     @for (side, path, word, count) in sides {
                         a href=(path) aria-current=[(side == are_linked).then_some("true")] {
-                            (locale.say(&format!("customer-list-show-{word}"), [("count", count.into())]))
+                            (locale.say(msg!(format!("customer-list-show-{word}"), count)))
                         }
                     }
                 }
@@ -89,7 +88,7 @@ async fn list(context: PageContext, asked: Sent) -> Shown {
                         li {
                             h2.name { a href=(record_path(&row.record)) { (bdi(&title)) } }
                             p.yours { (bdi(&telling_values(locale, &row.fields))) }
-                            @if row.link.state != "unlinked" { p { (standing(locale, &row.link)) } }
+                            @if row.link.state != RecordLinkState::Unlinked { p { (standing(locale, &row.link)) } }
                             (offer(&context, &row.record, &title, &row.link, "list"))
                         }
                     }
@@ -98,39 +97,39 @@ async fn list(context: PageContext, asked: Sent) -> Shown {
             }
         }
     };
-    Ok(context.screen(Tab::Customers, &locale.text("page-place-customer-list", []), &content))
+    Ok(context.screen(Tab::Customers, &locale.text("page-place-customer-list"), &content))
 }
 
 async fn link_all(context: PageContext) -> Shown {
-    let LinkedJson { linked } = context.post_for(&Url::new("/v1/customer-list/link"), json!({})).await?;
-    Ok(context.tell(LIST, context.locale.say("customer-list-linked-now", [("count", linked.into())])))
+    let LinkedJson { linked } = context.call(LinkByNumber::new()).await?;
+    Ok(context.tell(LIST, context.locale.say(msg!("customer-list-linked-now", count = linked))))
 }
 
 /// The part of a company's record that says whom it is linked to, and changes that.
 pub async fn section(context: &PageContext, record: &str, title: &str) -> Result<Markup, Trouble> {
-    let link: RecordLinkJson = context.get(&Url::new("/v1/customer-list/record").with("record", record)).await?;
+    let link = context.call(ShowRecordLink::new(record)).await?;
     let locale = &context.locale;
     Ok(html! {
         section.part #link {
             p { (standing(locale, &link)) }
             (offer(context, record, title, &link, "record"))
-            @if matches!(link.state.as_str(), "linked" | "everybody") {
+            @if matches!(link.state.known(), Some(RecordLinkState::Linked | RecordLinkState::Everybody)) {
                 (context.drawer(
-                    locale.word("customer-list-unlink"),
+                    locale.say("customer-list-unlink"),
                     "/customer-list/unlink",
                     "customer-list-unlink-do",
                     html! {
                         input type="hidden" name="record" value=(record);
-                        p { (locale.word("customer-list-unlink-what")) }
+                        p { (locale.say("customer-list-unlink-what")) }
                     },
                 ))
             } @else {
                 details {
-                    summary.button.second { (locale.word("customer-list-choose")) }
+                    summary.button.second { (locale.say("customer-list-choose")) }
                     form.opened action=(LINK) {
                         input type="hidden" name="record" value=(record);
-                        (Field::text("who", locale.word("customer-list-who"), ""))
-                        div.actions { button { (locale.word("page-go-on")) } }
+                        (Field::text("who", locale.say("customer-list-who"), ""))
+                        (locale.submit("page-go-on"))
                     }
                 }
             }
@@ -144,46 +143,45 @@ async fn confirm(mut context: PageContext, asked: Sent) -> Shown {
     let (locale, record, who) = (&context.locale, asked.one("record"), asked.one("who"));
     let (fields, up) = (context.fields_or_none(record).await?, record_path(record));
     if who.is_empty() {
-        return Ok(context.tell(&up, locale.word("customer-list-type-who")));
+        return Ok(context.tell(&up, locale.say("customer-list-type-who")));
     }
-    let peer: PeerJson =
-        context.try_get(&Url::new("/v1/peers").part(who)).await.map_err(|error| context.refused(&up, &error))?;
+    let peer = context.try_call(ShowPeer::new(who)).await.map_err(|error| context.refused(&up, &error))?;
     let values = Vec::from_iter(things::in_order(&fields).iter().map(|field| things::value(locale, field)));
     let content = html! {
-        (back(&up, locale.word("customer-list-back")))
+        (back(&up, locale.say("customer-list-back")))
         div.top {
             h1 { (locale.about("customer-list-confirm", &peer.peer)) }
             p.lead.yours { (bdi(&things::shortened(&values.join(" · ")))) }
             p {
-                (locale.say("customer-list-since", [("day", locale.day(&peer.since).into())])) " "
+                (locale.say(msg!("customer-list-since", day = locale.day(&peer.since)))) " "
                 (identity(locale, &peer))
             }
         }
         section.note {
-            @if peer.self_named && who == peer.peer { p { b { (locale.word("customer-list-own-name")) } } }
-            p { (locale.word("customer-list-link-what")) }
+            @if peer.self_named && who == peer.peer { p { b { (locale.say("customer-list-own-name")) } } }
+            p { (locale.say("customer-list-link-what")) }
         }
         (context.confirm(
             LINK,
             &[("record", record), ("customer", &peer.id)],
-            locale.word("customer-list-link"),
+            locale.say("customer-list-link"),
             &up,
             "page-not-now",
         ))
     };
-    Ok(context.question(Tab::Data, &locale.text("customer-list-choose", []), &content))
+    Ok(context.question(Tab::Data, &locale.text("customer-list-choose"), &content))
 }
 
 async fn link(context: PageContext, sent: Sent) -> Shown {
     let then = if sent.one("then") == "list" { LIST.to_owned() } else { record_path(sent.one("record")) };
-    let link = json!({ "record": sent.one("record"), "customer": sent.one("customer") });
-    let linked = context.try_post(&Url::new("/v1/customer-list/record"), link).await;
+    let linked = context.try_call(LinkRecord::new(sent.one("record"), sent.one("customer"))).await;
     linked.map_err(|error| context.refused(&then, &error))?;
-    Ok(context.done(&then, context.locale.word("customer-list-linked-one")))
+    Ok(context.done(&then, context.locale.say("customer-list-linked-one")))
 }
 
 async fn unlink(context: PageContext, sent: Sent) -> Shown {
     let record = sent.one("record");
-    context.post(&Url::new("/v1/set"), json!({ "items": [{ "path": record, "about": "nobody" }] })).await?;
-    Ok(context.done(&record_path(record), context.locale.word("customer-list-unlinked-one")))
+    let item = SetItemJson { path: record.to_owned(), about: Some("nobody".to_owned()), ..SetItemJson::default() };
+    context.call(SetFields::new(vec![item])).await?;
+    Ok(context.done(&record_path(record), context.locale.say("customer-list-unlinked-one")))
 }

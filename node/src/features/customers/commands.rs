@@ -5,21 +5,21 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_protocol::model::market::ComputedAnswer;
+use allod_api::{
+    CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadJson, DownloadRequest, ForgetDownload,
+    ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson,
+};
+use allod_protocol::{model::market::ComputedAnswer, step::command::PeerState};
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::{
-    json::{CustomerFileJson, CustomerNameJson, DownloadJson, ListedCustomerJson, ListedLoanJson},
-    wording::labels,
-};
+use super::wording::labels;
 use crate::{
     cli::{
-        CliError, Done, Page, Pages, Row, Screen, Session, answers, forms,
+        CliError, Done, Page, Pages, Row, Screen, Session, forms,
         new_file::{Former, NewFile},
     },
-    client::Url,
-    messages::{Facts, plain},
+    messages::plain,
     page::{Locale, things},
 };
 
@@ -36,39 +36,37 @@ pub struct CustomersArgs {
 }
 
 pub async fn customers(session: &Session, args: CustomersArgs) -> Done {
-    let (search, purpose) = (args.search.as_deref(), args.purpose.as_deref().map(forms::purpose).transpose()?);
+    let (search, purpose) = (args.search, args.purpose.as_deref().map(forms::purpose).transpose()?);
     if let Some(to) = &args.csv {
-        return write(session, to, search, purpose.as_deref()).await;
+        return write(session, to, search, purpose).await;
     }
-    let url = Url::new("/v1/customers").with_some("search", search).with_some("purpose", purpose.as_deref());
-    let empty = match (search, &purpose) {
+    let empty = match (&search, &purpose) {
         (None, None) => "customers-empty",
         (Some(_), None) => "customers-empty-search",
         (_, Some(_)) => "customers-empty-purpose",
     };
-    Pages::new(session, url, &args.page).show(row, empty).await
+    Pages::new(session, ListCustomers::new().search(search).purpose(purpose), &args.page).show(row, empty).await
 }
 
-async fn write(session: &Session, to: &Path, search: Option<&str>, purpose: Option<&str>) -> Done {
+async fn write(session: &Session, to: &Path, search: Option<String>, purpose: Option<String>) -> Done {
     let (screen, failed) = (&session.screen, |error| CliError::file(to, &error));
     // The file is begun first, so that nobody is told of a download that had nowhere to go.
     let mut file = NewFile::begin(to, Former::Kept)?;
     let name = std::path::absolute(to).map_err(failed)?.display().to_string();
-    let asked = json!({ "search": search, "purpose": purpose, "file": name, "lang": screen.lang().as_str() });
-    let CustomerFileJson { recorded, csv } = answers::read(&session.post(&Url::new("/v1/downloads"), asked).await?)?;
+    let done = if purpose.is_some() { "downloads-written-values" } else { "downloads-written-names" };
+    let body = DownloadRequest { search, purpose, file: Some(name), lang: Some(screen.lang().as_str().to_owned()) };
+    let CustomerFileJson { recorded, csv } = session.call(DownloadCustomers { body }).await?;
     file.write_all(csv.as_bytes()).map_err(failed)?;
     file.finish()?;
-    let facts = Facts::none().number("count", recorded.rows as u64).text("file", to.display().to_string());
-    let done = if purpose.is_some() { "downloads-written-values" } else { "downloads-written-names" };
     let (mut answer, missing) = (json!(recorded), session.client.missing().all());
     if !missing.is_empty() {
         answer["missing"] = missing.into();
     }
-    screen.json_or_say(&answer, done, &facts)
+    screen.json_or_say(&answer, msg!(done, count = recorded.rows, file = to.display()))
 }
 
 fn name(screen: &Screen, who: &CustomerNameJson) -> String {
-    let unchecked = || screen.text("customers-unchecked", &Facts::none().text("name", &who.name));
+    let unchecked = || screen.text(msg!("customers-unchecked", name = &who.name));
     if who.self_named { unchecked() } else { plain(&who.name) }
 }
 
@@ -80,20 +78,20 @@ fn row(screen: &Screen, one: &ListedCustomerJson) -> Row {
             return format!("{things} ({})", screen.purpose(&loan.purpose));
         }
         let values = loan.values.iter().map(|one| {
-            let value = things::written(&locale, &one.selector, &one.r#type, &one.value);
+            let value = things::written(&locale, &one.selector, one.r#type.as_str(), &one.value);
             match ComputedAnswer::parse(&one.selector) {
-                Some(_) => locale.text("answers-unproven-label", [("label", value.into())]),
+                Some(_) => locale.text(msg!("answers-unproven-label", label = value)),
                 None => value,
             }
         });
         let values = Vec::from_iter(values.map(|value| things::shortened(&value))).join(", ");
         match &loan.as_of {
-            Some(at) => format!("{values} ({} {})", screen.word("customers-as-of"), forms::day(screen, at)),
+            Some(at) => format!("{values} ({} {})", screen.text("customers-as-of"), forms::day(screen, at)),
             None => values,
         }
     };
-    let lends = if one.state == "closed" {
-        screen.word("customers-closed")
+    let lends = if one.state == PeerState::Closed {
+        screen.text("customers-closed")
     } else {
         Vec::from_iter(one.lent.iter().map(loan)).join("; ")
     };
@@ -120,16 +118,15 @@ enum Action {
 }
 
 pub async fn downloads(session: &Session, args: DownloadsArgs) -> Done {
-    let url = Url::new("/v1/downloads");
     if let Some(Action::Gone { download }) = args.action {
-        let answer = session.post(&url.part(&download).word("gone"), json!({})).await?;
+        let answer = session.json(ForgetDownload::new(download)).await?;
         let is_complete = session.client.missing().take().is_empty();
         let done = if is_complete { "downloads-forgotten" } else { "downloads-forgotten-partly" };
-        return session.screen.json_or_say(&answer, done, &Facts::none());
+        return session.screen.json_or_say(&answer, done);
     }
     let row = |screen: &Screen, one: &DownloadJson| {
         let names = one.delete_for.iter().map(|who| name(screen, who));
-        let names = Vec::from_iter(names.chain(one.more.then(|| screen.word("customers-more"))));
+        let names = Vec::from_iter(names.chain(one.more.then(|| screen.text("customers-more"))));
         vec![
             ("customers-column-id", forms::short(&one.download)),
             ("column-at", screen.time(&one.at)),
@@ -138,5 +135,5 @@ pub async fn downloads(session: &Session, args: DownloadsArgs) -> Done {
             ("downloads-column-file", plain(&one.file)),
         ]
     };
-    Pages::whole(session, url, &args.page).show(row, "downloads-none").await
+    Pages::whole(session, ListDownloads::new(), &args.page).show(row, "downloads-none").await
 }

@@ -2,12 +2,11 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
+use allod_api::{LentValueJson, ListedCustomerJson};
 use allod_formats::export::no_formula;
+use allod_protocol::{model::value::Type, step::command::PeerState};
 
-use super::{
-    json::{LentValueJson, ListedCustomerJson},
-    wording::{labels, purpose_name},
-};
+use super::wording::{labels, purpose_name};
 use crate::{
     messages::{Lang, plain},
     page::{Locale, things, time},
@@ -47,11 +46,11 @@ impl Sheet {
 
     pub fn add(&mut self, one: &ListedCustomerJson) {
         let locale = &self.locale;
-        let word = |yes: bool| locale.text(if yes { "page-yes" } else { "page-no" }, []);
+        let word = |yes: bool| locale.text(if yes { "page-yes" } else { "page-no" });
         let lends = one.lent.iter().map(|loan| {
             let mut purpose = purpose_name(locale, &loan.purpose);
-            if let Some(day) = loan.as_of.as_ref().and_then(time).and_then(|at| locale.local_date(at)) {
-                purpose = format!("{purpose}, {} {day}", locale.text("customers-as-of", []));
+            if let Some(day) = time(&loan.as_of).and_then(|at| locale.local_date(at)) {
+                purpose = format!("{purpose}, {} {day}", locale.text("customers-as-of"));
             }
             format!("{} ({purpose})", labels(locale, &loan.selectors).join(", "))
         });
@@ -61,7 +60,7 @@ impl Sheet {
             one.who.customer.clone().unwrap_or_default(),
             one.who.person.clone(),
             time(&one.since).and_then(|since| locale.local_date(since)).map(|day| day.to_string()).unwrap_or_default(),
-            word(one.state != "closed"),
+            word(one.state != PeerState::Closed),
             Vec::from_iter(lends).join(" | "),
         ];
         let mut values = BTreeMap::<&str, Vec<String>>::new();
@@ -78,9 +77,9 @@ impl Sheet {
 
     fn text(&self, lent: &LentValueJson) -> String {
         let text = || things::read(&self.locale, &lent.value);
-        match lent.r#type.as_str() {
-            "bytes" => things::written(&self.locale, &lent.selector, &lent.r#type, &lent.value),
-            "decimal" if self.locale.lang() == Lang::French => text().replace('.', ","),
+        match lent.r#type.known() {
+            Some(Type::Bytes) => things::written(&self.locale, &lent.selector, lent.r#type.as_str(), &lent.value),
+            Some(Type::Decimal) if self.locale.lang() == Lang::French => text().replace('.', ","),
             _ => text(),
         }
     }
@@ -106,8 +105,8 @@ impl Sheet {
             csv.write_record(cells.iter().map(|cell| safe(cell))).expect("all rows are equally long, and in memory");
         };
         let label = |selector: &str| things::selector_label(locale, selector);
-        let headings = HEADINGS.iter().map(|id| locale.text(id, [])).chain(columns.iter().map(|column| label(column)));
-        write(headings.chain(has_rest.then(|| locale.text("customers-column-rest", []))).collect());
+        let headings = HEADINGS.iter().map(|id| locale.text(id)).chain(columns.iter().map(|column| label(column)));
+        write(headings.chain(has_rest.then(|| locale.text("customers-column-rest"))).collect());
         for (cells, values) in &self.rows {
             let value = |column: &&str| values.iter().find(|(selector, _)| selector == column);
             let own = columns.iter().map(|column| value(column).map(|(_, text)| text.clone()).unwrap_or_default());

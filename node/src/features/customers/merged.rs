@@ -2,7 +2,7 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use super::json::{CustomerNewsJson, CustomerOrderJson, DownloadJson, HeldPurgesJson};
+use allod_api::{CustomerNewsJson, CustomerOrderJson, DownloadJson, HeldPurgesJson};
 
 /// Requests, asks and doubts that the news names.
 pub const NAMED: usize = 3;
@@ -31,11 +31,11 @@ pub fn news(mut all: CustomerNewsJson, (shard, mut more): (u8, CustomerNewsJson)
     all.requests += more.requests;
     all.proposing += more.proposing;
     all.deeds.extend(more.deeds);
-    all.deeds.sort_by(|one, other| other.did.at.cmp(&one.did.at));
+    all.deeds.sort_by_key(|deed| Reverse(deed.did.at));
     all.deeds.truncate(DEEDS_MAX);
     more.due.iter_mut().for_each(|due| due.shard = Some(shard));
     all.due.extend(more.due);
-    all.due.sort_by(|one, other| one.due.cmp(&other.due));
+    all.due.sort_by_key(|request| request.due);
     all.due.truncate(NAMED);
     all.others += more.others;
     for (named, more) in [(&mut all.asks, more.asks), (&mut all.doubted, more.doubted)] {
@@ -65,7 +65,7 @@ pub fn downloads(parts: impl Iterator<Item = DownloadJson>) -> Vec<DownloadJson>
         known.more |= part.more || known.delete_for.len() > DUE_NAMED;
         known.delete_for.truncate(DUE_NAMED);
     }
-    all.sort_by_cached_key(|download| (download.delete_for.is_empty(), Reverse(download.at.clone())));
+    all.sort_by_key(|download| (download.delete_for.is_empty(), Reverse(download.at)));
     all
 }
 

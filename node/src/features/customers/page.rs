@@ -2,22 +2,21 @@
 
 use std::collections::BTreeMap;
 
+use allod_api::{
+    CustomerFileJson, DownloadCustomers, DownloadRequest, FieldJson, ForgetDownload, ListCustomers, ListDownloads,
+    ListedCustomerJson, ListedLoanJson, ShowCustomerNews,
+};
+use allod_protocol::step::command::PeerState;
 use axum::{Router, http::StatusCode, response::IntoResponse};
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::{
-    json::{CustomerFileJson, CustomerNewsJson, CustomerTableJson, DownloadJson, ListedCustomerJson, ListedLoanJson},
     news::{deeds, gone_button, why_to_delete},
     wording::{deed, labels, link, purpose_name},
 };
-use crate::{
-    api::json::FieldJson,
-    client::Url,
-    page::{
-        LINES, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_places, get, get_post, go, marked, post,
-        things, time,
-    },
+use crate::page::{
+    LINES, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_places, get, get_post, go, marked, post,
+    things, time,
 };
 
 /// Loans of one customer in the table, and things of each. The customer's own screen has them all.
@@ -40,16 +39,14 @@ async fn table(context: PageContext, asked: Sent) -> Shown {
     if purpose.is_some() && context.is_refresh() {
         return Ok(StatusCode::CONFLICT.into_response());
     }
-    let url = Url::new("/v1/customers").with_some("search", search).with_some("purpose", purpose);
-    let url = url.with("limit", &LINES.to_string()).with("after", &context.skipped().to_string());
-    let table: CustomerTableJson =
-        context.try_get(&url).await.map_err(|error| context.refused("/customers", &error))?;
+    let request =
+        ListCustomers::new().search(search).purpose(purpose).limit(LINES).after(context.skipped().to_string());
+    let table = context.try_call(request).await.map_err(|error| context.refused("/customers", &error))?;
     let locale = &context.locale;
-    let count = ("count", table.found.into());
     let title = match (search, purpose) {
-        (Some(words), _) => locale.say("customers-found", [count, ("words", words.into())]),
-        (None, Some(_)) => locale.say("customers-lending", [count]),
-        (None, None) => locale.say("customers-title", [count]),
+        (Some(words), _) => locale.say(msg!("customers-found", count = table.found, words)),
+        (None, Some(_)) => locale.say(msg!("customers-lending", count = table.found)),
+        (None, None) => locale.say(msg!("customers-title", count = table.found)),
     };
     let title = context.counted(table.found, title);
     let is_empty = table.found == 0 && search.is_none() && purpose.is_none() && context.is_complete();
@@ -57,21 +54,21 @@ async fn table(context: PageContext, asked: Sent) -> Shown {
         // Each showing of values is counted, so such a screen does not refresh by itself.
         div.top data-still[purpose.is_some()] { h1 { (title) } (company_places(locale, "/customers")) }
         @if is_empty {
-            p.lead { (locale.word("customers-none-how")) }
-            div.actions { a.button href="/code" { (locale.word("customers-way-code")) } }
+            p.lead { (locale.say("customers-none-how")) }
+            div.actions { a.button href="/code" { (locale.say("customers-way-code")) } }
         } @else {
             (search_form(locale, &table.purposes, search, purpose))
         }
         @if table.found == 0 && search.is_some() {
-            p { (locale.word(if purpose.is_some() { "customers-whole-words" } else { "customers-name-a-purpose" })) }
+            p { (locale.say(if purpose.is_some() { "customers-whole-words" } else { "customers-name-a-purpose" })) }
         }
         @if !table.items.is_empty() {
             table.customers {
-                caption { (locale.word(if purpose.is_some() { "customers-counted" } else { "customers-uncounted" })) }
+                caption { (locale.say(if purpose.is_some() { "customers-counted" } else { "customers-uncounted" })) }
                 thead {
                     tr {
                         @for id in ["name", "lends", "since", "last"] {
-                            th scope="col" { (locale.word(&format!("customers-column-{id}"))) }
+                            th scope="col" { (locale.say(format!("customers-column-{id}"))) }
                         }
                     }
                 }
@@ -81,7 +78,7 @@ async fn table(context: PageContext, asked: Sent) -> Shown {
         (context.pager(table.found))
         @if table.found > 0 { (download_form(&context, table.found, search, purpose)) }
     };
-    Ok(context.screen(Tab::Customers, &locale.text("page-place-customers", []), &content))
+    Ok(context.screen(Tab::Customers, &locale.text("page-place-customers"), &content))
 }
 
 fn search_form(locale: &Locale, purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Markup {
@@ -89,19 +86,19 @@ fn search_form(locale: &Locale, purposes: &[String], search: Option<&str>, chose
     html! {
         form.filters role="search" action="/customers" {
             div.field {
-                label for="q" { (locale.word("customers-search")) }
+                label for="q" { (locale.say("customers-search")) }
                 input #q type="search" name="q" maxlength="64" value=[search];
             }
             div.field {
-                label for="purpose" { (locale.word("customers-purpose")) }
+                label for="purpose" { (locale.say("customers-purpose")) }
                 select #purpose name="purpose" {
-                    option value="" { (locale.word("customers-no-purpose")) }
+                    option value="" { (locale.say("customers-no-purpose")) }
                     @for purpose in purposes.iter().map(String::as_str).chain(unlisted) {
                         option value=(purpose) selected[chosen == Some(purpose)] { (purpose_name(locale, purpose)) }
                     }
                 }
             }
-            button { (locale.word("customers-show")) }
+            button { (locale.say("customers-show")) }
         }
     }
 }
@@ -111,26 +108,26 @@ fn row(locale: &Locale, one: &ListedCustomerJson) -> Markup {
         tr {
             th scope="row" {
                 b { (link(locale, &one.who)) }
-                @if one.who.self_named { span.hint { (locale.word("customers-self-named")) } }
+                @if one.who.self_named { span.hint { (locale.say("customers-self-named")) } }
                 @if let Some(number) = &one.who.customer {
-                    span.hint { (locale.say("customers-number", [("number", number.into())])) }
+                    span.hint { (locale.say(msg!("customers-number", number))) }
                 }
             }
             td {
-                @match one.state.as_str() {
-                    "closed" => p.soft { (locale.word("customers-closed")) },
-                    "frozen" => p.late { (locale.word("customers-frozen")) },
-                    _ if one.lent.is_empty() => p.soft { (locale.word("customers-nothing")) },
+                @match one.state.known() {
+                    Some(PeerState::Closed) => p.soft { (locale.say("customers-closed")) },
+                    Some(PeerState::Frozen) => p.late { (locale.say("customers-frozen")) },
+                    _ if one.lent.is_empty() => p.soft { (locale.say("customers-nothing")) },
                     _ => {},
                 }
                 @for loan in one.lent.iter().take(LOANS_SHOWN) { (lent(locale, loan)) }
                 @if one.lent.len() > LOANS_SHOWN { p { "…" } }
             }
-            td.soft { (time(&one.since).map(|since| locale.since(since)).unwrap_or_default()) }
+            td.soft { (locale.since(one.since.0)) }
             td {
                 @if let Some(last) = &one.last {
                     p.sentence { (deed(locale, last)) }
-                    span.hint { (time(&last.at).map(|at| locale.moment(at)).unwrap_or_default()) }
+                    span.hint { (locale.moment(last.at.0)) }
                 }
             }
         }
@@ -140,7 +137,12 @@ fn row(locale: &Locale, one: &ListedCustomerJson) -> Markup {
 fn lent(locale: &Locale, loan: &ListedLoanJson) -> Markup {
     let mut values = BTreeMap::<&str, Vec<String>>::new();
     for one in &loan.values {
-        values.entry(&one.selector).or_default().push(things::written(locale, &one.selector, &one.r#type, &one.value));
+        values.entry(&one.selector).or_default().push(things::written(
+            locale,
+            &one.selector,
+            one.r#type.as_str(),
+            &one.value,
+        ));
     }
     let field = |selector: &str| {
         let rest = if selector.contains("/*/") { "…" } else { "" };
@@ -157,7 +159,7 @@ fn lent(locale: &Locale, loan: &ListedLoanJson) -> Markup {
                 p {
                     span.soft.small { (bdi(&thing.label)) } " "
                     @if thing.value.is_empty() {
-                        span.soft { (locale.word("page-value-none")) }
+                        span.soft { (locale.say("page-value-none")) }
                     } @else {
                         span.yours { (marked(bdi(&things::shortened(&thing.value)))) }
                     }
@@ -176,48 +178,47 @@ fn download_form(context: &PageContext, count: usize, search: Option<&str>, purp
     let locale = &context.locale;
     html! {
         form.note #download method="post" action=(context.to("/downloads")) {
-            h2 { (locale.word("downloads-form")) }
-            p { (locale.word(if purpose.is_some() { "downloads-form-values" } else { "downloads-form-names" })) }
+            h2 { (locale.say("downloads-form")) }
+            p { (locale.say(if purpose.is_some() { "downloads-form-values" } else { "downloads-form-names" })) }
             input type="hidden" name="q" value=[search];
             input type="hidden" name="purpose" value=[purpose];
-            div.actions { button.second { (locale.say("downloads-form-do", [("count", count.into())])) } }
+            div.actions { button.second { (locale.say(msg!("downloads-form-do", count))) } }
         }
     }
 }
 
 async fn download(context: PageContext, sent: Sent) -> Shown {
-    let lang = context.locale.lang().as_str();
-    let asked = json!({ "search": sent.some("q"), "purpose": sent.some("purpose"), "lang": lang });
-    let made = context.try_post_for(&Url::new("/v1/downloads"), asked).await;
+    let [search, purpose] = ["q", "purpose"].map(|name| sent.some(name).map(str::to_owned));
+    let body = DownloadRequest { search, purpose, file: None, lang: Some(context.locale.lang().as_str().to_owned()) };
+    let made = context.try_call(DownloadCustomers { body }).await;
     let CustomerFileJson { recorded, csv } = made.map_err(|error| context.refused("/downloads", &error))?;
     Ok(crate::letter::attachment(&recorded.file, "text/csv; charset=utf-8", csv))
 }
 
 async fn downloads(context: PageContext) -> Shown {
-    let (locale, all) = (&context.locale, context.items::<DownloadJson>(&Url::new("/v1/downloads")).await?);
+    let (locale, all) = (&context.locale, context.items(ListDownloads::new()).await?);
     let due = all.iter().filter(|download| !download.delete_for.is_empty()).count();
-    let title = locale.say("downloads-title", [("due", due.into()), ("count", all.len().into())]);
+    let title = locale.say(msg!("downloads-title", due, count = all.len()));
     let content = html! {
         div.top {
             h1 { (context.counted(due, title)) }
             (company_places(locale, "/downloads"))
-            p.lead { (locale.word("downloads-lead")) }
+            p.lead { (locale.say("downloads-lead")) }
         }
         ul.ledger {
             @for one in context.paged(&all) {
                 li id=(one.download) {
                     h2.name { (bdi(&one.file)) }
                     p.soft {
-                        @let parts = [("count", one.rows.into()), ("day", locale.day(&one.at).into())];
-                        (locale.say("downloads-holds", parts))
+                        (locale.say(msg!("downloads-holds", count = one.rows, day = locale.day(&one.at))))
                         " "
                         @match &one.purpose {
                             Some(purpose) => { (purpose_name(locale, purpose)) "." },
-                            None => (locale.word("downloads-no-values")),
+                            None => (locale.say("downloads-no-values")),
                         }
                     }
                     @if !one.delete_for.is_empty() {
-                        p { span.late { (locale.word("downloads-due")) } " " (why_to_delete(locale, one)) }
+                        p { span.late { (locale.say("downloads-due")) } " " (why_to_delete(locale, one)) }
                     }
                     @let action = context.to(&format!("/downloads/{}/gone?then=/downloads", one.download));
                     (gone_button(locale, &action, one))
@@ -226,22 +227,22 @@ async fn downloads(context: PageContext) -> Shown {
         }
         (context.pager(all.len()))
     };
-    Ok(context.screen(Tab::Customers, &locale.text("page-place-downloads", []), &content))
+    Ok(context.screen(Tab::Customers, &locale.text("page-place-downloads"), &content))
 }
 
 async fn gone(context: PageContext, id: String) -> Shown {
-    context.post(&Url::new("/v1/downloads").part(&id).word("gone"), json!({})).await?;
+    context.call(ForgetDownload::new(&id)).await?;
     let said = if context.is_complete() { "downloads-forgotten" } else { "downloads-forgotten-partly" };
-    Ok(context.done(&context.query.then(), context.locale.word(said)))
+    Ok(context.done(&context.query.then(), context.locale.say(said)))
 }
 
 async fn activity(context: PageContext) -> Shown {
-    let (locale, news) = (&context.locale, context.get::<CustomerNewsJson>(&Url::new("/v1/customers/news")).await?);
+    let (locale, news) = (&context.locale, context.call(ShowCustomerNews::new()).await?);
     let content = html! {
-        (back("/", locale.word("page-place-today")))
-        div.top { h1 { (locale.word("customers-deeds")) } p.lead { (locale.word("customers-deeds-kept")) } }
+        (back("/", locale.say("page-place-today")))
+        (locale.heading("customers-deeds", "customers-deeds-kept"))
         (deeds(locale, context.paged(&news.deeds)))
         (context.pager(news.deeds.len()))
     };
-    Ok(context.screen(Tab::Today, &locale.text("customers-deeds", []), &content))
+    Ok(context.screen(Tab::Today, &locale.text("customers-deeds"), &content))
 }

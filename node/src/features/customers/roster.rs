@@ -11,6 +11,7 @@ use std::{
     time::Duration,
 };
 
+use allod_api::CustomerNameJson;
 use allod_core::{config::KindWord, daemon::node::reached, failure::Failure};
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
@@ -41,7 +42,6 @@ use allod_protocol::{
 use tokio::sync::{Mutex, OwnedMutexGuard};
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
-use super::json::CustomerNameJson;
 use crate::api::Api;
 
 /// People that are read in one step, which then takes a few milliseconds.

@@ -2,6 +2,10 @@
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
+use allod_api::{
+    CustomerDeedJson, CustomerNewsJson, CustomerOrderJson, CustomerTableJson, DueRequestJson, HeldPurgesJson,
+    ListCustomers, ShowCustomerNews, ShowCustomerOrder, Time,
+};
 use allod_core::failure::Failure;
 use allod_protocol::{
     model::{id::RelationshipId, purpose::Purpose, time::Timestamp},
@@ -15,21 +19,18 @@ use allod_protocol::{
         tx::{StepError, Tx},
     },
 };
-use axum::Json;
 use futures::future::join;
 
 use super::{
-    json::{CustomerDeedJson, CustomerNewsJson, CustomerOrderJson, CustomerTableJson, DueRequestJson, HeldPurgesJson},
     merged::{self, NAMED},
     roster::{self, Wanted},
-    rows::{ORDER, now, row, wanted},
+    rows::{now, row, wanted},
 };
 use crate::{
-    api::{Api, Paged, Parameters, Reply, Routes, known_time, routes},
+    api::{Api, Reply, Routes, input::rows_to_skip, page, routes},
     shards::{Others, Positions},
 };
 
-const TABLE: &str = "/v1/customers";
 /// Values of one column in a row of the table.
 const COLUMN_LISTED: usize = 5;
 
@@ -39,21 +40,16 @@ pub fn routes() -> Routes {
         .merge(super::shards::routes())
 }
 
-/// The customers, those who did something last first. With a purpose, only those who lend for it are listed, with
-/// their values and five of each column. Each of these counts as a use.
-#[utoipa::path(get, path = "/v1/customers", responses((status = 200, body = CustomerTableJson)),
-    params(("purpose" = Option<String>, Query), Paged, ("search" = Option<String>, Query,
-        description = "Parts of a name or a customer number. With a purpose, also whole words of lent values.")))]
-async fn customer_table(api: Api, others: Others, parameters: Parameters) -> Reply<CustomerTableJson> {
-    let wanted = wanted(parameters.one("search")?.as_deref(), parameters.one("purpose")?.as_deref())?;
-    let Page { limit, after } = parameters.page()?;
+async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Reply<CustomerTableJson> {
+    let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
+    let Page { limit, after } = page(request.limit, request.after.clone())?;
     let at = Positions::read(after.as_deref().filter(|_| !others.is_empty()));
-    let skipped = if at.0.is_empty() { parameters.read::<u32>("after", "a cursor")?.unwrap_or(0) as usize } else { 0 };
-    Ok(Json(if others.is_empty() {
+    let skipped = if at.0.is_empty() { rows_to_skip(after.as_deref())? as usize } else { 0 };
+    Ok(if others.is_empty() {
         own_table(&api, &wanted, skipped, limit).await?
     } else {
-        whole_table(&api, &others, &wanted, at, (skipped, limit)).await?
-    }))
+        whole_table(&api, &others, &request, &wanted, at, (skipped, limit)).await?
+    })
 }
 
 async fn own_table(api: &Api, wanted: &Wanted, skipped: usize, limit: usize) -> Result<CustomerTableJson, Failure> {
@@ -78,25 +74,29 @@ async fn own_table(api: &Api, wanted: &Wanted, skipped: usize, limit: usize) -> 
 async fn whole_table(
     api: &Api,
     others: &Others,
+    request: &ListCustomers,
     wanted: &Wanted,
     mut at: Positions,
     (skipped, limit): (usize, usize),
 ) -> Result<CustomerTableJson, Failure> {
     let start = |shard: u8| at.0.get(&shard).and_then(|at| at.parse::<u32>().ok()).unwrap_or(0) as usize;
     let (own, first) = (others.own(), skipped + limit);
-    let url = |shard| others.url(ORDER).with("after", &start(shard).to_string()).with("first", &first.to_string());
-    let (order, mut orders) = join(own_order(api, wanted, start(own), first), others.get(|at| Some(url(at)))).await;
+    let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
+    let order_of =
+        |shard| Some(ShowCustomerOrder::new().search(search).purpose(purpose).after(start(shard)).first(first));
+    let (order, mut orders) = join(own_order(api, wanted, start(own), first), others.get(order_of)).await;
     orders.push((own, order?));
     let shares = merged::shares(&orders, skipped, limit);
     let share = |shard: u8| {
         let (before, on_it) = shares.get(&shard).copied().unwrap_or_default();
         (start(shard) + before, on_it)
     };
-    let url = |(after, limit): (usize, usize)| {
-        (limit > 0).then(|| others.url(TABLE).with("after", &after.to_string()).with("limit", &limit.to_string()))
+    let rows_of = |shard| {
+        let (after, limit) = share(shard);
+        (limit > 0).then(|| ListCustomers::new().search(search).purpose(purpose).after(after.to_string()).limit(limit))
     };
     let (after, count) = share(own);
-    let (table, mut tables) = join(own_table(api, wanted, after, count), others.get(|at| url(share(at)))).await;
+    let (table, mut tables) = join(own_table(api, wanted, after, count), others.get(rows_of)).await;
     tables.push((own, table?));
     let missing = others.missing();
     orders.retain(|(shard, _)| !missing.contains(shard));
@@ -107,7 +107,7 @@ async fn whole_table(
     };
     let found = orders.iter().map(found_on).sum();
     let mut items = Vec::from_iter(tables.into_iter().flat_map(|(_, table)| table.items));
-    items.sort_by_cached_key(|one| Reverse(one.last.as_ref().map_or(&one.since, |last| &last.at).clone()));
+    items.sort_by_key(|one| Reverse(one.last.as_ref().map_or(one.since, |last| last.at)));
     Ok(CustomerTableJson {
         next: ends.iter().any(|(_, end, order)| *end < order.found).then(|| at.written()),
         purposes: purposes(orders.iter().flat_map(|(_, order)| &order.purposes).map(String::as_str)),
@@ -125,14 +125,9 @@ fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
     Purpose::all().filter(|purpose| lent_for.contains(purpose)).map(str::to_owned).collect()
 }
 
-/// The order of this shard's table, by which a node merges the tables of all shards. It counts no use.
-#[utoipa::path(get, path = "/v1/customers/order", responses((status = 200, body = CustomerOrderJson)),
-    params(("purpose" = Option<String>, Query), ("search" = Option<String>, Query), ("after" = Option<String>, Query),
-        ("first" = Option<u32>, Query, description = "How many rows are wanted. None by default.")))]
-async fn customer_order(api: Api, parameters: Parameters) -> Reply<CustomerOrderJson> {
-    let wanted = wanted(parameters.one("search")?.as_deref(), parameters.one("purpose")?.as_deref())?;
-    let number = |name| parameters.read::<usize>(name, "a number").map(Option::unwrap_or_default);
-    Ok(Json(own_order(&api, &wanted, number("after")?, number("first")?).await?))
+async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerOrderJson> {
+    let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
+    Ok(own_order(&api, &wanted, request.after.unwrap_or(0), request.first.unwrap_or(0)).await?)
 }
 
 async fn own_order(api: &Api, wanted: &Wanted, skipped: usize, first: usize) -> Result<CustomerOrderJson, Failure> {
@@ -169,11 +164,9 @@ impl Task for WhoHoldsPurges {
     }
 }
 
-/// What customers did last, and what waits for the company. It holds no lent value, and counts no use.
-#[utoipa::path(get, path = "/v1/customers/news", responses((status = 200, body = CustomerNewsJson)))]
-async fn customer_news(api: Api, others: Others) -> Reply<CustomerNewsJson> {
+async fn customer_news(api: Api, others: Others, _: ShowCustomerNews) -> Reply<CustomerNewsJson> {
     let (own, theirs) = join(own_news(&api), others.repeat()).await;
-    Ok(Json(theirs.into_iter().fold(own?, merged::news)))
+    Ok(theirs.into_iter().fold(own?, merged::news))
 }
 
 async fn own_news(api: &Api) -> Result<CustomerNewsJson, Failure> {
@@ -194,7 +187,7 @@ async fn own_news(api: &Api) -> Result<CustomerNewsJson, Failure> {
     let due = requests.iter().take(NAMED).map(|(due, request, id)| DueRequestJson {
         request: request.long(),
         who: roster.who(*id),
-        due: known_time(*due),
+        due: Time(*due),
         shard: None,
     });
     Ok(CustomerNewsJson {
@@ -207,6 +200,6 @@ async fn own_news(api: &Api) -> Result<CustomerNewsJson, Failure> {
         asks: asks.iter().take(NAMED).map(ToString::to_string).collect(),
         doubted: doubted.iter().take(NAMED).map(RelationshipId::long).collect(),
         others: asks.len().saturating_sub(NAMED) + doubted.len().saturating_sub(NAMED),
-        purges: purges.map(|(people, since, systems)| HeldPurgesJson { people, since: known_time(since), systems }),
+        purges: purges.map(|(people, since, systems)| HeldPurgesJson { people, since: Time(since), systems }),
     })
 }

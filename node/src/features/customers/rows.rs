@@ -1,16 +1,12 @@
 //! What the table of customers and its downloads share: who is looked for, and the row of one customer.
 
+use allod_api::{ListedCustomerJson, ListedLoanJson, Time};
 use allod_core::failure::Failure;
 use allod_protocol::{model::time::Timestamp, step::command::PersonView};
 
-use super::{
-    json::{ListedCustomerJson, ListedLoanJson},
-    roster::{Roster, Wanted},
-};
-use crate::api::{Api, bad_parameter, input::read_purpose, known_time};
+use super::roster::{Roster, Wanted};
+use crate::api::{Api, bad_parameter, input::read_purpose};
 
-/// The route that says how many customers of one shard fit, and in which order.
-pub const ORDER: &str = "/v1/customers/order";
 /// The longest search, in bytes.
 const SEARCH_MAX_BYTES: usize = 256;
 
@@ -29,8 +25,8 @@ pub fn now(api: &Api) -> Timestamp {
 pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCustomerJson {
     ListedCustomerJson {
         who: roster.who(view.id),
-        state: view.state.as_str().to_owned(),
-        since: known_time(view.since),
+        state: view.state.into(),
+        since: Time(view.since),
         lent: view.loans.iter().map(|loan| ListedLoanJson::of(loan, column_max)).collect(),
         last: roster.last_deed(view.id).as_ref().map(Into::into),
     }

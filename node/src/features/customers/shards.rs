@@ -1,5 +1,6 @@
 //! Routes under `/v1/shards`, which name a company's shards and find the one that has a customer's id.
 
+use allod_api::{FindShard, ListShards, ShardsJson, WhereJson};
 use allod_gateway::shards::homes_of;
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
@@ -14,14 +15,9 @@ use allod_protocol::{
         tx::{StepError, Tx},
     },
 };
-use axum::Json;
 
 use crate::{
-    api::{
-        Api, PathPart, Reply, Routes,
-        json::{ShardsJson, WhereJson},
-        routes,
-    },
+    api::{Api, Reply, Routes, routes},
     client::shards::listed,
     shards::{Others, away},
 };
@@ -33,12 +29,10 @@ pub fn routes() -> Routes {
     routes!("customers", [list_shards, find_shard])
 }
 
-/// This node's shard, and all of the company's. Without PostgreSQL there is only shard 0.
-#[utoipa::path(get, path = "/v1/shards", responses((status = 200, body = ShardsJson)))]
-async fn list_shards(api: Api) -> Reply<ShardsJson> {
-    let Some(known) = api.shards() else { return Ok(Json(ShardsJson { shard: 0, shards: vec![0] })) };
+async fn list_shards(api: Api, _: ListShards) -> Reply<ShardsJson> {
+    let Some(known) = api.shards() else { return Ok(ShardsJson { shard: 0, shards: vec![0] }) };
     let shards = Vec::from_iter(known.members().iter().map(|member| member.row.shard));
-    if shards.is_empty() { Err(known.unknown().into()) } else { Ok(Json(ShardsJson { shard: known.own(), shards })) }
+    if shards.is_empty() { Err(known.unknown().into()) } else { Ok(ShardsJson { shard: known.own(), shards }) }
 }
 
 /// Refuses unless this shard has an id that begins so.
@@ -59,10 +53,7 @@ impl Task for Find {
     }
 }
 
-/// The shard of a relationship, request, ask, grant, proposal or agreement, by its id or a beginning of it. It is
-/// `unreachable` while a shard that may have it does not answer.
-#[utoipa::path(get, path = "/v1/shards/{id}", responses((status = 200, body = WhereJson)))]
-async fn find_shard(api: Api, mut others: Others, PathPart(id): PathPart) -> Reply<WhereJson> {
+async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -> Reply<WhereJson> {
     let mut found = match api.run(Find(id.clone())).await {
         Err(failure) if failure.code == Code::NotFound => Vec::new(),
         // The call that follows says that several ids of this shard fit.
@@ -82,6 +73,6 @@ async fn find_shard(api: Api, mut others: Others, PathPart(id): PathPart) -> Rep
         ([_, _, ..], _) if !is_whole => {
             Err(Refusal::Ambiguous { beginning: id, fits: format!("shards {}", listed(&found)) }.into())
         }
-        _ => Ok(Json(WhereJson { shard: found.first().copied() })),
+        _ => Ok(WhereJson { shard: found.first().copied() }),
     }
 }

@@ -1,18 +1,18 @@
 //! What the person says about a document: its right values, that it is paid, and that its sender is known.
 
+use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS};
 use allod_core::failure::Failure;
 use allod_protocol::{
     model::{
         path::Path,
         refusal::Refusal,
-        value::{Scalar, Type, Value},
+        value::{Scalar, Value},
     },
     step::command,
 };
 
 use super::{
     document::{BY_HAND, Document, Origin, Said},
-    routes::DocumentCorrection,
     shelf::Shelved,
 };
 use crate::{
@@ -23,30 +23,14 @@ use crate::{
     features::{companies::stored, records::search::with_index},
 };
 
-/// The fields that the person can correct.
-pub const FIELDS: [(&str, Type); 11] = [
-    ("amount", Type::Decimal),
-    ("payable", Type::Decimal),
-    ("currency", Type::Text),
-    ("date", Type::Date),
-    ("due", Type::Date),
-    ("company", Type::Text),
-    ("author", Type::Text),
-    ("reference", Type::Text),
-    ("iban", Type::Text),
-    ("category", Type::Text),
-    ("direct_debit", Type::Boolean),
-];
-pub const CATEGORIES: [&str; 3] = ["bill", "credit_note", "other"];
-
 /// Writes the corrected values in one step. An empty value removes its field.
-pub async fn correct(api: &Api, document: &Document, correction: DocumentCorrection) -> Result<(), Failure> {
+pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument) -> Result<(), Failure> {
     let (record, mut values, mut emptied) = (document.record(), Vec::new(), Vec::new());
     for (name, text) in &correction.values {
-        let known = FIELDS.into_iter().find(|(known, _)| known == name);
+        let known = DOCUMENT_FIELDS.into_iter().find(|(known, _)| known == name);
         let (name, of) = known.ok_or_else(|| bad_parameter("values", "names something that can't be corrected"))?;
         let text = if name == "currency" { text.trim().to_uppercase() } else { text.trim().to_owned() };
-        if name == "category" && !CATEGORIES.contains(&text.as_str()) {
+        if name == "category" && !DOCUMENT_CATEGORIES.contains(&text.as_str()) {
             return Err(bad_parameter(name, "must be bill, credit_note or other"));
         }
         let bad = |error| Refusal::bad_value(&format!("{record}/{name}"), &error);

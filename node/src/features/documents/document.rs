@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use allod_api::{ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, WAITING_DOCUMENT_KIND, is_shared_sender};
 use allod_core::finance::row::{Row as Record, label};
 use allod_formats::import::mail::key;
 use allod_protocol::model::codec::Coded;
@@ -9,17 +10,12 @@ use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
-use crate::{api::rows::Row, features::companies::register::ID_PREFIX};
+use crate::api::rows::Row;
 
-pub const KIND: &str = "document";
-/// The kind under which a mail's document waits while documents are lent. A loan of documents does not cover it.
-pub const WAITING_KIND: &str = "waiting_document";
 pub const BILL: &str = "bill";
 pub const OTHER: &str = "other";
 /// The value of `paid_by` if the person marked a bill as paid and named no payment.
 pub const BY_HAND: &str = "me";
-/// What stands between two accounts of one document.
-pub const AND: &str = ", ";
 const ACCOUNTS_MAX: usize = 16;
 /// A company's name is looked for in this many words.
 const NAME_WORDS_MAX: usize = 6;
@@ -61,7 +57,7 @@ pub struct Document {
     pub payable: Option<Decimal>,
     pub currency: String,
     pub reference: String,
-    /// The accounts that it names, with [`AND`] between them.
+    /// The accounts that it names, with [`ACCOUNT_SEPARATOR`] between them.
     pub account: String,
     pub is_debited: bool,
     pub guessed: Vec<String>,
@@ -108,7 +104,7 @@ impl Document {
             payable: text("payable").parse().ok(),
             currency: text("currency"),
             reference: text("reference"),
-            account: Vec::from_iter(accounts.filter(|account| !account.is_empty())).join(AND),
+            account: Vec::from_iter(accounts.filter(|account| !account.is_empty())).join(ACCOUNT_SEPARATOR),
             is_debited: record.text("direct_debit") == "true",
             guessed,
             paid_by: own("paid_by"),
@@ -118,11 +114,11 @@ impl Document {
     }
 
     pub fn record(&self) -> String {
-        format!("{}/{}", if self.is_waiting { WAITING_KIND } else { KIND }, self.id)
+        format!("{}/{}", if self.is_waiting { WAITING_DOCUMENT_KIND } else { DOCUMENT_KIND }, self.id)
     }
 
     pub fn accounts(&self) -> impl Iterator<Item = &str> {
-        self.account.split(AND).filter(|account| !account.is_empty())
+        self.account.split(ACCOUNT_SEPARATOR).filter(|account| !account.is_empty())
     }
 
     /// The ids that the companies would have with whose name its company, its seller or its sender begins.
@@ -157,17 +153,12 @@ impl Document {
     /// Whom the person vouches for by confirming this document. Nobody else can send a mail that has the same issuer.
     pub fn issuer(&self) -> String {
         match &self.origin {
-            Origin::Mail(sender) if !is_shared(sender) => format!("mail {sender}"),
+            Origin::Mail(sender) if !is_shared_sender(sender) => format!("mail {sender}"),
             Origin::Mail(sender) if !self.account.is_empty() => format!("mail {sender} {}", self.account),
             Origin::File if !self.company_id.is_empty() => format!("file {}", self.company_id),
             _ => format!("document {}", self.id),
         }
     }
-}
-
-/// Whether a sender writes through a mailing service, at which anybody can choose the same name.
-pub fn is_shared(sender: &str) -> bool {
-    sender.contains(" via @") || allod_formats::import::mail::is_mailer(sender)
 }
 
 /// An account number or a reference in capitals, without blanks and signs.
@@ -197,6 +188,6 @@ impl Said {
 
     pub fn accounts<'s>(&'s self, issuer: &'s str) -> impl Iterator<Item = &'s str> {
         let from = self.confirmed.range((issuer.to_owned(), String::new())..);
-        from.take_while(move |(known, _)| known == issuer).flat_map(|(_, accounts)| accounts.split(AND))
+        from.take_while(move |(known, _)| known == issuer).flat_map(|(_, accounts)| accounts.split(ACCOUNT_SEPARATOR))
     }
 }

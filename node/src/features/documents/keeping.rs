@@ -8,6 +8,7 @@ use std::{
     sync::atomic::{AtomicU64, Ordering},
 };
 
+use allod_api::{DOCUMENT_KIND, WAITING_DOCUMENT_KIND, safe_name};
 use allod_core::{daemon::node::blocking, failure::Failure};
 use allod_formats::import::{
     mail::{Sender, key, label},
@@ -25,11 +26,7 @@ use allod_protocol::{
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 
-use super::{
-    document::{KIND, WAITING_KIND},
-    room::Room,
-    shelf,
-};
+use super::{room::Room, shelf};
 use crate::{
     api::{
         Api,
@@ -114,7 +111,7 @@ pub async fn keep(api: &Api, attachment: Attachment<'_>) -> Result<Kept, Failure
     if api.row::<Seen>().await?.files.contains(&mark) {
         return Ok(Kept::Known);
     }
-    let waiting = RecordPath { kind: read_kind(WAITING_KIND)?, id: record.id.clone() };
+    let waiting = RecordPath { kind: read_kind(WAITING_DOCUMENT_KIND)?, id: record.id.clone() };
     if exists(api, &record).await? || exists(api, &waiting).await? {
         return note(api, Some(mark), None).await.map(|()| Kept::Known);
     }
@@ -130,7 +127,7 @@ pub async fn keep(api: &Api, attachment: Attachment<'_>) -> Result<Kept, Failure
     }
     let read = blocking(move || match paper::read(&bytes, &name) {
         Ok(paper) => Ok((paper, bytes)),
-        Err(why) => Err(Failure::stopped(why, &files::safe_name(&name))),
+        Err(why) => Err(Failure::stopped(why, &safe_name(&name))),
     });
     let (Some(paper), bytes) = read.await? else { return Ok(Kept::NoDocument) };
 
@@ -164,7 +161,8 @@ pub async fn accept_waiting(api: &Api, ids: &[String]) -> Result<u64, Failure> {
     let (turn, mut accepted) = (api.kept::<Turn>(), 0);
     let _turn = turn.0.lock().await;
     for id in ids {
-        let (waiting, record) = (record_path(&format!("{WAITING_KIND}/{id}"))?, record_path(&format!("{KIND}/{id}"))?);
+        let (waiting, record) =
+            (record_path(&format!("{WAITING_DOCUMENT_KIND}/{id}"))?, record_path(&format!("{DOCUMENT_KIND}/{id}"))?);
         if !exists(api, &waiting).await? {
             continue;
         }

@@ -5,6 +5,9 @@ use std::{
     collections::{HashMap, HashSet},
 };
 
+use allod_api::{
+    ACCOUNT_SEPARATOR, BillState, DOCUMENT_KIND, DocumentJson, ID_PREFIX, SettlingPaymentJson, WAITING_DOCUMENT_KIND,
+};
 use allod_core::{
     failure::Failure,
     finance::{Books, Payment, days_between, row::Row},
@@ -20,15 +23,14 @@ use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 use super::{
-    document::{AND, BILL, Document, KIND, Origin, Said, WAITING_KIND, compact},
-    routes::{DocumentJson, SettlingPaymentJson, State},
+    document::{BILL, Document, Origin, Said, compact},
     settling::Debit,
     trust::{self, Paid, Verdict},
 };
 use crate::{
     api::Api,
     features::{
-        companies::register::{ID_PREFIX, Register, Sources},
+        companies::register::{Register, Sources},
         records::search::with_index,
     },
 };
@@ -57,9 +59,9 @@ pub async fn read(api: &Api, words: &str) -> Result<Vec<Shelved>, Failure> {
     let words: Vec<String> = payee::key(words).split_whitespace().map(|word| format!(" {word}")).collect();
     let (mut documents, found) = with_index(api, move |index| {
         let (mut documents, mut found) = (Vec::new(), Vec::new());
-        for kind in [KIND, WAITING_KIND] {
+        for kind in [DOCUMENT_KIND, WAITING_DOCUMENT_KIND] {
             index.each(kind, &mut |row| {
-                documents.push(Document::of(row, kind == WAITING_KIND));
+                documents.push(Document::of(row, kind == WAITING_DOCUMENT_KIND));
                 found.push(words.is_empty() || has_words(row, &words));
             })?;
         }
@@ -76,7 +78,8 @@ pub async fn read(api: &Api, words: &str) -> Result<Vec<Shelved>, Failure> {
         // A bill that is paid by direct debit prints the person's own account.
         let mine = own_accounts(&sources.books, index);
         for document in &mut documents {
-            document.account = Vec::from_iter(document.accounts().filter(|one| !mine.contains(*one))).join(AND);
+            document.account =
+                Vec::from_iter(document.accounts().filter(|one| !mine.contains(*one))).join(ACCOUNT_SEPARATOR);
         }
         let paid = paid(&documents, &sources.books, &register, index);
         let verdicts = trust::judge(&documents, &paid, &said);
@@ -101,7 +104,8 @@ pub async fn one(api: &Api, id: &str) -> Result<Shelved, Failure> {
     let mut all = read(api, "").await?;
     let is_whole = all.iter().any(|one| one.document.id == id);
     all.retain(|one| one.document.id == id || !is_whole && id.len() >= ID_MIN && one.document.id.starts_with(id));
-    let none = || Refusal::NoRecord { record: format!("{KIND}/{}", id.chars().take(64).collect::<String>()) }.into();
+    let none =
+        || Refusal::NoRecord { record: format!("{DOCUMENT_KIND}/{}", id.chars().take(64).collect::<String>()) }.into();
     if is_whole || all.len() == 1 { Ok(all.swap_remove(0)) } else { Err(none()) }
 }
 
@@ -222,10 +226,10 @@ fn describe(document: &Document, verdict: Verdict<'_>, is_listed: bool, said: &S
     let due = document.due.filter(|_| is_vouched);
     let late_days_max = if document.is_debited { 0 } else { DUE_FOR_DAYS };
     let state = match document.owed() {
-        _ if document.category != BILL => State::None,
-        _ if is_settled || !document.paid_by.is_empty() || document.payable == Some(Decimal::ZERO) => State::Paid,
-        Some(_) if due.is_some_and(|due| days_between(due, today) <= late_days_max) => State::Due,
-        _ => State::Open,
+        _ if document.category != BILL => BillState::None,
+        _ if is_settled || !document.paid_by.is_empty() || document.payable == Some(Decimal::ZERO) => BillState::Paid,
+        Some(_) if due.is_some_and(|due| days_between(due, today) <= late_days_max) => BillState::Due,
+        _ => BillState::Open,
     };
     let mut guessed = document.guessed.clone();
     guessed.retain(|name| !(name == "amount" && is_settled && settlement.map(|by| by.debit.amount) == document.amount));

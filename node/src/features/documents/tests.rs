@@ -2,13 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use allod_api::BillWarning::{self, *};
 use jiff::civil::{Date, date};
 
 use super::{
     document::{BILL, BY_HAND, Document, Origin, Said},
     room::Room,
     settling::Debit,
-    trust::{Paid, Warning, Warning::*, judge},
+    trust::{Paid, judge},
 };
 
 const OURS: &str = "FR7630006000011234567890189";
@@ -49,7 +50,7 @@ fn confirming(bill: &Document) -> Said {
     Said { confirmed: [(bill.issuer(), bill.account.clone())].into(), ..Said::default() }
 }
 
-fn warnings(bills: &[Document], paid: &Paid, said: &Said) -> Vec<Vec<Warning>> {
+fn warnings(bills: &[Document], paid: &Paid, said: &Said) -> Vec<Vec<BillWarning>> {
     judge(bills, paid, said).into_iter().map(|verdict| verdict.warnings).collect()
 }
 

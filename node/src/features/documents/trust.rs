@@ -6,34 +6,13 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use allod_api::{BillWarning, is_shared_sender};
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::{
     document::{Document, OTHER, Origin, Said, compact},
     settling::{self, Debit, Evidence, Settlement, Standing},
 };
-
-/// A reason to look twice before paying.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = BillWarning)]
-pub enum Warning {
-    /// The mail provider did not confirm who sent it.
-    UnconfirmedSender,
-    /// The person never paid or confirmed this company.
-    NeverPaid,
-    /// The person pays a company of this name, but nothing shows that this sender is that company.
-    UnknownSender,
-    /// A bank account differs from those that this company had, or the bill no longer names one.
-    AccountChanged,
-    /// Its name begins like that of a company which the person pays, or whose bills come from another sender.
-    LookAlike,
-    /// It asks for money to an account that the person never paid or confirmed. No sender vouches for an account, since
-    /// many relay what their users write.
-    UnknownAccount,
-}
 
 /// What the person's own statements show.
 #[derive(Default)]
@@ -50,7 +29,7 @@ pub struct Paid {
 
 pub struct Verdict<'p> {
     pub settlement: Option<Settlement<'p>>,
-    pub warnings: Vec<Warning>,
+    pub warnings: Vec<BillWarning>,
     pub is_trusted: bool,
 }
 
@@ -114,7 +93,7 @@ impl<'h> History<'h> {
                 Origin::File => self.paid.companies.contains_key(&bill.company_id) || is_answered(None),
                 Origin::Unconfirmed => false,
                 Origin::Mail(sender) => {
-                    let is_brand = self.paid.brands.contains(sender) && !super::document::is_shared(sender);
+                    let is_brand = self.paid.brands.contains(sender) && !is_shared_sender(sender);
                     is_brand || is_answered(None) || is_answered(Some(&bill.account))
                 }
             }
@@ -150,25 +129,25 @@ impl<'h> History<'h> {
         };
     }
 
-    fn warnings(&self, bill: &Document, is_settled: bool) -> Vec<Warning> {
+    fn warnings(&self, bill: &Document, is_settled: bool) -> Vec<BillWarning> {
         if bill.origin == Origin::Typed || bill.category == OTHER && bill.amount.is_none() {
             return Vec::new();
         }
         let stranger = match bill.origin {
             _ if self.is_trusted(bill) => None,
-            Origin::Unconfirmed => Some(Warning::UnconfirmedSender),
-            _ if self.paid.companies.contains_key(&bill.company_id) => Some(Warning::UnknownSender),
-            Origin::Mail(_) if self.has_namesake(bill) => Some(Warning::LookAlike),
-            _ => Some(Warning::NeverPaid),
+            Origin::Unconfirmed => Some(BillWarning::UnconfirmedSender),
+            _ if self.paid.companies.contains_key(&bill.company_id) => Some(BillWarning::UnknownSender),
+            Origin::Mail(_) if self.has_namesake(bill) => Some(BillWarning::LookAlike),
+            _ => Some(BillWarning::NeverPaid),
         };
         let is_unknown = |account: &str| !self.is_known(bill, account);
         let account = match () {
             () if bill.accounts().any(|one| is_unknown(one) && self.differs(bill, one)) => {
-                Some(Warning::AccountChanged)
+                Some(BillWarning::AccountChanged)
             }
             () if stranger.is_some() || is_settled || bill.owed().is_none() => None,
-            () if self.hides_account(bill) => Some(Warning::AccountChanged),
-            () if bill.accounts().any(is_unknown) => Some(Warning::UnknownAccount),
+            () if self.hides_account(bill) => Some(BillWarning::AccountChanged),
+            () if bill.accounts().any(is_unknown) => Some(BillWarning::UnknownAccount),
             () => None,
         };
         stranger.into_iter().chain(account).collect()

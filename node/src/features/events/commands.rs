@@ -20,12 +20,11 @@ pub struct WatchArgs {
 pub async fn watch(session: &Session, args: WatchArgs) -> Done {
     let known = messages::events();
     if let Some(name) = args.until.as_ref().filter(|name| !known.contains(name)) {
-        let facts = Facts::none().text("event", name).text("events", known.join(", "));
-        return Err(CliError::usage("cli-unknown-event", facts));
+        return Err(CliError::usage(msg!("cli-unknown-event", event = name, events = known.join(", "))));
     }
     let screen = &session.screen;
     let mut events = session.client.watch_all().await.map_err(|error| session.explain(error))?;
-    screen.remark("watch-begins", &Facts::none());
+    screen.remark("watch-begins");
     while let Some(event) = events.next().await.map_err(|error| session.explain(error))? {
         let Ok(json) = serde_json::from_str::<Value>(&event.data) else { continue };
         let event: EventJson = serde_json::from_value(json.clone()).unwrap_or_default();
@@ -46,7 +45,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> Done {
             None => screen.still_read()?,
         }
     }
-    Err(CliError::failed(Code::NotRunning, "cli-node-stopped", Facts::none()))
+    Err(CliError::failed(Code::NotRunning, "cli-node-stopped"))
 }
 
 /// Formats an event as a sentence, which may use any member of the JSON object `told`.
@@ -58,7 +57,8 @@ fn sentence(screen: &Screen, event: &EventJson, mut told: Value) -> String {
     // What a peer lends or reads is named by its selectors.
     let facts =
         Facts::of_json(&told).or_text("path", selectors).or_text("peer", String::new()).or_text("grant", String::new());
-    let words = if screen.has(&id) { screen.text(&id, &facts) } else { format!("{name} {}", forms::text(&event.peer)) };
+    let words =
+        if screen.has(&id) { screen.text(msg!(id, ..facts)) } else { format!("{name} {}", forms::text(&event.peer)) };
     match screen.time(&event.at) {
         at if at.is_empty() => words,
         at => format!("{at}  {words}"),

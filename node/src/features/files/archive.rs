@@ -7,17 +7,16 @@ use std::{
     io::{self, BufWriter, Write},
 };
 
+use allod_api::{DownloadFile, ExportRecords, FILE_NAME_HEADER, Request, may_name_file, safe_name};
 use allod_formats::export::{Document, ExportFormat, ORIGINALS};
-use allod_protocol::model::path::RecordPath;
+use allod_protocol::model::{path::RecordPath, refusal::Code};
 use data_encoding::BASE64;
 use tokio::{runtime::Handle, sync::mpsc};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
-use super::{ORIGINAL, may_name, routes::NAME, safe_name};
-use crate::client::{Client, ClientError, Url};
+use super::ORIGINAL;
+use crate::client::{Client, ClientError, read};
 
-/// The word for this format, and the ending of its files.
-pub const ZIP: &str = "zip";
 /// The member with the records. It sorts before the originals, so an unpacked archive is imported in the same order.
 const RECORDS: &str = "allod.json";
 const PIECE_BYTES: usize = 64 * 1024;
@@ -38,7 +37,7 @@ pub enum Piece {
 /// An archive that is being written. Dropping it stops the work.
 pub struct Archive(mpsc::Receiver<Result<Piece, ClientError>>);
 
-/// A page of `/v1/export`.
+/// A page of an export, with its records as the node wrote them.
 #[derive(serde::Deserialize)]
 struct Records {
     exported: String,
@@ -49,12 +48,12 @@ struct Records {
 impl Archive {
     /// Begins the archive of all records, or of one kind. A refusal comes here, before any byte.
     pub async fn begin(client: &Client, kind: Option<&str>) -> Result<Self, ClientError> {
-        let url = Url::new("/v1/export").with("limit", "500").with_some("kind", kind);
-        let (first, client, runtime) = (client.fetch(&url).await?, client.clone(), Handle::current());
+        let request = ExportRecords::new().kind(kind).limit(500);
+        let (first, client, runtime) = (fetch(client, &request).await?, client.clone(), Handle::current());
         let (pieces, archive) = mpsc::channel(2);
         tokio::task::spawn_blocking(move || {
             let out = BufWriter::with_capacity(PIECE_BYTES, Pieces(pieces.clone()));
-            let _ = pieces.blocking_send(write(&client, &runtime, &url, first, out).map(Piece::End));
+            let _ = pieces.blocking_send(write(&client, &runtime, request, first, out).map(Piece::End));
         });
         Ok(Self(archive))
     }
@@ -69,13 +68,17 @@ impl Archive {
 #[must_use]
 pub fn original_of(record: &serde_json::Value) -> Option<&str> {
     let fingerprint = record["fields"][ORIGINAL]["value"].as_str()?;
-    may_name(&record["record"].as_str()?.parse::<RecordPath>().ok()?.kind).then_some(fingerprint)
+    may_name_file(&record["record"].as_str()?.parse::<RecordPath>().ok()?.kind).then_some(fingerprint)
+}
+
+async fn fetch(client: &Client, request: &ExportRecords) -> Result<Records, ClientError> {
+    read(client.call(request.to_call().untyped()).await?)
 }
 
 fn write(
     client: &Client,
     runtime: &Handle,
-    url: &Url,
+    mut request: ExportRecords,
     mut page: Records,
     out: impl Write,
 ) -> Result<Counts, ClientError> {
@@ -92,17 +95,18 @@ fn write(
             fingerprints.extend(original_of(record).map(str::to_owned));
         }
         let Some(next) = &page.next else { break };
-        page = runtime.block_on(client.fetch(&url.clone().with("after", next)))?;
+        request = request.after(next);
+        page = runtime.block_on(fetch(client, &request))?;
     }
     let mut counts = Counts { records: document.end().map_err(broken)?.1, originals: 0 };
     let mut taken = BTreeSet::new();
     for fingerprint in fingerprints {
-        let mut download = match runtime.block_on(client.download(&super::url(&fingerprint))) {
+        let mut download = match runtime.block_on(client.download(DownloadFile::new(fingerprint))) {
             // Its record came from an export without originals.
-            Err(ClientError::Answered(error)) if error.code == "not_found" => continue,
+            Err(ClientError::Answered(error)) if error.code == Code::NotFound => continue,
             download => download?,
         };
-        let name = BASE64.decode(download.header(NAME).unwrap_or_default().as_bytes()).map_err(broken)?;
+        let name = BASE64.decode(download.header(FILE_NAME_HEADER).unwrap_or_default().as_bytes()).map_err(broken)?;
         let name = free_name(&safe_name(&String::from_utf8_lossy(&name)), &mut taken);
         zip.start_file(format!("{ORIGINALS}/{name}"), options).map_err(broken)?;
         while let Some(piece) = runtime.block_on(download.next())? {

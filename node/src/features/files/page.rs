@@ -1,15 +1,13 @@
 //! Offers stored files on the page, as downloads only.
 
+use allod_api::{DownloadFile, Url};
 use axum::{
     Router,
     http::header::{CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE},
     response::IntoResponse,
 };
 
-use crate::{
-    client::Url,
-    page::{Page, PageContext, Shown, get},
-};
+use crate::page::{Page, PageContext, Shown, get};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/files/{id}", get(download))
@@ -23,7 +21,7 @@ pub fn link(fingerprint: &str) -> String {
 
 /// A stranger wrote the file, so the browser must never show it as one of our screens.
 pub async fn download(context: PageContext, fingerprint: String) -> Shown {
-    let download = context.page.client().download(&super::url(&fingerprint)).await;
+    let download = context.page.client().download(DownloadFile::new(fingerprint)).await;
     let download = download.map_err(|error| context.trouble(&error))?;
     let headers = [CONTENT_TYPE, CONTENT_LENGTH, CONTENT_DISPOSITION].map(|name| {
         let value = download.header(name.as_str()).unwrap_or_default().to_owned();

@@ -9,15 +9,13 @@ use std::{
     time::Duration,
 };
 
+use allod_api::{ANSWER_FILE_KIND, FILE_NAMING_KINDS, STORED_FILE_MAX_BYTES, safe_name_for};
 use allod_core::{
     daemon::node::reached,
     failure::{Failure, NodeRefusal},
 };
 use allod_protocol::{
-    model::{
-        path::Kind,
-        value::{Scalar, Value},
-    },
+    model::value::{Scalar, Value},
     record::files::{self, File, ORIGINAL, PART_BYTES},
     step::command::{self, Input, Page, SetItem},
 };
@@ -26,18 +24,11 @@ use sha2::{Digest, Sha256};
 use tokio::sync::{Mutex, Notify};
 use zeroize::Zeroizing;
 
-use super::name::name_for;
 use crate::api::{
     Api,
     input::{field_path, read_kind},
 };
 
-/// The largest file, which is more than mail providers carry.
-pub const MAX_BYTES: usize = 32 * 1024 * 1024;
-/// The kind of the records that name the files of companies' answers.
-pub const ANSWER: &str = "answer_file";
-/// The kinds whose records name files. A waiting document becomes a document, so in this order it is seen as either.
-const NAMING: [&str; 3] = ["waiting_document", "document", ANSWER];
 /// The heads or records that one step reads, in a few milliseconds.
 const READ_PER_STEP: usize = 500;
 /// The pause after a look for unnamed files, so that a long import causes few of them.
@@ -74,10 +65,11 @@ pub fn fingerprint(bytes: &[u8]) -> String {
 
 /// Stores a file, unless it is there already. Write the record that names it before dropping the result.
 pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Result<Kept, Failure> {
-    if bytes.len() > MAX_BYTES {
-        return Err(NodeRefusal::FileTooLarge { mebibytes: MAX_BYTES as u64 >> 20 }.into());
+    if bytes.len() > STORED_FILE_MAX_BYTES {
+        return Err(NodeRefusal::FileTooLarge { mebibytes: STORED_FILE_MAX_BYTES as u64 >> 20 }.into());
     }
-    let file = File { fingerprint: fingerprint(bytes), name: name_for(name, bytes), size_bytes: bytes.len() as u64 };
+    let file =
+        File { fingerprint: fingerprint(bytes), name: safe_name_for(name, bytes), size_bytes: bytes.len() as u64 };
     let (shared, protection) = (api.kept::<Shared>(), Arc::from(file.fingerprint.as_str()));
     let mut protected = shared.protected.lock().await;
     protected.push(Arc::downgrade(&protection));
@@ -100,9 +92,9 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Result<Kept, Failure> {
 /// Stores a file of a company's answer with a record that names it, and returns that record.
 pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Result<String, Failure> {
     let kept = put(api, name, bytes).await?;
-    let record = format!("{ANSWER}/{}", &kept.fingerprint[..32]);
+    let record = format!("{ANSWER_FILE_KIND}/{}", &kept.fingerprint[..32]);
     let fields = [
-        ("name", Value::text(name_for(name, bytes))),
+        ("name", Value::text(safe_name_for(name, bytes))),
         (ORIGINAL, Value::text(&kept.fingerprint)),
         ("bytes", Value::Scalar(Scalar::Integer(kept.bytes.into()))),
     ];
@@ -130,12 +122,6 @@ pub(super) async fn part(api: &Api, fingerprint: &str, number: u32) -> Result<Ze
     Ok(api.step(move |tx| Ok(files::read(tx, &fingerprint, number)?)).await?.ok_or(NodeRefusal::NoFile {})?)
 }
 
-/// Whether records of this kind can name a file.
-#[must_use]
-pub fn may_name(kind: &Kind) -> bool {
-    NAMING.contains(&kind.as_str())
-}
-
 /// Whether a record names this file, be it stored or not.
 pub async fn is_named(api: &Api, fingerprint: &str) -> Result<bool, Failure> {
     Ok(unnamed(api, BTreeSet::from([fingerprint.to_owned()])).await?.is_empty())
@@ -143,7 +129,7 @@ pub async fn is_named(api: &Api, fingerprint: &str) -> Result<bool, Failure> {
 
 /// Returns those of these fingerprints that no record names.
 async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Result<BTreeSet<String>, Failure> {
-    for kind in NAMING {
+    for kind in FILE_NAMING_KINDS {
         let mut after = None;
         while !fingerprints.is_empty() {
             let (kind, page) = (read_kind(kind)?, Page { limit: READ_PER_STEP, after });

@@ -1,5 +1,6 @@
-//! Extractors for the key that a call carries, and for the customer that its path names.
+//! The key that a call carries, and the customer that its path names.
 
+use allod_api::ToldJson;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::{
     model::{id::RelationshipId, refusal::Refusal},
@@ -9,12 +10,9 @@ use allod_protocol::{
     },
     step::command::DeliveryStatus,
 };
-use axum::{
-    extract::{FromRequestParts, Path},
-    http::request::Parts,
-};
+use axum::{extract::FromRequestParts, http::request::Parts};
 
-use crate::api::{Api, ApiError, ToldJson, shown};
+use crate::api::{Api, ApiError};
 
 /// The key of a call, as it was when the call began.
 #[derive(Clone)]
@@ -35,19 +33,6 @@ impl<S: Sync> FromRequestParts<S> for Caller {
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, ApiError> {
         Ok(parts.extensions.get::<Self>().cloned().ok_or(Refusal::Unauthorized {})?)
-    }
-}
-
-/// The variable segments of a call's path, of which the route has exactly `N`.
-pub struct Segments<const N: usize>(pub [String; N]);
-
-impl<const N: usize, S: Send + Sync> FromRequestParts<S> for Segments<N> {
-    type Rejection = ApiError;
-
-    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, ApiError> {
-        let all = Path::<Vec<String>>::from_request_parts(parts, state).await.ok();
-        let all = all.and_then(|Path(all)| all.try_into().ok());
-        Ok(Self(all.ok_or_else(|| NodeRefusal::GatewayNoRoute { path: shown(&parts.uri) })?))
     }
 }
 

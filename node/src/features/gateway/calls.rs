@@ -9,33 +9,37 @@ use axum::{
     routing::get,
 };
 use serde_json::json;
-use utoipa::openapi::{ComponentsBuilder, InfoBuilder, OpenApiBuilder};
 
 use super::{caller::Caller, connect, feed, metrics, people, rights, selling, shards};
 use crate::{
-    api::{
-        Api, ApiError, Routes, document,
-        errors::{ErrorBody, ErrorJson},
-        shown,
-    },
+    api::{Api, ApiError, Routes, document, routes, shown},
     features::{codes::routes as codes, offers},
 };
 
 /// The one path that needs no key.
 pub const DOCUMENT: &str = "/v1/openapi.json";
 
+const ABOUT: &str = "A company's programs call this with `Authorization: Bearer SECRET`. Each operation's tag is the \
+                     scope that its key needs, where `read` stands for `read:PURPOSE`. A person is named by the whole \
+                     `c-` id. Times are RFC 3339, UTC. If the company has several shards, any gateway answers for all \
+                     of them.";
 const REFUSED: &str = "Why it was not done. 400 wrong usage, 401 no valid key, 403 the key lacks the scope or nothing \
                        is lent, 404 not found, 409 conflict, 413 too large, 500 failed, 503 try again after \
                        `Retry-After`, also if the customer's shard is down";
 
 /// Puts handlers behind a scope, which is also their tag in the document.
 macro_rules! scope {
-    ($word:literal, [$($handler:path),+]) => {
-        document::tagged($word, Routes::new()$(.routes(utoipa_axum::routes!($handler)))+)
-            .route_layer(middleware::from_fn(offers::shards::at_gateway))
-            .route_layer(middleware::from_fn(shards::direct))
-            .route_layer(middleware::map_request_with_state($word, has_scope))
+    ($word:literal, $handlers:tt) => {
+        behind($word, routes!($word, $handlers))
     };
+}
+
+fn behind(scope: &'static str, Routes { router, entries }: Routes) -> Routes {
+    let router = router
+        .route_layer(middleware::from_fn(offers::shards::at_gateway))
+        .route_layer(middleware::from_fn(shards::direct))
+        .route_layer(middleware::map_request_with_state(scope, has_scope));
+    Routes { router, entries }
 }
 
 fn routes() -> [Routes; 10] {
@@ -55,19 +59,12 @@ fn routes() -> [Routes; 10] {
 
 /// All that the gateway answers.
 pub fn router(api: Api) -> Router {
-    let info = InfoBuilder::new().title("Allod's gateway").version(env!("CARGO_PKG_VERSION")).description(Some(
-        "A company's programs call this with `Authorization: Bearer SECRET`. Each operation's tag is the scope that \
-         its key needs, where `read` stands for `read:PURPOSE`. A person is named by the whole `c-` id. Times are \
-         RFC 3339, UTC. If the company has several shards, any gateway answers for all of them.",
-    ));
-    let errors = ComponentsBuilder::new().schema_from::<ErrorJson>().schema_from::<ErrorBody>().build();
-    let empty = Routes::with_openapi(OpenApiBuilder::new().info(info.build()).components(Some(errors)).build());
-    let (router, openapi) = routes().into_iter().fold(empty, Routes::merge).split_for_parts();
-    let mut described = document::completed(&openapi, REFUSED);
+    let Routes { router, entries } = routes().into_iter().fold(Routes::default(), Routes::merge);
+    let mut described = document::document(&entries, "Allod's gateway", ABOUT, REFUSED);
     described["components"]["securitySchemes"] = json!({ "key": { "type": "http", "scheme": "bearer" } });
     described["security"] = json!([{ "key": [] }]);
     let text = axum::body::Bytes::from(described.to_string());
-    document::enforced(router, described)
+    document::enforced(router, &entries)
         .route(DOCUMENT, get(move || async move { ([("content-type", "application/json")], text) }))
         .fallback(no_route)
         .method_not_allowed_fallback(no_method)

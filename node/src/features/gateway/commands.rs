@@ -1,15 +1,14 @@
 //! The commands `keys` and `systems`.
 
+use allod_api::{
+    AddKey, AddSystem, KeyJson, ListKeys, ListSystems, RemoveKey, RemoveSystem, ReviewJson, ShowStatus, SystemJson,
+};
 use allod_protocol::{model::refusal::Refusal, sharing::systems::MIRROR};
 use clap::{Args, Subcommand};
-use serde_json::json;
 
-use super::routes::{AddedKeyJson, AddedSystemJson, KeyJson, SystemJson};
 use crate::{
-    cli::{Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
-    client::Url,
-    features::review::{commands as review, routes::ReviewJson},
-    messages::Facts,
+    cli::{Done, Page, Pages, Row, Screen, Session, asking, forms},
+    features::review::commands as review,
 };
 
 #[derive(Args, Debug)]
@@ -39,30 +38,28 @@ enum KeyAction {
 }
 
 pub async fn keys(session: &Session, args: KeysArgs) -> Done {
-    let (screen, url) = (&session.screen, Url::new("/v1/keys"));
+    let screen = &session.screen;
     match args.action {
         None => {
-            Pages::whole(session, url, &args.page).show(key_row, "keys-none").await?;
+            Pages::whole(session, ListKeys::new(), &args.page).show(key_row, "keys-none").await?;
             review::say(screen, &ReviewJson { keys: review::to_mention(session).await.keys, ..ReviewJson::default() })
         }
         Some(KeyAction::Add { name, scope, system, until }) => {
             let until = forms::end(session, until.as_deref())?;
-            let request = json!({ "name": name, "scopes": scope, "system": system, "until": until });
-            let Some(added) = screen.json_or::<AddedKeyJson>(&session.post(&url, request).await?)? else {
+            let request = AddKey::new(name, scope).system(system).until(until);
+            let Some(added) = session.answer(request).await? else {
                 return Ok(());
             };
-            screen.say("keys-added", &Facts::none().text("key", forms::short(&added.key)))?;
+            screen.say(msg!("keys-added", key = forms::short(&added.key)))?;
             screen.print(&added.secret)?;
-            match session.get(&Url::new("/v1/status")).await?["gateway"].as_str() {
-                Some(gateway) => screen.say("keys-added-where", &Facts::none().text("url", gateway)),
-                None => forms::say_with_try(screen, "keys-added-nowhere", &Facts::none()),
+            match session.call(ShowStatus::new()).await?.gateway {
+                Some(gateway) => screen.say(msg!("keys-added-where", url = gateway)),
+                None => forms::say_with_try(screen, "keys-added-nowhere"),
             }
         }
         Some(KeyAction::Remove { key }) => {
-            let removed = session.post(&url.part(&key).word("remove"), json!({})).await?;
-            let KeyJson { key, name, .. } = answers::read(&removed)?;
-            let facts = Facts::none().text("key", forms::short(&key)).text("name", name);
-            screen.json_or_say(&removed, "keys-removed", &facts)
+            let Some(KeyJson { key, name, .. }) = session.answer(RemoveKey::new(key)).await? else { return Ok(()) };
+            screen.say(msg!("keys-removed", key = forms::short(&key), name))
         }
     }
 }
@@ -103,33 +100,31 @@ enum SystemAction {
 }
 
 pub async fn systems(session: &Session, args: SystemsArgs) -> Done {
-    let (screen, url) = (&session.screen, Url::new("/v1/systems"));
+    let screen = &session.screen;
     match args.action {
-        None => Pages::whole(session, url, &args.page).show(system_row, "systems-none").await,
+        None => Pages::whole(session, ListSystems::new(), &args.page).show(system_row, "systems-none").await,
         Some(SystemAction::Add { name, rights, webhook }) => {
-            let added = session.post(&url, json!({ "name": name, "rights": rights, "webhook": webhook })).await?;
-            let Some(added) = screen.json_or::<AddedSystemJson>(&added)? else { return Ok(()) };
-            forms::say_with_try(screen, "systems-added", &Facts::none().text("name", added.system))?;
+            let Some(added) = session.answer(AddSystem { name, rights, webhook }).await? else { return Ok(()) };
+            forms::say_with_try(screen, msg!("systems-added", name = added.system))?;
             let Some(secret) = added.webhook_secret else { return Ok(()) };
-            screen.say("systems-added-secret", &Facts::none())?;
+            screen.say("systems-added-secret")?;
             screen.print(&secret)
         }
         Some(SystemAction::Remove { name, yes }) => {
-            let known: Vec<SystemJson> = answers::items(&session.get(&url).await?)?;
+            let known = session.call(ListSystems::new()).await?.items;
             if name == MIRROR {
                 return Err(Refusal::SystemIsMirror {}.into());
             } else if known.iter().all(|known| known.system != name) {
                 return Err(Refusal::NoSystem { name }.into());
             }
-            let facts = Facts::none().text("name", &name);
-            asking::confirm_or_end(session, asking::consent(yes), "systems-remove-ask", &facts).await?;
-            session.order(&url.part(&name).word("remove"), json!({}), "systems-removed", &facts).await
+            asking::confirm_or_end(session, asking::consent(yes), msg!("systems-remove-ask", name = &name)).await?;
+            session.order(RemoveSystem::new(&name), msg!("systems-removed", name)).await
         }
     }
 }
 
 fn system_row(screen: &Screen, system: &SystemJson) -> Row {
-    let said = |has: bool| screen.word(if has { "systems-yes" } else { "systems-no" });
+    let said = |has: bool| screen.text(if has { "systems-yes" } else { "systems-no" });
     vec![
         ("systems-column-system", forms::text(&system.system)),
         ("systems-column-behind", system.behind.to_string()),

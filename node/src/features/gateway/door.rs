@@ -5,6 +5,7 @@
 
 use std::{convert::Infallible, sync::Arc};
 
+use allod_api::{GatewayMetrics, KeyJson, Operation};
 use allod_core::{
     daemon::{limits::GOODBYE, logging::Seldom, node::reached},
     failure::Failure,
@@ -35,7 +36,6 @@ use super::{
     caller::Caller,
     calls, inner,
     refusals::{refusal, worded},
-    routes::KeyJson,
     shards::{emptiest, key},
 };
 use crate::api::{
@@ -133,7 +133,7 @@ impl Door {
             match self.admit(request.headers(), seat).await {
                 Ok(caller) => request.extensions_mut().insert(caller),
                 Err(failure) => {
-                    let is_unchecked = failure.code == Code::Unreachable && uri.path() == "/metrics";
+                    let is_unchecked = failure.code == Code::Unreachable && uri.path() == GatewayMetrics::ROUTE.path;
                     let metrics = is_unchecked.then(|| super::metrics::for_known_reader(&self.api, request.headers()));
                     return closing(metrics.flatten().unwrap_or_else(|| refusal(failure)));
                 }

@@ -2,6 +2,7 @@
 //!
 //! The door has checked their credential. No key opens these paths.
 
+use allod_api::{ListKeys, ListSystems, Operation, ShowMirror};
 use allod_core::failure::NodeRefusal;
 use allod_gateway::shards::CONTROL;
 use axum::{
@@ -63,7 +64,7 @@ const OPEN: &[&str] = &[
 ];
 
 /// The listings that another node may read, to add up what each shard counts. They hold no secret.
-const COUNTED: [&str; 3] = ["/v1/keys", "/v1/mirror", "/v1/systems"];
+const COUNTED: [&str; 3] = [ListKeys::ROUTE.path, ShowMirror::ROUTE.path, ListSystems::ROUTE.path];
 
 /// Answers a call whose path begins with [`CONTROL`].
 pub async fn answer(mut request: Request<Incoming>, control: Router, pace: Pace) -> Response {

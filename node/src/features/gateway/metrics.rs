@@ -9,6 +9,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_api::GatewayMetrics;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_gateway::{
     metrics::{CONTENT_TYPE, Metrics},
@@ -33,7 +34,7 @@ use axum::{
 use tokio::sync::Mutex;
 
 use crate::{
-    api::{Api, ApiError},
+    api::{Api, Reply},
     page::locked,
 };
 
@@ -69,10 +70,7 @@ impl Task for OpenRights {
     }
 }
 
-/// Counts in the format of OpenMetrics. They name no person, field or system.
-#[utoipa::path(get, path = "/metrics",
-    responses((status = 200, body = String, content_type = "application/openmetrics-text")))]
-pub async fn metrics(api: Api, headers: HeaderMap) -> Result<Response, ApiError> {
+pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<Response> {
     let lease = &api.node().lease;
     if lease.is_of_shard() {
         let hash = key_hash(&headers);

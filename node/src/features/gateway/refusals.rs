@@ -1,4 +1,4 @@
-//! Words a refusal for a company's program: without the names of customers, and as 503 if it is worth another try.
+//! Rewrites errors for a company's programs: without the names of customers, and as 503 if a retry may succeed.
 
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::{
@@ -20,7 +20,7 @@ pub fn refusal(failure: impl Into<Failure>) -> Response {
     about(failure.into(), None)
 }
 
-/// Words a handler's response anew, if it is a refusal.
+/// Rewrites an error response for gateway clients.
 pub fn worded(mut response: Response, uri: &Uri) -> Response {
     let Some(failure) = response.extensions_mut().remove::<Failure>() else { return response };
     let mut worded = about(failure, uri.path().split('/').find_map(RelationshipId::whole));
@@ -46,7 +46,7 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         names.for_each(|(_, name)| *name = Fact::Text(person.long()));
     }
     let (code, mut response) = (failure.code, ApiError(failure).into_response());
-    // It is worded once.
+    // It is rewritten only once.
     response.extensions_mut().remove::<Failure>();
     if is_away {
         *response.status_mut() = StatusCode::SERVICE_UNAVAILABLE;

@@ -1,33 +1,18 @@
 //! The gateway's calls by which a system sees open requests, and gives its part of each answer.
 
-use axum::Json;
+use allod_api::{GatewayListRights, GatewayPutPart, Items, OpenRightJson, WaitingForJson};
 
-use super::{
-    caller::{Caller, Segments, person},
-    feed::Merged,
-};
+use super::caller::{Caller, person};
 use crate::{
-    api::{Api, Body, Items, Paged, Parameters, Reply},
-    features::rights::parts::{self, OpenRightJson, RightPartRequest, WaitingForJson},
+    api::{Api, Reply, page},
+    features::rights::parts,
 };
 
-/// The open requests by due date, each with the systems whose part it waits for. One whose asker is in doubt is left
-/// out.
-#[utoipa::path(get, path = "/v1/rights", responses((status = 200, body = Merged<OpenRightJson>)), params(Paged))]
-pub async fn list_rights(api: Api, parameters: Parameters) -> Reply<Items<OpenRightJson>> {
-    Ok(Json(parts::list_open(&api, parameters.page()?).await?))
+pub async fn list_rights(api: Api, request: GatewayListRights) -> Reply<Items<OpenRightJson>> {
+    Ok(parts::list_open(&api, page(request.limit, request.after)?).await?)
 }
 
-/// Gives the part of the answer that the key's system owes. It replaces the earlier one.
-#[utoipa::path(put, path = "/v1/people/{person}/rights/{request}", request_body = RightPartRequest,
-    responses((status = 200, body = WaitingForJson)))]
-pub async fn put_part(
-    api: Api,
-    caller: Caller,
-    Segments(path): Segments<2>,
-    Body(part): Body<RightPartRequest>,
-) -> Reply<WaitingForJson> {
-    let [id, request] = path;
-    let (system, id) = (caller.system()?, person(&api, id).await?);
-    Ok(Json(parts::put_part(&api, system, Some(id.long()), request, part).await?))
+pub async fn put_part(api: Api, caller: Caller, part: GatewayPutPart) -> Reply<WaitingForJson> {
+    let (system, id) = (caller.system()?, person(&api, part.person).await?);
+    Ok(parts::put_part(&api, system, Some(id.long()), part.request, part.body).await?)
 }

@@ -10,6 +10,10 @@ mod feed;
 pub mod key;
 mod listing;
 
+use allod_api::{
+    ErrorJson, GatewayConfirm, GatewayDone, GatewayInvite, GatewayListPeople, GatewayListRights, GatewayMetrics,
+    GatewayPairing, GatewayReadFeed, Operation, Route,
+};
 use allod_gateway::shards::homes_of;
 use allod_protocol::model::{
     id::{InvitationId, RelationshipId},
@@ -25,25 +29,26 @@ use axum::{
 
 use self::call::Call;
 use super::refusals::refusal;
-use crate::api::{Api, FromShard, errors::ErrorJson};
+use crate::api::{Api, FromShard};
 
 /// Answers a call whose key and scope have been checked.
 pub async fn direct(Extension(api): Extension<Api>, route: MatchedPath, request: Request, next: Next) -> Response {
     let Some(shards) = api.shards().cloned() else { return next.run(request).await };
-    if route.as_str() == "/metrics" {
+    let is = |declared: Route| declared.path == route.as_str();
+    if is(GatewayMetrics::ROUTE) {
         return next.run(request).await;
     }
     let mut call = Call::new(api, shards, request, next);
     if call.head.extensions.get::<FromShard>().is_some() {
         return call.here().await;
     }
-    let answer = match (route.as_str(), id_in(&mut call.head).await) {
-        (_, Some(id)) => by_id(&call, &id).await,
-        ("/v1/invitations", _) => Ok(emptiest::invite(&call).await),
-        ("/v1/people", _) => listing::people(&call).await,
-        ("/v1/rights", _) => listing::rights(&call).await,
-        ("/v1/feed", _) => feed::read(&call).await,
-        ("/v1/feed/done", _) => feed::done(&call).await,
+    let answer = match id_in(&mut call.head, is(GatewayPairing::ROUTE) || is(GatewayConfirm::ROUTE)).await {
+        Some(id) => by_id(&call, &id).await,
+        _ if is(GatewayInvite::ROUTE) => Ok(emptiest::invite(&call).await),
+        _ if is(GatewayListPeople::ROUTE) => listing::people(&call).await,
+        _ if is(GatewayListRights::ROUTE) => listing::rights(&call).await,
+        _ if is(GatewayReadFeed::ROUTE) => feed::read(&call).await,
+        _ if is(GatewayDone::ROUTE) => feed::done(&call).await,
         _ if call.shards.is_here(call.shards.own()) => Ok(call.here().await),
         // The rest is the same on all shards, or its handler asks the others.
         _ => Ok(call.at(call.shards.up().first().copied().unwrap_or(call.shards.own())).await),
@@ -52,11 +57,11 @@ pub async fn direct(Extension(api): Extension<Api>, route: MatchedPath, request:
 }
 
 /// The id of the customer or the pairing that a path begins with.
-async fn id_in(head: &mut Parts) -> Option<[u8; 16]> {
+async fn id_in(head: &mut Parts, is_pairing: bool) -> Option<[u8; 16]> {
     let segments = axum::RequestPartsExt::extract::<RawPathParams>(head).await.ok()?;
     match segments.iter().next()? {
         ("person", id) => RelationshipId::whole(id).map(Into::into),
-        ("id", id) if head.uri.path().starts_with("/v1/pairings/") => InvitationId::whole(id).map(Into::into),
+        ("id", id) if is_pairing => InvitationId::whole(id).map(Into::into),
         _ => None,
     }
 }

@@ -1,14 +1,13 @@
 //! The commands `gifts`, `gifts accept` and `gifts refuse`.
 
+use allod_api::{AcceptGift, GiftJson, ListGifts, RefuseGift, ShowGift, ShowPeer};
+use allod_protocol::step::command::Delivery;
 use clap::{Args, Subcommand};
-use serde_json::json;
 
-use super::routes::GiftJson;
 use crate::{
-    cli::{Consent, Done, Page, Pages, Screen, Session, asking, forms},
-    client::Url,
+    cli::{Consent, Done, Page, Pages, Screen, Session, asking},
     features::peers::shown,
-    messages::{Facts, for_shell},
+    messages::{Message, for_shell},
 };
 
 #[derive(Args, Debug)]
@@ -41,21 +40,16 @@ pub async fn gifts(session: &Session, args: GiftsArgs) -> Done {
     }
 }
 
-fn url(peer: &str) -> Url {
-    Url::new("/v1/gifts").part(peer)
-}
-
-fn facts(gift: &GiftJson) -> Facts {
-    let facts = Facts::none().text("peer", &gift.peer).text("name", for_shell(&gift.peer));
-    facts.text("kind", &gift.kind).number("count", gift.records)
+fn message(id: &str, gift: &GiftJson) -> Message {
+    msg!(id, peer = &gift.peer, name = for_shell(&gift.peer), kind = &gift.kind, count = gift.records)
 }
 
 async fn list(session: &Session, page: &Page) -> Done {
     let screen = &session.screen;
-    let mut pages = Pages::whole(session, Url::new("/v1/gifts"), page);
-    let Some(all) = pages.json_or::<GiftJson>().await? else { return Ok(()) };
+    let mut pages = Pages::whole(session, ListGifts::new(), page);
+    let Some(all) = pages.json_or().await? else { return Ok(()) };
     if all.is_empty() {
-        return screen.say("gifts-none", &Facts::none());
+        return screen.say("gifts-none");
     }
     let row = |screen: &Screen, gift: &GiftJson| {
         let state = match (gift.accepted, gift.waits()) {
@@ -67,36 +61,34 @@ async fn list(session: &Session, page: &Page) -> Done {
             ("gifts-column-from", gift.peer.clone()),
             ("gifts-column-kind", gift.kind.clone()),
             ("gifts-column-records", gift.records.to_string()),
-            ("gifts-column-state", screen.word(state)),
+            ("gifts-column-state", screen.text(state)),
         ]
     };
     screen.table(screen.tabulate(&all, row))?;
     screen.note_more(pages.rest());
-    all.iter().find(|gift| gift.waits()).map_or(Ok(()), |gift| screen.say("gifts-next", &facts(gift)))
+    all.iter().find(|gift| gift.waits()).map_or(Ok(()), |gift| screen.say(message("gifts-next", gift)))
 }
 
 async fn accept(session: &Session, peer: &str, kind: &str, yes: bool) -> Done {
     let (screen, consent) = (&session.screen, asking::consent(yes));
-    let gift: GiftJson = session.fetch(&url(peer).with("kind", kind)).await?;
+    let gift = session.call(ShowGift::new(peer, kind)).await?;
     if consent == Consent::Asked {
-        let giver = session.fetch(&Url::new("/v1/peers").part(&gift.id)).await?;
-        screen.note(&format!("{} {}", screen.text("gifts-came", &facts(&gift)), shown::unproven(screen, &giver)));
+        let giver = session.call(ShowPeer::new(&gift.id)).await?;
+        screen.note(&format!("{} {}", screen.text(message("gifts-came", &gift)), shown::unproven(screen, &giver)));
     }
-    asking::confirm_or_end(session, consent, "gifts-ask", &facts(&gift)).await?;
+    asking::confirm_or_end(session, consent, message("gifts-ask", &gift)).await?;
     // The request uses the id of the giver that was shown, in case names change meanwhile.
-    let answer = session.post(&url(&gift.id).word("accept").with("kind", kind), json!({})).await?;
-    let Some(gift) = screen.json_or::<GiftJson>(&answer)? else { return Ok(()) };
-    screen.say("gifts-accepted", &facts(&gift))
+    let Some(gift) = session.answer(AcceptGift::new(gift.id, kind)).await? else { return Ok(()) };
+    screen.say(message("gifts-accepted", &gift))
 }
 
 async fn refuse(session: &Session, peer: &str, kind: &str) -> Done {
-    let (screen, answer) =
-        (&session.screen, session.post(&url(peer).word("refuse").with("kind", kind), json!({})).await?);
-    let Some(gift) = screen.json_or::<GiftJson>(&answer)? else { return Ok(()) };
-    screen.say("gifts-refused", &facts(&gift))?;
+    let screen = &session.screen;
+    let Some(gift) = session.answer(RefuseGift::new(peer, kind)).await? else { return Ok(()) };
+    screen.say(message("gifts-refused", &gift))?;
     if let Some(told) = gift.told.first() {
-        let id = if forms::text(&told.state) == "delivered" { "give-back-told" } else { "give-back-queued" };
-        screen.say(id, &facts(&gift))?;
+        let id = if told.state == Delivery::Delivered { "give-back-told" } else { "give-back-queued" };
+        screen.say(message(id, &gift))?;
     }
-    if gift.records > 0 { screen.say("gifts-to-remove", &facts(&gift)) } else { Ok(()) }
+    if gift.records > 0 { screen.say(message("gifts-to-remove", &gift)) } else { Ok(()) }
 }

@@ -2,14 +2,12 @@
 
 use std::cmp::Reverse;
 
+use allod_api::{AcceptGift, FieldJson, GiftJson, ListGifts, RefuseGift, ShowGift, Url};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::routes::GiftJson;
 use crate::{
-    api::json::FieldJson,
-    client::{ClientError, Url},
+    client::ClientError,
     features::domain::page::identity,
     page::{
         Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, back, bdi, company_path, get_post, indexed,
@@ -34,32 +32,27 @@ fn path(gift: &GiftJson) -> String {
 
 fn say(locale: &Locale, id: &str, gift: &GiftJson) -> Markup {
     let kind = bdi(&kind_label(locale, &gift.kind));
-    locale.say(id, [("peer", (&gift.peer).into()), ("kind", kind.into()), ("count", gift.records.into())])
+    locale.say(msg!(id, peer = &gift.peer, kind, count = gift.records))
 }
 
 /// The gifts that wait for a yes or a no, the largest of each giver first.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mut waiting, locale) = (reader.items(&Url::new("/v1/gifts")).await?, &reader.locale);
+    let (mut waiting, locale) = (reader.items(ListGifts::new()).await?, &reader.locale);
     waiting.retain(GiftJson::waits);
     waiting.sort_by_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
-        let notice = locale.text("page-gifts-notice", [("peer", (&gift.peer).into())]);
-        Item::new(Rank::Waits, say(locale, "page-gifts-gave", gift), path(gift), locale.word("page-gifts-apart"))
-            .actions(html! { a.button href=(path(gift)) { (locale.word("page-gifts-look")) } })
-            .notice(notice, locale.text("page-gifts-apart", []))
+        let notice = locale.text(msg!("page-gifts-notice", peer = &gift.peer));
+        Item::new(Rank::Waits, say(locale, "page-gifts-gave", gift), path(gift), locale.say("page-gifts-apart"))
+            .actions(html! { a.button href=(path(gift)) { (locale.say("page-gifts-look")) } })
+            .notice(notice, locale.text("page-gifts-apart"))
     };
     let by_giver = waiting.chunk_by(|one, other| one.id == other.id);
     Ok(by_giver.flat_map(|gifts| gifts.iter().take(ASKED_AT_ONCE)).map(item).collect())
 }
 
-/// Returns the API route for the gift that a screen's path names, or for a decision about it.
-fn url(named: &str, decision: Option<&'static str>) -> Url {
-    let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
-    decision.into_iter().fold(Url::new("/v1/gifts").part(peer), Url::word).with("kind", kind)
-}
-
 async fn question(context: PageContext, named: String) -> Shown {
-    let gift: GiftJson = indexed(&context, &url(&named, None)).await?;
+    let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
+    let gift = indexed(&context, ShowGift::new(peer, kind)).await?;
     let giver = context.peer(&gift.id).await?;
     let mut examples = Vec::new();
     for record in &gift.newest {
@@ -73,7 +66,7 @@ async fn question(context: PageContext, named: String) -> Shown {
     };
     let (may_accept, may_refuse) = (!gift.accepted && !gift.is_reserved(), !gift.refused);
     let content = html! {
-        (back("/", locale.word("page-place-today")))
+        (back("/", locale.say("page-place-today")))
         div.top {
             h1 { (say(locale, title, &gift)) }
             p.lead { (say(locale, "page-gifts-came", &gift)) }
@@ -82,7 +75,7 @@ async fn question(context: PageContext, named: String) -> Shown {
         @if !examples.is_empty() {
             section.part {
                 h2 {
-                    (locale.word(if gift.records > examples.len() as u64 {
+                    (locale.say(if gift.records > examples.len() as u64 {
                         "page-gifts-some"
                     } else {
                         "page-gifts-all"
@@ -94,12 +87,12 @@ async fn question(context: PageContext, named: String) -> Shown {
         @if may_accept { p { (say(locale, "page-gifts-if-yes", &gift)) } }
         @if may_refuse { p { (say(locale, "page-gifts-if-no", &gift)) } }
         form.actions method="post" action=(context.to(&path(&gift))) {
-            @if may_accept { button.second name="answer" value="yes" { (locale.word("page-gifts-yes")) } }
-            @if may_refuse { button.second name="answer" value="no" { (locale.word("page-gifts-no")) } }
+            @if may_accept { button.second name="answer" value="yes" { (locale.say("page-gifts-yes")) } }
+            @if may_refuse { button.second name="answer" value="no" { (locale.say("page-gifts-no")) } }
         }
-        @if gift.records > 0 { p { a href=(company_path(&gift.peer)) { (locale.word("page-gifts-to-remove")) } } }
+        @if gift.records > 0 { p { (locale.link(company_path(&gift.peer), "page-gifts-to-remove")) } }
     };
-    Ok(context.question(Tab::Today, &locale.text("page-gifts-notice", [("peer", (&gift.peer).into())]), &content))
+    Ok(context.question(Tab::Today, &locale.text(msg!("page-gifts-notice", peer = &gift.peer)), &content))
 }
 
 /// A record's first values in one line.
@@ -110,10 +103,8 @@ fn example(locale: &Locale, record: &str, fields: &[FieldJson]) -> Markup {
                 @for (place, field) in things::in_order(fields).iter().take(VALUES_SHOWN).enumerate() {
                     @let (kind, _, name) = parts(&field.path);
                     @if place > 0 { " · " }
-                    (locale.say("page-gifts-value", [
-                        ("label", (&field_label(locale, kind, name)).into()),
-                        ("value", (&things::shortened(&things::value(locale, field))).into()),
-                    ]))
+                    @let value = &things::shortened(&things::value(locale, field));
+                    (locale.say(msg!("page-gifts-value", label = &field_label(locale, kind, name), value)))
                 }
             }
         }
@@ -121,10 +112,10 @@ fn example(locale: &Locale, record: &str, fields: &[FieldJson]) -> Markup {
 }
 
 async fn decide(context: PageContext, named: String, sent: Sent) -> Shown {
-    let (word, done) = match sent.one("answer") {
-        "yes" => ("accept", "page-gifts-accepted"),
-        _ => ("refuse", "page-gifts-refused"),
+    let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
+    let (gift, done) = match sent.one("answer") {
+        "yes" => (context.call(AcceptGift::new(peer, kind)).await?, "page-gifts-accepted"),
+        _ => (context.call(RefuseGift::new(peer, kind)).await?, "page-gifts-refused"),
     };
-    let gift = context.post_for(&url(&named, Some(word)), json!({})).await?;
     Ok(context.done("/", say(&context.locale, done, &gift)))
 }

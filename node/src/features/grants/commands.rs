@@ -5,25 +5,26 @@
 
 use std::collections::BTreeMap;
 
-use allod_protocol::model::{
-    answer::SOURCE_COMPUTED,
-    limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES},
+use allod_api::{
+    CopyAccess, FieldJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson, Lend, ListGrants, ListUses,
+    OptionalWord, PreviewGrant, RevokedJson, ShowGrant, ShowPeer, ToldJson, UsedJson, Word,
+};
+use allod_formats::time_text;
+use allod_protocol::{
+    model::{
+        answer::SOURCE_COMPUTED,
+        limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES},
+        time::Timestamp,
+    },
+    step::command::{Delivery, GrantState, Hindrance, Mode, Purge, Unconfirmed},
 };
 use clap::{Args, Subcommand};
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use super::routes::{GrantDetailJson, GrantedJson, RevokedJson};
 use crate::{
-    api::{
-        ToldJson,
-        json::{FieldJson, GrantJson, UsedJson},
-    },
+    api::json::MaybeTime,
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
-    client::Url,
-    features::{
-        log,
-        peers::{shown, untold},
-    },
+    features::{log, peers::shown},
     messages::{Facts, for_shell},
 };
 
@@ -55,34 +56,30 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
     let (purpose, until) = (forms::purpose(&args.purpose)?, forms::end(session, args.until.as_deref())?);
     let lease = forms::duration("--lease", args.lease.as_deref())?;
     if lease.is_some_and(|lease| !(LEASE_MIN..=LEASE_MAX).contains(&lease)) {
-        let facts = Facts::none().number("least_s", LEASE_MIN.as_secs()).number("most_s", LEASE_MAX.as_secs());
-        return Err(CliError::usage("bad-lease", facts));
+        return Err(CliError::usage(msg!("bad-lease", least_s = LEASE_MIN.as_secs(), most_s = LEASE_MAX.as_secs())));
     }
     // A wrong mode is refused before the values are shown under it.
     forms::check_answer_mode(mode, &args.selectors)?;
-    let request = forms::without_nulls(json!({
-        "peer": args.peer, "selectors": args.selectors, "purpose": purpose, "until": until,
-        "terms": args.terms, "mode": mode, "lease_s": lease.map(|lease| lease.as_secs()),
-    }));
     let screen = &session.screen;
     if consent != Consent::Given || !screen.is_json() {
         // An unknown peer is refused before the values are shown.
-        let peer = session.fetch(&Url::new("/v1/peers").part(&args.peer)).await?;
+        let peer = session.call(ShowPeer::new(&args.peer)).await?;
         shown::can_be_lent_to(&peer)?;
         let whom = Whom { name: &args.peer, unproven: &shown::unproven(screen, &peer) };
-        let shown = json!({ "peer": args.peer, "selectors": args.selectors });
-        let preview = session.post(&Url::new("/v1/preview"), shown).await?;
+        let preview = session.call(PreviewGrant::new(&args.selectors).peer(&args.peer)).await?;
         consent.required()?;
-        show_leaving(screen, whom, &answers::items(&preview)?, &args.purpose, until.as_ref(), mode, consent)?;
+        show_leaving(screen, whom, &preview.items, &args.purpose, until.timestamp(), mode, consent)?;
     }
-    let question = if mode == Some("give") { "gift-ask" } else { "grant-ask" };
-    asking::confirm_or_end(session, consent, question, &Facts::none().text("peer", args.peer.clone())).await?;
-    let answer = session.post(&Url::new("/v1/grants"), request).await?;
-    if mode == Some("give") && !screen.is_json() {
+    let is_gift = mode == Some(Mode::Give.as_str());
+    let question = if is_gift { "gift-ask" } else { "grant-ask" };
+    asking::confirm_or_end(session, consent, msg!(question, peer = &args.peer)).await?;
+    let request = Lend::new(&args.peer, args.selectors, purpose).until(until).mode(mode).terms(args.terms);
+    let answer = session.json(request.lease_s(lease.map(|lease| lease.as_secs()))).await?;
+    if is_gift && !screen.is_json() {
         // A refusal arrives together with the confirmation that the gift was delivered.
         let id = answers::read::<GrantedJson>(&answer)?.grant;
-        if session.fetch::<GrantJson>(&Url::new("/v1/grants").part(&id)).await?.given_back {
-            return screen.say("gift-not-taken", &Facts::none().text("peer", args.peer));
+        if session.call(ShowGrant::new(&id)).await?.grant.given_back {
+            return screen.say(msg!("gift-not-taken", peer = args.peer));
         }
     }
     say_granted(session, &answer)
@@ -102,7 +99,7 @@ pub fn show_leaving(
     whom: Whom<'_>,
     values: &[FieldJson],
     purpose: &str,
-    until: Option<&String>,
+    until: Option<Timestamp>,
     mode: Option<&str>,
     consent: Consent,
 ) -> Done {
@@ -113,25 +110,25 @@ pub fn show_leaving(
         let selector = if selector == path { String::new() } else { selector };
         table.row([path, forms::leaving_value(screen, item), selector, forms::about(screen, &item.about)]);
     }
-    let leaving = screen.text("leaving", &Facts::none().text("peer", whom.name));
+    let leaving = screen.text(msg!("leaving", peer = whom.name));
     let mut lines = vec![format!("{leaving} {}", whom.unproven)];
-    lines.push(if table.is_empty() { screen.word("leaving-nothing-yet") } else { screen.draw(table) });
+    lines.push(if table.is_empty() { screen.text("leaving-nothing-yet") } else { screen.draw(table) });
     if values.len() > VALUES_SHOWN {
         // The node caps the preview of a column, so there may be more values.
         let id = if values.len() < PREVIEW_MAX_VALUES { "leaving-more" } else { "leaving-more-at-least" };
-        lines.push(screen.text(id, &Facts::none().number("count", (values.len() - VALUES_SHOWN) as u64)));
+        lines.push(screen.text(msg!(id, count = values.len() - VALUES_SHOWN)));
     }
-    lines.push(screen.text("leaving-purpose", &Facts::none().text("purpose", screen.purpose(purpose))));
+    lines.push(screen.text(msg!("leaving-purpose", purpose = screen.purpose(purpose))));
     lines.push(match until {
-        None if mode == Some("give") => screen.word("gift-no-end"),
-        None => screen.word("leaving-no-end"),
-        Some(until) => screen.text("leaving-until", &Facts::none().text("until", screen.time(until))),
+        None if mode == Some(Mode::Give.as_str()) => screen.text("gift-no-end"),
+        None => screen.text("leaving-no-end"),
+        Some(until) => screen.text(msg!("leaving-until", until = screen.moment(until))),
     });
     let has_answer = values.iter().any(|item| item.source == SOURCE_COMPUTED);
     let are_answers = has_answer && values.iter().all(|item| item.source == SOURCE_COMPUTED);
     let mode = if are_answers { "once" } else { mode.unwrap_or("follow") };
-    lines.push(screen.text(&format!("leaving-mode-{mode}"), &Facts::none().text("peer", whom.name)));
-    lines.extend(has_answer.then(|| screen.word("answers-leaving")));
+    lines.push(screen.text(msg!(format!("leaving-mode-{mode}"), peer = whom.name)));
+    lines.extend(has_answer.then(|| screen.text("answers-leaving")));
     let text = lines.join("\n");
     if consent == Consent::Asked || screen.is_json() {
         screen.note(&text)
@@ -145,26 +142,23 @@ pub fn show_leaving(
 pub fn say_granted(session: &Session, answer: &Value) -> Done {
     let screen = &session.screen;
     let Some(answer) = screen.json_or::<GrantedJson>(answer)? else { return Ok(()) };
-    let facts = Facts::none()
-        .text("peer", &answer.peer)
-        .text("grant", forms::text(&answer.grant))
-        .text("selectors", forms::texts(&answer.selectors));
-    let is_gift = answer.mode == "give";
+    let facts =
+        facts!(peer = &answer.peer, grant = forms::text(&answer.grant), selectors = forms::texts(&answer.selectors));
+    let is_gift = answer.mode == Mode::Give;
     match &answer.until {
-        _ if is_gift => screen.say("gift-done", &facts)?,
-        None => screen.say("grant-done", &facts)?,
-        Some(until) => screen.say("grant-done-until", &facts.clone().text("until", screen.time(until)))?,
+        _ if is_gift => screen.say(msg!("gift-done", ..facts))?,
+        None => screen.say(msg!("grant-done", ..facts))?,
+        Some(until) => screen.say(msg!("grant-done-until", until = screen.time(until), ..facts))?,
     }
     forms::say_told(screen, &answer.told)?;
     if let Some(id) = &answer.signed {
-        screen.say("terms-lent-under", &facts.clone().text("id", forms::short(id)))?;
+        screen.say(msg!("terms-lent-under", id = forms::short(id), ..facts))?;
     }
     if is_gift {
-        screen.say("gift-needs-yes", &facts)?;
+        screen.say(msg!("gift-needs-yes", ..facts))?;
     }
-    screen.say(if is_gift { "gift-stop" } else { "grant-take-back" }, &facts)?;
-    let second = answer.answers_grant.map(|grant| Facts::none().text("grant", forms::text(&grant)));
-    second.map_or(Ok(()), |facts| screen.say("answers-own-loan", &facts))
+    screen.say(msg!(if is_gift { "gift-stop" } else { "grant-take-back" }, ..facts))?;
+    answer.answers_grant.map_or(Ok(()), |grant| screen.say(msg!("answers-own-loan", grant = forms::text(&grant))))
 }
 
 pub fn row(screen: &Screen, grant: &GrantJson) -> Row {
@@ -183,54 +177,54 @@ pub fn row(screen: &Screen, grant: &GrantJson) -> Row {
 
 /// Who lends or gives.
 pub fn direction(screen: &Screen, grant: &GrantJson) -> String {
-    screen.term(if grant.mode == "give" { "gift-direction" } else { "direction" }, &forms::text(&grant.direction))
+    screen.term(if grant.is_gift() { "gift-direction" } else { "direction" }, grant.direction.as_str())
 }
 
 /// Returns a grant's state in words, including which side ended it.
 pub fn state(screen: &Screen, grant: &GrantJson) -> String {
-    let state = match (grant.state.as_str(), grant.mode == "give", grant.given_back) {
-        ("revoked", true, true) => "refused",
-        ("revoked", true, false) => "stopped",
-        ("revoked", false, true) => "returned",
-        ("expired", ..) if grant.ended_early => "early",
-        (state, ..) => state,
+    let state = match (grant.state.known(), grant.is_gift(), grant.given_back) {
+        (Some(GrantState::Revoked), true, true) => "refused",
+        (Some(GrantState::Revoked), true, false) => "stopped",
+        (Some(GrantState::Revoked), false, true) => "returned",
+        (Some(GrantState::Expired), ..) if grant.ended_early => "early",
+        _ => grant.state.as_str(),
     };
     screen.term("grant-state", state)
 }
 
 /// Returns whether the holder reported dropping its copy. The text never claims more than that report.
 pub fn copy(screen: &Screen, grant: &GrantJson) -> String {
-    if grant.direction == "held" && grant.purge == "confirmed" && grant.state != "active" {
-        return screen.word("purge-by-us");
+    if grant.is_held() && grant.purge == Purge::Confirmed && grant.state != GrantState::Active {
+        return screen.text("purge-by-us");
     }
-    let purge = grant.unconfirmed.as_ref().unwrap_or(&grant.purge);
+    let purge = grant.unconfirmed.as_ref().map_or(grant.purge.as_str(), Word::as_str);
     // For an active grant, the purge only concerns the selectors that were revoked.
-    if grant.state == "active" && purge != "untold" { String::new() } else { screen.term("purge", &forms::text(purge)) }
+    if grant.state == GrantState::Active && !grant.unconfirmed.is(Unconfirmed::Untold) {
+        String::new()
+    } else {
+        screen.term("purge", purge)
+    }
 }
 
 /// Adds the facts that say how long a holder can still read if it has not been notified.
-pub fn reading(screen: &Screen, grant: &GrantJson, facts: Facts) -> Facts {
+pub fn reading(screen: &Screen, grant: &GrantJson, facts: &Facts) -> Facts {
     let until = grant.readable_until();
-    facts.text("reading", untold::reading(until)).text("readable", screen.time(&until.map(str::to_owned)))
+    facts!(reading = CopyAccess::at(time_text::now(), until).as_str(), readable = screen.time(&until), ..*facts)
 }
 
 /// Returns the state of the purge as a sentence.
 fn purge(screen: &Screen, grant: &GrantJson) -> String {
-    let facts = Facts::none()
-        .text("peer", &grant.peer)
-        .text("at", screen.time(&grant.purged_at))
-        .text("until", screen.time(&grant.lease_until));
-    match (grant.purge.as_str(), grant.direction.as_str()) {
-        (_, "held") => copy(screen, grant),
-        ("confirmed", _) => screen.text("purge-said", &facts),
-        _ if grant.unconfirmed.as_deref() == Some("heard") => screen.text("purge-unconfirmed-heard", &facts),
-        _ if grant.unconfirmed.as_deref() == Some("lost") => screen.text("purge-unconfirmed-lost", &facts),
-        _ if grant.unconfirmed.as_deref() == Some("untold") => {
-            screen.text("purge-unconfirmed-untold", &reading(screen, grant, facts))
-        }
-        ("awaited", _) => screen.text("purge-not-said", &facts),
-        _ => String::new(),
-    }
+    let facts = facts!(peer = &grant.peer, at = screen.time(&grant.purged_at), until = screen.time(&grant.lease_until));
+    let id = match (grant.purge.known(), grant.unconfirmed.as_ref().and_then(Word::known)) {
+        _ if grant.is_held() => return copy(screen, grant),
+        (Some(Purge::Confirmed), _) => "purge-said",
+        (_, Some(Unconfirmed::Heard)) => "purge-unconfirmed-heard",
+        (_, Some(Unconfirmed::Lost)) => "purge-unconfirmed-lost",
+        (_, Some(Unconfirmed::Untold)) => "purge-unconfirmed-untold",
+        (Some(Purge::Awaited), _) => "purge-not-said",
+        _ => return String::new(),
+    };
+    screen.text(msg!(id, ..reading(screen, grant, &facts)))
 }
 
 #[derive(Args, Debug)]
@@ -256,15 +250,15 @@ pub async fn grants(session: &Session, args: GrantsArgs) -> Done {
     if let Some(GrantsAction::Show { grant }) = args.action {
         return show(session, &grant).await;
     }
-    let direction = args.given.then_some("given").or(args.held.then_some("held"));
-    let url = Url::new("/v1/grants").with_some("direction", direction).with_some("peer", args.peer.as_deref());
-    Pages::new(session, url, &args.page).show(row, "no-grants").await
+    let direction = args.given.then_some(GrantDirection::Given).or(args.held.then_some(GrantDirection::Held));
+    Pages::new(session, ListGrants::new().direction(direction).peer(args.peer), &args.page).show(row, "no-grants").await
 }
 
 async fn show(session: &Session, id: &str) -> Done {
     let screen = &session.screen;
-    let grant = session.get(&Url::new("/v1/grants").part(id)).await?;
-    let Some(GrantDetailJson { grant, entries, used }) = screen.json_or(&grant)? else { return Ok(()) };
+    let Some(GrantDetailJson { grant, entries, used }) = session.answer(ShowGrant::new(id)).await? else {
+        return Ok(());
+    };
     screen.properties(&[
         ("column-grant", forms::short(&grant.grant)),
         ("column-peer", forms::text(&grant.peer)),
@@ -272,12 +266,12 @@ async fn show(session: &Session, id: &str) -> Done {
         ("column-selectors", forms::texts(&grant.selectors)),
         ("column-taken-back", forms::texts(&grant.taken_back)),
         ("column-purpose", screen.purpose(&grant.purpose)),
-        ("column-mode", screen.term("mode", &grant.mode)),
+        ("column-mode", screen.term("mode", grant.mode.as_str())),
         ("column-from", screen.time(&grant.from)),
         ("column-until", forms::until(screen, &grant.until)),
-        (if grant.direction == "held" { "column-readable" } else { "column-lease" }, screen.time(&grant.lease_until)),
+        (if grant.is_held() { "column-readable" } else { "column-lease" }, screen.time(&grant.lease_until)),
         ("column-state", state(screen, &grant)),
-        ("column-ended", screen.time(&grant.ended_at.clone().filter(|_| !grant.ended_early))),
+        ("column-ended", screen.time(&grant.ended_at.filter(|_| !grant.ended_early))),
         ("column-purge", purge(screen, &grant)),
         ("column-last-delivery", screen.time(&grant.last_delivery)),
         ("column-last-use", screen.time(&grant.last_use)),
@@ -314,7 +308,7 @@ fn used_table(screen: &Screen, reports: &[UsedJson]) -> Table {
     for (last, count) in read {
         let mut times = uses(screen, &last.direction, count, last.kept);
         if last.downloaded {
-            times = screen.text("used-downloaded", &Facts::none().number("count", count));
+            times = screen.text(msg!("used-downloaded", count));
         }
         if last.reason.is_some() {
             times = format!("{times} ({})", forms::text(&last.reason));
@@ -326,19 +320,18 @@ fn used_table(screen: &Screen, reports: &[UsedJson]) -> Table {
 }
 
 /// Who read how often, and whether a system keeps it.
-fn uses(screen: &Screen, direction: &str, count: u64, is_kept: bool) -> String {
-    let kept = || screen.word(if direction == "held" { "used-kept-by-us" } else { "used-kept" });
+fn uses(screen: &Screen, direction: &Word<GrantDirection>, count: u64, is_kept: bool) -> String {
+    let (read, kept) = if *direction == GrantDirection::Held {
+        ("used-by-us", "used-kept-by-us")
+    } else {
+        ("used-by-them", "used-kept")
+    };
+    let (read, kept) = (screen.text(msg!(read, count)), screen.text(kept));
     match (count, is_kept) {
-        (0, true) => kept(),
-        (_, true) => format!("{}, {}", times(screen, direction, count), kept()),
-        (_, false) => times(screen, direction, count),
+        (0, true) => kept,
+        (_, true) => format!("{read}, {kept}"),
+        (_, false) => read,
     }
-}
-
-/// Who read how often.
-fn times(screen: &Screen, direction: &str, count: u64) -> String {
-    let id = if direction == "held" { "used-by-us" } else { "used-by-them" };
-    screen.text(id, &Facts::none().number("count", count))
 }
 
 #[derive(Args, Debug)]
@@ -352,12 +345,11 @@ pub struct UsedArgs {
 
 pub async fn used(session: &Session, args: UsedArgs) -> Done {
     let screen = &session.screen;
-    let since = forms::time(session, "--since", args.since.as_deref(), allod_formats::time_text::Meaning::Since)?;
-    let url = Url::new("/v1/used").with_some("peer", args.peer.as_deref()).with_some("since", since.as_deref());
-    let mut pages = Pages::new(session, url, &args.page);
-    let Some(reports) = pages.json_or::<UsedJson>().await? else { return Ok(()) };
+    let since = forms::time(session, "--since", args.since.as_deref(), time_text::Meaning::Since)?;
+    let mut pages = Pages::new(session, ListUses::new().peer(args.peer).since(since), &args.page);
+    let Some(reports) = pages.json_or().await? else { return Ok(()) };
     if reports.is_empty() {
-        return screen.say("no-use", &Facts::none());
+        return screen.say("no-use");
     }
     screen.table(used_table(screen, &reports))?;
     say_unusual(screen, &reports)?;
@@ -369,18 +361,18 @@ pub async fn used(session: &Session, args: UsedArgs) -> Done {
 pub fn say_heard(screen: &Screen, told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
     let Some(told) = told.first() else { return Ok(()) };
     let until = revoked.map(|revoked| screen.time(&revoked.lease_until)).unwrap_or_default();
-    let facts = Facts::none().text("peer", &told.peer).text("until", until);
-    match (told.state.as_str(), told.because.as_deref()) {
-        ("delivered", _) if revoked.is_some_and(|revoked| revoked.purge == "confirmed") => {
-            screen.say("revoke-purge-confirmed", &facts)
-        }
-        ("delivered", _) => screen.say("revoke-heard", &facts),
-        ("kept", _) => screen.say("revoke-kept", &facts),
-        (_, Some("older_copy")) => forms::say_with_try(screen, "revoke-untold", &facts),
-        (_, Some("contested")) => forms::say_with_try(screen, "told-contested", &facts),
-        (_, Some("unanswered")) => screen.say("revoke-unanswered", &facts),
-        _ => screen.say("revoke-away", &facts),
-    }
+    let facts = facts!(peer = &told.peer, until);
+    let is_purged = revoked.is_some_and(|revoked| revoked.purge == Purge::Confirmed);
+    let id = match (told.state.known(), told.because.as_ref().and_then(Word::known)) {
+        (Some(Delivery::Delivered), _) if is_purged => "revoke-purge-confirmed",
+        (Some(Delivery::Delivered), _) => "revoke-heard",
+        (Some(Delivery::Kept), _) => "revoke-kept",
+        (_, Some(Hindrance::OlderCopy)) => return forms::say_with_try(screen, msg!("revoke-untold", ..facts)),
+        (_, Some(Hindrance::Contested)) => return forms::say_with_try(screen, msg!("told-contested", ..facts)),
+        (_, Some(Hindrance::Unanswered)) => "revoke-unanswered",
+        _ => "revoke-away",
+    };
+    screen.say(msg!(id, ..facts))
 }
 
 /// Names each company's latest unusual month among these reports, and how to ask about it.
@@ -388,15 +380,11 @@ fn say_unusual(screen: &Screen, reports: &[UsedJson]) -> Done {
     let latest: BTreeMap<_, _> =
         reports.iter().filter_map(|one| Some((&one.peer, (&one.at, one.unusual.as_ref()?)))).collect();
     for (peer, (at, unusual)) in latest {
-        let facts = Facts::none()
-            .text("peer", peer)
-            .text("month", at.get(..7).unwrap_or_default())
-            .number("count", unusual.count)
-            .number("usual", unusual.usual);
-        screen.say("watching-unusual", &facts)?;
-        let question = screen.text("watching-question", &facts);
+        let facts = facts!(peer, month = &at.to_string()[..7], count = unusual.count, usual = unusual.usual);
+        screen.say(msg!("watching-unusual", ..facts))?;
+        let question = screen.text(msg!("watching-question", ..facts));
         let line = format!("allod rights request {} access --text {}", for_shell(peer), for_shell(&question));
-        screen.say("watching-ask-why", &Facts::none().text("line", line))?;
+        screen.say(msg!("watching-ask-why", line))?;
     }
     Ok(())
 }

@@ -2,17 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use allod_api::{GiveBack, GrantJson, ShowGrant, Url};
+use allod_protocol::step::command::GrantState;
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
-use crate::{
-    api::json::GrantJson,
-    client::Url,
-    page::{
-        Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_path, get_post, go, mention_theirs, texts,
-        things::parts,
-    },
+use crate::page::{
+    Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_path, get_post, go, mention_theirs, texts,
+    things::parts,
 };
 
 pub fn routes() -> Router<Page> {
@@ -21,11 +18,11 @@ pub fn routes() -> Router<Page> {
 
 /// The part of a company's page that lists its gifts and its running loans.
 pub fn held(locale: &Locale, grants: &[GrantJson]) -> Markup {
-    let shown: Vec<&GrantJson> = grants.iter().filter(|grant| is_gift(grant) || is_active(grant)).collect();
+    let shown: Vec<&GrantJson> = grants.iter().filter(|grant| grant.is_gift() || is_active(grant)).collect();
     html! {
         @if !shown.is_empty() {
             section.part {
-                h2 { (locale.word("page-gifts-title")) }
+                h2 { (locale.say("page-gifts-title")) }
                 ul.ledger {
                     @for grant in shown {
                         @let selectors = texts(&grant.selectors);
@@ -34,19 +31,17 @@ pub fn held(locale: &Locale, grants: &[GrantJson]) -> Markup {
                         li {
                             div.row {
                                 span {
-                                    (mention_theirs(locale, &selectors)) br; span.soft { (locale.word(state)) }
-                                    @for kind in kinds.into_iter().filter(|_| is_gift(grant)) {
+                                    (mention_theirs(locale, &selectors)) br; span.soft { (locale.say(state)) }
+                                    @for kind in kinds.into_iter().filter(|_| grant.is_gift()) {
                                         " "
-                                        a href=(Url::new("/data").part(kind).as_str()) {
-                                            (locale.word("page-gift-see"))
-                                        }
+                                        (locale.link(Url::new("/data").part(kind).as_str(), "page-gift-see"))
                                         " · "
                                         a href=(Url::new("/gifts").part(&grant.peer).part(kind).as_str()) {
-                                            (locale.word("page-gift-counts"))
+                                            (locale.say("page-gift-counts"))
                                         }
                                     }
                                 }
-                                a.end href=(path(grant).as_str()) { (locale.word(action)) }
+                                a.end href=(path(grant).as_str()) { (locale.say(action)) }
                             }
                         }
                     }
@@ -57,10 +52,10 @@ pub fn held(locale: &Locale, grants: &[GrantJson]) -> Markup {
 }
 
 async fn first(context: PageContext, id: String) -> Shown {
-    let grant: GrantJson = context.get(&Url::new("/v1/grants").part(&id)).await?;
+    let grant = context.call(ShowGrant::new(&id)).await?.grant;
     let context = context.about(&grant.peer).await;
     let (locale, peer, (_, action)) = (&context.locale, &grant.peer, words(&grant));
-    let (title, outcome) = match (is_gift(&grant), is_active(&grant)) {
+    let (title, outcome) = match (grant.is_gift(), is_active(&grant)) {
         (true, true) => ("page-refuse-title", "page-refuse-what"),
         (true, false) => ("page-gift-remove-title", "page-gift-remove-what"),
         (false, _) => ("page-give-back-title", "page-give-back-what"),
@@ -71,32 +66,31 @@ async fn first(context: PageContext, id: String) -> Shown {
             h1 { (locale.about(title, peer)) }
             p.lead { (mention_theirs(locale, &texts(&grant.selectors))) }
         }
-        p { (locale.word(outcome)) }
+        p { (locale.say(outcome)) }
         form.actions method="post" action=(context.to(path(&grant).as_str())) {
-            @if !is_gift(&grant) {
-                button { (locale.word(action)) }
+            @if !grant.is_gift() {
+                button { (locale.say(action)) }
             } @else if is_active(&grant) {
-                button { (locale.word("page-refuse-keep")) }
-                button.second name="remove" value="yes" { (locale.word("page-refuse-remove")) }
+                button { (locale.say("page-refuse-keep")) }
+                button.second name="remove" value="yes" { (locale.say("page-refuse-remove")) }
             } @else {
-                button name="remove" value="yes" { (locale.word(action)) }
+                button name="remove" value="yes" { (locale.say(action)) }
             }
-            a href=(company_path(peer)) { (locale.word("page-give-back-leave")) }
+            (locale.link(company_path(peer), "page-give-back-leave"))
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text(action, []), &content))
+    Ok(context.question(Tab::Companies, &locale.text(action), &content))
 }
 
 async fn give_back(context: PageContext, id: String, sent: Sent) -> Shown {
-    let url = || Url::new("/v1/grants").part(&id);
-    context.post(&url().word("give-back"), json!({ "remove": sent.one("remove") == "yes" })).await?;
-    let grant: GrantJson = context.get(&url()).await?;
+    context.call(GiveBack::new(&id).remove(sent.one("remove") == "yes")).await?;
+    let grant = context.call(ShowGrant::new(id)).await?.grant;
     Ok(go(&company_path(&grant.peer)))
 }
 
 /// The message ids of a grant's state, and of what can be done about it.
 fn words(grant: &GrantJson) -> (&'static str, &'static str) {
-    match (is_gift(grant), is_active(grant)) {
+    match (grant.is_gift(), is_active(grant)) {
         (true, true) => ("page-gift-running", "page-refuse"),
         (true, false) => ("page-gift-ended", "page-gift-remove"),
         (false, _) => ("page-held-lent", "page-give-back"),
@@ -107,10 +101,6 @@ fn path(grant: &GrantJson) -> Url {
     Url::new("/give-back").part(&grant.grant)
 }
 
-fn is_gift(grant: &GrantJson) -> bool {
-    grant.mode == "give"
-}
-
 fn is_active(grant: &GrantJson) -> bool {
-    grant.state == "active"
+    grant.state == GrantState::Active
 }

@@ -1,13 +1,12 @@
 //! Screens that confirm a revocation and show its progress.
 
+use allod_api::{FieldJson, GrantDirection, GrantJson, ListUses, ReadHistory, RevokePeer, ShowGrant, Url, UsedJson};
+use allod_protocol::step::command::{Delivery, Purge};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::routes::RevokedJson;
 use crate::{
-    api::json::{FieldJson, GrantJson, Text, UsedJson},
-    client::Url,
+    api::json::Text,
     page::{
         LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, covers, get,
         get_post, go, mention, mention_own, texts,
@@ -22,21 +21,21 @@ pub fn routes() -> Router<Page> {
 
 /// Says what a company downloaded, if it did, and that the file may remain.
 pub fn downloads<'u>(locale: &Locale, peer: &str, used: impl IntoIterator<Item = &'u UsedJson>) -> Markup {
-    let lines = Vec::from_iter(used.into_iter().filter(|used| used.downloaded && used.direction == "given"));
+    let lines =
+        Vec::from_iter(used.into_iter().filter(|used| used.downloaded && used.direction == GrantDirection::Given));
     let Some(last) = lines.last() else { return Markup::default() };
     let paths = Vec::from_iter(std::collections::BTreeSet::from_iter(lines.iter().map(|used| used.path.as_str())));
-    let parts =
-        [("peer", peer.into()), ("things", mention_own(locale, &paths).into()), ("day", locale.day(&last.to).into())];
+    let downloaded = msg!("page-downloaded", peer, things = mention_own(locale, &paths), day = locale.day(&last.to));
     html! {
         div.note #downloaded {
-            p { b { (locale.say("page-downloaded", parts)) } }
-            p { (locale.word("page-downloaded-remains")) }
+            p { b { (locale.say(downloaded)) } }
+            p { (locale.say("page-downloaded-remains")) }
         }
     }
 }
 
 async fn used_by(context: &PageContext, peer: &str) -> Result<Vec<UsedJson>, Trouble> {
-    context.all(&Url::new("/v1/used").with("peer", peer), usize::MAX).await
+    context.all(ListUses::new().peer(peer)).await
 }
 
 async fn first(context: PageContext, asked: Sent) -> Shown {
@@ -53,12 +52,11 @@ async fn first(context: PageContext, asked: Sent) -> Shown {
         return Ok(go(&company_path(peer)));
     }
     let (selectors, used) = (selectors_of(&taken), used_by(&context, peer).await?);
-    let title =
-        locale.say("page-take-back-title", [("things", mention_own(locale, &selectors).into()), ("peer", peer.into())]);
+    let title = locale.say(msg!("page-take-back-title", things = mention_own(locale, &selectors), peer));
     let mut hidden = vec![("from", peer)];
     hidden.extend(selectors.iter().filter(|_| !what.is_empty()).map(|selector| ("what", *selector)));
     let ends = |is_gift: bool| {
-        let mut grants = lent.grants.iter().filter(|grant| (grant.mode == "give") == is_gift);
+        let mut grants = lent.grants.iter().filter(|grant| grant.is_gift() == is_gift);
         grants.any(|grant| texts(&grant.selectors).into_iter().any(is_taken))
     };
     let content = html! {
@@ -70,39 +68,34 @@ async fn first(context: PageContext, asked: Sent) -> Shown {
             }
         }
         ul.terms {
-            li { span { (locale.word("page-take-back-nothing-new")) } }
-            @if ends(false) { li { span { (locale.word("page-take-back-drop")) } } }
+            li { span { (locale.say("page-take-back-nothing-new")) } }
+            @if ends(false) { li { span { (locale.say("page-take-back-drop")) } } }
             @if ends(true) { li { span { (locale.about("page-gift-stays", peer)) } } }
-            li { span { (locale.word("page-may-remember")) } }
+            li { span { (locale.say("page-may-remember")) } }
         }
         (downloads(locale, peer, used.iter().filter(|used| selectors.contains(&used.path.as_str()))))
         @if !kept.is_empty() {
-            p {
-                (locale.say(
-                    "page-take-back-keeps",
-                    [("peer", peer.into()), ("things", mention(locale, &selectors_of(&kept)).into())],
-                ))
-            }
+            p { (locale.say(msg!("page-take-back-keeps", peer, things = mention(locale, &selectors_of(&kept))))) }
         }
         (context.confirm(
             "/take-back",
             &hidden,
-            locale.word("page-take-back-do"),
+            locale.say("page-take-back-do"),
             &company_path(peer),
             "page-take-back-leave",
         ))
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-take-back", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-take-back"), &content))
 }
 
 async fn take_back(context: PageContext, sent: Sent) -> Shown {
     let (peer, what) = (sent.one("from"), sent.all("what"));
-    let url = Url::new("/v1/peers").part(peer).word("revoke");
-    let answer: RevokedJson = context.post_for(&url, json!({ "selectors": what })).await?;
-    let mut url = Url::new("/taken-back").with("from", peer).with_some("until", answer.lease_until.as_deref());
-    url = url.with_some("kept", answer.told.iter().any(|told| told.state == "kept").then_some("yes"));
+    let answer = context.call(RevokePeer::new(peer).selectors(what)).await?;
+    let until = answer.lease_until.map(|until| until.to_string());
+    let mut url = Url::new("/taken-back").with("from", peer).with_some("until", until.as_deref());
+    url = url.with_some("kept", answer.told.iter().any(|told| told.state == Delivery::Kept).then_some("yes"));
     for revoked in &answer.revoked {
-        url = url.with("grant", &revoked.grant).with("at", &revoked.at);
+        url = url.with("grant", &revoked.grant).with("at", &revoked.at.to_string());
         url = revoked.selectors.iter().fold(url, |url, selector| url.with("what", selector));
     }
     Ok(go(url.as_str()))
@@ -111,22 +104,22 @@ async fn take_back(context: PageContext, sent: Sent) -> Shown {
 /// Shows the three steps of a revocation: revoked here, received by the peer, and dropped by the peer.
 async fn taken_back(context: PageContext, asked: Sent) -> Shown {
     let (peer, what) = (asked.one("from"), asked.all("what"));
-    let mut grants: Vec<GrantJson> = Vec::new();
+    let mut grants = Vec::new();
     for id in asked.all("grant") {
-        grants.push(context.get(&Url::new("/v1/grants").part(id)).await?);
+        grants.push(context.call(ShowGrant::new(id)).await?.grant);
     }
     let (view, used) = (context.peer(peer).await?, used_by(&context, peer).await?);
     let context = context.about(peer).await;
     let locale = &context.locale;
-    let dropped = grants.iter().all(|grant| grant.purge != "awaited");
-    let heard = dropped && grants.iter().all(|grant| grant.mode != "give") || view.queued == 0;
+    let dropped = grants.iter().all(|grant| grant.purge != Purge::Awaited);
+    let heard = dropped && grants.iter().all(|grant| !grant.is_gift()) || view.queued == 0;
     let at = time(asked.one("at")).map(|at| locale.moment(at)).unwrap_or_default();
     let until = time(asked.one("until")).map(|until| locale.date(until));
     let say = |id| locale.about(id, peer);
-    let until = until.filter(|_| !dropped).map(|until| locale.say("page-taken-until", [("day", until.into())]));
+    let until = until.filter(|_| !dropped).map(|until| locale.say(msg!("page-taken-until", day = until)));
     let why = crate::page::concerns::unconfirmed(locale, &grants).or(until).unwrap_or_default();
     let mut steps = [
-        (true, locale.word("page-taken-you"), locale.say("page-taken-you-at", [("at", at.into())])),
+        (true, locale.say("page-taken-you"), locale.say(msg!("page-taken-you-at", at))),
         match heard {
             true => (true, say("page-taken-heard"), html! {}),
             false if asked.some("kept").is_some() => (false, say("page-markets-taken"), say("page-markets-taken-how")),
@@ -134,12 +127,12 @@ async fn taken_back(context: PageContext, asked: Sent) -> Shown {
         },
         (dropped, say(if dropped { "page-taken-dropped" } else { "page-taken-waiting" }), why),
     ];
-    if grants.iter().all(|grant| grant.mode == "give") && !grants.is_empty() {
+    if grants.iter().all(GrantJson::is_gift) && !grants.is_empty() {
         steps[2] = (true, locale.about("page-gift-stays", peer), html! {});
     }
     let done = steps.iter().take_while(|(done, ..)| *done).count();
     let title = if what.is_empty() { "page-taken-title-all" } else { "page-taken-title" };
-    let title = locale.say(title, [("things", mention_own(locale, &what).into())]);
+    let title = locale.say(msg!(title, things = mention_own(locale, &what)));
     let content = html! {
         div.top { h1 { (title) } }
         ol.way aria-live="polite" {
@@ -152,10 +145,10 @@ async fn taken_back(context: PageContext, asked: Sent) -> Shown {
         (downloads(locale, peer, used.iter().filter(|used| what.is_empty() || what.contains(&used.path.as_str()))))
         div.actions {
             a.button href=(company_path(peer)) { span { (locale.about("page-back-company", peer)) } }
-            @if !dropped { a href=(context.here.to_string()) { (locale.word("page-look-again")) } }
+            @if !dropped { (locale.link(context.here.to_string(), "page-look-again")) }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-take-back", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-take-back"), &content))
 }
 
 /// The values that a company has, with the selector under which it has them.
@@ -168,19 +161,18 @@ pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, O
         fields.extend(context.preview(&lent.grants[0].peer, some).await?);
     }
     let following = lent.following();
-    let said = |id| Some(text_field(context.locale.text(id, [])));
+    let said = |id| Some(text_field(context.locale.text(id)));
     let mut values = Vec::new();
     for selector in selectors {
         let field = fields.iter().find(|field| field.selector.as_text() == selector);
         let grants = lent.grants.iter().filter(|grant| grant.selectors.contains(&selector));
-        let lent_at = grants.filter_map(|grant| time(&grant.from)).max();
+        let lent_at = grants.map(|grant| grant.from).max();
         let value = match field {
             _ if is_column(&selector) => said("page-column-all"),
             // A value that was lent once stays as it was then, even if it has changed here.
-            Some(field) if time(&field.at) > lent_at && following.holders(&selector).is_empty() => {
-                let history: Vec<FieldJson> =
-                    context.all(&Url::new("/v1/history").with("path", &selector), usize::MAX).await?;
-                let then = history.into_iter().filter(|version| time(&version.at) <= lent_at);
+            Some(field) if Some(field.at) > lent_at && following.holders(&selector).is_empty() => {
+                let history = context.all(ReadHistory::new(&selector)).await?;
+                let then = history.into_iter().filter(|version| Some(version.at) <= lent_at);
                 then.max_by_key(|version| version.version).or_else(|| Some(field.clone()))
             }
             field => field.cloned(),

@@ -5,17 +5,13 @@
 
 use std::collections::HashSet;
 
-use allod_protocol::{model::path::Selector, sharing::grant::overlap};
+use allod_api::{GrantJson, ListGrants, RevokeGrant, RevokePeer, RevokedGrantJson, RevokedJson, ShowPeer};
+use allod_protocol::{model::path::Selector, sharing::grant::overlap, step::command::Mode};
 use clap::Args;
-use serde_json::json;
 
-use super::routes::{RevokedGrantJson, RevokedJson};
 use crate::{
-    api::json::GrantJson,
     cli::{CliError, Consent, Done, Page, Pages, Screen, Session, asking, forms},
-    client::Url,
     features::{grants, peers::shown},
-    messages::Facts,
 };
 
 /// The prefix of a grant's short id. No petname begins with it.
@@ -35,40 +31,37 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
     let target = args.target;
     // A petname contains no slash, and every path does.
     if target.contains('/') {
-        return Err(CliError::usage("cli-revoke-needs-peer", Facts::none().text("path", target)));
+        return Err(CliError::usage(msg!("cli-revoke-needs-peer", path = target)));
     }
     let answer = if target.starts_with(GRANT_PREFIX) {
         if !args.selectors.is_empty() {
-            return Err(CliError::usage("cli-revoke-selectors-of-peer", Facts::none().text("grant", target)));
+            return Err(CliError::usage(msg!("cli-revoke-selectors-of-peer", grant = target)));
         }
-        session.post(&Url::new("/v1/grants").part(&target).word("revoke"), json!({})).await?
+        session.answer(RevokeGrant::new(&target)).await?
     } else {
         if args.selectors.is_empty() {
             let consent = asking::consent(args.yes);
             // What the peer lends us is not ours to take back.
-            let is_ours = |grant: &GrantJson| grant.direction != "held";
+            let is_ours = |grant: &GrantJson| !grant.is_held();
             if consent != Consent::Given {
-                let facts = Facts::none().text("peer", target.clone());
                 match preview_grants(session, consent, &target, is_ours).await {
                     Ok(false) => {}
-                    Ok(true) => asking::confirm_or_end(session, consent, "revoke-ask", &facts).await?,
+                    Ok(true) => asking::confirm_or_end(session, consent, msg!("revoke-ask", peer = &target)).await?,
                     // Taking back needs no passphrase, but the list of what is lent does.
                     Err(CliError::Failed(failure)) if failure.id() == crate::api::gate::NEEDED => {
-                        asking::confirm_or_end(session, consent, "agent-revoke-ask", &facts).await?;
+                        asking::confirm_or_end(session, consent, msg!("agent-revoke-ask", peer = &target)).await?;
                     }
                     Err(ending) => return Err(ending),
                 }
             }
         }
-        let url = Url::new("/v1/peers").part(&target).word("revoke");
-        session.post(&url, json!({ "selectors": args.selectors })).await?
+        session.answer(RevokePeer::new(target).selectors(args.selectors)).await?
     };
-    let Some(answer) = session.screen.json_or::<RevokedJson>(&answer)? else { return Ok(()) };
-    say(&session.screen, &answer)
+    answer.map_or(Ok(()), |answer| say(&session.screen, &answer))
 }
 
 fn say(screen: &Screen, answer: &RevokedJson) -> Done {
-    let peer = Facts::none().text("peer", answer.told.first().map_or("", |told| &told.peer));
+    let peer = answer.told.first().map_or("", |told| &told.peer);
     let revoked = &answer.revoked;
     let mut said = HashSet::new();
     for one in revoked {
@@ -76,26 +69,23 @@ fn say(screen: &Screen, answer: &RevokedJson) -> Done {
         // Selectors that another grant still lends are reported below.
         let gone: Vec<String> = selectors.filter(|selector| !is_still_lent(answer, selector)).cloned().collect();
         if !gone.is_empty() && said.insert((gone.clone(), had(one), &one.mode)) {
-            let facts = peer.clone().text("things", forms::things(screen, &gone));
-            let done = if one.mode == "give" { "gift-stopped" } else { "revoke-done" };
-            screen.say(if had(one) { done } else { "revoke-done-undelivered" }, &facts)?;
+            let things = forms::things(screen, &gone);
+            let done = if one.mode == Mode::Give { "gift-stopped" } else { "revoke-done" };
+            screen.say(msg!(if had(one) { done } else { "revoke-done-undelivered" }, peer, things))?;
         }
     }
     for lent in &answer.still_lent {
-        let facts = peer
-            .clone()
-            .text("grant", forms::text(&lent.grant))
-            .text("thing", forms::thing(screen, &forms::text(&lent.selector)));
-        forms::say_with_try(screen, "revoke-still-lent", &facts)?;
+        let (grant, thing) = (forms::text(&lent.grant), forms::thing(screen, &forms::text(&lent.selector)));
+        forms::say_with_try(screen, msg!("revoke-still-lent", peer, grant, thing))?;
     }
-    if !revoked.iter().any(|one| had(one) && one.mode != "give") {
+    if !revoked.iter().any(|one| had(one) && one.mode != Mode::Give) {
         return Ok(());
     }
     super::commands::say_heard(screen, &answer.told, Some(answer))?;
     if answer.downloaded {
-        screen.say("revoke-downloaded", &peer)?;
+        screen.say(msg!("revoke-downloaded", peer))?;
     }
-    screen.say("revoke-limits", &peer)
+    screen.say(msg!("revoke-limits", peer))
 }
 
 fn is_still_lent(answer: &RevokedJson, selector: &str) -> bool {
@@ -111,11 +101,9 @@ fn had(revoked: &RevokedGrantJson) -> bool {
 
 /// The active and suspended grants to or from a peer.
 pub async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&GrantJson) -> bool) -> Done<Vec<GrantJson>> {
-    let url = Url::new("/v1/grants").with("peer", peer);
     // The oldest come first and ended grants are mixed in, so all pages are read.
-    let mut pages = Pages::new(session, url, &Page::default());
-    let is_open = |grant: &GrantJson| matches!(grant.state.as_str(), "active" | "suspended");
-    Ok(pages.all().await?.into_iter().filter(|grant| is_open(grant) && concerns(grant)).collect())
+    let mut pages = Pages::new(session, ListGrants::new().peer(peer), &Page::default());
+    Ok(pages.all().await?.into_iter().filter(|grant| grant.is_open() && concerns(grant)).collect())
 }
 
 /// Returns whether any open grant would end. If the person will be prompted, also lists those grants on stderr.
@@ -127,7 +115,7 @@ pub async fn preview_grants(
 ) -> Done<bool> {
     let (screen, open) = (&session.screen, open_grants(session, peer, concerns).await?);
     if consent == Consent::Asked {
-        screen.note(&shown::about(screen, &session.fetch(&Url::new("/v1/peers").part(peer)).await?));
+        screen.note(&shown::about(screen, &session.call(ShowPeer::new(peer)).await?));
         if !open.is_empty() {
             screen.note(&screen.draw(screen.tabulate(&open, grants::commands::row)));
         }

@@ -10,29 +10,26 @@ use std::{
     },
 };
 
+use allod_api::{ImportFile, ImportedFileJson, ImportedFileState, ImportedJson, Request};
 use allod_formats::import::{Format, LooksLike, Topic, Understood};
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use futures::stream;
 use http_body_util::{BodyExt, Full, StreamBody};
-use hyper::{
-    Method,
-    body::{Bytes, Frame},
-};
+use hyper::body::{Bytes, Frame};
 use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{
     files::{Content, Files, Found},
     questions::UNSURE,
-    routes::{ImportedFileJson, ImportedJson},
     survey::send_survey,
     table_map,
 };
 use crate::{
     api::errors::STOPPED,
     cli::{CliError, Done, Session, answers, asking, progress::with_progress},
-    client::{Body, IMPORT_DEADLINE, Url},
-    messages::{Facts, plain},
+    client::Body,
+    messages::plain,
 };
 
 /// The largest file that the node accepts.
@@ -92,10 +89,10 @@ impl<'c> Batch<'c> {
                 Ok(answer) => {
                     let records = answer.records;
                     if !file.is_named && answer.originals.is_none() {
-                        screen.remark("import-file-read", &Facts::none().text("name", name).number("count", records));
+                        screen.remark(msg!("import-file-read", name, count = records));
                     }
                     all.add(&file.name, answer);
-                    ("read", records)
+                    (ImportedFileState::Read, records)
                 }
                 Err(CliError::Failed(failure)) if !matches!(failure.code(), Code::NotRunning | Code::Locked) => {
                     let (what, attempt) = failure.two_lines(screen.lang());
@@ -103,7 +100,7 @@ impl<'c> Batch<'c> {
                     left_out += u64::from(is_expected);
                     if !is_expected {
                         let what = if failure.id() == STOPPED { what } else { format!("{name}: {what}") };
-                        note(format!("{what}\n{}{attempt}", screen.word("label-try")));
+                        note(format!("{what}\n{}{attempt}", screen.text("label-try")));
                     } else if left_out <= LEFT_OUT_SHOWN {
                         note(format!("{name}: {what}"));
                     }
@@ -114,16 +111,16 @@ impl<'c> Batch<'c> {
                         may_be_payments = may_be_payments.or(Some(CliError::Failed(failure)));
                     }
                     let is_known = matches!(file.content, Content::LeftOut(LooksLike::Picture));
-                    (if is_known { "known" } else { "unknown" }, 0)
+                    (if is_known { ImportedFileState::Known } else { ImportedFileState::Unknown }, 0)
                 }
                 Err(ending) => return Err(ending),
             };
-            all.files.push(ImportedFileJson { name: file.name, state: state.to_owned(), records, table });
+            all.files.push(ImportedFileJson { name: file.name, state: state.into(), records, table });
         }
         if left_out > LEFT_OUT_SHOWN {
-            note(screen.text("import-and-more", &Facts::none().number("count", left_out - LEFT_OUT_SHOWN)));
+            note(screen.text(msg!("import-and-more", count = left_out - LEFT_OUT_SHOWN)));
         }
-        let all = Some(all).filter(|all| all.files.iter().any(|file| file.state == "read"));
+        let all = Some(all).filter(|all| all.files.iter().any(|file| file.state == ImportedFileState::Read));
         let failed = failed.or(may_be_payments.filter(|_| all.is_none()));
         Ok((all, failed))
     }
@@ -154,7 +151,7 @@ impl<'c> Batch<'c> {
         match table.filter(|table| self.is_worth_asking(file, table)) {
             Some(table) if asking::has_terminal() => {
                 let id = if table.unsure.is_empty() { "table-asked" } else { "table-unsure" };
-                screen.note(&screen.text(id, &Facts::none().text("file", &file.name)));
+                screen.note(&screen.text(msg!(id, file = &file.name)));
                 let preview = async |map: String| match self.send(file, Sending::Preview(&map), None).await {
                     Err(ending) => table_map::of_refusal(&ending).ok_or(ending),
                     // A file that is no table has no rows to show.
@@ -184,25 +181,24 @@ impl<'c> Batch<'c> {
             Sending::Answered { map, yes } => (map, false, args.dry_run, yes),
         };
         let given = args.map.as_deref().map(table_map::text).transpose()?;
-        let mut url = Url::new("/v1/import")
-            .with("name", &file.name)
-            .with_some("format", args.format.as_deref())
+        let request = ImportFile { dry_run, me: args.me, yes, ask, ..ImportFile::new() }
+            .name(&file.name)
+            .format(args.format.as_ref())
             // A map from the person's answers already names the kind.
-            .with_some("kind", args.kind.as_deref().filter(|_| answered.is_none()))
-            .with_some("map", answered.or(given.as_deref()))
-            .with_some("about", args.about.as_deref())
-            .with_some("number", args.number.as_deref())
-            .with_some("import", import);
-        for (name, is_set) in [("dry_run", dry_run), ("me", args.me), ("yes", yes), ("ask", ask)] {
-            if is_set {
-                url = url.with(name, "true");
-            }
-        }
+            .kind(args.kind.as_ref().filter(|_| answered.is_none()))
+            .map(answered.or(given.as_deref()))
+            .about(args.about.as_ref())
+            .number(args.number.as_ref())
+            .import(import);
+        let upload = async |body| {
+            let answer = session.client.upload(request.to_call().untyped(), body).await;
+            answers::read(&answer.map_err(|error| session.explain(error))?)
+        };
         let path = match &file.content {
             Content::OnDisk(path) => path,
             Content::Unpacked(bytes) => {
                 let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-                return answers::read(&session.call(Method::POST, &url, body, IMPORT_DEADLINE).await?);
+                return upload(body).await;
             }
             Content::Mail(survey) => {
                 let sent = send_survey(&session.client, &file.name, survey, import, args.dry_run).await;
@@ -210,22 +206,21 @@ impl<'c> Batch<'c> {
             }
             Content::Stopped(why) => return Err(allod_core::failure::Failure::stopped(*why, &file.name).into()),
             Content::LeftOut(what) => {
-                return Err(CliError::failed(Code::Invalid, UNKNOWN, Facts::none().text("looks_like", what.as_str())));
+                return Err(CliError::failed(Code::Invalid, msg!(UNKNOWN, looks_like = what.as_str())));
             }
         };
         let file = File::open(path).await.map_err(|error| CliError::file(path, &error))?;
         let size = file.metadata().await.map_err(|error| CliError::file(path, &error))?.len();
         if size > FILE_MAX_BYTES {
-            let facts =
-                Facts::none().text("path", path.display().to_string()).number("mebibytes", FILE_MAX_BYTES >> 20);
-            return Err(CliError::failed(Code::TooLarge, "cli-file-too-large", facts));
+            let message = msg!("cli-file-too-large", path = path.display(), mebibytes = FILE_MAX_BYTES >> 20);
+            return Err(CliError::failed(Code::TooLarge, message));
         }
         let reading = Arc::new(Reading::default());
-        let call = session.call(Method::POST, &url, body(file, Arc::clone(&reading)), IMPORT_DEADLINE);
+        let call = upload(body(file, Arc::clone(&reading)));
         let answer = with_progress(&session.screen, call, &reading.sent, size).await;
         // A read error aborts the request. Report it as the file's error, since the node is not at fault.
         let failed = reading.failed.lock().unwrap_or_else(PoisonError::into_inner).take();
-        answers::read(&failed.map_or(answer, |error| Err(CliError::file(path, &error)))?)
+        failed.map_or(answer, |error| Err(CliError::file(path, &error)))
     }
 }
 

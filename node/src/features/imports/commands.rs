@@ -2,21 +2,21 @@
 //!
 //! A file is sent to the node unchanged. The node reports what is new, what it skipped, and what needs confirmation.
 
+use allod_api::{
+    BroughtJson, BroughtState, HeldBackJson, ImportJson, ImportedFileState, ImportedJson, ListImports,
+    SUMMED_RECORDS_MAX, SkippedJson, UndoImport, UndoneJson,
+};
 use allod_protocol::model::{id::ImportId, refusal::Code};
 use clap::Args;
-use hyper::Method;
 use serde_json::json;
 
 use super::{
     batch::{Batch, ImportArgs},
-    how,
-    routes::{BroughtJson, HeldBackJson, ImportJson, ImportedJson, SkippedJson, UndoneJson},
-    table_map,
+    how, table_map,
 };
 use crate::{
-    api::Items,
     cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
-    client::{Body, IMPORT_DEADLINE, Url},
+    client::IMPORT_DEADLINE,
     messages::{Facts, Lang, for_shell, plain},
 };
 
@@ -26,13 +26,6 @@ const SKIPPED_SHOWN: usize = 20;
 const HELD_BACK_SHOWN: usize = 20;
 /// Names of records in one sentence.
 const NAMES_SHOWN: usize = 3;
-
-impl ImportedJson {
-    /// Whether it added or changed payments.
-    pub fn has_payments(&self) -> bool {
-        self.brought.iter().any(|brought| brought.record.starts_with("transaction/"))
-    }
-}
 
 pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Future<Output = Done>) -> Done {
     if let Some(id) = &args.undo {
@@ -47,14 +40,14 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
     // Without `--json`, each failure was printed already.
     let failed = failed.map(|ending| Err(if screen.is_json() { ending } else { CliError::Reported(ending.exit()) }));
     let Some(mut all) = all else {
-        return failed.unwrap_or_else(|| Err(CliError::failed(Code::Invalid, "cli-import-no-file", Facts::none())));
+        return failed.unwrap_or_else(|| Err(CliError::failed(Code::Invalid, "cli-import-no-file")));
     };
     if !screen.is_json() {
         show(screen, &args, &all)?;
         if let Some(count) = all.numbered {
-            screen.say("customer-list-numbered", &Facts::none().number("count", count))?;
+            screen.say(msg!("customer-list-numbered", count))?;
         }
-        if all.has_payments() && !args.dry_run && all.records <= super::routes::SUMMED_RECORDS_MAX {
+        if all.has_payments() && !args.dry_run && all.records <= SUMMED_RECORDS_MAX {
             after_payments.await?;
         }
     }
@@ -62,13 +55,13 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
     let about_others: Vec<HeldBackJson> = all.held_back.extract_if(.., |held| held.about_other).collect();
     let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
     if is_asked && !agrees(session, &all.held_back, all.held_back_more, "import-would-reach").await? {
-        screen.note(&screen.word("import-not-released"));
+        screen.note(&screen.text("import-not-released"));
     } else if is_asked {
         for answer in batch.again_with_yes(all.import.as_deref()).await? {
             release(&mut all, answer.brought);
         }
         if !screen.is_json() {
-            screen.say("import-released", &Facts::none())?;
+            screen.say("import-released")?;
         }
     } else if !all.held_back.is_empty() && !screen.is_json() {
         let id = if args.dry_run { "import-would-reach" } else { "import-held-back" };
@@ -78,15 +71,15 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
     if screen.is_json() {
         screen.json(&json!(all))?;
     }
-    let skipped = all.skipped.len() as u64;
+    let skipped = all.skipped.len();
     if let Some(failed) = failed {
         return failed;
     }
     if args.strict && skipped > 0 {
-        return Err(CliError::failed(Code::Failed, "cli-import-skipped", Facts::none().number("count", skipped)));
+        return Err(CliError::failed(Code::Failed, msg!("cli-import-skipped", count = skipped)));
     }
     if args.strict && !all.held_back.is_empty() {
-        return Err(CliError::failed(Code::Failed, "cli-import-held-back", Facts::none()));
+        return Err(CliError::failed(Code::Failed, "cli-import-held-back"));
     }
     Ok(())
 }
@@ -106,7 +99,7 @@ fn release(all: &mut ImportedJson, released: Vec<BroughtJson>) {
 /// Shows which peers would get other values, and asks.
 async fn agrees(session: &Session, held: &[HeldBackJson], more: u64, heading: &str) -> Done<bool> {
     session.screen.note(&reach(&session.screen, held, more, heading, ""));
-    asking::confirm(session, "import-reach-ask", &peers(held)).await
+    asking::confirm(session, msg!("import-reach-ask", ..peers(held))).await
 }
 
 /// Rebuilds the command line, so that a hint can add an option to it.
@@ -132,7 +125,7 @@ fn peers(held: &[HeldBackJson]) -> Facts {
     let mut names: Vec<String> = held.iter().map(|held| forms::text(&held.peer)).collect();
     names.sort();
     names.dedup();
-    Facts::none().number("count", names.len() as u64).text("peers", names.join(", "))
+    facts!(count = names.len(), peers = names.join(", "))
 }
 
 fn reach(screen: &Screen, held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
@@ -146,10 +139,9 @@ fn reach(screen: &Screen, held: &[HeldBackJson], more: u64, id: &str, again: &st
     };
     let table = screen.tabulate(&held[..held.len().min(HELD_BACK_SHOWN)], row);
     let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + more;
-    let facts = peers(held).text("again", again);
-    let mut lines = vec![screen.text(id, &facts), screen.draw(table)];
+    let mut lines = vec![screen.text(msg!(id, again, ..peers(held))), screen.draw(table)];
     if more > 0 {
-        lines.push(screen.text("import-and-more", &Facts::none().number("count", more)));
+        lines.push(screen.text(msg!("import-and-more", count = more)));
     }
     lines.join("\n")
 }
@@ -158,7 +150,7 @@ fn reach(screen: &Screen, held: &[HeldBackJson], more: u64, id: &str, again: &st
 /// English.
 fn skipped_row(screen: &Screen, item: &SkippedJson) -> Row {
     let (place, why) = match screen.lang() != Lang::English && screen.has(&item.id) {
-        true => crate::messages::skipped(screen.lang(), &item.id, &Facts::of_json(&item.facts.clone().into())),
+        true => crate::messages::skipped(screen.lang(), &item.id, &Facts::of_map(&item.facts)),
         false => (item.r#where.clone(), item.why.clone()),
     };
     vec![
@@ -171,15 +163,14 @@ fn skipped_row(screen: &Screen, item: &SkippedJson) -> Row {
 fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
     let brought = &answer.brought[..];
     if let Some(mails) = answer.mails {
-        screen.say("companies-mail-read", &Facts::none().number("count", mails))?;
+        screen.say(msg!("companies-mail-read", count = mails))?;
     }
     let added = if args.dry_run { "import-would-add" } else { "import-added" };
     let changed = if args.dry_run { "import-would-change" } else { "import-changed" };
-    let (new, old): (Vec<_>, Vec<_>) = brought.iter().partition(|item| item.state == "new");
+    let (new, old): (Vec<_>, Vec<_>) = brought.iter().partition(|item| item.state == BroughtState::New);
     for (id, count, items) in [(added, answer.new, new), (changed, answer.changed, old)] {
         if count > 0 {
-            let facts = Facts::none().number("count", count).text("kind", kind_of(&items));
-            screen.say(id, &facts.text("names", names(screen, &items, count)))?;
+            screen.say(msg!(id, names = names(screen, &items, count), count, kind = kind_of(&items)))?;
         }
     }
     // Held-back records count as unchanged, but are reported separately.
@@ -187,24 +178,24 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
     let is_all = u64::from(brought.is_empty());
     for (id, count) in [("import-unchanged", unchanged), ("import-stay-removed", answer.stay_removed)] {
         if count > 0 {
-            screen.say(id, &Facts::none().number("count", count).number("is_all", is_all))?;
+            screen.say(msg!(id, count, is_all))?;
         }
     }
     if let Some(count) = answer.originals.filter(|_| !args.dry_run) {
-        screen.say("files-returned", &Facts::none().number("count", count))?;
+        screen.say(msg!("files-returned", count))?;
     }
     if let Some(count) = answer.other_papers.filter(|_| answer.new > 0) {
-        screen.say("import-other-papers", &Facts::none().number("count", count))?;
+        screen.say(msg!("import-other-papers", count))?;
     }
     match brought {
-        _ if args.dry_run => screen.say("import-dry", &Facts::none())?,
-        _ if answer.format == "mail" => screen.say("companies-next-list", &Facts::none())?,
-        _ if answer.is_health() => screen.say("import-look-at-health", &Facts::none())?,
+        _ if args.dry_run => screen.say("import-dry")?,
+        _ if answer.format == "mail" => screen.say("companies-next-list")?,
+        _ if answer.is_health() => screen.say("import-look-at-health")?,
         [] => {}
-        [only] => screen.say("import-look", &Facts::none().text("record", forms::text(&only.record)))?,
+        [only] => screen.say(msg!("import-look", record = forms::text(&only.record)))?,
         many => match kind_of(&many.iter().collect::<Vec<_>>()) {
-            kind if kind.is_empty() => screen.say("import-look-at-all", &Facts::none())?,
-            kind => screen.say("import-look-at-kind", &Facts::none().text("kind", kind))?,
+            kind if kind.is_empty() => screen.say("import-look-at-all")?,
+            kind => screen.say(msg!("import-look-at-kind", kind))?,
         },
     }
     show_tables(screen, args, answer)?;
@@ -214,7 +205,7 @@ fn show(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
 /// Prints how tables were read without a prompt, and how to correct that. For a single table, it shows the first
 /// payments.
 fn show_tables(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
-    let any_read = answer.files.iter().any(|file| file.state == "read" && file.table.is_some());
+    let any_read = answer.files.iter().any(|file| file.state == ImportedFileState::Read && file.table.is_some());
     let is_shown = args.ask || answer.new + answer.changed == 0;
     match &answer.table {
         _ if is_shown => return Ok(()),
@@ -225,7 +216,7 @@ fn show_tables(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Don
         None if any_read => {}
         _ => return Ok(()),
     }
-    screen.say("table-correct", &Facts::none().text("again", typed_again(args)))
+    screen.say(msg!("table-correct", again = typed_again(args)))
 }
 
 /// The kind of all these records, if they have one in common.
@@ -245,7 +236,7 @@ fn names(screen: &Screen, items: &[&BroughtJson], count: u64) -> String {
     if named.is_empty() || more == 0 {
         return names;
     }
-    screen.text("import-names-more", &Facts::none().text("names", names).number("count", more))
+    screen.text(msg!("import-names-more", names, count = more))
 }
 
 fn show_skipped(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Done {
@@ -253,18 +244,14 @@ fn show_skipped(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Do
     if skipped.is_empty() {
         return Ok(());
     }
-    screen.say("import-left-out", &Facts::none().number("count", skipped.len() as u64))?;
+    screen.say(msg!("import-left-out", count = skipped.len()))?;
     let shown = &skipped[..skipped.len().min(SKIPPED_SHOWN)];
     let table = screen.tabulate(shown, skipped_row);
     screen.table(table)?;
     if skipped.len() > shown.len() {
         let file = args.file.iter().map(|path| path.display().to_string()).next().unwrap_or_default();
-        let facts = Facts::none()
-            .number("count", (skipped.len() - shown.len()) as u64)
-            .number("is_told", u64::from(args.kind.is_some()))
-            .text("kind", args.kind.clone().unwrap_or_default())
-            .text("file", file);
-        screen.say("import-more-skipped", &facts)?;
+        let (is_told, kind) = (u64::from(args.kind.is_some()), args.kind.as_deref().unwrap_or_default());
+        screen.say(msg!("import-more-skipped", count = skipped.len() - shown.len(), is_told, kind, file))?;
     }
     Ok(())
 }
@@ -286,30 +273,28 @@ pub async fn imports(session: &Session, args: ImportsArgs) -> Done {
             ("column-undone", screen.time(&import.undone)),
         ]
     };
-    Pages::new(session, Url::new("/v1/imports"), &args.page).show(row, "no-imports").await
+    Pages::new(session, ListImports::new(), &args.page).show(row, "no-imports").await
 }
 
 fn files_of(screen: &Screen, import: &ImportJson) -> String {
     if let Some(what) = &import.from_mailbox {
-        return screen.text("import-mailed", &Facts::none().text("what", what));
+        return screen.text(msg!("import-mailed", what));
     }
     match &import.files[..] {
         [] => String::new(),
         [one] => forms::text(one),
         [first, others @ ..] => {
-            let facts = Facts::none().text("names", forms::text(first)).number("count", others.len() as u64);
-            screen.text("import-names-more", &facts)
+            screen.text(msg!("import-names-more", names = forms::text(first), count = others.len()))
         }
     }
 }
 
 /// What the mailboxes brought, if the id names such an import that is not undone yet.
 async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
-    let (Some(beginning), mut after) = (ImportId::beginning(id), None::<String>) else { return Ok(None) };
+    let (Some(beginning), mut after) = (ImportId::beginning(id), None) else { return Ok(None) };
     let is_named = |one: &ImportJson| ImportId::beginning(&one.import).is_some_and(|id| id.starts_with(&beginning));
     loop {
-        let url = Url::new("/v1/imports").with("limit", "1000").with_some("after", after.as_deref());
-        let page: Items<ImportJson> = session.fetch(&url).await?;
+        let page = session.call(ListImports { limit: Some(1_000), after }).await?;
         after = page.next;
         let found = page.items.into_iter().find(is_named);
         if found.is_some() || after.is_none() {
@@ -321,14 +306,12 @@ async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
 async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
     let (screen, mailed) = (&session.screen, mailed(session, id).await?);
     if let Some(what) = mailed.as_ref().filter(|_| !args.yes) {
-        let facts = Facts::none().text("what", what);
         if !screen.is_json() {
-            screen.note(&screen.text("import-mailed-for-good", &facts));
+            screen.note(&screen.text(msg!("import-mailed-for-good", what)));
         }
-        asking::confirm_or_end(session, asking::consent(false), "import-mailed-ask", &facts).await?;
+        asking::confirm_or_end(session, asking::consent(false), msg!("import-mailed-ask", what)).await?;
     }
-    let url = Url::new("/v1/imports").part(id).part("undo");
-    let undone = async |yes| session.call(Method::POST, &url, Body::Json(json!({ "yes": yes })), IMPORT_DEADLINE).await;
+    let undone = |yes: bool| session.json_within(UndoImport::new(id).yes(yes), IMPORT_DEADLINE);
     let mut answer: UndoneJson = answers::read(&undone(args.yes).await?)?;
     let is_held = !answer.held_back.is_empty();
     if is_held && !args.yes && asking::has_terminal() {
@@ -348,12 +331,12 @@ async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
     if screen.is_json() {
         screen.json(&json!(answer))?;
     } else if counts.is_empty() && answer.held_back.is_empty() {
-        screen.say("import-nothing-to-undo", &Facts::none())?;
+        screen.say("import-nothing-to-undo")?;
     } else {
-        counts.into_iter().try_for_each(|(id, count)| screen.say(id, &Facts::none().number("count", count)))?;
+        counts.into_iter().try_for_each(|(id, count)| screen.say(msg!(id, count)))?;
     }
     if args.strict && !answer.held_back.is_empty() {
-        return Err(CliError::failed(Code::Failed, "cli-import-held-back", Facts::none()));
+        return Err(CliError::failed(Code::Failed, "cli-import-held-back"));
     }
     Ok(())
 }

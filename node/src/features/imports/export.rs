@@ -8,6 +8,7 @@ use std::{
     path::PathBuf,
 };
 
+use allod_api::{ExportRecords, ExportedJson, ZIP_FORMAT};
 use allod_formats::export::{Document, ExportFormat, ORIGINALS};
 use clap::{Args, builder::PossibleValuesParser};
 use serde_json::json;
@@ -17,12 +18,7 @@ use crate::{
         CliError, Done, Page, Pages, Session, answers, forms,
         new_file::{Former, NewFile},
     },
-    client::Url,
-    features::{
-        files::archive::{Archive, Piece, ZIP, original_of},
-        records::routes::ExportedJson,
-    },
-    messages::Facts,
+    features::files::archive::{Archive, Piece, original_of},
 };
 
 #[derive(Args, Debug)]
@@ -37,7 +33,7 @@ pub struct ExportArgs {
 
 pub async fn export(session: &Session, args: ExportArgs) -> Done {
     let extension = args.to.as_ref().and_then(|to| to.extension()).unwrap_or_default();
-    if args.format.as_ref().map_or(extension.eq_ignore_ascii_case(ZIP), |word| word == ZIP) {
+    if args.format.as_ref().map_or(extension.eq_ignore_ascii_case(ZIP_FORMAT), |word| word == ZIP_FORMAT) {
         return write_archive(session, args.kind.as_deref(), args.to).await;
     }
     let is_meant = |(word, format): &(&str, ExportFormat)| match &args.format {
@@ -46,10 +42,10 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     };
     let (_, format) = ExportFormat::ALL.into_iter().find(is_meant).unwrap_or_default();
     if format == ExportFormat::Csv && args.kind.is_none() {
-        return Err(CliError::usage("export-needs-kind", Facts::none()));
+        return Err(CliError::usage("export-needs-kind"));
     }
-    let url = Url::new("/v1/export").with_some("kind", args.kind.as_deref().or(format.kind()));
-    let mut pages = Pages::new(session, url, &Page::default());
+    let request = ExportRecords::new().kind(args.kind.as_deref().or(format.kind()));
+    let mut pages = Pages::new(session, request, &Page::default());
     let Some(to) = args.to else {
         let mut out = io::stdout();
         let failed = |error: io::Error| match error.kind() {
@@ -68,8 +64,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     if screen.is_json() {
         return screen.json(&json!({ "records": records, "file": to.display().to_string() }));
     }
-    let facts = Facts::none().number("count", records).text("file", to.display().to_string());
-    screen.say("export-done", &facts)?;
+    screen.say(msg!("export-done", count = records, file = to.display()))?;
     say_if_nothing(session, records);
     Ok(())
 }
@@ -77,13 +72,13 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
 /// Explains an empty export: the person may have expected borrowed values in it.
 fn say_if_nothing(session: &Session, records: u64) {
     if records == 0 {
-        session.screen.remark("export-nothing", &Facts::none());
+        session.screen.remark("export-nothing");
     }
 }
 
 /// Writes the records with their originals.
 async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf>) -> Done {
-    let to = to.ok_or_else(|| CliError::usage("files-zip-needs-file", Facts::none()))?;
+    let to = to.ok_or_else(|| CliError::usage("files-zip-needs-file"))?;
     let mut file = NewFile::begin_foreign(&to)?;
     let mut archive = Archive::begin(&session.client, kind).await.map_err(|error| session.explain(error))?;
     let counts = loop {
@@ -97,35 +92,35 @@ async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf
     if screen.is_json() {
         return screen.json(&json!({ "records": counts.records, "file": file, "originals": counts.originals }));
     }
-    screen.say("export-done", &Facts::none().number("count", counts.records).text("file", file))?;
+    screen.say(msg!("export-done", count = counts.records, file))?;
     if counts.originals > 0 {
-        screen.say("files-exported", &Facts::none().number("count", counts.originals).text("folder", ORIGINALS))?;
+        screen.say(msg!("files-exported", count = counts.originals, folder = ORIGINALS))?;
     }
     say_if_nothing(session, counts.records);
     Ok(())
 }
 
 fn format_parser() -> PossibleValuesParser {
-    PossibleValuesParser::new(ExportFormat::ALL.map(|format| format.0).into_iter().chain([ZIP]))
+    PossibleValuesParser::new(ExportFormat::ALL.map(|format| format.0).into_iter().chain([ZIP_FORMAT]))
 }
 
 /// Writes the document, and returns the number of records.
 async fn write_document(
     session: &Session,
     format: ExportFormat,
-    pages: &mut Pages<'_>,
+    pages: &mut Pages<'_, ExportedJson>,
     out: &mut impl Write,
     failed: impl Fn(io::Error) -> CliError,
 ) -> Done<u64> {
     let mut items = pages.next().await?.unwrap_or_default();
-    let mut document = Document::begin(out, format, &forms::text(&pages.about["exported"])).map_err(&failed)?;
+    let mut document = Document::begin(out, format, &forms::text(&pages.about()["exported"])).map_err(&failed)?;
     let mut has_originals = false;
     loop {
         for item in &items {
             has_originals |= original_of(item).is_some();
             if !document.add(item).map_err(&failed)? {
-                let facts = Facts::none().text("path", forms::text(&answers::read::<ExportedJson>(item)?.record));
-                session.screen.note(&session.screen.text("export-no-day", &facts));
+                let path = forms::text(&answers::read::<ExportedJson>(item)?.record);
+                session.screen.note(&session.screen.text(msg!("export-no-day", path)));
             }
         }
         match pages.next().await? {
@@ -134,10 +129,10 @@ async fn write_document(
         }
     }
     if document.waiting > 0 {
-        session.screen.remark("gifts-not-exported", &Facts::none().number("count", document.waiting));
+        session.screen.remark(msg!("gifts-not-exported", count = document.waiting));
     }
     if has_originals && format == ExportFormat::Json {
-        session.screen.remark("files-not-exported", &Facts::none());
+        session.screen.remark("files-not-exported");
     }
     let (_, records) = document.end().map_err(failed)?;
     Ok(records)

@@ -22,17 +22,17 @@ pub fn show(screen: &Screen, args: &ImportArgs) -> Done {
     let exports = if named.is_empty() { [&EXPORTS[..], &RECIPES].concat() } else { named };
     if screen.is_json() {
         let item = |export: &&str| {
-            let steps = Messages::of(Lang::English).word(&format!("import-how-{export}"));
+            let steps = Messages::of(Lang::English).text(format!("import-how-{export}"));
             json!({ "export": export, "steps": steps.lines().collect::<Vec<_>>() })
         };
         return screen.json(&json!({ "items": exports.iter().map(item).collect::<Vec<_>>() }));
     }
     for export in &exports {
-        screen.print(&screen.word(&format!("import-from-{export}")))?;
-        for (number, step) in (1..).zip(screen.word(&format!("import-how-{export}")).lines()) {
+        screen.print(&screen.text(format!("import-from-{export}")))?;
+        for (number, step) in (1..).zip(screen.text(format!("import-how-{export}")).lines()) {
             screen.print(&format!("  {number}. {step}"))?;
         }
         screen.print("")?;
     }
-    screen.print(&screen.word("import-then"))
+    screen.print(&screen.text("import-then"))
 }

@@ -1,4 +1,4 @@
-//! Notes which imports a mailbox made. The person never brought them in, and can't bring them in again.
+//! Notes which imports a mailbox made. The person never started them, and can't repeat them.
 //!
 //! They are known by their ids, since a file can have any name.
 

@@ -7,7 +7,7 @@ use allod_protocol::model::value::Decimal;
 
 use crate::{
     letter::long_date,
-    messages::{Facts, Lang, Messages, plain},
+    messages::{Lang, Messages, plain},
     page::Locale,
 };
 
@@ -59,7 +59,7 @@ fn column_of(table: &Understood, map: &TableMap, topic: Topic) -> Option<usize> 
 /// A column as a person finds it in the file: by its title, or else by its position.
 pub fn column_name(index: usize, column: &ColumnSample, lang: Lang) -> String {
     if column.title.is_empty() {
-        return Messages::of(lang).text("table-column", &Facts::none().number("number", index as u64 + 1));
+        return Messages::of(lang).text(msg!("table-column", number = index + 1));
     }
     plain(&column.title)
 }
@@ -75,12 +75,12 @@ pub fn questions(table: &Understood, lang: Lang) -> Vec<Question> {
             }
             _ if topic.words().is_empty() => columns(table, &map, topic, lang)?,
             _ => {
-                let labels = messages.word(&format!("table-answers-{}", topic.key()));
+                let labels = messages.text(format!("table-answers-{}", topic.key()));
                 let options = topic.words().iter().zip(labels.lines());
                 (options.map(|(word, label)| ((*word).to_owned(), label.to_owned())).collect(), vec![map.word(topic)?])
             }
         };
-        Some(Question { topic, text: messages.word(&format!("table-ask-{}", topic.key())), options, chosen })
+        Some(Question { topic, text: messages.text(format!("table-ask-{}", topic.key())), options, chosen })
     };
     Topic::ALL.into_iter().filter_map(question).filter(|question| !question.options.is_empty()).collect()
 }
@@ -120,7 +120,7 @@ fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Opti
         return None;
     }
     if !matches!(topic, Topic::Date | Topic::Amount) {
-        options.insert(0, (NONE.to_owned(), Messages::of(lang).word("table-no-column")));
+        options.insert(0, (NONE.to_owned(), Messages::of(lang).text("table-no-column")));
     }
     Some((options, vec![chosen.map_or(0, |index| index + 1).to_string()]))
 }
@@ -194,14 +194,14 @@ fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Op
 /// A payment in words: `12 March 2026`, `Bakery`, `you paid €4.20`.
 pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
     let messages = Messages::of(lang);
-    let day = payment.date.parse().map_or_else(|_| messages.word("table-no-day"), |day| long_date(day, lang));
+    let day = payment.date.parse().map_or_else(|_| messages.text("table-no-day"), |day| long_date(day, lang));
     let what = Decimal::parse(&payment.amount).map_or_else(
-        || messages.word("table-no-amount"),
+        || messages.text("table-no-amount"),
         |amount| {
             let size = payment.amount.trim_start_matches('-');
             let written = size.parse().map(|size| Locale::new(lang).money(size, &payment.currency));
-            let facts = Facts::none().text("amount", written.unwrap_or_else(|_| plain(size)));
-            messages.text(if amount.is_negative() { "table-paid" } else { "table-received" }, &facts)
+            let id = if amount.is_negative() { "table-paid" } else { "table-received" };
+            messages.text(msg!(id, amount = written.unwrap_or_else(|_| plain(size))))
         },
     );
     [day, plain(&payment.payee), what]
@@ -209,6 +209,5 @@ pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
 
 /// How many payments go each way, as a sentence.
 pub fn counts(table: &Understood, lang: Lang) -> String {
-    let facts = Facts::none().number("paid", table.paid).number("received", table.received);
-    Messages::of(lang).text("table-counts", &facts)
+    Messages::of(lang).text(msg!("table-counts", paid = table.paid, received = table.received))
 }

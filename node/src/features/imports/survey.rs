@@ -1,10 +1,9 @@
-//! Sends the node who wrote the mails in a mailbox. The command line and the page both do this.
+//! Sends the senders of a mailbox to the node. The command line and the page both do this.
 
+use allod_api::{ImportSenders, ImportedJson};
 use allod_formats::import::mail::Survey;
-use serde_json::json;
 
-use super::routes::ImportedJson;
-use crate::client::{Client, ClientError, Url, read};
+use crate::client::{Client, ClientError};
 
 /// This many senders fit in one request body, even with the longest names.
 const SENT_AT_ONCE: usize = 1_000;
@@ -20,10 +19,9 @@ pub async fn send_survey(
     let mut all = ImportedJson { import: import.map(str::to_owned), mails: Some(survey.mails), ..Default::default() };
     let mut senders = survey.senders.values();
     loop {
-        let some: Vec<_> = senders.by_ref().take(SENT_AT_ONCE).collect();
-        let request = json!({ "name": name, "senders": some, "import": all.import, "dry_run": dry_run });
-        let answer = client.post(&Url::new("/v1/senders"), request).await?;
-        all.add(name, read(answer)?);
+        let some = Vec::from_iter(senders.by_ref().take(SENT_AT_ONCE).cloned());
+        let request = ImportSenders::new(name, some).import(all.import.as_ref()).dry_run(dry_run);
+        all.add(name, client.call(request).await?);
         if senders.len() == 0 {
             return Ok(all);
         }

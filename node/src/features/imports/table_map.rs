@@ -17,7 +17,7 @@ use crate::{
         error::{CliError, Done},
         screen::{Screen, Table},
     },
-    messages::{Facts, plain},
+    messages::plain,
 };
 
 /// The largest map that a request carries.
@@ -52,15 +52,15 @@ fn cells(screen: &Screen, table: &Understood) -> String {
         Some((end, _)) => format!("{}…", &cell[..end]),
         None => cell.clone(),
     };
-    let mut headers = vec![screen.word("table-head-number"), screen.word("table-head-title")];
-    headers.extend((1..=ROWS as u64).map(|row| screen.text("table-head-row", &Facts::none().number("number", row))));
+    let mut headers = vec![screen.text("table-head-number"), screen.text("table-head-title")];
+    headers.extend((1..=ROWS).map(|row| screen.text(msg!("table-head-row", number = row))));
     let columns =
         table.columns.iter().enumerate().filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty());
     let rows = columns.map(|(index, column)| {
         let cells = (0..ROWS).map(|row| column.cells.get(row).map(cut).unwrap_or_default());
         [(index + 1).to_string(), cut(&column.title)].into_iter().chain(cells).collect()
     });
-    format!("{}\n{}", screen.word("table-cells"), screen.draw(Table::of(headers, rows.collect())))
+    format!("{}\n{}", screen.text("table-cells"), screen.draw(Table::of(headers, rows.collect())))
 }
 
 /// The first payments in words, below the sentence `heading`. It is empty if there are none.
@@ -73,13 +73,13 @@ pub fn payments(screen: &Screen, table: &Understood, heading: &str) -> String {
         format!("  {}", parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", "))
     };
     let rows: Vec<_> = table.rows.iter().map(row).collect();
-    format!("{}\n{}\n{}", screen.word(heading), rows.join("\n"), questions::counts(table, screen.lang()))
+    format!("{}\n{}\n{}", screen.text(heading), rows.join("\n"), questions::counts(table, screen.lang()))
 }
 
 /// Prints what is needed to write a `--map` file, for when no prompt is possible.
 pub fn explain(screen: &Screen, table: &Understood) {
     let map: Vec<_> = table.map.lines().map(|line| format!("  {}", plain(line)).trim_end().to_owned()).collect();
-    let map = format!("{}\n{}", screen.word("table-map"), map.join("\n"));
+    let map = format!("{}\n{}", screen.text("table-map"), map.join("\n"));
     for part in [cells(screen, table), payments(screen, table, "table-guess"), map] {
         if !part.is_empty() {
             screen.note(&format!("{part}\n"));
@@ -115,15 +115,15 @@ pub async fn ask(
             if table.unsure.contains(&topic) {
                 misfits += 1;
                 if misfits == MISFITS_MAX {
-                    return Err(CliError::failed(Code::Invalid, "cli-table-unreadable", Facts::none()));
+                    return Err(CliError::failed(Code::Invalid, "cli-table-unreadable"));
                 }
-                screen.note(&screen.word("table-does-not-fit"));
+                screen.note(&screen.text("table-does-not-fit"));
             }
             open.extend(&table.unsure);
             guessed.extend(&table.unsure);
         }
         if !table.unsure.is_empty() {
-            return Err(CliError::failed(Code::Invalid, "cli-table-unreadable", Facts::none()));
+            return Err(CliError::failed(Code::Invalid, "cli-table-unreadable"));
         }
         let map = map_of(&table);
         if !is_payments(&map) {
@@ -131,10 +131,10 @@ pub async fn ask(
         }
         screen.note(&format!("\n{}", payments(screen, &table, "table-would-come")));
         loop {
-            match asking::line(format!("{} ", screen.word("table-confirm"))).await?.trim().to_lowercase().as_str() {
+            match asking::line(format!("{} ", screen.text("table-confirm"))).await?.trim().to_lowercase().as_str() {
                 "y" | "yes" | "o" | "oui" => return Ok(map.to_text(&[])),
                 "" | "n" | "no" | "non" => {
-                    return Err(CliError::failed(Code::Declined, "cli-not-confirmed", Facts::none()));
+                    return Err(CliError::failed(Code::Declined, "cli-not-confirmed"));
                 }
                 "c" | "change" | "corriger" => break open.extend(Topic::ALL),
                 _ => {}
@@ -155,10 +155,10 @@ async fn choose(screen: &Screen, question: &Question, is_guess: bool) -> Done<Ve
     let chosen = numbered.iter().filter(|(_, value, _)| question.chosen.contains(value));
     let chosen = chosen.map(|(number, ..)| number.as_str()).collect::<Vec<_>>().join(" ");
     let default = if is_guess && !question.is_column() { "" } else { &chosen };
-    let prompt = screen.word(if is_several { "table-type-numbers" } else { "table-type-number" });
+    let prompt = screen.text(if is_several { "table-type-numbers" } else { "table-type-number" });
     let hint = if default.is_empty() { String::new() } else { format!(" [{default}]") };
     loop {
-        let typed = asking::line(format!("{prompt}{hint}{}", screen.word("label-colon"))).await?;
+        let typed = asking::line(format!("{prompt}{hint}{}", screen.text("label-colon"))).await?;
         let typed = if typed.trim().is_empty() { default } else { typed.trim() };
         if is_several && typed == "0" {
             return Ok(Vec::new());

@@ -2,11 +2,12 @@
 //!
 //! Widths are percentages, so that text keeps its size.
 
+use allod_api::Url;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
 use super::{figures::share, period::opens};
-use crate::{client::Url, page::Locale};
+use crate::page::Locale;
 
 /// Pixels from the top to the axis, and the height of the tallest bar.
 const AXIS: usize = 166;
@@ -83,7 +84,7 @@ impl Chart<'_> {
                 @if let Some(note) = &self.note { figcaption.soft.small { (note) } }
             }
             details {
-                summary { (locale.word("insights-as-table")) }
+                summary { (locale.say("insights-as-table")) }
                 div.opened { (table(&self.caption, &self.titles, rows.collect())) }
             }
         }

@@ -2,17 +2,14 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
+use allod_api::{ContractJson, MeterJson, SumJson, Url};
 use allod_core::finance::{days_between, row};
 use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
 
-use super::{
-    period::Period,
-    routes::{ContractJson, MeterJson, SumJson},
-};
+use super::period::Period;
 use crate::{
-    client::Url,
     messages::plain,
     page::{Locale, bdi},
 };
@@ -34,11 +31,6 @@ pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
     (part * Decimal::from(steps)).checked_div(whole).and_then(|share| share.round().to_usize()).unwrap_or(0)
 }
 
-/// Formats an amount, such as `€1,234.50` or `1 234,50 €`.
-pub fn money(locale: &Locale, amount: Decimal, currency: &str) -> String {
-    locale.money(amount, currency)
-}
-
 /// Formats a quantity, such as `212 kWh`. Below 100 it keeps one decimal, as in `7.4 kWh`. Hours are written with
 /// their minutes.
 pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
@@ -47,7 +39,7 @@ pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
         return format!("{}\u{a0}h\u{a0}{:02}\u{a0}min", minutes / 60, minutes % 60);
     }
     let rounded = amount.round_dp_with_strategy((amount.abs() < Decimal::ONE_HUNDRED).into(), MidpointAwayFromZero);
-    let unit = if unit == "steps" { locale.text("insights-unit-steps", []) } else { plain(unit) };
+    let unit = if unit == "steps" { locale.text("insights-unit-steps") } else { plain(unit) };
     format!("{}\u{a0}{unit}", locale.amount(&rounded.normalize().to_string())).trim_end().to_owned()
 }
 
@@ -61,12 +53,12 @@ pub fn label([counterparty, description]: [String; 2]) -> String {
 /// The name of a category, or of what a meter counts.
 pub fn group_name(locale: &Locale, group: &str) -> String {
     let id = format!("insights-group-{}", group.replace('_', "-"));
-    if locale.has(&id) { locale.text(&id, []) } else { plain(group) }
+    if locale.has(&id) { locale.text(&id) } else { plain(group) }
 }
 
 /// A month's name from one of the catalogue's lists.
 pub fn month_name(locale: &Locale, list: &str, day: Date) -> String {
-    locale.text(list, []).split('|').nth(usize::from(day.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
+    locale.text(list).split('|').nth(usize::from(day.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
 }
 
 /// Formats a month, such as `December 2026`.
@@ -138,86 +130,74 @@ impl<'s> Series<'s> {
     }
 }
 
-impl ContractJson {
-    /// The day of its next payment. A day that has passed is named as such, since the statements may be old.
-    pub fn expected(&self, locale: &Locale) -> String {
-        let text = locale.date_text(day(&self.to));
-        if day(&self.to) < locale.day_ahead(0) {
-            locale.text("insights-was-expected", [("day", text.into())])
-        } else {
-            text
-        }
-    }
+/// The day of a contract's next payment. A day that has passed is named as such, since the statements may be old.
+pub fn expected(locale: &Locale, contract: &ContractJson) -> String {
+    let text = locale.date_text(day(&contract.to));
+    if day(&contract.to) < locale.day_ahead(0) { locale.text(msg!("insights-was-expected", day = text)) } else { text }
+}
 
-    /// The screen of its own payments.
-    pub fn payments_url(&self) -> Url {
-        Url::new("/payments").with("contract", &self.record)
-    }
+/// The screen of a contract's payments.
+pub fn payments_url(contract: &ContractJson) -> Url {
+    Url::new("/payments").with("contract", &contract.record)
+}
 
-    /// Renders the bank's text that tells it from the payee's other contracts, if there are any.
-    pub fn hint(&self) -> Markup {
-        html! { @if let Some(label) = &self.label { " " span.hint { (bdi(label)) } } }
-    }
+/// Renders the bank's text that tells a contract from the payee's other contracts, if there are any.
+pub fn hint(contract: &ContractJson) -> Markup {
+    html! { @if let Some(label) = &contract.label { " " span.hint { (bdi(label)) } } }
+}
 
-    /// The payee's name with that text, for the terminal.
-    pub fn full_name(&self) -> String {
-        match &self.label {
-            Some(label) => plain(&format!("{} ({label})", self.group)),
-            None => plain(&self.group),
-        }
-    }
-
-    /// Converts an amount per billing period into an amount per year.
-    pub fn yearly(&self, amount: &str) -> Decimal {
-        number(amount) * Decimal::from(self.per_year)
-    }
-
-    /// Formats the price, such as `€26.99 a month`.
-    pub fn price(&self, locale: &Locale) -> String {
-        let amount = money(locale, number(&self.value), &self.unit);
-        let (id, count) = match self.months {
-            0 => ("insights-price-weeks", ("weeks", self.weeks)),
-            1 if self.per_year < 12 => ("insights-price-paused", ("count", self.per_year)),
-            months => ("insights-price", ("months", months)),
-        };
-        locale.text(id, [("amount", amount.into()), (count.0, u64::from(count.1).into())])
-    }
-
-    /// Whether it runs for a quarter or longer, and renews within `days`.
-    pub fn renews_within(&self, locale: &Locale, days: i64) -> bool {
-        self.cancelled.is_none()
-            && self.months >= 3
-            && (0..=days).contains(&days_between(locale.day_ahead(0), day(&self.to)))
-    }
-
-    pub fn rose_within(&self, locale: &Locale, days: i64) -> bool {
-        self.cancelled.is_none() && self.since.as_ref().is_some_and(|since| day(since) >= locale.day_ahead(-days))
+/// The payee's name with that text, for the terminal.
+pub fn full_name(contract: &ContractJson) -> String {
+    match &contract.label {
+        Some(label) => plain(&format!("{} ({label})", contract.group)),
+        None => plain(&contract.group),
     }
 }
 
-impl MeterJson {
-    /// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it. Returns `None`
-    /// without an earlier year.
-    pub fn comparison(&self, locale: &Locale) -> Option<(String, String)> {
-        let (value, before, year) = (number(&self.value), number(&self.before), day(&self.last).year());
-        if before <= Decimal::ZERO {
-            return None;
-        }
-        let title = [
-            ("group", self.group.clone().into()),
-            ("what", group_name(locale, &self.group).into()),
-            ("percent", share((value - before).abs(), before, 100).into()),
-            ("way", if value < before { "less" } else { "more" }.into()),
-            ("year", (year - 1).to_string().into()),
-        ];
-        let line = [
-            ("amount", measure(locale, value, &self.unit).into()),
-            ("before", measure(locale, before, &self.unit).into()),
-            ("year", year.to_string().into()),
-            ("days", self.days.into()),
-        ];
-        Some((locale.text("insights-against", title), locale.text("insights-against-line", line)))
+/// Formats the price, such as `€26.99 a month`.
+pub fn price(locale: &Locale, contract: &ContractJson) -> String {
+    let amount = locale.money(number(&contract.value), &contract.unit);
+    locale.text(match contract.months {
+        0 => msg!("insights-price-weeks", amount, weeks = contract.weeks),
+        1 if contract.per_year < 12 => msg!("insights-price-paused", amount, count = contract.per_year),
+        months => msg!("insights-price", amount, months),
+    })
+}
+
+/// Whether a contract runs for a quarter or longer, and renews within `days`.
+pub fn renews_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool {
+    contract.cancelled.is_none()
+        && contract.months >= 3
+        && (0..=days).contains(&days_between(locale.day_ahead(0), day(&contract.to)))
+}
+
+pub fn rose_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool {
+    contract.cancelled.is_none() && contract.since.as_ref().is_some_and(|since| day(since) >= locale.day_ahead(-days))
+}
+
+/// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it. Returns `None`
+/// without an earlier year.
+pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)> {
+    let (value, before, year) = (number(&meter.value), number(&meter.before), day(&meter.last).year());
+    if before <= Decimal::ZERO {
+        return None;
     }
+    let title = msg!(
+        "insights-against",
+        group = meter.group.clone(),
+        what = group_name(locale, &meter.group),
+        percent = share((value - before).abs(), before, 100),
+        way = if value < before { "less" } else { "more" },
+        year = (year - 1).to_string()
+    );
+    let line = msg!(
+        "insights-against-line",
+        amount = measure(locale, value, &meter.unit),
+        before = measure(locale, before, &meter.unit),
+        year = year.to_string(),
+        days = meter.days
+    );
+    Some((locale.text(title), locale.text(line)))
 }
 
 /// Returns a sentence such as "You used 212 kWh of electricity in December 2026".
@@ -226,8 +206,5 @@ pub fn used(locale: &Locale, group: &str, amount: String, day: jiff::civil::Date
         return so_far;
     }
     let (what, month) = (group_name(locale, group), month(locale, day));
-    locale.text(
-        "insights-used",
-        [("group", group.into()), ("what", what.into()), ("amount", amount.into()), ("month", month.into())],
-    )
+    locale.text(msg!("insights-used", group, what, amount, month))
 }

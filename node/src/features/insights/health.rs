@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
+use allod_api::IN_BED;
 use allod_core::{
     failure::Failure,
     finance::{row::Row, sums::Step},
@@ -13,10 +14,6 @@ use rust_decimal::Decimal;
 use super::figures::measure;
 use crate::{api::Api, features::records::search::with_index, page::Locale};
 
-/// The values of `of` whose figure for a period is the mean of its days.
-pub const AVERAGED: [&str; 3] = ["sleep", "weight", "pulse"];
-/// The group of the nights of which only the time in bed is known.
-pub const IN_BED: &str = "in_bed";
 /// Larger figures are left out, so that no sum can overflow.
 const FIGURE_MAX: u32 = 1_000_000;
 
@@ -99,7 +96,7 @@ pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> 
         return None;
     }
     let (day, amount) = (locale.date_text(text("date").parse().ok()?), measure(locale, value, unit));
-    Some(locale.text("insights-day-title", [("day", day.into()), ("group", group.into()), ("amount", amount.into())]))
+    Some(locale.text(msg!("insights-day-title", day, group, amount)))
 }
 
 #[cfg(test)]

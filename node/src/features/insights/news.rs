@@ -2,22 +2,20 @@
 //!
 //! A notification names neither a company nor an amount, because whom one pays can be sensitive.
 
+use allod_api::{ContractJson, ListOfKind, ListSums, ShowInsights, SortedRecordJson, SumJson, Url};
 use allod_core::finance::sums::REFUNDS;
 use allod_protocol::sharing::gift::is_given;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
 
 use super::{
-    figures::{day, measure, money, number, used},
+    cancelled::dates,
+    figures::{comparison, day, hint, measure, number, price, renews_within, rose_within, used},
     period::{Period, opens},
-    routes::{ContractJson, InsightsJson, SumJson},
 };
 use crate::{
-    client::{ClientError, Url},
-    features::{
-        corrections::{Forms, not_a_contract_button},
-        records::search::SortedRecordJson,
-    },
+    client::ClientError,
+    features::corrections::{Forms, not_a_contract_button},
     page::{Item, Locale, Rank, Reader, bdi, charges_path, things::named},
 };
 
@@ -31,8 +29,8 @@ const STALE_DAYS: i64 = 14;
 pub const KEPT: &str = "renewal";
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let overview: InsightsJson = reader.get(&Url::new("/v1/insights/overview")).await?;
-    let kept: Vec<SortedRecordJson> = reader.items(&Url::new("/v1/kinds").part(KEPT).with("limit", "1000")).await?;
+    let overview = reader.call(ShowInsights::new()).await?;
+    let kept = reader.items(ListOfKind::new(KEPT).limit(1000)).await?;
     // An earlier version let a company give records of this kind.
     let is_typed = |record: &&SortedRecordJson| record.record.parse().is_ok_and(|record| !is_given(&record));
     let is_kept = |contract: &ContractJson| {
@@ -40,36 +38,35 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         all.any(|fields| *named(fields, "name").1 == contract.group && *named(fields, "date").1 == contract.to)
     };
     let (locale, mut news) = (&reader.locale, Vec::new());
-    let weekly = || locale.text("insights-notice", []);
-    for contract in overview.contracts.iter().filter(|one| one.renews_within(locale, RENEWS_DAYS) && !is_kept(one)) {
+    let weekly = || locale.text("insights-notice");
+    for contract in overview.contracts.iter().filter(|one| renews_within(locale, one, RENEWS_DAYS) && !is_kept(one)) {
         let actions = html! {
             (end_it(locale, contract))
             form method="post" action=(reader.to("/insights/renews")) {
                 input type="hidden" name="name" value=(contract.group);
                 input type="hidden" name="date" value=(contract.to);
-                button.plain { (locale.word("insights-keep")) }
+                button.plain { (locale.say("insights-keep")) }
             }
             (not_a_contract_button(reader, &contract.group, &contract.value, "/"))
         };
-        let line = locale.text("insights-notice-renews", [("day", locale.date_text(day(&contract.to)).into())]);
+        let line = locale.text(msg!("insights-notice-renews", day = locale.date_text(day(&contract.to))));
         news.push(renewal(locale, contract).actions(actions).notice(weekly(), line));
     }
     for rise in rises(reader, &overview.contracts, DEARER_DAYS, "/") {
-        news.push(rise.notice(weekly(), locale.text("insights-notice-dearer", [])));
+        news.push(rise.notice(weekly(), locale.text("insights-notice-dearer")));
     }
     news.extend(super::cancelled::news(locale, &overview.cancelled));
     news.extend(spending(locale, &overview.week, &overview.refunded));
     let mut meters = overview.meters.iter().filter(|meter| meter.group != "steps");
     // Old readings are only news where there is no other.
     if let Some(meter) = meters.find(|meter| news.is_empty() || day(&meter.last) >= locale.day_ahead(-STALE_DAYS)) {
-        let (title, line) = match meter.comparison(locale) {
+        let (title, line) = match comparison(locale, meter) {
             Some(comparison) => comparison,
             None => {
-                let url = Url::new("/v1/insights").with("of", "energy").with("until", &meter.last);
-                let mut sums = reader.items::<SumJson>(&url).await?.into_iter();
+                let mut sums = reader.items(ListSums::new().of("energy").until(&meter.last)).await?.into_iter();
                 let last = sums.rfind(|sum| sum.group == meter.group && sum.unit == meter.unit);
                 let amount = measure(locale, last.map(|sum| number(&sum.value)).unwrap_or_default(), &meter.unit);
-                (used(locale, &meter.group, amount, day(&meter.last)), locale.text("insights-one-year", []))
+                (used(locale, &meter.group, amount, day(&meter.last)), locale.text("insights-one-year"))
             }
         };
         news.push(Item::new(Rank::Figure, html! { (title) }, "/insights/energy".to_owned(), html! { (line) }));
@@ -79,37 +76,35 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 
 fn spending(locale: &Locale, week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
     let last = day(&week.first()?.to);
-    let until = || ("day", locale.date_text(last).into());
-    let listed = |sums: &[SumJson], sign: Decimal| {
-        let amounts = sums.iter().map(|sum| html! { (money(locale, sign * number(&sum.value), &sum.unit)) });
-        ("amount", locale.list(&amounts.collect::<Vec<_>>()).into())
+    let (id, sign) = match week.iter().all(|sum| number(&sum.value) < Decimal::ZERO) {
+        true => ("insights-week-back", Decimal::NEGATIVE_ONE),
+        false => ("insights-week", Decimal::ONE),
     };
-    let title = match week.iter().all(|sum| number(&sum.value) < Decimal::ZERO) {
-        true => locale.say("insights-week-back", [listed(week, Decimal::NEGATIVE_ONE), until()]),
-        false => locale.say("insights-week", [listed(week, Decimal::ONE), until()]),
-    };
+    let amounts: Vec<_> =
+        week.iter().map(|sum| html! { (locale.money(sign * number(&sum.value), &sum.unit)) }).collect();
+    let title = locale.say(msg!(id, amount = locale.list(&amounts), day = locale.date_text(last)));
     let period = Period::of(week.first()?);
     let refund = |sum: &SumJson| {
-        opens(&period.payments(&sum.unit).with("category", REFUNDS), money(locale, number(&sum.value), &sum.unit))
+        opens(&period.payments(&sum.unit).with("category", REFUNDS), locale.money(number(&sum.value), &sum.unit))
     };
     let refunds = locale.list(&refunded.iter().map(refund).collect::<Vec<_>>());
     let line = html! {
-        (locale.say("insights-week-count", [("count", week.iter().map(|sum| sum.count).sum::<u64>().into())]))
-        @if !refunded.is_empty() { " " (locale.say("insights-week-refunds", [("amount", refunds.into())])) }
+        (locale.say(msg!("insights-week-count", count = week.iter().map(|sum| sum.count).sum::<u64>())))
+        @if !refunded.is_empty() { " " (locale.say(msg!("insights-week-refunds", amount = refunds))) }
         @if let [sum] = week {
             @if !sum.group.is_empty() && sum.count > 1 {
                 @let payments = period.payments(&sum.unit).with("payee", &sum.group);
                 @let name = html! { a href=(payments.as_str()) { (bdi(&sum.group)) } };
-                " " (locale.say("insights-week-most", [("name", name.into())]))
+                " " (locale.say(msg!("insights-week-most", name)))
             }
         }
-        " " a href="/insights" { (locale.word("page-import-spending")) } "."
+        " " (locale.link("/insights", "page-import-spending")) "."
     };
     if last < locale.day_ahead(-STALE_DAYS) {
-        let line = html! { (title) ". " (line) " " a href="/import" { (locale.word("insights-stale")) } };
+        let line = html! { (title) ". " (line) " " (locale.link("/import", "insights-stale")) };
         return Some(Item::new(
             Rank::Figure,
-            locale.say("insights-stale-title", [until()]),
+            locale.say(msg!("insights-stale-title", day = locale.date_text(last))),
             "/import".to_owned(),
             line,
         ));
@@ -119,58 +114,56 @@ fn spending(locale: &Locale, week: &[SumJson], refunded: &[SumJson]) -> Option<I
 
 pub fn end_it(locale: &Locale, contract: &ContractJson) -> Markup {
     if let Some(cancelled) = &contract.cancelled {
-        return html! { a href={ "/requests/" (cancelled.request) } { (cancelled.line(locale)) } };
+        return html! { a href={ "/requests/" (cancelled.request) } { (dates(locale, cancelled)) } };
     }
     let letter = Url::new("/requests/new").with("who", &contract.group).with("right", "cancel");
-    html! { a.button href=(letter.with("price", &contract.value).as_str()) { (locale.word("insights-end-it")) } }
+    html! { a.button href=(letter.with("price", &contract.value).as_str()) { (locale.say("insights-end-it")) } }
 }
 
-/// Leads to her wish of that category, or else to a new one with what the payments suggest filled in.
+/// Leads to the person's wish of that category, or else to a new one with what the payments suggest filled in.
 pub fn compare(locale: &Locale, contract: &ContractJson) -> Markup {
     let category = Some(contract.category.as_str()).filter(|word| *word != "other");
     let currency = Some(contract.unit.as_str()).filter(|unit| !unit.is_empty());
     let wish = Url::new("/buy/new").with("from", &contract.group).with_some("category", category);
     html! {
         a.button.second href=(wish.with_some("currency", currency).as_str()) {
-            (locale.word("wishes-page-compare-offers")) span.unseen { " (" (bdi(&contract.group)) ")" }
+            (locale.say("wishes-page-compare-offers")) span.unseen { " (" (bdi(&contract.group)) ")" }
         }
     }
 }
 
 pub fn renewal(locale: &Locale, contract: &ContractJson) -> Item {
-    let amount = money(locale, number(&contract.value), &contract.unit);
-    let months = || ("months", u64::from(contract.months).into());
-    let on = |id, date| {
-        locale.say(id, [("amount", amount.clone().into()), ("day", locale.date_text(day(date)).into()), months()])
-    };
-    let title = locale.say("insights-renews", [("name", (&contract.group).into()), months()]);
-    let line = html! { (on("insights-renews-why", &contract.from)) (contract.hint()) };
+    let amount = locale.money(number(&contract.value), &contract.unit);
+    let months = contract.months;
+    let on = |id: &str, date| locale.say(msg!(id, amount = amount.clone(), day = locale.date_text(day(date)), months));
+    let title = locale.say(msg!("insights-renews", name = &contract.group, months));
+    let line = html! { (on("insights-renews-why", &contract.from)) (hint(contract)) };
     Item::new(Rank::Renews, title, charges_path(&contract.group), line).end(on("insights-renews-on", &contract.to))
 }
 
 /// Returns the contracts whose price rose in the last `days`, the latest first. `here` is the screen that shows them.
 pub fn rises(forms: &impl Forms, contracts: &[ContractJson], days: i64, here: &str) -> Vec<Item> {
     let locale = forms.locale();
-    let mut risen: Vec<_> = contracts.iter().filter(|contract| contract.rose_within(locale, days)).collect();
+    let mut risen: Vec<_> = contracts.iter().filter(|contract| rose_within(locale, contract, days)).collect();
     risen.sort_by(|one, other| other.since.cmp(&one.since));
     let item = |contract: &ContractJson| {
         let more = contract.yearly(&contract.value) - contract.yearly(contract.before.as_ref()?);
-        let title = locale.say("insights-dearer", [("name", (&contract.group).into())]);
-        let line = html! { (rise(locale, contract)?) (contract.hint()) };
+        let title = locale.say(msg!("insights-dearer", name = &contract.group));
+        let line = html! { (rise(locale, contract)?) (hint(contract)) };
         let item = Item::new(Rank::Dearer, title, charges_path(&contract.group), line);
         let denial = not_a_contract_button(forms, &contract.group, &contract.value, here);
         let item = item.actions(html! { (compare(locale, contract)) (denial) });
-        Some(item.end(locale.say("insights-dearer-by", [("amount", money(locale, more, &contract.unit).into())])))
+        Some(item.end(locale.say(msg!("insights-dearer-by", amount = locale.money(more, &contract.unit)))))
     };
     risen.into_iter().filter_map(item).collect()
 }
 
 /// Returns a text such as "You have paid €26.99 a month since 5 January. Before, it was €23.99."
 pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
-    let parts = [
-        ("price", contract.price(locale).into()),
-        ("day", locale.date_text(day(contract.since.as_ref()?)).into()),
-        ("before", money(locale, number(contract.before.as_ref()?), &contract.unit).into()),
-    ];
-    Some(locale.text("insights-dearer-why", parts))
+    Some(locale.text(msg!(
+        "insights-dearer-why",
+        price = price(locale, contract),
+        day = locale.date_text(day(contract.since.as_ref()?)),
+        before = locale.money(number(contract.before.as_ref()?), &contract.unit)
+    )))
 }

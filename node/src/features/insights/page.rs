@@ -3,30 +3,30 @@
 mod health;
 mod spending;
 
+use allod_api::{
+    ContractJson, InsightsJson, ListKinds, ListSums, MeterJson, SetFields, SetItemJson, ShowCompany, ShowInsights,
+    SumJson, SumPeriod, Url,
+};
 use allod_formats::import::health::KIND;
 use axum::Router;
 use maud::{Markup, Render, html};
-use serde::de::IgnoredAny;
-use serde_json::json;
 
 use self::spending::Spending;
 use super::{
     chart::{Chart, Column, table},
-    figures::{Series, day, group_name, measure, money, month, month_name, months_before, number, used},
+    figures::{
+        Series, comparison, day, expected, group_name, hint, measure, month, month_name, months_before, number,
+        payments_url, price, renews_within, used,
+    },
     found::{Found, RISE_DAYS},
     news::{self, KEPT},
     period::{Period, opens},
-    routes::{By, ContractJson, InsightsJson, MeterJson, SumJson},
 };
 use crate::{
-    client::Url,
-    features::{
-        corrections::{correct_link, not_a_contract_button, unknown_payees},
-        records::search::KindJson,
-    },
+    features::corrections::{correct_link, not_a_contract_button, unknown_payees},
     page::{
-        Item, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, charges_path, company_path, data_places,
-        get, get_post, indexed,
+        Item, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, charges_path, company_path, data_places, get,
+        get_post, indexed,
     },
 };
 
@@ -42,24 +42,16 @@ pub fn routes() -> Router<Page> {
         .route("/insights/{name}", get(charges))
 }
 
-async fn overview(context: &PageContext) -> Result<InsightsJson, Trouble> {
-    indexed(context, &Url::new("/v1/insights/overview")).await
-}
-
-async fn monthly(context: &PageContext, of: &str) -> Result<Vec<SumJson>, Trouble> {
-    context.items(&Url::new("/v1/insights").with("of", of).with("by", By::Month.word())).await
-}
-
 fn titles(locale: &Locale, columns: &[&str]) -> Vec<String> {
-    columns.iter().map(|column| locale.text(&format!("insights-column-{column}"), [])).collect()
+    columns.iter().map(|column| locale.text(format!("insights-column-{column}"))).collect()
 }
 
 async fn year(context: PageContext) -> Shown {
-    let InsightsJson { contracts, skipped, .. } = overview(&context).await?;
+    let InsightsJson { contracts, skipped, .. } = indexed(&context, ShowInsights::new()).await?;
     let spending = Spending::read(&context).await?;
-    let mut measured = monthly(&context, "energy").await?;
-    measured.extend(monthly(&context, "steps").await?);
-    let kinds: Vec<KindJson> = context.items(&Url::new("/v1/kinds")).await?;
+    let mut measured = context.items(ListSums::new().of("energy")).await?;
+    measured.extend(context.items(ListSums::new().of("steps")).await?);
+    let kinds = context.items(ListKinds::new()).await?;
     let has_health = kinds.iter().any(|known| [KIND, "steps", "sleep"].contains(&known.kind.as_str()));
     let (locale, here) = (&context.locale, context.here.to_string());
     let unknown = unknown_payees(&context, &here).await?;
@@ -67,18 +59,18 @@ async fn year(context: PageContext) -> Shown {
     let dearer = rises.len();
     let content = html! {
         div.top {
-            h1 { (locale.word("insights-title")) }
+            h1 { (locale.say("insights-title")) }
             (data_places(locale, "/insights"))
-            p.lead { (locale.word("insights-lead")) }
+            p.lead { (locale.say("insights-lead")) }
         }
         @if !contracts.is_empty() {
             ul.ledger { li { div.row {
                 a href="/insights/renews" { (renews_title(locale, &contracts)) }
-                @if dearer > 0 { span.end.soft { (locale.say("insights-dearer-count", [("count", dearer.into())])) } }
+                @if dearer > 0 { span.end.soft { (locale.say(msg!("insights-dearer-count", count = dearer))) } }
             } } }
         }
         @if has_health {
-            ul.ledger { li { div.row { a href=(health::HERE) { (locale.word("insights-health-see")) } } } }
+            ul.ledger { li { div.row { (locale.link(health::HERE, "insights-health-see")) } } }
         }
         (spending.render(&context, &unknown))
         (became_dearer(locale, rises))
@@ -87,26 +79,26 @@ async fn year(context: PageContext) -> Shown {
         @if spending.is_empty() && measured.is_empty() && !has_health {
             (nothing_yet(locale, "insights-empty"))
         } @else {
-            p.soft { (locale.word("insights-missing")) " " a href="/import" { (locale.word("page-data-import")) } }
+            p.soft { (locale.say("insights-missing")) " " (locale.link("/import", "page-data-import")) }
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("insights-place", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("insights-place"), &content))
 }
 
 fn became_dearer(locale: &Locale, rises: Vec<Item>) -> Markup {
     html! {
         @if !rises.is_empty() {
-            section.part { h2 { (locale.word("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } }
+            section.part { h2 { (locale.say("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } }
         }
     }
 }
 
 fn too_many(locale: &Locale, skipped: u64) -> Markup {
-    html! { @if skipped > 0 { p { (locale.say("insights-skipped", [("count", skipped.into())])) } } }
+    html! { @if skipped > 0 { p { (locale.say(msg!("insights-skipped", count = skipped))) } } }
 }
 
 fn nothing_yet(locale: &Locale, id: &str) -> Markup {
-    html! { p { (locale.word(id)) } div.actions { a.button href="/import" { (locale.word("page-data-import")) } } }
+    html! { p { (locale.say(id)) } div.actions { a.button href="/import" { (locale.say("page-data-import")) } } }
 }
 
 /// The last twelve months, or as many as there are.
@@ -124,7 +116,7 @@ fn months(locale: &Locale, series: &Series<'_>) -> Vec<Column> {
 fn usage(locale: &Locale, series: &Series<'_>) -> Markup {
     let written = |amount| measure(locale, amount, series.unit);
     let chart = Chart {
-        caption: locale.text("insights-used-by-month", [("what", group_name(locale, series.group).into())]),
+        caption: locale.text(msg!("insights-used-by-month", what = group_name(locale, series.group))),
         titles: titles(locale, &["month", "amount"]),
         columns: months(locale, series),
         average: None,
@@ -134,9 +126,9 @@ fn usage(locale: &Locale, series: &Series<'_>) -> Markup {
     html! {
         section.part {
             h2 { (used(locale, series.group, written(series.periods()[&series.last()]), series.last())) }
-            @if series.group != "steps" { p { a href="/insights/energy" { (locale.word("insights-beside")) } } }
+            @if series.group != "steps" { p { (locale.link("/insights/energy", "insights-beside")) } }
             (chart.draw(locale))
-            @if series.group == "steps" { p.soft.small { (locale.word("insights-how-steps")) } }
+            @if series.group == "steps" { p.soft.small { (locale.say("insights-how-steps")) } }
         }
     }
 }
@@ -146,16 +138,17 @@ fn running(contracts: &[ContractJson]) -> usize {
 }
 
 fn renews_title(locale: &Locale, contracts: &[ContractJson]) -> String {
-    match contracts.iter().filter(|contract| contract.renews_within(locale, AHEAD)).count() {
-        0 => locale.text("insights-contracts", [("count", running(contracts).into())]),
-        soon => locale.text("insights-renew-soon", [("count", soon.into())]),
+    match contracts.iter().filter(|contract| renews_within(locale, contract, AHEAD)).count() {
+        0 => locale.text(msg!("insights-contracts", count = running(contracts))),
+        soon => locale.text(msg!("insights-renew-soon", count = soon)),
     }
 }
 
 async fn renews(context: PageContext) -> Shown {
-    let (InsightsJson { contracts, cancelled, .. }, locale) = (overview(&context).await?, &context.locale);
+    let (InsightsJson { contracts, cancelled, .. }, locale) =
+        (indexed(&context, ShowInsights::new()).await?, &context.locale);
     let ending = super::cancelled::news(locale, &cancelled);
-    let soon: Vec<_> = contracts.iter().filter(|contract| contract.renews_within(locale, AHEAD)).collect();
+    let soon: Vec<_> = contracts.iter().filter(|contract| renews_within(locale, contract, AHEAD)).collect();
     let (title, here) = (renews_title(locale, &contracts), context.here.to_string());
     let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
     let actions = |contract: &ContractJson| {
@@ -165,8 +158,8 @@ async fn renews(context: PageContext) -> Shown {
         }
     };
     let content = html! {
-        (back("/insights", locale.word("insights-place")))
-        div.top { h1 { (title) } p.lead { (locale.word("insights-renews-lead")) } }
+        (back("/insights", locale.say("insights-place")))
+        div.top { h1 { (title) } p.lead { (locale.say("insights-renews-lead")) } }
         @if !soon.is_empty() {
             ul.needs {
                 @for contract in soon { (news::renewal(locale, contract).actions(actions(contract))) }
@@ -186,25 +179,24 @@ async fn renews(context: PageContext) -> Shown {
 fn all_contracts(context: &PageContext, found: &Found<'_>) -> Markup {
     let (locale, here) = (&context.locale, context.here.to_string());
     let rows = context.paged(&found.contracts).iter().map(|contract| {
-        let payments = contract.payments_url();
+        let payments = payments_url(contract);
         let name = html! {
             a.yours href=(charges_path(&contract.group)) { (bdi(&contract.group)) }
-            (contract.hint())
+            (hint(contract))
             div.meta {
-                a href=(payments.as_str()) { (contract.price(locale)) }
+                a href=(payments.as_str()) { (price(locale, contract)) }
                 (not_a_contract_button(context, &contract.group, &contract.value, &here))
             }
         };
-        let yearly = money(locale, contract.yearly(&contract.value), &contract.unit);
-        (name, vec![contract.expected(locale), yearly])
+        let yearly = locale.money(contract.yearly(&contract.value), &contract.unit);
+        (name, vec![expected(locale, contract), yearly])
     });
-    let cost = [("count", found.contracts.len().into()), ("amount", found.monthly().into())];
     html! {
         section.part {
-            h2 { (locale.word("insights-all-title")) }
-            p { (locale.say("insights-all-cost", cost)) }
+            h2 { (locale.say("insights-all-title")) }
+            p { (locale.say(msg!("insights-all-cost", count = found.contracts.len(), amount = found.monthly()))) }
             (table(
-                &locale.text("insights-all-caption", []),
+                &locale.text("insights-all-caption"),
                 &titles(locale, &["company", "next", "yearly"]),
                 rows.collect(),
             ))
@@ -217,54 +209,46 @@ fn all_contracts(context: &PageContext, found: &Found<'_>) -> Markup {
 async fn keep(context: PageContext, sent: Sent) -> Shown {
     let (name, date) = (sent.one("name"), sent.one("date"));
     let record = format!("{KEPT}/{}", allod_formats::import::record_name(&format!("{date} {name}")));
-    let fields = [("name", "text", name), ("date", "date", date)]
-        .map(|(field, of, text)| json!({ "path": format!("{record}/{field}"), "type": of, "text": text }));
-    context.post(&Url::new("/v1/set"), json!({ "items": fields })).await?;
-    Ok(context.tell("/", context.locale.say("insights-kept", [("name", name.into())])))
+    let fields = [("name", "text", name), ("date", "date", date)].map(|(field, of, text)| SetItemJson {
+        r#type: Some(of.into()),
+        ..SetItemJson::new(format!("{record}/{field}"), text)
+    });
+    context.call(SetFields::new(Vec::from(fields))).await?;
+    Ok(context.tell("/", context.locale.say(msg!("insights-kept", name))))
 }
 
 async fn charges(context: PageContext, name: String) -> Shown {
-    let mut contracts = overview(&context).await?.contracts;
-    let url = Url::new("/v1/insights").with("payee", &name).with("by", By::Year.word());
-    let paid: Vec<SumJson> = context.items(&url).await?;
+    let mut contracts = indexed(&context, ShowInsights::new()).await?.contracts;
+    let paid = context.items(ListSums::new().payee(&name).by(SumPeriod::Year)).await?;
     contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));
-    let is_registered = context.get::<IgnoredAny>(&Url::new("/v1/companies").part(&name)).await.is_ok();
+    let is_registered = context.call(ShowCompany::new(&name)).await.is_ok();
     let (locale, all) = (&context.locale, Series::by_unit(&paid));
     let total = |series: &Series<'_>| {
-        opens(&Period::default().payments(series.unit).with("payee", &name), money(locale, series.total(), series.unit))
+        opens(&Period::default().payments(series.unit).with("payee", &name), locale.money(series.total(), series.unit))
     };
     let totals: Vec<Markup> = all.iter().map(total).collect();
     let since = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();
-    let title = [("name", (&name).into()), ("amount", locale.list(&totals).into()), ("year", since.into())];
     let content = html! {
-        (back("/insights/renews", locale.word("insights-all-title")))
+        (back("/insights/renews", locale.say("insights-all-title")))
         div.top {
-            h1 { (locale.say("insights-charged", title)) }
+            h1 { (locale.say(msg!("insights-charged", name = &name, amount = locale.list(&totals), year = since))) }
             (regular(&context, &contracts, paid.iter().map(|sum| sum.count).sum::<u64>()))
         }
         @for series in Series::by_group(&paid) { section.part { (by_year(locale, &series, &contracts)) } }
         section.part {
-            h2 { (locale.word("insights-can-do")) }
+            h2 { (locale.say("insights-can-do")) }
             ul.ledger {
-                li {
-                    a href=(Url::new("/payments").with("payee", &name).as_str()) {
-                        (locale.word("insights-see-payments"))
-                    }
-                }
+                li { (locale.link(Url::new("/payments").with("payee", &name).as_str(), "insights-see-payments")) }
                 @if let [series] = &Series::by_group(&paid)[..] {
                     li { (correct_link(locale, series.group, "/insights")) }
                 }
                 @if is_registered {
-                    li {
-                        a href=(company_path(&name)) {
-                            (locale.say("insights-see-company", [("name", (&name).into())]))
-                        }
-                    }
+                    li { (locale.link(company_path(&name), msg!("insights-see-company", name = &name))) }
                 }
             }
             @for contract in &contracts {
                 div.actions {
-                    @if contracts.len() > 1 { span { b { (contract.price(locale)) } (contract.hint()) } }
+                    @if contracts.len() > 1 { span { b { (price(locale, contract)) } (hint(contract)) } }
                     (news::end_it(locale, contract)) (news::compare(locale, contract))
                 }
             }
@@ -280,16 +264,16 @@ fn regular(context: &PageContext, contracts: &[ContractJson], count: u64) -> Mar
     let is_part = counted > 0 && counted < count;
     let id = if is_part || contracts.len() > 1 { "insights-one-regular" } else { "insights-you-pay" };
     let said = |contract: &ContractJson| {
-        news::rise(locale, contract).unwrap_or_else(|| locale.text(id, [("price", contract.price(locale).into())]))
+        news::rise(locale, contract).unwrap_or_else(|| locale.text(msg!(id, price = price(locale, contract))))
     };
     html! {
         @if is_part {
-            p { (locale.say("insights-among-others", [("regular", counted.into()), ("all", count.into())])) }
+            p { (locale.say(msg!("insights-among-others", regular = counted, all = count))) }
         }
         @for contract in contracts {
-            p.lead { (said(contract)) (contract.hint()) }
+            p.lead { (said(contract)) (hint(contract)) }
             div.meta {
-                a href=(contract.payments_url().as_str()) { (locale.word("insights-see-these")) }
+                (locale.link(payments_url(contract).as_str(), "insights-see-these"))
                 (not_a_contract_button(context, &contract.group, &contract.value, &here))
             }
         }
@@ -299,10 +283,10 @@ fn regular(context: &PageContext, contracts: &[ContractJson], count: u64) -> Mar
 /// Draws each year's total. With a contract, a table counts the payments, since a year that has only begun looks cheap.
 fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> Markup {
     let is_contract = contracts.iter().any(|contract| contract.group == series.group && contract.unit == series.unit);
-    let written = |amount| money(locale, amount, series.unit);
+    let written = |amount| locale.money(amount, series.unit);
     let year = |sum: &SumJson| day(&sum.from).year().to_string();
     let column = |sum: &&SumJson| Column { short: year(sum), long: year(sum), values: vec![Some(number(&sum.value))] };
-    let caption = locale.text("insights-total-by-year", [("name", series.group.into())]);
+    let caption = locale.text(msg!("insights-total-by-year", name = series.group));
     let chart = Chart {
         note: Some(caption.clone()),
         caption: caption.clone(),
@@ -326,26 +310,25 @@ fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> 
 }
 
 async fn energy(context: PageContext) -> Shown {
-    let InsightsJson { meters, skipped, .. } = overview(&context).await?;
-    let measured = monthly(&context, "energy").await?;
+    let InsightsJson { meters, skipped, .. } = indexed(&context, ShowInsights::new()).await?;
+    let measured = context.items(ListSums::new().of("energy")).await?;
     let locale = &context.locale;
     let content = html! {
-        (back("/insights", locale.word("insights-place")))
+        (back("/insights", locale.say("insights-place")))
         @if measured.is_empty() {
-            div.top { h1 { (locale.word("page-kind-consumption")) } } (nothing_yet(locale, "insights-no-readings"))
+            div.top { h1 { (locale.say("page-kind-consumption")) } } (nothing_yet(locale, "insights-no-readings"))
         }
         @for (place, series) in Series::by_group(&measured).iter().enumerate() {
             @if let Some(meter) = meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit) {
-                @let (title, line) = meter
-                    .comparison(locale)
-                    .unwrap_or_else(|| (group_name(locale, series.group), locale.text("insights-one-year", [])));
+                @let (title, line) = comparison(locale, meter)
+                    .unwrap_or_else(|| (group_name(locale, series.group), locale.text("insights-one-year")));
                 div.top { @if place == 0 { h1 { (title) } } @else { h2 { (title) } } p.lead { (line) } }
                 (two_years(locale, series, meter))
             }
         }
         (too_many(locale, skipped))
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-kind-consumption", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("page-kind-consumption"), &content))
 }
 
 fn two_years(locale: &Locale, series: &Series<'_>, meter: &MeterJson) -> Markup {
@@ -358,9 +341,9 @@ fn two_years(locale: &Locale, series: &Series<'_>, meter: &MeterJson) -> Markup 
     };
     let written = |amount| measure(locale, amount, series.unit);
     let chart = Chart {
-        caption: locale.text("insights-used-by-month", [("what", group_name(locale, series.group).into())]),
-        note: Some(locale.text("insights-pairs", [("before", (&before).into()), ("year", (&year).into())])),
-        titles: vec![locale.text("insights-column-month", []), before, year],
+        caption: locale.text(msg!("insights-used-by-month", what = group_name(locale, series.group))),
+        note: Some(locale.text(msg!("insights-pairs", before = &before, year = &year))),
+        titles: vec![locale.text("insights-column-month"), before, year],
         columns: (0..12).rev().map(|ago| column(months_before(december, ago))).collect(),
         average: None,
         written: &written,
@@ -368,7 +351,7 @@ fn two_years(locale: &Locale, series: &Series<'_>, meter: &MeterJson) -> Markup 
     html! {
         section.part { (chart.draw(locale)) }
         section.part {
-            h2 { (locale.word("insights-sources")) }
+            h2 { (locale.say("insights-sources")) }
             ul.ledger {
                 @for one in &meter.sources {
                     li {
@@ -376,7 +359,7 @@ fn two_years(locale: &Locale, series: &Series<'_>, meter: &MeterJson) -> Markup 
                             span.yours {
                                 (one.source
                                     .split_once(':')
-                                    .map_or_else(|| locale.word("page-source-typed"), |(_, name)| bdi(name)))
+                                    .map_or_else(|| locale.say("page-source-typed"), |(_, name)| bdi(name)))
                             }
                             span.end.soft { (month(locale, day(&one.from))) " – " (month(locale, day(&one.to))) }
                         }

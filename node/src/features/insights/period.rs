@@ -1,22 +1,16 @@
 //! The days that a figure covers, in words and in the address of its payments.
 
+use allod_api::{ListPayments, ListSums, NO_CURRENCY, SumJson, Url};
 use allod_formats::time_text::Meaning;
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 
-use super::{
-    figures::{day, group_name, month, months_before},
-    routes::SumJson,
-};
+use super::figures::{day, group_name, month, months_before};
 use crate::{
     cli::{Done, Session, forms},
-    client::Url,
     letter::long_date,
     page::Locale,
 };
-
-/// Stands in an address for the currency of payments whose file names none. Real currencies are in capitals.
-pub const NO_CURRENCY: &str = "none";
 
 /// A span of days, both ends included. An end that is `None` is open.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -75,16 +69,16 @@ impl Period {
 
     /// The end of a sentence about it, such as "in December 2026".
     pub fn words(self, locale: &Locale) -> String {
-        let on = |name, day| (name, long_date(day, locale.lang()).into());
+        let on = |day| long_date(day, locale.lang());
         match (self.name(locale), self.since, self.until) {
-            (Some(name), ..) => locale.text("insights-when-in", [("name", name.into())]),
-            (_, Some(since), Some(until)) if since == until => locale.text("insights-when-on", [on("day", since)]),
+            (Some(name), ..) => locale.text(msg!("insights-when-in", name)),
+            (_, Some(since), Some(until)) if since == until => locale.text(msg!("insights-when-on", day = on(since))),
             (_, Some(since), Some(until)) => {
-                locale.text("insights-when-between", [on("since", since), on("until", until)])
+                locale.text(msg!("insights-when-between", since = on(since), until = on(until)))
             }
-            (_, Some(since), None) => locale.text("insights-when-since", [on("day", since)]),
-            (_, None, Some(until)) => locale.text("insights-when-until", [on("day", until)]),
-            (_, None, None) => locale.text("insights-when-ever", []),
+            (_, Some(since), None) => locale.text(msg!("insights-when-since", day = on(since))),
+            (_, None, Some(until)) => locale.text(msg!("insights-when-until", day = on(until))),
+            (_, None, None) => locale.text("insights-when-ever"),
         }
     }
 
@@ -96,8 +90,7 @@ impl Period {
     /// Returns a title such as "You have walked 900 steps so far in December 2026", if it is still running.
     pub fn so_far(self, locale: &Locale, group: &str, amount: &str) -> Option<String> {
         let (what, when) = (group_name(locale, group), self.words(locale));
-        let parts = [("group", group.into()), ("what", what.into()), ("amount", amount.into()), ("when", when.into())];
-        self.is_running(locale).then(|| locale.text("insights-used-so-far", parts))
+        self.is_running(locale).then(|| locale.text(msg!("insights-used-so-far", group, what, amount, when)))
     }
 
     /// Returns a title such as "You spent €12.00 in December 2026". `figure` has no sign.
@@ -107,12 +100,28 @@ impl Period {
             true => "insights-spent-so-far",
             false => "insights-spent",
         };
-        locale.say(id, [("amount", figure.into()), ("when", self.words(locale).into())])
+        locale.say(msg!(id, amount = figure, when = self.words(locale)))
+    }
+
+    fn ends(self) -> [Option<String>; 2] {
+        [self.since, self.until].map(|end| end.map(|day| day.to_string()))
+    }
+
+    /// The request for its sums.
+    pub fn list_sums(self) -> ListSums {
+        let [since, until] = self.ends();
+        ListSums::new().since(since).until(until)
+    }
+
+    /// The request for its payments.
+    pub fn list_payments(self) -> ListPayments {
+        let [since, until] = self.ends();
+        ListPayments::new().since(since).until(until)
     }
 
     /// Adds its ends to an address.
     pub fn on(self, url: Url) -> Url {
-        let [since, until] = [self.since, self.until].map(|end| end.map(|day| day.to_string()));
+        let [since, until] = self.ends();
         url.with_some("since", since.as_deref()).with_some("until", until.as_deref())
     }
 

@@ -1,37 +1,31 @@
-//! Routes for SQL queries (`/v1/query`) and sums (`/v1/insights`).
-//!
-//! Amounts are decimal strings, and days are dates.
+//! Handlers for SQL queries, sums and contracts.
 
-use std::{cmp::Reverse, collections::BTreeMap, num::NonZeroUsize, ops::RangeInclusive, sync::Arc, time::Duration};
+use std::{cmp::Reverse, collections::BTreeMap, num::NonZeroUsize, ops::RangeInclusive, time::Duration};
 
+use allod_api::{
+    AVERAGED, ContractJson, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums, MeterJson, MeterSourceJson,
+    QueryRowJson, RunQuery, ShowInsights, SumGroup, SumJson, SumPeriod,
+};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
         Books,
-        contracts::{Contract, Rhythm},
         readings::Usage,
         sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total},
     },
 };
-use axum::Json;
-use clap::ValueEnum;
 use jiff::civil::Date;
 use rusqlite::ErrorCode;
 use rust_decimal::Decimal;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::{
-    cancelled::{self, CancelledJson},
-    health::{self, AVERAGED, Mean},
+    contracts,
+    health::{self, Mean},
 };
 use crate::{
-    api::{Api, Body, Items, Parameters, Reply, Routes, bad_parameter, internal, routes},
-    features::records::search::{self, with_index},
+    api::{Api, Reply, Routes, bad_parameter, internal, routes},
+    features::records::search::{books, with_index},
 };
-
-/// The value of `of` for payments that are not spending.
-pub const LEFT_OUT: &str = "left-out";
 
 const QUERY_WITHIN: Duration = Duration::from_secs(20);
 
@@ -39,27 +33,8 @@ pub fn routes() -> Routes {
     routes!("insights", [run_query, insights_sums, insights_contracts, insights_overview])
 }
 
-/// What `POST /v1/query` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct QueryRequest {
-    sql: String,
-    #[schema(value_type = Option<usize>, minimum = 1)]
-    #[serde(default, deserialize_with = "allod_formats::json::integer")]
-    limit: Option<NonZeroUsize>,
-    after: Option<String>,
-}
-
-/// A row: its values by column.
-#[derive(Serialize, ToSchema)]
-#[schema(value_type = Object)]
-pub struct QueryRowJson(serde_json::Value);
-
-/// One `SELECT` over all own records: a table a kind, a column a field.
-#[utoipa::path(post, path = "/v1/query", request_body = QueryRequest,
-    responses((status = 200, body = Items<QueryRowJson>)))]
-async fn run_query(api: Api, Body(request): Body<QueryRequest>) -> Reply<Items<QueryRowJson>> {
-    let QueryRequest { sql, limit, after } = request;
+async fn run_query(api: Api, request: RunQuery) -> Reply<Items<QueryRowJson>> {
+    let RunQuery { sql, limit, after } = request;
     let skip = after.map_or(Ok(0), |after| after.parse()).map_err(|_| bad_parameter("after", "is not a cursor"))?;
     let query = with_index(&api, move |index| index.query(&sql)).await?;
     let stopping = api.stopping();
@@ -70,7 +45,7 @@ async fn run_query(api: Api, Body(request): Body<QueryRequest>) -> Reply<Items<Q
         |error: rusqlite::Error| if *api.stopping().borrow() { NodeRefusal::Stopping {} } else { refusal(error) };
     let (rows, has_more) = run.await.map_err(|_| internal("query"))?.map_err(refuse)?;
     let next = has_more.then(|| (skip + rows.len()).to_string());
-    Ok(Json(Items { items: rows.into_iter().map(QueryRowJson).collect(), next }))
+    Ok(Items { items: rows.into_iter().map(QueryRowJson).collect(), next })
 }
 
 fn refusal(error: rusqlite::Error) -> NodeRefusal {
@@ -85,102 +60,53 @@ fn refusal(error: rusqlite::Error) -> NodeRefusal {
     }
 }
 
-/// The length of a period.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub enum By {
-    Day,
-    Month,
-    Year,
-}
-
-impl By {
-    pub const fn word(self) -> &'static str {
-        match self {
-            Self::Day => "day",
-            Self::Month => "month",
-            Self::Year => "year",
-        }
-    }
-}
-
-/// The sum of one period, unit and group.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct SumJson {
-    /// The first day.
-    pub from: String,
-    /// The last day.
-    pub to: String,
-    /// Of spending: what was paid less what came back, which may be less than zero.
-    pub value: String,
-    /// A currency or a measure; empty where the file names none.
-    pub unit: String,
-    /// The category, the company, or what was measured.
-    pub group: String,
-    /// Payments, not counting refunds, or days with a reading.
-    pub count: u64,
-}
-
-async fn books(api: &Api) -> Result<Arc<Books>, Failure> {
-    search::books(api).await
-}
-
 pub fn written(amount: Decimal) -> String {
     amount.normalize().to_string()
 }
 
-impl SumJson {
-    /// A sum of payments, with its period cut to the days that were asked for.
-    fn of(total: &Total<'_>, days: &RangeInclusive<Date>) -> Self {
-        Self {
-            from: total.period.0.max(*days.start()).to_string(),
-            to: total.period.1.min(*days.end()).to_string(),
-            value: written(total.amount),
-            unit: total.currency.to_owned(),
-            group: total.group.to_owned(),
-            count: total.count,
-        }
+/// A sum of payments, with its period cut to the days that were asked for.
+fn sum_json(total: &Total<'_>, days: &RangeInclusive<Date>) -> SumJson {
+    SumJson {
+        from: total.period.0.max(*days.start()).to_string(),
+        to: total.period.1.min(*days.end()).to_string(),
+        value: written(total.amount),
+        unit: total.currency.to_owned(),
+        group: total.group.to_owned(),
+        count: total.count,
     }
 }
 
 /// Reads `since` and `until`. Without them, the days are all that a payment can have.
-pub fn days(parameters: &Parameters) -> Result<RangeInclusive<Date>, Failure> {
-    let day = |name| parameters.one(name)?.map_or(Ok(None), |_| parameters.read::<Date>(name, "a date"));
-    Ok(day("since")?.unwrap_or(Date::ZERO)..=day("until")?.unwrap_or(Date::MAX))
+pub fn days(since: Option<String>, until: Option<String>) -> Result<RangeInclusive<Date>, Failure> {
+    let day = |name, text: Option<String>, open| {
+        text.map_or(Ok(open), |text| text.parse()).map_err(|_| bad_parameter(name, "is not a date"))
+    };
+    Ok(day("since", since, Date::ZERO)?..=day("until", until, Date::MAX)?)
 }
 
-/// What was spent, earned or used, oldest first.
-#[utoipa::path(get, path = "/v1/insights", responses((status = 200, body = Items<SumJson>)),
-    params(
-        ("of" = Option<String>, Query, description = "`spend` (the default), `income`, `energy`, `steps`, a company's \
-            name, `sleep`, `weight` or `pulse` for the mean of a period's days, \
-            or `left-out` for what is guessed to be no spending, in the groups `refunds`, `own`, `repaid` and \
-            `future`"),
-        ("payee" = Option<String>, Query,
-            description = "A company's name, in place of `of`. It is never read as one of the words above"),
-        ("by" = Option<String>, Query, description = "`day`, `month` (the default), `year`, or `whole` for one period"),
-        ("group" = Option<String>, Query, description = "For money: `category`, `payee` or `none`. The default is \
-            `payee` for income and for a company, else `category`"),
-        ("largest" = Option<usize>, Query,
-            description = "Only so many groups of each period and unit, the largest first"),
-        ("since" = Option<String>, Query, description = "The first day"),
-        ("until" = Option<String>, Query, description = "The last day")))]
-async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>> {
-    let (of, is_name) = match (parameters.one("of")?, parameters.one("payee")?) {
+async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
+    let (of, is_name) = match (request.of, request.payee) {
         (of, None) => (of.unwrap_or_else(|| "spend".to_owned()), false),
         (None, Some(name)) => (name, true),
         (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of").into()),
     };
-    let steps = [("day", Step::Day), ("month", Step::Month), ("year", Step::Year), ("whole", Step::Whole)];
-    let groups = [("category", Group::Category), ("payee", Group::Payee), ("none", Group::Nothing)];
-    let (step, group) = (parameters.word("by", &steps)?.unwrap_or(Step::Month), parameters.word("group", &groups)?);
-    let (days, largest) = (days(&parameters)?, parameters.read::<usize>("largest", "a number")?);
+    let step = match request.by {
+        Some(SumPeriod::Day) => Step::Day,
+        Some(SumPeriod::Month) | None => Step::Month,
+        Some(SumPeriod::Year) => Step::Year,
+        Some(SumPeriod::Whole) => Step::Whole,
+    };
+    let group = request.group.map(|group| match group {
+        SumGroup::Category => Group::Category,
+        SumGroup::Payee => Group::Payee,
+        SumGroup::None => Group::Nothing,
+    });
+    let (days, largest) = (days(request.since, request.until)?, request.largest);
     if !is_name && AVERAGED.contains(&of.as_str()) {
         let sum = |Mean { period, group, unit, value, days: count }| {
-            SumJson::of(&Total { period, currency: unit, group, amount: value, count, refunds: 0 }, &days)
+            sum_json(&Total { period, currency: unit, group, amount: value, count, refunds: 0 }, &days)
         };
-        return Ok(Json(Items::all(
-            health::means(&api, &of, days.clone(), step).await?.into_iter().map(sum).collect(),
-        )));
+        return Ok(Items::all(health::means(&api, &of, days.clone(), step).await?.into_iter().map(sum).collect()));
     }
     let (books, all) = (books(&api).await?, |flow| Filter::of(flow, days.clone()));
     let mut totals = match (is_name, of.as_str()) {
@@ -201,7 +127,7 @@ async fn insights_sums(api: Api, parameters: Parameters) -> Reply<Items<SumJson>
     }
     let alike = totals.chunk_by(|one, other| (one.period, one.currency) == (other.period, other.currency));
     let items = alike.flat_map(|alike| alike.iter().take(largest.unwrap_or(usize::MAX)));
-    Ok(Json(Items { items: items.map(|total| SumJson::of(total, &days)).collect(), next: None }))
+    Ok(Items { items: items.map(|total| sum_json(total, &days)).collect(), next: None })
 }
 
 /// The sums of steps, or else of all meters. Their unit stands in place of a currency.
@@ -218,109 +144,8 @@ fn measured<'b>(books: &'b Books, of_steps: bool, days: &RangeInclusive<Date>, s
     sums.into_iter().map(total).collect()
 }
 
-/// Payments that will probably come again.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ContractJson {
-    /// The day of the last payment.
-    pub from: String,
-    /// The day on which the next one is expected.
-    pub to: String,
-    /// The last payment.
-    pub value: String,
-    pub unit: String,
-    /// The company.
-    pub group: String,
-    /// Such as `energy` or `other`, guessed from the payments' labels.
-    pub category: String,
-    /// Months between two payments, or 0 if it is paid by the week.
-    pub months: u8,
-    /// Weeks between two payments, or 0 if it is paid by the month.
-    pub weeks: u8,
-    /// The payments in a year, such as 13 for four weeks, or 11 if one month is always left out.
-    pub per_year: u8,
-    /// The price before, if it went up when it last changed.
-    pub before: Option<String>,
-    /// The first day of the higher price.
-    pub since: Option<String>,
-    /// The id of its last payment, which `/v1/payments` takes as `contract`.
-    pub record: String,
-    /// The number of its payments in the last three years.
-    pub count: u64,
-    /// The bank's text of its last payment, if the company has several contracts.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub label: Option<String>,
-    /// The cancellation that ends it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub cancelled: Option<CancelledJson>,
-}
-
-impl From<&Contract> for ContractJson {
-    fn from(contract: &Contract) -> Self {
-        let (before, since) = contract.rise.map(|(before, since)| (written(before), since.to_string())).unzip();
-        let (months, weeks) = match contract.rhythm {
-            Rhythm::Months(months) => (months, 0),
-            Rhythm::Weeks(weeks) => (0, weeks),
-        };
-        Self {
-            from: contract.last.to_string(),
-            to: contract.next.to_string(),
-            value: written(contract.price),
-            unit: contract.currency.clone(),
-            group: contract.name.clone(),
-            category: contract.category.to_owned(),
-            months,
-            weeks,
-            per_year: contract.per_year,
-            before,
-            since,
-            record: String::new(),
-            count: contract.payments.len() as u64,
-            label: None,
-            cancelled: None,
-        }
-    }
-}
-
-/// The contracts that the payments show, the next to renew first.
-#[utoipa::path(get, path = "/v1/insights/contracts", responses((status = 200, body = Items<ContractJson>)))]
-async fn insights_contracts(api: Api) -> Reply<Items<ContractJson>> {
-    Ok(Json(Items::all(cancelled::contracts(&api, &*books(&api).await?).await?.0)))
-}
-
-/// The latest figures.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct InsightsJson {
-    /// The seven days up to the last payment or refund, for each currency. The group is who got most, if known.
-    pub week: Vec<SumJson>,
-    /// The refunds that were taken off in these days, for each currency.
-    pub refunded: Vec<SumJson>,
-    /// Records that are in no sum because there were too many meters, units or currencies.
-    pub skipped: u64,
-    pub contracts: Vec<ContractJson>,
-    /// All cancellations, also of contracts whose payments have stopped.
-    pub cancelled: Vec<CancelledJson>,
-    pub meters: Vec<MeterJson>,
-}
-
-/// One thing that is measured, in its latest year against the year before. Only days that both years have are compared.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MeterJson {
-    pub group: String,
-    pub unit: String,
-    /// The day of the last reading.
-    pub last: String,
-    pub days: u64,
-    pub value: String,
-    pub before: String,
-    pub sources: Vec<MeterSourceJson>,
-}
-
-/// A file or a company that readings came from.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MeterSourceJson {
-    pub source: String,
-    pub from: String,
-    pub to: String,
+async fn insights_contracts(api: Api, _: ListContracts) -> Reply<Items<ContractJson>> {
+    Ok(Items::all(contracts::read(&api, &*books(&api).await?).await?.0))
 }
 
 fn compared(usage: &Usage) -> Option<MeterJson> {
@@ -360,24 +185,22 @@ fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
         let sum = |total: Total<'_>| {
             let paid = payees.iter().filter(|payee| payee.currency == total.currency && payee.amount > Decimal::ZERO);
             let group = paid.max_by_key(|payee| payee.amount).map_or("", |payee| payee.group);
-            SumJson::of(&Total { group, ..total }, &days)
+            sum_json(&Total { group, ..total }, &days)
         };
         books.totals(&filter, Step::Whole, Group::Nothing).into_iter().map(sum).collect()
     })
 }
 
-/// The last week of spending, the contracts, and each meter against the year before.
-#[utoipa::path(get, path = "/v1/insights/overview", responses((status = 200, body = InsightsJson)))]
-async fn insights_overview(api: Api) -> Reply<InsightsJson> {
+async fn insights_overview(api: Api, _: ShowInsights) -> Reply<InsightsJson> {
     let books = books(&api).await?;
     let [week, refunded] = last_week(&books);
-    let (contracts, cancelled) = cancelled::contracts(&api, &books).await?;
-    Ok(Json(InsightsJson {
+    let (contracts, cancelled) = contracts::read(&api, &books).await?;
+    Ok(InsightsJson {
         week,
         refunded,
         skipped: books.skipped,
         contracts,
         cancelled,
         meters: books.usage.iter().filter_map(compared).collect(),
-    }))
+    })
 }

@@ -6,19 +6,14 @@
 
 use std::collections::HashSet;
 
+use allod_api::{EntryJson, Items, LineJson, ReadLog, Request, VerifiedJson, VerifyLogs};
 use allod_formats::time_text::Meaning;
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use serde_json::Value;
 
-use super::routes::VerifiedJson;
 use crate::{
-    api::{
-        Items,
-        json::{EntryJson, LineJson},
-    },
     cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms},
-    client::Url,
     messages::{Facts, Lang},
 };
 
@@ -40,11 +35,11 @@ pub async fn log(session: &Session, args: LogArgs) -> Done {
         return verify(session, args.peer.as_deref()).await;
     }
     let since = forms::time(session, "--since", args.since.as_deref(), Meaning::Since)?;
-    let url = Url::new("/v1/log").with_some("peer", args.peer.as_deref()).with_some("since", since.as_deref());
+    let request = ReadLog::new().peer(args.peer).since(since);
     if args.follow {
-        return follow(session, &url, &args.page).await;
+        return follow(session, &request, &args.page).await;
     }
-    Pages::new(session, url, &args.page).show(row, "no-entries").await
+    Pages::new(session, request, &args.page).show(row, "no-entries").await
 }
 
 /// This entry is written at each start and means nothing to a person, so it is hidden.
@@ -73,10 +68,10 @@ fn summary(screen: &Screen, entry: &EntryJson) -> String {
 }
 
 fn line(screen: &Screen, line: &LineJson) -> Option<String> {
-    screen.has(&line.id).then(|| screen.text(&line.id, &Facts::of_json(&line.facts.clone().into())))
+    screen.has(&line.id).then(|| screen.text(msg!(line.id, ..Facts::of_map(&line.facts))))
 }
 
-async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
+async fn follow(session: &Session, request: &ReadLog, page: &Page) -> Done {
     let screen = &session.screen;
     // Subscribe before reading the first page, so that no entry is missed in between.
     let mut events = session.client.watch_all().await.map_err(|error| session.explain(error))?;
@@ -85,7 +80,7 @@ async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
     loop {
         loop {
             let answer: Items<Value> =
-                session.fetch(&url.clone().with("limit", "500").with_some("after", cursor.as_deref())).await?;
+                answers::read(&session.json(request.to_call().page(500, cursor.as_deref())).await?)?;
             for json in &answer.items {
                 let entry: EntryJson = answers::read(json)?;
                 // Remembering only the highest sequence is not enough, since entries are sorted by time and a clock may
@@ -102,7 +97,7 @@ async fn follow(session: &Session, url: &Url, page: &Page) -> Done {
         }
         let event = events.next().await.map_err(|error| session.explain(error))?;
         if event.is_none() {
-            return Err(CliError::failed(Code::NotRunning, "cli-node-stopped", Facts::none()));
+            return Err(CliError::failed(Code::NotRunning, "cli-node-stopped"));
         }
         events.forget_ready();
     }
@@ -115,18 +110,18 @@ fn show_line(screen: &Screen, entry: &EntryJson) -> Done {
 
 async fn verify(session: &Session, peer: Option<&str>) -> Done {
     let screen = &session.screen;
-    let json = session.get(&Url::new("/v1/verify").with_some("peer", peer)).await?;
+    let json = session.json(VerifyLogs::new().peer(peer)).await?;
     let answer: VerifiedJson = answers::read(&json)?;
     let whole = answer.ok;
     if screen.is_json() {
         screen.json(&json)?;
     } else if whole {
-        screen.say("verify-ok", &Facts::none().number("count", answer.entries))?;
+        screen.say(msg!("verify-ok", count = answer.entries))?;
     } else {
         for (place, gap) in answer.gaps.iter().enumerate() {
             let known = answer.gaps_of.get(place).and_then(|gap| line(screen, gap));
             screen.print(&known.unwrap_or_else(|| forms::short(gap)))?;
         }
     }
-    if whole { Ok(()) } else { Err(CliError::failed(Code::Damaged, "cli-log-not-whole", Facts::none())) }
+    if whole { Ok(()) } else { Err(CliError::failed(Code::Damaged, "cli-log-not-whole")) }
 }

@@ -6,16 +6,17 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_api::{
+    AddMailbox, FindMailServers, ListMailboxes, MAILBOX_CA_MAX_BYTES, MailServersJson, MailboxJson, RemoveMailbox,
+    Secret,
+};
 use allod_platform::file::{others_can_read, secret_text};
 use clap::{Args, Subcommand};
-use serde_json::json;
 use zeroize::Zeroizing;
 
 use crate::{
-    cli::{CliError, Done, Page, Pages, Screen, Session, answers, asking, forms},
-    client::Url,
-    features::mailboxes::routes::{CA_MAX_BYTES, MailServersJson, MailboxJson},
-    messages::Facts,
+    cli::{CliError, Done, Page, Pages, Screen, Session, asking, forms},
+    messages::{Facts, Message},
 };
 
 #[derive(Args, Debug)]
@@ -52,14 +53,12 @@ struct AddArgs {
 }
 
 pub async fn mail(session: &Session, args: MailArgs) -> Done {
-    let url = Url::new("/v1/mail");
     match args.action.unwrap_or_else(|| MailVerb::List(Page::default())) {
         MailVerb::Add(args) => add(session, args).await,
-        MailVerb::List(page) => list(session, Pages::whole(session, url, &page)).await,
+        MailVerb::List(page) => list(session, &page).await,
         MailVerb::Sync(args) => super::sync::sync(session, args).await,
         MailVerb::Remove { address } => {
-            let facts = Facts::none().text("mailbox", &address);
-            session.order(&url.word("remove"), json!({ "mailbox": address }), "mailbox-removed", &facts).await
+            session.order(RemoveMailbox::new(&address), msg!("mailbox-removed", mailbox = address)).await
         }
     }
 }
@@ -67,75 +66,77 @@ pub async fn mail(session: &Session, args: MailArgs) -> Done {
 async fn add(session: &Session, args: AddArgs) -> Done {
     let (screen, every) = (&session.screen, forms::duration("--every", args.every.as_deref())?);
     let ca = args.ca.as_deref().map(read_text).transpose()?;
-    let given = json!({ "mailbox": args.address, "imap": args.imap, "smtp": args.smtp, "user": args.user });
-    let servers: MailServersJson = answers::read(&session.post(&Url::new("/v1/mail/servers"), given).await?)?;
-    let facts = Facts::none().text("mailbox", &servers.mailbox).text("user", &servers.user).text("imap", &servers.imap);
+    let given = FindMailServers { mailbox: args.address, imap: args.imap, smtp: args.smtp, user: args.user };
+    let MailServersJson { mailbox, imap, smtp, user, app_password, connected } = session.call(given).await?;
+    let facts = facts!(mailbox = &mailbox, user = &user, imap = &imap);
     // Whoever is asked sees the servers first, even with `--json`.
     let consent = asking::consent(args.yes);
-    let show = |id, facts: &Facts| match consent {
-        asking::Consent::Asked => screen.note(&screen.text(id, facts)),
-        _ => screen.remark(id, facts),
+    let show = |message: Message| match consent {
+        asking::Consent::Asked => screen.note(&screen.text(message)),
+        _ => screen.remark(message),
     };
-    show("mailbox-goes-to", &facts);
-    match &servers.smtp {
-        Some(smtp) => show("mailbox-sends-through", &Facts::none().text("smtp", smtp)),
-        None => screen.remark("mailbox-only-read", &Facts::none()),
+    show(msg!("mailbox-goes-to", ..facts));
+    match &smtp {
+        Some(smtp) => show(msg!("mailbox-sends-through", smtp)),
+        None => screen.remark("mailbox-only-read"),
     }
-    screen.remark("mailbox-promise", &Facts::none());
-    if servers.app_password {
-        screen.remark("mailbox-app-password", &Facts::none());
+    screen.remark("mailbox-promise");
+    if app_password {
+        screen.remark("mailbox-app-password");
     }
-    asking::confirm_or_end(session, consent, "mailbox-confirm", &Facts::none()).await?;
+    asking::confirm_or_end(session, consent, "mailbox-confirm").await?;
     let password = password(screen, args.password_file.as_deref(), &facts).await?;
-    let request = json!({
-        "mailbox": servers.mailbox, "password": password.trim_end_matches(['\r', '\n']),
-        "imap": (!servers.connected).then_some(&servers.imap), "smtp": servers.smtp, "user": servers.user,
-        "ca": ca.as_deref(), "every_s": every.map(|every| every.as_secs()),
-    });
-    let done = if servers.connected { "mailbox-added-again" } else { "mailbox-added" };
-    session.order(&Url::new("/v1/mail"), request, done, &facts).await
+    let request = AddMailbox::new(mailbox, Secret::new(password.trim_end_matches(['\r', '\n'])))
+        .imap((!connected).then_some(imap))
+        .smtp(smtp)
+        .user(user)
+        .ca(ca.as_deref())
+        .every_s(every.map(|every| every.as_secs()));
+    let done = if connected { "mailbox-added-again" } else { "mailbox-added" };
+    session.order(request, msg!(done, ..facts)).await
 }
 
 async fn password(screen: &Screen, file: Option<&Path>, facts: &Facts) -> Done<Zeroizing<String>> {
     match file {
         Some(path) => {
             if others_can_read(path) {
-                screen.remark("mailbox-file-open", &Facts::none().text("path", path.display().to_string()));
+                screen.remark(msg!("mailbox-file-open", path = path.display()));
             }
             read_text(path)
         }
-        None if asking::has_terminal() => asking::hidden(screen.text("mailbox-ask-password", facts) + " ").await,
-        None => Err(CliError::usage("mailbox-no-password", facts.clone())),
+        None if asking::has_terminal() => {
+            asking::hidden(screen.text(msg!("mailbox-ask-password", ..facts)) + " ").await
+        }
+        None => Err(CliError::usage(msg!("mailbox-no-password", ..facts))),
     }
 }
 
 /// Reads one byte more than the node takes, so that it refuses a file that was cut here.
 fn read_text(path: &Path) -> Done<Zeroizing<String>> {
     // The buffer never grows, since that would leave a copy behind.
-    let mut bytes = Zeroizing::new(Vec::with_capacity(CA_MAX_BYTES + 2));
-    let read = File::open(path).and_then(|file| file.take(CA_MAX_BYTES as u64 + 1).read_to_end(&mut bytes));
+    let mut bytes = Zeroizing::new(Vec::with_capacity(MAILBOX_CA_MAX_BYTES + 2));
+    let read = File::open(path).and_then(|file| file.take(MAILBOX_CA_MAX_BYTES as u64 + 1).read_to_end(&mut bytes));
     let text = read.and_then(|_| secret_text(&bytes).ok_or_else(|| io::Error::other("it is not UTF-8")));
     text.map_err(|error| CliError::file(path, &error))
 }
 
-async fn list(session: &Session, mut pages: Pages<'_>) -> Done {
+async fn list(session: &Session, page: &Page) -> Done {
     let screen = &session.screen;
-    let Some(mailboxes) = pages.json_or::<MailboxJson>().await? else { return Ok(()) };
+    let Some(mailboxes) = Pages::whole(session, ListMailboxes::new(), page).json_or().await? else { return Ok(()) };
     if mailboxes.is_empty() {
-        return screen.say("mailbox-none", &Facts::none());
+        return screen.say("mailbox-none");
     }
     let row = |screen: &Screen, one: &MailboxJson| {
         vec![
             ("mailbox-column-address", forms::text(&one.mailbox)),
-            ("mailbox-column-state", screen.word(one.state.message())),
+            ("mailbox-column-state", screen.text(one.state.message())),
             ("mailbox-column-last", screen.time(&one.last)),
             ("mailbox-column-mails", one.mails.to_string()),
         ]
     };
     screen.table(screen.tabulate(&mailboxes, row))?;
     for one in mailboxes.iter().filter(|one| one.state.is_failing()) {
-        let facts = Facts::none().text("mailbox", &one.mailbox);
-        forms::say_with_try(screen, &format!("{}-why", one.state.message()), &facts)?;
+        forms::say_with_try(screen, msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))?;
     }
     Ok(())
 }

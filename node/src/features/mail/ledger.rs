@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
+use allod_api::{MailNewJson, MailSkippedJson};
 use allod_core::failure::Failure;
 use allod_formats::import::mail::Sender;
 use allod_protocol::{
@@ -16,7 +17,6 @@ use allod_protocol::{
     },
 };
 use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::api::{
     Api,
@@ -72,42 +72,6 @@ pub struct Cursor {
     pub last: u32,
     /// The mails before `last` that the server did not hand over, each with the number of tries.
     pub again: BTreeMap<u32, u8>,
-}
-
-/// How much came.
-#[derive(Clone, Copy, Default, PartialEq, Serialize, Deserialize, ToSchema)]
-pub struct MailNewJson {
-    pub mails: u64,
-    pub companies: u64,
-    pub documents: u64,
-    pub replies: u64,
-}
-
-/// Something that was not taken.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
-pub struct MailSkippedJson {
-    /// The folder, and the day on which the mail arrived or else its UID.
-    #[serde(rename = "where")]
-    pub place: String,
-    pub why: Why,
-}
-
-/// Why something was not taken.
-///
-/// A mail is `unreadable`, has a file that is `too_large` or `too_many` of them, or is one reply too many for its
-/// request (`request_full`). The server `refused` a folder or a mail, or a mail is tried again `later`. There
-/// is `no_room` for a file once its sender, or all unknown senders together, have stored too much.
-#[derive(Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-#[schema(as = MailWhy)]
-pub enum Why {
-    Unreadable,
-    TooLarge,
-    TooMany,
-    RequestFull,
-    Refused,
-    Later,
-    NoRoom,
 }
 
 /// The results of some mails of one folder.

@@ -2,16 +2,12 @@
 
 use std::time::Duration;
 
+use allod_api::{MailNewJson, MailSyncedJson, SyncMail};
 use axum::{Router, response::Response};
-use futures::FutureExt;
-use hyper::Method;
 use maud::html;
-use serde_json::json;
 
-use super::{ledger::MailNewJson, routes::MailSyncedJson, sync::message};
 use crate::{
-    api::Items,
-    client::{Body, IMPORT_DEADLINE, Url, read},
+    client::IMPORT_DEADLINE,
     features::mailboxes::page::HERE,
     page::{Page, PageContext, Sent, go, post},
 };
@@ -25,21 +21,19 @@ pub fn routes() -> Router<Page> {
 
 async fn check(context: PageContext, sent: Sent) -> Response {
     let mailbox = sent.one("mailbox").to_owned();
-    context.say_next(context.locale.say("page-mailbox-checking", [("mailbox", (&mailbox).into())]));
+    context.say_next(context.locale.say(msg!("page-mailbox-checking", mailbox = &mailbox)));
     let _ = tokio::time::timeout(AWAITED, tokio::spawn(read_and_tell(context, mailbox))).await;
     go(HERE)
 }
 
 async fn read_and_tell(context: PageContext, mailbox: String) {
-    let (url, body) = (Url::new("/v1/mail/sync"), Body::Json(json!({ "mailbox": mailbox })));
-    let answer = context.client.call(Method::POST, &url, body, IMPORT_DEADLINE).boxed().await;
     let locale = &context.locale;
-    match answer.and_then(read::<Items<MailSyncedJson>>) {
+    match context.client.call_within(SyncMail::new().mailbox(mailbox), IMPORT_DEADLINE).await {
         Ok(synced) => context.say_next(html! {
             @for MailSyncedJson { mailbox, new, skipped } in &synced.items {
                 @let id = if *new == MailNewJson::default() { "reading-nothing" } else { "reading-new" };
-                (locale.say(id, [("mailbox", mailbox.into()), ("mails", new.mails.into())]))
-                @for one in skipped { br; (locale.say(message(one.why), [("where", (&one.place).into())])) }
+                (locale.say(msg!(id, mailbox, mails = new.mails)))
+                @for one in skipped { br; (locale.say(msg!(one.why.message(), where = &one.place))) }
             }
         }),
         // The next screen says why, so this one is not needed.

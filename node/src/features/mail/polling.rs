@@ -2,15 +2,13 @@
 
 use std::{collections::HashMap, time::Duration};
 
+use allod_api::{MailSkippedJson, MailboxState};
 use allod_core::{daemon::node::reached, failure::Failure};
 use allod_protocol::model::refusal::Code;
 use tokio::{sync::Mutex, time::Instant};
 
-use super::{ledger::MailSkippedJson, reading};
-use crate::{
-    api::Api,
-    features::mailboxes::{self, State},
-};
+use super::reading;
+use crate::{api::Api, features::mailboxes};
 
 /// The pause after the list of mailboxes could not be read.
 const PAUSE: Duration = Duration::from_secs(60);
@@ -77,7 +75,7 @@ pub async fn read(api: &Api, address: &str, cause: Cause) -> Result<Vec<MailSkip
     let mut changes = mailboxes::changes(api);
     loop {
         let mailbox = mailboxes::get(api, address).await?;
-        if cause == Cause::Interval && mailbox.state == State::LoginRefused {
+        if cause == Cause::Interval && mailbox.state == MailboxState::LoginRefused {
             return Ok(Vec::new());
         }
         let replaced = async {

@@ -8,20 +8,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use allod_api::{ImportSenders, MailSkippedJson, MailWhy, MailboxState, STORED_FILE_MAX_BYTES};
 use allod_core::{daemon::node::blocking, failure::Failure};
-use allod_formats::import::mail::{Head, Heads, Provider, Sender};
+use allod_formats::{
+    import::mail::{Head, Heads, Provider, Sender},
+    time_text::known_time,
+};
 use allod_mail::{Account, BATCH_MAX, Error, Examined, Folder, Imap, Part, Role};
 use allod_protocol::model::{refusal::Code, time::Timestamp};
 
-use super::ledger::{self, Batch, Cursor, Ledger, MailSkippedJson, Why};
+use super::ledger::{self, Batch, Cursor, Ledger};
 use crate::{
-    api::{Api, known_time, rows::fingerprint},
+    api::{Api, rows::fingerprint},
     features::{
-        companies::{self, mail::SendersRequest},
+        companies,
         documents::{self, Attachment, Kept},
-        files,
         imports::mailed,
-        mailboxes::{self, Mailbox, Service, State},
+        mailboxes::{self, Mailbox, Service},
         rights::letters::replies::{self, Filed},
     },
 };
@@ -96,7 +99,7 @@ struct Place {
 }
 
 impl Place {
-    fn skip(&mut self, mail: &str, why: Why) {
+    fn skip(&mut self, mail: &str, why: MailWhy) {
         self.batch.skipped.push(MailSkippedJson { place: format!("{}, {mail}", self.name), why });
     }
 
@@ -105,8 +108,8 @@ impl Place {
         self.cursor.last = self.cursor.last.max(uid);
         let tries = self.cursor.again.remove(&uid).unwrap_or_default() + 1;
         match error {
-            Error::Misbehaved => self.skip(&format!("UID {uid}"), Why::Unreadable),
-            _ if tries >= TRIES_MAX => self.skip(&format!("UID {uid}"), Why::Refused),
+            Error::Misbehaved => self.skip(&format!("UID {uid}"), MailWhy::Unreadable),
+            _ if tries >= TRIES_MAX => self.skip(&format!("UID {uid}"), MailWhy::Refused),
             _ => drop(self.cursor.again.insert(uid, tries)),
         }
     }
@@ -145,14 +148,14 @@ pub async fn read(api: &Api, mailbox: &Mailbox) -> Result<Vec<MailSkippedJson>, 
     }
     // The state comes first: whatever fails next, a refused password is not sent again.
     if let Some(error) = &error {
-        mailboxes::report(api, mailbox, State::after(error), None).await?;
+        mailboxes::report(api, mailbox, mailboxes::state_after(error), None).await?;
     }
     reading.write_companies().await?;
     if let Some(error) = error {
         return Err(mailboxes::failure(account, Service::Imap, error));
     }
     let mails = api.row::<Ledger>().await?.of(&account.address).mails;
-    mailboxes::report(api, mailbox, State::Ok, Some(mails)).await?;
+    mailboxes::report(api, mailbox, MailboxState::Ok, Some(mails)).await?;
     Ok(reading.left)
 }
 
@@ -201,8 +204,10 @@ impl Reading<'_> {
             let cursor = cursors.remove(&id).unwrap_or_default();
             let mut place = Place { id, name, is_junk, cursor, batch: Batch::default() };
             let why = match self.folder(&folder.name, &mut place).await {
-                Ok(()) => (!place.cursor.again.is_empty()).then_some(Why::Later),
-                Err(Stop::Server(Error::Rejected(_))) if folder.role == Role::Other || is_junk => Some(Why::Refused),
+                Ok(()) => (!place.cursor.again.is_empty()).then_some(MailWhy::Later),
+                Err(Stop::Server(Error::Rejected(_))) if folder.role == Role::Other || is_junk => {
+                    Some(MailWhy::Refused)
+                }
                 Err(stop) => return Err(stop),
             };
             self.left.extend(why.map(|why| MailSkippedJson { place: place.name, why }));
@@ -249,7 +254,7 @@ impl Reading<'_> {
             let mails = self.commit(place).await?;
             stored = place.cursor.clone();
             if uids.len() > BATCH_MAX {
-                mailboxes::report(self.api, self.mailbox, State::Reading, Some(mails)).await?;
+                mailboxes::report(self.api, self.mailbox, MailboxState::Reading, Some(mails)).await?;
             }
             self.batches += 1;
             if self.batches.is_multiple_of(BATCHES_PER_WRITE) {
@@ -330,7 +335,7 @@ impl Reading<'_> {
         }
         match filed {
             Filed::New => place.batch.replies += 1,
-            Filed::TooMany => place.skip(day, Why::RequestFull),
+            Filed::TooMany => place.skip(day, MailWhy::RequestFull),
             Filed::Known | Filed::NoReply => {}
         }
         // Junk gets no digest, so that a mail counts once the person takes it out of there.
@@ -354,7 +359,7 @@ impl Reading<'_> {
                 }
             }
             if parts.next().is_some() {
-                place.skip(day, Why::TooMany);
+                place.skip(day, MailWhy::TooMany);
             }
         }
         place.batch.mails.push((head.digest, head.company));
@@ -367,14 +372,18 @@ impl Reading<'_> {
         part: &Part,
         sender: &Sender,
         arrived: Timestamp,
-    ) -> Result<Result<Kept, Why>, Stop> {
-        let bytes = self.line.imap().await?.part(uid, part, files::MAX_BYTES).await;
+    ) -> Result<Result<Kept, MailWhy>, Stop> {
+        let bytes = self.line.imap().await?.part(uid, part, STORED_FILE_MAX_BYTES).await;
         let Some(bytes) = bytes.map_err(|error| self.line.failed(error))? else {
             let still_there = self.line.imap().await?.heads(&[uid]).await;
             if still_there.map_err(|error| self.line.failed(error))?.is_empty() {
                 return Err(Stop::Moved);
             }
-            return Ok(Err(if part.size as usize > files::MAX_BYTES { Why::TooLarge } else { Why::Unreadable }));
+            return Ok(Err(if part.size as usize > STORED_FILE_MAX_BYTES {
+                MailWhy::TooLarge
+            } else {
+                MailWhy::Unreadable
+            }));
         };
         let mut name = part.name.clone().unwrap_or_default();
         if name.contains("=?") {
@@ -384,8 +393,8 @@ impl Reading<'_> {
         }
         match documents::keep(self.api, Attachment { bytes, name: &name, sender, arrived }).await {
             // One file that the engine refuses must not keep the others waiting.
-            Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Ok(Err(Why::Unreadable)),
-            Ok(Kept::NoRoom) => Ok(Err(Why::NoRoom)),
+            Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Ok(Err(MailWhy::Unreadable)),
+            Ok(Kept::NoRoom) => Ok(Err(MailWhy::NoRoom)),
             kept => Ok(Ok(kept?)),
         }
     }
@@ -403,7 +412,7 @@ impl Reading<'_> {
             for sender in waiting {
                 senders.entry(sender.sender.clone()).and_modify(|known| known.merge(sender.clone())).or_insert(sender);
             }
-            let request = SendersRequest {
+            let request = ImportSenders {
                 name: address.clone(),
                 senders: senders.into_values().collect(),
                 import: import.clone(),

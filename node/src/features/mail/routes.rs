@@ -1,15 +1,13 @@
 //! The route that reads mailboxes at once.
 
-use axum::Json;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use allod_api::{Items, MailSyncedJson, SyncMail};
 
 use super::{
-    ledger::{Ledger, MailNewJson, MailSkippedJson},
+    ledger::Ledger,
     polling::{self, Cause},
 };
 use crate::{
-    api::{Api, Body, Items, Reply, Routes, routes},
+    api::{Api, Reply, Routes, routes},
     features::mailboxes,
 };
 
@@ -17,26 +15,7 @@ pub fn routes() -> Routes {
     routes!("records", [mail_sync])
 }
 
-/// What `POST /v1/mail/sync` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct MailSyncRequest {
-    /// An address; without it, all mailboxes.
-    mailbox: Option<String>,
-}
-
-/// What came from a mailbox since this route last answered about it, whether by this reading or by itself.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MailSyncedJson {
-    pub mailbox: String,
-    pub new: MailNewJson,
-    pub skipped: Vec<MailSkippedJson>,
-}
-
-/// Reads the mailboxes, and answers when all their present mail is handled. If one fails, the others are still read.
-#[utoipa::path(post, path = "/v1/mail/sync", request_body = MailSyncRequest,
-    responses((status = 200, body = Items<MailSyncedJson>)))]
-async fn mail_sync(api: Api, Body(request): Body<MailSyncRequest>) -> Reply<Items<MailSyncedJson>> {
+async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> {
     let asked = match &request.mailbox {
         Some(address) => vec![mailboxes::get(&api, address).await?],
         None => mailboxes::all(&api).await?,
@@ -59,5 +38,5 @@ async fn mail_sync(api: Api, Body(request): Body<MailSyncRequest>) -> Reply<Item
         let progress = ledger.of(&mailbox);
         MailSyncedJson { new: progress.new, skipped: [progress.skipped.clone(), left].concat(), mailbox }
     });
-    Ok(Json(Items::all(synced.collect())))
+    Ok(Items::all(synced.collect()))
 }

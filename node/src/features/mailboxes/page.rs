@@ -3,18 +3,16 @@
 //! The address is asked first, so that the screen with the password can name the server that will get it. No screen
 //! ever holds a password, not even the one that was just typed.
 
+use allod_api::{
+    AddMailbox, FindMailServers, ListMailboxes, MailServersJson, MailboxJson, MailboxState, RemoveMailbox, Secret, Url,
+};
 use allod_mail::{Server, Service};
-use allod_protocol::model::time::Timestamp;
+use allod_protocol::model::{refusal::Code, time::Timestamp};
 use axum::{Router, response::Response};
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::{
-    State,
-    routes::{MailServersJson, MailboxJson},
-};
 use crate::{
-    client::{ClientError, Url},
+    client::ClientError,
     page::{
         Field, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, get_post, go, late,
         post, time,
@@ -32,17 +30,17 @@ pub fn routes() -> Router<Page> {
 
 /// The entry on the import screen.
 pub async fn section(context: &PageContext) -> Result<Markup, Trouble> {
-    let (mailboxes, locale) = (context.items::<MailboxJson>(&Url::new("/v1/mail")).await?, &context.locale);
+    let (mailboxes, locale) = (context.items(ListMailboxes::new()).await?, &context.locale);
     let names: Vec<_> = mailboxes.iter().map(|one| bdi(&one.mailbox)).collect();
     Ok(html! {
         section.part {
-            h2 { (locale.word("page-mailbox-title")) }
+            h2 { (locale.say("page-mailbox-title")) }
             @if names.is_empty() {
-                p { (locale.word("page-mailbox-lead")) }
-                div.actions { a.button.second href=(HERE) { (locale.word("page-mailbox-add")) } }
+                p { (locale.say("page-mailbox-lead")) }
+                div.actions { a.button.second href=(HERE) { (locale.say("page-mailbox-add")) } }
             } @else {
-                p { (locale.say("page-mailbox-connected", [("mailboxes", locale.list(&names).into())])) }
-                p { a href=(HERE) { (locale.word("page-mailbox-see")) } }
+                p { (locale.say(msg!("page-mailbox-connected", mailboxes = locale.list(&names)))) }
+                p { (locale.link(HERE, "page-mailbox-see")) }
             }
         }
     })
@@ -54,91 +52,87 @@ async fn list(context: PageContext, asked: Sent) -> Shown {
 
 /// The list, with the form for an address. `wrong` says why the one that was typed is refused.
 async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> Shown {
-    let (mailboxes, locale) = (context.items::<MailboxJson>(&Url::new("/v1/mail")).await?, &context.locale);
-    let label = locale.word("page-mailbox-address");
+    let (mailboxes, locale) = (context.items(ListMailboxes::new()).await?, &context.locale);
+    let label = locale.say("page-mailbox-address");
     let address = Field { name: "mailbox", label, kind: "email", complete: "email", value: typed };
     let content = html! {
-        (back("/import", locale.word("page-data-import")))
+        (back("/import", locale.say("page-data-import")))
         div.top {
-            h1 { (locale.word("page-mailbox-title")) }
-            p.lead { (locale.word(if mailboxes.is_empty() { "page-mailbox-lead" } else { "page-mailbox-lead-after" })) }
+            h1 { (locale.say("page-mailbox-title")) }
+            p.lead { (locale.say(if mailboxes.is_empty() { "page-mailbox-lead" } else { "page-mailbox-lead-after" })) }
         }
         @if !mailboxes.is_empty() { ul.ledger { @for one in &mailboxes { (row(context, one)) } } }
         form.part method="post" action=(context.to(HERE)) {
-            h2 { (locale.word(if mailboxes.is_empty() { "page-mailbox-add" } else { "page-mailbox-another" })) }
+            h2 { (locale.say(if mailboxes.is_empty() { "page-mailbox-add" } else { "page-mailbox-another" })) }
             @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
             (address.checked(wrong.is_some()))
-            p.soft { (locale.word("page-mailbox-looks-up")) }
-            div.actions { button { (locale.word("page-mailbox-next")) } }
+            p.soft { (locale.say("page-mailbox-looks-up")) }
+            (locale.submit("page-mailbox-next"))
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-mailbox-title", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("page-mailbox-title"), &content))
 }
 
 fn row(context: &PageContext, one: &MailboxJson) -> Markup {
     let (locale, address) = (&context.locale, &one.mailbox);
+    let button = |to: &str, label: &str| {
+        html! {
+            form.actions method="post" action=(context.to(to)) {
+                button.second name="mailbox" value=(address) { (locale.say(label)) span.unseen { " " (address) } }
+            }
+        }
+    };
     html! {
         li {
             div.row {
                 h2.name.yours { (bdi(address)) }
                 form.end method="post" action=(context.to("/mail/remove")) {
                     button.plain name="mailbox" value=(address) {
-                        (locale.word("page-mailbox-remove")) span.unseen { " " (address) }
+                        (locale.say("page-mailbox-remove")) span.unseen { " " (address) }
                     }
                 }
             }
             @if one.state.is_failing() { p.late { (why(locale, one)) } }
-            @if one.state == State::Reading { p data-wait { (locale.word("page-mailbox-reading")) } }
+            @if one.state == MailboxState::Reading { p data-wait { (locale.say("page-mailbox-reading")) } }
             @if let Some(last) = time(&one.last) {
-                @let parts = [("count", one.mails.into()), ("when", when(locale, last).into())];
-                p.soft { (locale.say("page-mailbox-read", parts)) }
+                p.soft { (locale.say(msg!("page-mailbox-read", count = one.mails, when = when(locale, last)))) }
             }
-            @if one.state.is_failing() {
-                form.actions method="post" action=(context.to(HERE)) {
-                    button.second name="mailbox" value=(address) {
-                        (locale.word("page-mailbox-again")) span.unseen { " " (address) }
-                    }
-                }
-            }
+            @if one.state.is_failing() { (button(HERE, "page-mailbox-again")) }
             // A refused password is not sent again, since providers lock an account for that.
-            @if !matches!(one.state, State::Reading | State::LoginRefused) {
-                form.actions method="post" action=(context.to("/mail/check")) {
-                    button.second name="mailbox" value=(address) {
-                        (locale.word("page-mailbox-check")) span.unseen { " " (address) }
-                    }
-                }
+            @if !matches!(one.state, MailboxState::Reading | MailboxState::LoginRefused) {
+                (button("/mail/check", "page-mailbox-check"))
             }
         }
     }
 }
 
 fn when(locale: &Locale, at: Timestamp) -> String {
-    locale.text("page-mailbox-when", [("day", locale.date(at).into()), ("time", locale.clock(at).into())])
+    locale.text(msg!("page-mailbox-when", day = locale.date(at), time = locale.clock(at)))
 }
 
 fn why(locale: &Locale, one: &MailboxJson) -> Markup {
-    locale.say(&format!("{}-why", one.state.message()), [("mailbox", (&one.mailbox).into())])
+    locale.say(msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))
 }
 
 /// Why the node refused, and what can be done about it on the page.
 fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, Trouble> {
     let (why, locale) = (context.refusal(error)?, &context.locale);
-    let code = if let ClientError::Answered(error) = error { error.code.as_str() } else { "" };
+    let has = |code: Code| matches!(error, ClientError::Answered(error) if error.code == code);
     Ok(html! {
-        @if code == "login_refused" { p { b { (locale.word("page-mailbox-mistyped")) } } }
+        @if has(Code::LoginRefused) { p { b { (locale.say("page-mailbox-mistyped")) } } }
         p { (late(why)) }
-        @if code == "needs_oauth" {
-            p { (locale.word("page-mailbox-thunderbird-folder")) }
-            p { a href="/import?for=mail#folders" { (locale.word("page-collect-mail")) } }
+        @if has(Code::NeedsOauth) {
+            p { (locale.say("page-mailbox-thunderbird-folder")) }
+            p { (locale.link("/import?for=mail#folders", "page-collect-mail")) }
         }
     })
 }
 
 async fn look_up(context: PageContext, sent: Sent) -> Shown {
     let mailbox = sent.one("mailbox");
-    match context.try_post_for(&Url::new("/v1/mail/servers"), json!({ "mailbox": mailbox })).await {
+    match context.try_call(FindMailServers::new(mailbox)).await {
         Ok(servers) => Ok(ask_password(&context, &servers, "", None)),
-        Err(ClientError::Answered(error)) if error.code == "not_found" => {
+        Err(ClientError::Answered(error)) if error.code == Code::NotFound => {
             let unknown = MailServersJson { mailbox: mailbox.into(), user: mailbox.into(), ..Default::default() };
             Ok(ask_password(&context, &unknown, "", None))
         }
@@ -153,28 +147,27 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
     let mut hosts: Vec<_> = named.into_iter().flatten().map(|server| server.host).collect();
     hosts.dedup();
     let hosts = locale.list(&Vec::from_iter(hosts.iter().map(|host| html! { b { (bdi(host)) } })));
-    let label = locale.word(if servers.app_password { "page-mailbox-app-password" } else { "page-mailbox-password" });
+    let label = locale.say(if servers.app_password { "page-mailbox-app-password" } else { "page-mailbox-password" });
     let password = Field { name: "password", label, kind: "password", complete: "off", value: "" };
     let settings = html! {
-        (Field::text("imap", locale.word("page-mailbox-imap"), &servers.imap))
-        (Field::text("smtp", locale.word("page-mailbox-smtp"), smtp))
-        (Field::text("user", locale.word("page-mailbox-user"), &servers.user))
+        (Field::text("imap", locale.say("page-mailbox-imap"), &servers.imap))
+        (Field::text("smtp", locale.say("page-mailbox-smtp"), smtp))
+        (Field::text("user", locale.say("page-mailbox-user"), &servers.user))
     };
     let authority = html! {
-        div.field { label for="ca" { (locale.word("page-mailbox-ca")) } textarea #ca name="ca" rows="3" { (ca) } }
+        div.field { label for="ca" { (locale.say("page-mailbox-ca")) } textarea #ca name="ca" rows="3" { (ca) } }
     };
-    let title = [("mailbox", (&servers.mailbox).into())];
     let content = html! {
-        (back(HERE, locale.word("page-mailbox-title")))
+        (back(HERE, locale.say("page-mailbox-title")))
         div.top {
-            h1 { (locale.say("page-mailbox-connect-title", title)) }
+            h1 { (locale.say(msg!("page-mailbox-connect-title", mailbox = &servers.mailbox))) }
             @if is_known {
-                p.lead { (locale.say("page-mailbox-goes-to", [("hosts", hosts.into())])) }
+                p.lead { (locale.say(msg!("page-mailbox-goes-to", hosts))) }
             } @else {
                 @let correct = Url::new(HERE).with("mailbox", &servers.mailbox);
-                p.lead { (locale.word("page-mailbox-is-right")) }
-                p { a href=(correct.as_str()) { (locale.word("page-mailbox-correct")) } }
-                p { (locale.word("page-mailbox-unknown")) }
+                p.lead { (locale.say("page-mailbox-is-right")) }
+                p { (locale.link(correct.as_str(), "page-mailbox-correct")) }
+                p { (locale.say("page-mailbox-unknown")) }
             }
         }
         form.part method="post" action=(context.to("/mail/connect")) {
@@ -183,33 +176,32 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
             @if servers.app_password { input type="hidden" name="app" value="yes"; }
             @if servers.connected { input type="hidden" name="connected" value={ (servers.imap) " " (smtp) }; }
             @if !is_known { (settings) }
-            @if servers.app_password { p { (locale.word("mailbox-app-password")) } }
+            @if servers.app_password { p { (locale.say("mailbox-app-password")) } }
             (password.checked(wrong.is_some()))
             details {
-                summary { (locale.word("page-mailbox-settings")) }
+                summary { (locale.say("page-mailbox-settings")) }
                 div.opened { @if is_known { (settings) } (authority) }
             }
-            p { (locale.word("mailbox-promise")) }
-            div.actions {
-                button { (locale.word("page-mailbox-do")) } a href=(HERE) { (locale.word("page-mailbox-no")) }
-            }
+            p { (locale.say("mailbox-promise")) }
+            (locale.submit_or("page-mailbox-do", HERE, "page-mailbox-no"))
         }
     };
-    context.question(Tab::Data, &locale.text("page-mailbox-add", []), &content)
+    context.question(Tab::Data, &locale.text("page-mailbox-add"), &content)
 }
 
 async fn connect(context: PageContext, sent: Sent) -> Shown {
     let (mailbox, imap) = (sent.one("mailbox"), sent.one("imap"));
     // A new password for the same servers keeps the settings that this screen does not show.
     let connected = sent.exact("connected") == format!("{imap} {}", sent.one("smtp"));
-    let request = json!({
-        "mailbox": mailbox, "password": sent.exact("password"), "imap": (!connected).then_some(imap),
-        "smtp": sent.some("smtp"), "user": sent.some("user"), "ca": sent.some("ca"),
-    });
-    let error = match context.try_post_for::<MailboxJson>(&Url::new("/v1/mail"), request).await {
+    let request = AddMailbox::new(mailbox, Secret::new(sent.exact("password")))
+        .imap((!connected).then_some(imap))
+        .smtp(sent.some("smtp"))
+        .user(sent.some("user"))
+        .ca(sent.some("ca"));
+    let error = match context.try_call(request).await {
         Ok(saved) => {
             let id = if saved.last.is_some() { "mailbox-added-again" } else { "mailbox-added" };
-            return Ok(context.done(HERE, context.locale.say(id, [("mailbox", mailbox.into())])));
+            return Ok(context.done(HERE, context.locale.say(msg!(id, mailbox))));
         }
         Err(error) => error,
     };
@@ -226,23 +218,23 @@ async fn connect(context: PageContext, sent: Sent) -> Shown {
 
 async fn remove(context: PageContext, sent: Sent) -> Shown {
     let mailbox = sent.one("mailbox");
-    let removed = context.try_post(&Url::new("/v1/mail/remove"), json!({ "mailbox": mailbox })).await;
+    let removed = context.try_call(RemoveMailbox::new(mailbox)).await;
     removed.map_err(|error| context.refused(HERE, &error))?;
-    Ok(context.done(HERE, context.locale.say("mailbox-removed", [("mailbox", mailbox.into())])))
+    Ok(context.done(HERE, context.locale.say(msg!("mailbox-removed", mailbox))))
 }
 
 /// One item for each mailbox that fails. A server that can't be reached is usually back soon, so it is not notified.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mailboxes, locale) = (reader.items::<MailboxJson>(&Url::new("/v1/mail")).await?, &reader.locale);
+    let (mailboxes, locale) = (reader.items(ListMailboxes::new()).await?, &reader.locale);
     let item = |one: &MailboxJson| {
-        let title = locale.say("page-mailbox-fails", [("mailbox", (&one.mailbox).into())]);
-        let last = time(&one.last).map(|at| locale.say("page-mailbox-last", [("when", when(locale, at).into())]));
+        let title = locale.say(msg!("page-mailbox-fails", mailbox = &one.mailbox));
+        let last = time(&one.last).map(|at| locale.say(msg!("page-mailbox-last", when = when(locale, at))));
         let line = html! { (why(locale, one)) @if let Some(last) = last { " " (last) } };
         let item = Item::new(Rank::Mail, title, HERE.to_owned(), line);
-        if one.state == State::Unreachable {
+        if one.state == MailboxState::Unreachable {
             return item;
         }
-        item.notice(locale.text("page-mailbox-notice", []), locale.text("page-mailbox-notice-line", []))
+        item.notice(locale.text("page-mailbox-notice"), locale.text("page-mailbox-notice-line"))
     };
     Ok(mailboxes.iter().filter(|one| one.state.is_failing()).map(item).collect())
 }

@@ -24,10 +24,7 @@ use clap::{Args, Subcommand};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
-use crate::{
-    cli::{CliError, Done, Session, forms},
-    messages::Facts,
-};
+use crate::cli::{CliError, Done, Session, forms};
 
 /// How long `link` waits for the running market to try a link.
 const LINK_WAIT: Duration = Duration::from_secs(5);
@@ -84,7 +81,7 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
         OperatorCommand::Unlink { url } => {
             let (url, mut operator) = (address(&url)?, open()?);
             if !operator.unlink(&url).map_err(explained)? {
-                return Err(CliError::failed(Code::NotFound, "market-server-no-such-link", about(url.as_str())));
+                return Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-link", name = url.as_str())));
             }
             list_links(session, &operator).await
         }
@@ -96,15 +93,16 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
     let round = forms::duration("--round", Some(&args.round))?.filter(is_round);
     let country = |text: &String| {
         let country = Area::parse(text).filter(|area| *area == area.country());
-        country.ok_or_else(|| CliError::usage("market-server-bad-country", about(text)))
+        country.ok_or_else(|| CliError::usage(msg!("market-server-bad-country", name = text)))
     };
-    let category =
-        |text: &String| Category::parse(text).ok_or_else(|| CliError::usage("market-server-bad-category", about(text)));
+    let category = |text: &String| {
+        Category::parse(text).ok_or_else(|| CliError::usage(msg!("market-server-bad-category", name = text)))
+    };
     Ok(Config {
         home: session.home.clone(),
         url: address(&args.url)?,
         listen: args.listen,
-        round: round.ok_or_else(|| CliError::usage("market-server-bad-round", Facts::none()))?,
+        round: round.ok_or_else(|| CliError::usage("market-server-bad-round"))?,
         size_max_bytes: u64::from(args.size) << 20,
         carried: Carried {
             countries: args.country.iter().map(country).collect::<Done<_>>()?,
@@ -123,7 +121,7 @@ async fn serve(session: &Session, config: Config) -> Done {
     let listen = market.address().to_string();
     let ready = json!({ "ready": true, "url": url, "listen": listen });
     // A closed stdout is no reason to stop.
-    let _ = session.screen.json_or_say(&ready, "market-server-ready", &about(url).text("address", listen));
+    let _ = session.screen.json_or_say(&ready, msg!("market-server-ready", address = listen, name = url));
     service::report_ready();
     let farewell = tokio::select! {
         farewell = signals.farewell() => Some(farewell),
@@ -149,20 +147,20 @@ fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> D
     } else if typed.starts_with(IntentId::PREFIX) {
         match operator.wishes_beginning(&typed).map_err(explained)?[..] {
             [id] => Ban::Wish(id),
-            _ => return Err(CliError::failed(Code::NotFound, "market-server-no-such-wish", about(typed))),
+            _ => return Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-wish", name = typed))),
         }
     } else {
-        return Err(CliError::usage("market-server-bad-ban", about(typed)));
+        return Err(CliError::usage(msg!("market-server-bad-ban", name = typed)));
     };
     let name = ban.to_string();
     if !undo {
-        let removed = operator.ban(&ban).map_err(explained)? as u64;
+        let removed = operator.ban(&ban).map_err(explained)?;
         let answer = json!({ "banned": name, "removed": removed });
-        session.screen.json_or_say(&answer, "market-server-banned", &about(name).number("count", removed))
+        session.screen.json_or_say(&answer, msg!("market-server-banned", count = removed, name))
     } else if operator.lift(&ban).map_err(explained)? {
-        session.screen.json_or_say(&json!({ "lifted": name }), "market-server-lifted", &about(name))
+        session.screen.json_or_say(&json!({ "lifted": name }), msg!("market-server-lifted", name))
     } else {
-        Err(CliError::failed(Code::NotFound, "market-server-no-such-ban", about(name)))
+        Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-ban", name)))
     }
 }
 
@@ -176,7 +174,7 @@ fn list_bans(session: &Session, bans: &[String]) -> Done {
         let items: Vec<_> = bans.iter().map(|name| json!({ "banned": name })).collect();
         session.screen.json(&json!({ "items": items }))
     } else if bans.is_empty() {
-        session.screen.say("market-server-no-bans", &Facts::none())
+        session.screen.say("market-server-no-bans")
     } else {
         bans.iter().try_for_each(|name| session.screen.print(name))
     }
@@ -201,10 +199,10 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
         return screen.json(&json!({ "items": items }));
     }
     if links.is_empty() {
-        return screen.say("market-server-no-links", &Facts::none());
+        return screen.say("market-server-no-links");
     }
     for (market, state) in states {
-        screen.say("market-server-link", &about(market).text("state", if is_gossiping { state } else { "idle" }))?;
+        screen.say(msg!("market-server-link", state = if is_gossiping { state } else { "idle" }, name = market))?;
     }
     Ok(())
 }
@@ -213,31 +211,25 @@ fn address(typed: &str) -> Done<MarketUrl> {
     MarketUrl::parse(typed).ok_or_else(|| Failure::from(NodeRefusal::BadMarket {}).into())
 }
 
-fn about(name: impl Into<String>) -> Facts {
-    Facts::none().text("name", name)
-}
-
 fn explain(session: &Session, error: MarketError) -> CliError {
-    let home = Facts::none().text("home", session.home.display().to_string());
-    let (code, id, facts) = match error {
-        MarketError::Home(HomeError::InUse { .. }) => (Code::Conflict, "market-server-running", home),
+    let home = session.home.display();
+    let (code, message) = match error {
+        MarketError::Home(HomeError::InUse { .. }) => (Code::Conflict, msg!("market-server-running", home)),
         MarketError::Home(error) => return Failure::from(error).into(),
-        MarketError::NodesHome => (Code::Conflict, "market-server-other-home", home),
-        MarketError::NoMarket => (Code::NotFound, "market-server-no-home", home),
-        MarketError::OtherUrl(url) => (Code::Conflict, "market-server-other-url", home.text("name", url.as_str())),
-        MarketError::Newer => (Code::Failed, "market-server-newer", home),
-        MarketError::Database(why) => (Code::Failed, "market-server-database", home.text("why", why)),
+        MarketError::NodesHome => (Code::Conflict, msg!("market-server-other-home", home)),
+        MarketError::NoMarket => (Code::NotFound, msg!("market-server-no-home", home)),
+        MarketError::OtherUrl(url) => (Code::Conflict, msg!("market-server-other-url", home, name = url.as_str())),
+        MarketError::Newer => (Code::Failed, msg!("market-server-newer", home)),
+        MarketError::Database(why) => (Code::Failed, msg!("market-server-database", home, why)),
         MarketError::Listen { address, error } if error.kind() == ErrorKind::AddrInUse => {
-            (Code::Conflict, "market-server-port-taken", about(address))
+            (Code::Conflict, msg!("market-server-port-taken", name = address))
         }
         MarketError::Listen { address, error } => {
-            (Code::Failed, "market-server-not-listening", about(address).text("why", error.to_string()))
+            (Code::Failed, msg!("market-server-not-listening", name = address, why = error.to_string()))
         }
-        MarketError::BadGossip(address) => (Code::Usage, "market-server-bad-gossip", about(address)),
-        MarketError::Itself => (Code::Usage, "market-server-itself", Facts::none()),
-        MarketError::TooManyLinks => {
-            (Code::Conflict, "market-server-too-many-links", Facts::none().number("most", LINKS_MAX as u64))
-        }
+        MarketError::BadGossip(address) => (Code::Usage, msg!("market-server-bad-gossip", name = address)),
+        MarketError::Itself => (Code::Usage, "market-server-itself".into()),
+        MarketError::TooManyLinks => (Code::Conflict, msg!("market-server-too-many-links", most = LINKS_MAX)),
     };
-    CliError::failed(code, id, facts)
+    CliError::failed(code, message)
 }

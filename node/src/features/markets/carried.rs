@@ -1,9 +1,9 @@
-//! Which connections a market carries, for the commands and the page.
+//! Which connections a market carries and which markets are suggested, for the commands and the page.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::routes::MarketJson;
-use crate::api::json::{GrantJson, PeerJson};
+use allod_api::{GrantJson, MarketJson, PeerJson};
+use allod_protocol::{model::market::MarketUrl, step::command::GrantState};
 
 /// The markets that serve single connections because an invitation named them, each with those peers' names.
 pub fn by_invitation(ours: &[MarketJson], peers: &[PeerJson]) -> BTreeMap<String, Vec<String>> {
@@ -29,8 +29,14 @@ pub fn only_at(peers: &[PeerJson], market: &str) -> Vec<String> {
 
 /// Those of `names` who hold something of ours, or have not heard that it was taken back.
 pub fn holders(names: &[String], peers: &[PeerJson], given: &[GrantJson]) -> Vec<String> {
-    let open = given.iter().filter(|grant| matches!(grant.state.as_str(), "active" | "suspended"));
+    let open =
+        given.iter().filter(|grant| matches!(grant.state.known(), Some(GrantState::Active | GrantState::Suspended)));
     let untold = peers.iter().filter(|peer| peer.untold.is_some()).map(|peer| peer.peer.as_str());
     let holding: BTreeSet<&str> = open.map(|grant| grant.peer.as_str()).chain(untold).collect();
     names.iter().filter(|name| holding.contains(name.as_str())).cloned().collect()
+}
+
+/// The markets that come with Allod as suggestions. None is contacted before a person adds it.
+pub fn shipped() -> impl Iterator<Item = MarketUrl> {
+    include_str!("shipped.txt").lines().filter_map(MarketUrl::parse)
 }

@@ -1,17 +1,14 @@
 //! The commands `market`, which adds and removes a market, and `markets`, which lists them.
 
+use allod_api::{AddMarket, GrantDirection, ListGrants, ListMarkets, ListPeers, MarketJson, RemoveMarket};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::market::MarketUrl;
 use clap::{Args, Subcommand};
-use serde_json::json;
 
-use super::{carried, routes::MarketJson};
+use super::carried;
 use crate::{
-    api::json::{GrantJson, PeerJson},
-    cli::{CliError, Done, Page, Pages, Screen, Session, answers, asking, forms},
-    client::Url,
+    cli::{CliError, Done, Page, Pages, Screen, Session, asking, forms},
     features::market_server::{self, commands::OperatorCommand},
-    messages::Facts,
 };
 
 #[derive(Args, Debug)]
@@ -62,24 +59,25 @@ pub async fn market(session: &Session, args: MarketArgs) -> Done {
 }
 
 async fn remove(session: &Session, market: &str) -> Done {
-    let (screen, route) = (&session.screen, Url::new("/v1/markets/remove"));
+    let screen = &session.screen;
+    let remove = || session.order(RemoveMarket::new(market), msg!("markets-removed", market));
     if screen.is_json() {
-        return session.order(&route, json!({ "market": market }), "markets-removed", &named(market)).await;
+        return remove().await;
     }
     // Afterwards nothing tells what the market was used for.
-    let ours: Vec<MarketJson> = answers::items(&session.get(&Url::new("/v1/markets")).await?)?;
-    let peers: Vec<PeerJson> = answers::items(&session.get(&Url::new("/v1/peers")).await?)?;
-    let mut pages = Pages::new(session, Url::new("/v1/grants").with("direction", "given"), &Page::default());
-    let given: Vec<GrantJson> = pages.all().await?;
-    session.order(&route, json!({ "market": market }), "markets-removed", &named(market)).await?;
+    let ours = session.call(ListMarkets::new()).await?.items;
+    let peers = session.call(ListPeers::new()).await?.items;
+    let mut pages = Pages::new(session, ListGrants::new().direction(GrantDirection::Given), &Page::default());
+    let given = pages.all().await?;
+    remove().await?;
     let cut_off = carried::only_at(&peers, market);
     let holders = carried::holders(&cut_off, &peers, &given);
     for (id, names) in [("markets-cut-off", cut_off), ("markets-cut-off-lent", holders)] {
         if !names.is_empty() {
-            screen.say(id, &Facts::none().text("peers", some_of(&names)))?;
+            screen.say(msg!(id, peers = some_of(&names)))?;
         }
     }
-    if carried::sells_at(&ours, market) { screen.say("markets-removed-selling", &Facts::none()) } else { Ok(()) }
+    if carried::sells_at(&ours, market) { screen.say("markets-removed-selling") } else { Ok(()) }
 }
 
 /// Joins the first ten names, since a shop may have thousands.
@@ -95,37 +93,34 @@ async fn add(session: &Session, Add { url, sell, area, proxy, yes }: Add) -> Don
     let (screen, market) = (&session.screen, address(&url)?);
     if sell.is_empty() != area.is_empty() {
         let or = |given: &[String], example: &str| if given.is_empty() { example.to_owned() } else { given.join(",") };
-        let facts = named(&market).text("sell", or(&sell, "energy")).text("area", or(&area, "FR"));
         let id = if area.is_empty() { "markets-needs-area" } else { "markets-needs-sell" };
-        return Err(CliError::usage(id, facts));
+        return Err(CliError::usage(msg!(id, market, sell = or(&sell, "energy"), area = or(&area, "FR"))));
     }
     let consent = asking::consent(yes).required_by_node(session).await?;
-    screen.remark(if proxy.is_some() { "markets-sees-proxy" } else { "markets-sees" }, &Facts::none());
-    asking::confirm_or_end(session, consent, "markets-add-ask", &named(&market)).await?;
-    let request = json!({ "market": market, "sells": sell, "areas": area, "proxy": proxy });
+    screen.remark(if proxy.is_some() { "markets-sees-proxy" } else { "markets-sees" });
+    asking::confirm_or_end(session, consent, msg!("markets-add-ask", market = &market)).await?;
     let done = if sell.is_empty() { "markets-added" } else { "markets-added-selling" };
-    session.order(&Url::new("/v1/markets"), forms::without_nulls(request), done, &named(&market)).await
+    session.order(AddMarket { market: market.clone(), sells: sell, areas: area, proxy }, msg!(done, market)).await
 }
 
 pub async fn markets(session: &Session, page: Page) -> Done {
     let screen = &session.screen;
-    let mut pages = Pages::whole(session, Url::new("/v1/markets"), &page);
-    let Some(markets) = pages.json_or::<MarketJson>().await? else { return Ok(()) };
+    let mut pages = Pages::whole(session, ListMarkets::new(), &page);
+    let Some(markets) = pages.json_or().await? else { return Ok(()) };
     // A part of the list can't tell which markets are not ours.
     let is_whole = page.after.is_none() && pages.rest().is_none();
-    let peers: Vec<PeerJson> =
-        if is_whole { answers::items(&session.get(&Url::new("/v1/peers")).await?)? } else { Vec::new() };
+    let peers = if is_whole { session.call(ListPeers::new()).await?.items } else { Vec::new() };
     let by_invitation = carried::by_invitation(&markets, &peers);
     if markets.is_empty() {
-        screen.say(if by_invitation.is_empty() { "markets-none" } else { "markets-none-own" }, &Facts::none())?;
-        for market in super::shipped() {
-            screen.say("markets-suggested", &named(market.as_str()))?;
+        screen.say(if by_invitation.is_empty() { "markets-none" } else { "markets-none-own" })?;
+        for market in carried::shipped() {
+            screen.say(msg!("markets-suggested", market = market.as_str()))?;
         }
     } else {
         table(screen, &markets)?;
     }
     for (market, names) in &by_invitation {
-        screen.say("markets-by-invitation", &named(&forms::text(market)).text("peers", some_of(names)))?;
+        screen.say(msg!("markets-by-invitation", peers = some_of(names), market = forms::text(market)))?;
     }
     Ok(())
 }
@@ -134,7 +129,7 @@ fn table(screen: &Screen, markets: &[MarketJson]) -> Done {
     let any_sells = markets.iter().any(|market| !market.sells.is_empty());
     let any_proxy = markets.iter().any(|market| market.proxy.is_some());
     let row = |screen: &Screen, one: &MarketJson| {
-        let state = screen.word(if one.online { "markets-answers" } else { "markets-silent" });
+        let state = screen.text(if one.online { "markets-answers" } else { "markets-silent" });
         let mut row = vec![("markets-column-market", forms::text(&one.market)), ("markets-column-state", state)];
         if any_sells {
             row.push(("markets-column-sells", forms::texts(&one.sells)));
@@ -149,8 +144,4 @@ fn table(screen: &Screen, markets: &[MarketJson]) -> Done {
 /// The one spelling of a typed address, so that the question names what will be contacted.
 fn address(typed: &str) -> Done<String> {
     Ok(MarketUrl::parse(typed).ok_or_else(|| Failure::from(NodeRefusal::BadMarket {}))?.to_string())
-}
-
-fn named(market: &str) -> Facts {
-    Facts::none().text("market", market)
 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use allod_api::{AddMarket, Items, ListMarkets, MarketJson, RemoveMarket};
 use allod_core::{
     domain_file,
     failure::{Failure, NodeRefusal},
@@ -18,13 +19,10 @@ use allod_protocol::{
         markets::{Market, Markets},
     },
 };
-use axum::Json;
 use futures::future::join_all;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::WAIT_MAX;
-use crate::api::{Api, Body, Items, Reply, Routes, routes};
+use crate::api::{Api, Reply, Routes, routes};
 
 const PROXY_MAX_BYTES: usize = 512;
 
@@ -32,47 +30,7 @@ pub fn routes() -> Routes {
     routes!("markets", [list_markets, add_market, remove_market])
 }
 
-/// What `POST /v1/markets` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct AddMarketRequest {
-    /// `https://HOST[:PORT]`, or the host alone.
-    market: String,
-    /// The categories whose wishes a company reads there. It needs `areas` and a proven domain.
-    #[serde(default)]
-    sells: Vec<String>,
-    /// Where it sells, such as `FR` or `FR-69`.
-    #[serde(default)]
-    areas: Vec<String>,
-    /// An `http://`, `https://`, `socks5://` or `socks5h://` proxy for every call to this market.
-    proxy: Option<String>,
-}
-
-/// What `POST /v1/markets/remove` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct RemoveMarketRequest {
-    market: String,
-}
-
-/// One of our markets.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MarketJson {
-    pub market: String,
-    /// Whether it answered just now.
-    pub online: bool,
-    /// How often it releases new wishes, in seconds. It is null while the market does not answer.
-    pub round_s: Option<u64>,
-    pub sells: Vec<String>,
-    pub areas: Vec<String>,
-    /// The proxy, without its user name and password.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub proxy: Option<String>,
-}
-
-/// Our markets. Each is asked first, for at most five seconds.
-#[utoipa::path(get, path = "/v1/markets", responses((status = 200, body = Items<MarketJson>)))]
-async fn list_markets(api: Api) -> Reply<Items<MarketJson>> {
+async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
     let asked = super::clients(&api).await?.into_iter().map(|(market, client)| async move {
         let round_s = client.about_within(WAIT_MAX).await.ok().map(|about| about.round_s);
         MarketJson {
@@ -84,14 +42,11 @@ async fn list_markets(api: Api) -> Reply<Items<MarketJson>> {
             proxy: market.proxy.as_deref().map(without_login),
         }
     });
-    Ok(Json(Items::all(join_all(asked).await)))
+    Ok(Items::all(join_all(asked).await))
 }
 
-/// Adds a market, or replaces the settings of one. This request is the consent to contact it. A new market must answer.
-#[utoipa::path(post, path = "/v1/markets", request_body = AddMarketRequest,
-    responses((status = 200, body = Items<MarketJson>)))]
-async fn add_market(api: Api, Body(request): Body<AddMarketRequest>) -> Reply<Items<MarketJson>> {
-    let market = request.market()?;
+async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
+    let market = read_market(request)?;
     let (ours, _) = api.run(Markets::List).await?;
     if !market.sells.is_empty() {
         let claim = api.run(Ours::Show).await?.0.ok_or(NodeRefusal::SellerUnproven {})?;
@@ -103,16 +58,13 @@ async fn add_market(api: Api, Body(request): Body<AddMarketRequest>) -> Reply<It
         confirm(&Client::new(&market.access()), market.proxy.is_some()).await?;
     }
     change(&api, Markets::Add(market)).await?;
-    list_markets(api).await
+    list_markets(api, ListMarkets::new()).await
 }
 
-/// Stops using a market.
-#[utoipa::path(post, path = "/v1/markets/remove", request_body = RemoveMarketRequest,
-    responses((status = 200, body = Items<MarketJson>)))]
-async fn remove_market(api: Api, Body(request): Body<RemoveMarketRequest>) -> Reply<Items<MarketJson>> {
+async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJson>> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
     change(&api, Markets::Remove(url)).await?;
-    list_markets(api).await
+    list_markets(api, ListMarkets::new()).await
 }
 
 async fn change(api: &Api, task: Markets) -> Result<(), Failure> {
@@ -136,22 +88,20 @@ async fn confirm(client: &Client, has_proxy: bool) -> Result<(), Failure> {
     }
 }
 
-impl AddMarketRequest {
-    fn market(self) -> Result<Market, NodeRefusal> {
-        let url = MarketUrl::parse(&self.market).ok_or(NodeRefusal::BadMarket {})?;
-        let bad = |what: &str| NodeRefusal::BadSelling { what: what.to_owned() };
-        let sells: Option<BTreeSet<_>> = self.sells.iter().map(|word| Category::parse(word)).collect();
-        let areas: Option<BTreeSet<_>> = self.areas.iter().map(|word| Area::parse(word)).collect();
-        let sells = sells.ok_or_else(|| bad("category"))?;
-        let areas = areas.filter(|areas| areas.len() <= OFFER_ITEMS_MAX).ok_or_else(|| bad("area"))?;
-        if sells.is_empty() != areas.is_empty() {
-            return Err(bad("both"));
-        }
-        if self.proxy.as_deref().is_some_and(|proxy| !is_proxy(proxy)) {
-            return Err(NodeRefusal::BadProxy {});
-        }
-        Ok(Market { url, proxy: self.proxy, sells: Vec::from_iter(sells), areas: Vec::from_iter(areas) })
+fn read_market(request: AddMarket) -> Result<Market, NodeRefusal> {
+    let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
+    let bad = |what: &str| NodeRefusal::BadSelling { what: what.to_owned() };
+    let sells: Option<BTreeSet<_>> = request.sells.iter().map(|word| Category::parse(word)).collect();
+    let areas: Option<BTreeSet<_>> = request.areas.iter().map(|word| Area::parse(word)).collect();
+    let sells = sells.ok_or_else(|| bad("category"))?;
+    let areas = areas.filter(|areas| areas.len() <= OFFER_ITEMS_MAX).ok_or_else(|| bad("area"))?;
+    if sells.is_empty() != areas.is_empty() {
+        return Err(bad("both"));
     }
+    if request.proxy.as_deref().is_some_and(|proxy| !is_proxy(proxy)) {
+        return Err(NodeRefusal::BadProxy {});
+    }
+    Ok(Market { url, proxy: request.proxy, sells: Vec::from_iter(sells), areas: Vec::from_iter(areas) })
 }
 
 /// SOCKS 4 is left out, since our own name server would learn the market's name.

@@ -6,15 +6,13 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_api::{RemoveMirror, Request, SetMirror, ShowMirror};
 use allod_platform::file::others_can_read;
 use clap::{Args, Subcommand};
-use serde_json::json;
 
-use super::routes::{MirrorJson, MirrorRemovedJson};
 use crate::{
     cli::{Done, Session, error::CliError, forms, screen::Screen},
-    client::{Url, shards::listed},
-    messages::Facts,
+    client::shards::listed,
 };
 
 /// More than the longest URL that the node takes, so that it refuses a file that was cut here.
@@ -41,43 +39,41 @@ enum Action {
 }
 
 pub async fn mirror(session: &Session, args: MirrorArgs) -> Done {
-    let (screen, route) = (&session.screen, Url::new("/v1/mirror"));
-    let answer = match args.action {
-        None => session.get(&route).await?,
+    let screen = &session.screen;
+    let request = match args.action {
+        None => ShowMirror::new().to_call(),
         Some(Action::Set { url_file, yes }) => {
-            session.post(&route, json!({ "url": read_url(screen, &url_file)?, "copies_are_gone": yes })).await?
+            SetMirror::new(read_url(screen, &url_file)?).copies_are_gone(yes).to_call()
         }
         Some(Action::Remove { yes }) => {
-            let answer = session.post(&route.word("remove"), json!({ "copies_are_gone": yes })).await?;
-            let Some(removed) = screen.json_or::<MirrorRemovedJson>(&answer)? else { return Ok(()) };
-            screen.say("mirror-removed", &Facts::none())?;
+            let Some(removed) = session.answer(RemoveMirror { copies_are_gone: yes }).await? else { return Ok(()) };
+            screen.say("mirror-removed")?;
             if !removed.waiting.is_empty() {
-                let count = Facts::none().number("count", removed.waiting.len() as u64);
-                forms::say_with_try(screen, "mirror-waiting", &count.text("shards", listed(&removed.waiting)))?;
+                let (count, shards) = (removed.waiting.len(), listed(&removed.waiting));
+                forms::say_with_try(screen, msg!("mirror-waiting", count, shards))?;
                 if !removed.left_copies {
                     return Ok(());
                 }
             }
-            return screen.say(if removed.left_copies { "mirror-left" } else { "mirror-emptied" }, &Facts::none());
+            return screen.say(if removed.left_copies { "mirror-left" } else { "mirror-emptied" });
         }
     };
-    let Some(mirror) = screen.json_or::<MirrorJson>(&answer)? else { return Ok(()) };
+    let Some(mirror) = session.answer(request).await? else { return Ok(()) };
     if mirror.left_copies == Some(true) {
-        screen.say("mirror-left", &Facts::none())?;
+        screen.say("mirror-left")?;
     }
-    screen.say("mirror-place", &Facts::none().text("database", mirror.database))?;
+    screen.say(msg!("mirror-place", database = mirror.database))?;
     match mirror.fault {
         Some(fault) => {
-            let facts = Facts::none().text("fault", fault).text("sqlstate", mirror.sqlstate.unwrap_or_default());
-            forms::say_with_try(screen, "mirror-down", &facts)?;
+            forms::say_with_try(screen, msg!("mirror-down", fault, sqlstate = mirror.sqlstate.unwrap_or_default()))?;
         }
-        None => screen.say(&format!("mirror-state-{}", mirror.state), &Facts::none())?,
+        None => screen.say(format!("mirror-state-{}", mirror.state))?,
     }
     if mirror.due > 0 {
-        screen.say("mirror-due", &Facts::none().number("count", mirror.due))?;
+        screen.say(msg!("mirror-due", count = mirror.due))?;
     }
     if mirror.locked > 0 {
-        forms::say_with_try(screen, "mirror-locked", &Facts::none().number("count", mirror.locked))?;
+        forms::say_with_try(screen, msg!("mirror-locked", count = mirror.locked))?;
     }
     Ok(())
 }
@@ -88,7 +84,7 @@ fn read_url(screen: &Screen, path: &Path) -> Done<String> {
     let read = File::open(path).and_then(|file| file.take(FILE_MAX_BYTES).read_to_end(&mut bytes));
     read.map_err(|error| CliError::file(path, &error))?;
     if others_can_read(path) {
-        screen.remark("mirror-file-open", &Facts::none().text("path", path.display().to_string()));
+        screen.remark(msg!("mirror-file-open", path = path.display()));
     }
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }

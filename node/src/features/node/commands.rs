@@ -2,6 +2,9 @@
 
 use std::path::PathBuf;
 
+use allod_api::{
+    CheckJson, DoctorJson, ListPeers, Lock, NodeRole, Request, RunDoctor, Secret, ShowStatus, Stop, Unlock, VaultState,
+};
 use allod_core::{
     config,
     daemon::{self, InitOptions},
@@ -11,7 +14,6 @@ use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use clap::{Args, Subcommand, ValueEnum};
 use serde_json::json;
 
-use super::routes::{CheckJson, DoctorJson, StatusJson};
 use crate::{
     cli::{
         CliError, Done, Screen, Session, answers,
@@ -19,7 +21,7 @@ use crate::{
         asking::{self, Source, passphrase_question},
         forms,
     },
-    client::{ClientError, Url},
+    client::ClientError,
     features::peers::shown,
     messages::Facts,
 };
@@ -64,7 +66,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
     let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
     daemon::init(options, |made| {
         // If the phrase can't be printed, no home is made.
-        let unseen = || CliError::failed(Code::Failed, "cli-phrase-unseen", Facts::none().text("home", &home));
+        let unseen = || CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home));
         show_new(screen, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
             .and_then(|()| screen.still_read())
             .map_err(|_| unseen())
@@ -75,15 +77,15 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
 async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
     if !asking::has_terminal() {
         let user = allod_platform::process::user_name();
-        return user.ok_or_else(|| CliError::usage("cli-no-own-name", Facts::none()));
+        return user.ok_or_else(|| CliError::usage("cli-no-own-name"));
     }
-    let question = screen.text("init-ask-name", &Facts::none().text("kind", kind.as_str()));
+    let question = screen.text(msg!("init-ask-name", kind = kind.as_str()));
     loop {
         let typed = asking::line(question.clone()).await?;
         if let Some(name) = config::own_name(&typed) {
             return Ok(name);
         }
-        screen.note(&screen.word("init-ask-name-again"));
+        screen.note(&screen.text("init-ask-name-again"));
     }
 }
 
@@ -92,18 +94,18 @@ fn show_new(screen: &Screen, made: &daemon::Initialised, kind: Kind, home: &str,
     if screen.is_json() {
         return screen.json(&json!({ "node": made.node, "name": made.name, "phrase": words, "home": home }));
     }
-    screen.say("init-done", &Facts::none().text("name", &made.name).text("home", home))?;
+    screen.say(msg!("init-done", name = &made.name, home))?;
     screen.print("")?;
-    screen.say(about_words, &Facts::none())?;
+    screen.say(about_words)?;
     for (row, four) in words.chunks(4).enumerate() {
         let numbered: Vec<String> =
             four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1)).collect();
         screen.print(numbered.join(" ").trim_end())?;
     }
     screen.print("")?;
-    screen.say("init-backup", &Facts::none())?;
+    screen.say("init-backup")?;
     screen.print("")?;
-    screen.say(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" }, &Facts::none())
+    screen.say(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" })
 }
 
 #[derive(Args, Debug)]
@@ -131,10 +133,6 @@ pub struct RunArgs {
     pub first_visit: bool,
 }
 
-pub fn older_than(peers: &[String]) -> Facts {
-    Facts::none().text("peers", peers.join(", "))
-}
-
 #[derive(Args, Debug)]
 pub struct DemoArgs {
     #[arg(long)]
@@ -150,45 +148,38 @@ pub enum DemoAction {
 
 pub async fn status(session: &Session, _: NoArgs) -> Done {
     let screen = &session.screen;
-    let status = session.get(&Url::new("/v1/status")).await?;
-    let Some(status) = screen.json_or::<StatusJson>(&status)? else { return Ok(()) };
-    let up = std::time::Duration::from_secs(status.uptime_s);
-    let facts = Facts::none()
-        .text("name", &status.name)
-        .text("version", &status.version)
-        .text("up", time_text::show_duration(up, screen.lang()));
-    screen.say("status-up", &facts)?;
+    let Some(status) = session.answer(ShowStatus::new()).await? else { return Ok(()) };
+    let up = time_text::show_duration(std::time::Duration::from_secs(status.uptime_s), screen.lang());
+    screen.say(msg!("status-up", name = status.name, version = status.version, up))?;
     let is_of_shard = status.store.engine == allod_store::postgres::PostgresStore::ENGINE;
-    let shard = Facts::none().number("shard", status.shard.into()).text("role", &status.role);
-    if let Some(since) = &status.database_awaited_since {
-        screen.say("status-database-awaited", &shard.text("since", screen.time(since)))?;
+    let shard = facts!(shard = status.shard, role = status.role.as_str());
+    if let Some(since) = status.database_awaited_since {
+        screen.say(msg!("status-database-awaited", since, ..shard))?;
     } else if is_of_shard {
-        screen.say("status-shard", &shard)?;
-    } else if status.vault == "sealed" {
-        screen.say("status-sealed", &Facts::none())?;
+        screen.say(msg!("status-shard", ..shard))?;
+    } else if status.vault == VaultState::Sealed {
+        screen.say("status-sealed")?;
     }
-    let older_than: Vec<String> = status.older_than.iter().map(forms::text).collect();
-    if !older_than.is_empty() {
-        forms::say_with_try(screen, "doctor-peers-older", &self::older_than(&older_than))?;
+    if !status.older_than.is_empty() {
+        forms::say_with_try(screen, msg!("doctor-peers-older", peers = forms::texts(&status.older_than)))?;
     }
     let problem = shown::last_problem(screen, status.last_problem.as_ref());
     if !problem.is_empty() {
-        screen.say("status-problem", &Facts::none().text("problem", problem))?;
+        screen.say(msg!("status-problem", problem))?;
     }
     // A locked node cannot count, and those lines stay empty.
-    let counted = |id, numbers: &[(&'static str, Option<u64>)]| {
-        let facts =
-            numbers.iter().try_fold(Facts::none(), |facts, (name, number)| Some(facts.number(*name, (*number)?)));
-        facts.map(|facts| screen.text(id, &facts)).unwrap_or_default()
+    let counted = |id: &str, numbers: &[(&'static str, Option<u64>)]| {
+        let facts = numbers.iter().try_fold(Facts::none(), |facts, (name, number)| Some(facts.with(*name, (*number)?)));
+        facts.map(|facts| screen.text(msg!(id, ..facts))).unwrap_or_default()
     };
-    let size = |bytes: u64| counted("status-store-value", &[("kib", Some(bytes.div_ceil(1024)))]);
+    let size = |bytes: u64| screen.text(msg!("status-store-value", kib = bytes.div_ceil(1024)));
     let (given, held) = status.grants.map(|grants| (grants.given, grants.held)).unzip();
     let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
-    let serves = status.role != "standby" && status.database_awaited_since.is_none();
+    let serves = status.role != NodeRole::Standby && status.database_awaited_since.is_none();
     screen.properties(&[
         ("column-addresses", forms::texts(&status.listen)),
         ("status-announced", forms::texts(&status.announce)),
-        ("status-reach", if serves { screen.term("status-reach", &status.reach) } else { String::new() }),
+        ("status-reach", if serves { screen.term("status-reach", status.reach.as_str()) } else { String::new() }),
         ("gateway-label", forms::text(&status.gateway)),
         ("status-records", counted("status-records-value", &[("records", status.records), ("fields", status.fields)])),
         ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),
@@ -202,9 +193,9 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
         ("status-index", status.index_bytes.map(size).unwrap_or_default()),
     ])?;
     if paired.is_some_and(|paired| paired > 0) {
-        let peers = match session.client.get(&Url::new("/v1/peers")).await {
+        let peers = match session.client.call(ListPeers::new().to_call().untyped()).await {
             Err(error) if error.wants_passphrase() => {
-                return screen.say("agent-status", &Facts::none());
+                return screen.say("agent-status");
             }
             other => other.map_err(|error| session.explain(error))?,
         };
@@ -216,11 +207,11 @@ pub async fn status(session: &Session, _: NoArgs) -> Done {
 }
 
 pub async fn stop(session: &Session, _: NoArgs) -> Done {
-    session.order(&Url::new("/v1/stop"), json!({}), "stop-done", &Facts::none()).await
+    session.order(Stop::new(), "stop-done").await
 }
 
 pub async fn lock(session: &Session, _: NoArgs) -> Done {
-    session.order(&Url::new("/v1/lock"), json!({}), "lock-done", &Facts::none()).await
+    session.order(Lock::new(), "lock-done").await
 }
 
 #[derive(Args, Debug)]
@@ -232,26 +223,25 @@ pub struct UnlockArgs {
 }
 
 pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
-    let url = Url::new("/v1/unlock");
     if args.from_phrase {
         let phrase = asking::phrase(session, None).await?;
-        return session.order(&url, json!({ "phrase": phrase.trim() }), "unlock-done", &Facts::none()).await;
+        return session.order(Unlock::new().phrase(Secret::new(phrase.trim())), "unlock-done").await;
     }
     // Try without a passphrase first, since the home may not have one.
     if args.passphrase_file.is_none() {
-        match session.client.post(&url, json!({})).await {
-            Err(ClientError::Answered(error)) if error.code == "locked" => {}
+        match session.client.call(Unlock::new().to_call().untyped()).await {
+            Err(ClientError::Answered(error)) if error.code == Code::Locked => {}
             outcome => {
                 let answer = outcome.map_err(|error| session.explain(error))?;
-                return session.screen.json_or_say(&answer, "unlock-done", &Facts::none());
+                return session.screen.json_or_say(&answer, "unlock-done");
             }
         }
     }
     let source = Source::find(args.passphrase_file.as_deref())?;
     let passphrase = source.read(&session.screen, passphrase_question(session)).await?;
     let client = session.client.having_read_a_file(matches!(source, Source::File(_)));
-    let answer = client.post(&url, json!({ "passphrase": passphrase.as_str() })).await;
-    session.screen.json_or_say(&answer.map_err(|error| session.explain(error))?, "unlock-done", &Facts::none())
+    let answer = client.call(Unlock::new().passphrase(Secret::new(&passphrase)).to_call().untyped()).await;
+    session.screen.json_or_say(&answer.map_err(|error| session.explain(error))?, "unlock-done")
 }
 
 #[derive(Args, Debug)]
@@ -262,7 +252,7 @@ pub struct DoctorArgs {
 
 pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
     let screen = &session.screen;
-    let answer = match session.client.get(&Url::new("/v1/doctor")).await {
+    let answer = match session.client.call(RunDoctor::new().to_call().untyped()).await {
         Err(ClientError::NotRunning) if session.has_home() => {
             let home = session.home.clone();
             daemon::node::blocking(move || Ok(super::routes::examine_offline(&home))).await?
@@ -285,7 +275,7 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
         false if args.strict && !failed.is_empty() || failed.iter().any(loses) => Code::Failed,
         false => return Ok(()),
     };
-    Err(CliError::failed(code, "cli-doctor-found", Facts::none().number("count", failed.len() as u64)))
+    Err(CliError::failed(code, msg!("cli-doctor-found", count = failed.len())))
 }
 
 /// Whether a check found data that is not as it was written.
@@ -311,14 +301,13 @@ fn say_check(screen: &Screen, check: &CheckJson) -> Done {
     let holds = check.ok;
     let localised = Some(&check.id).filter(|id| screen.has(id));
     let (detail, attempt) = match localised {
-        Some(id) => screen.two_lines(id, &Facts::of_json(&check.facts.clone().into())),
+        Some(id) => screen.two_lines(msg!(id, ..Facts::of_map(&check.facts))),
         None => (forms::text(&check.detail), forms::text(&check.r#try)),
     };
-    let facts = Facts::none().text("name", screen.term("check", &check.name)).text("detail", detail);
     let passed = if check.is_gap() || check.needs_action() { "check-absent" } else { "check-ok" };
-    screen.say(if holds { passed } else { "check-not-ok" }, &facts)?;
+    screen.say(msg!(if holds { passed } else { "check-not-ok" }, name = screen.term("check", &check.name), detail))?;
     if check.needs_action() && !attempt.is_empty() {
-        screen.print(&format!("    {}{attempt}", screen.word("label-try")))?;
+        screen.print(&format!("    {}{attempt}", screen.text("label-try")))?;
     }
     Ok(())
 }

@@ -6,22 +6,21 @@ use std::{
     process::Stdio,
 };
 
+use allod_api::{ErrorJson, OpenPage, Url};
 use allod_platform::{desktop, process};
 use allod_protocol::model::refusal::Code;
 use serde_json::{Value, json};
 
-use super::routes::OpenedJson;
 use crate::{
-    api::errors::ErrorJson,
-    cli::{CliError, Done, Session, answers, arguments, error::Failure},
-    client::{ClientError, Url},
-    messages::{Facts, Lang, Messages},
+    cli::{CliError, Done, Session, arguments, error::Failure},
+    client::ClientError,
+    messages::Messages,
     page::FirstVisit,
 };
 
 pub async fn open(session: &Session, args: arguments::Open) -> Done {
-    let url = match session.client.post(&Url::new("/v1/open"), json!({})).await {
-        Ok(answer) => answers::read::<OpenedJson>(&answer)?.url,
+    let url = match session.client.call(OpenPage::new()).await {
+        Ok(opened) => opened.url,
         Err(ClientError::NotRunning) => match FirstVisit::link_to(&session.home).await {
             Some(link) => link,
             None => start(session).await.inspect_err(|_| tell(session, &args, "open-failed-how"))?,
@@ -41,9 +40,9 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
     if args.print || !desktop::browse(&url) {
         tell(session, &args, "open-no-browser");
         screen.print(&url)?;
-        return if args.print { Ok(()) } else { screen.say("open-by-hand", &Facts::none()) };
+        return if args.print { Ok(()) } else { screen.say("open-by-hand") };
     }
-    screen.say("open-done", &Facts::none())
+    screen.say("open-done")
 }
 
 /// Shows a failure as a notification, since a start from the menu has no terminal.
@@ -51,7 +50,7 @@ fn tell(session: &Session, args: &arguments::Open, line: &str) {
     if !args.print && !session.screen.is_json() && !io::stderr().is_terminal() {
         let messages = Messages::of(session.screen.lang());
         let _ =
-            desktop::notification::Notification::show(&messages.word("cli-open-failed"), &messages.word(line), None);
+            desktop::notification::Notification::show(&messages.text("cli-open-failed"), &messages.text(line), None);
     }
 }
 
@@ -60,9 +59,8 @@ async fn start(session: &Session) -> Done<String> {
     let faults = tempfile::tempfile().map_err(CliError::internal)?;
     let kept = faults.try_clone().map_err(CliError::internal)?;
     let program = std::env::current_exe().map_err(CliError::internal)?;
-    let lang = if session.screen.lang() == Lang::French { "fr" } else { "en" };
     let child = process::detached(program)
-        .args(["--json", "--lang", lang, "--home"])
+        .args(["--json", "--lang", session.screen.lang().as_str(), "--home"])
         .arg(&session.home)
         .args(["run", "--locked", "--first-visit"])
         .stdin(Stdio::null())
@@ -80,8 +78,7 @@ async fn start(session: &Session) -> Done<String> {
         return Ok(url.to_owned());
     }
     if said["ready"] == true {
-        let answer = session.post(&Url::new("/v1/open"), json!({})).await?;
-        return Ok(answers::read::<OpenedJson>(&answer)?.url);
+        return Ok(session.call(OpenPage::new()).await?.url);
     }
     Err(why(kept))
 }
@@ -93,6 +90,6 @@ fn why(mut faults: File) -> CliError {
     let said = text.lines().rev().find_map(|line| serde_json::from_str::<ErrorJson>(line).ok());
     match (read, said) {
         (Ok(_), Some(said)) => Failure::from(said.error).into(),
-        _ => CliError::failed(Code::Failed, "cli-open-failed", Facts::none()),
+        _ => CliError::failed(Code::Failed, "cli-open-failed"),
     }
 }

@@ -1,6 +1,6 @@
 //! Reads the box in which strangers' choices arrive, and has the engine connect with each.
 //!
-//! Reading deletes nothing, and a person posts her choice again while it stands. So nothing is stored here.
+//! Reading deletes nothing, and people post their choices again while those stand. So nothing is stored here.
 
 use std::{collections::VecDeque, time::Duration};
 

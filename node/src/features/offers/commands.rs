@@ -6,20 +6,17 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_api::{
+    IntentJson, IntentsJson, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson, PublishOffer, QuoteRequest, Request,
+    ShowIntent, WithdrawOffer,
+};
 use allod_core::failure::Failure;
 use allod_formats::offer::{self, FILE_MAX_BYTES};
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
-use super::{
-    json::{IntentJson, OwnOfferJson},
-    wording,
-};
-use crate::{
-    cli::{CliError, Done, Page, Pages, Row, Screen, Session, forms},
-    client::Url,
-    messages::Facts,
-};
+use super::wording;
+use crate::cli::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms};
 
 #[derive(Args, Debug)]
 pub struct IntentsArgs {
@@ -68,32 +65,31 @@ pub struct MakeArgs {
 }
 
 pub async fn intents(session: &Session, args: IntentsArgs) -> Done {
-    let (screen, url) = (&session.screen, Url::new("/v1/intents"));
+    let screen = &session.screen;
     if let Some(intent) = &args.intent {
-        let wish = screen.json_or(&session.get(&url.part(intent)).await?)?;
-        return wish.map_or(Ok(()), |wish| one_wish(screen, &wish));
+        return session.answer(ShowIntent::new(intent)).await?.map_or(Ok(()), |wish| one_wish(screen, &wish));
     }
-    let url = url.with_some("category", args.category.as_deref()).with_some("area", args.area.as_deref());
-    let url = url.with_some("from", args.from.as_deref()).with_some("offline", args.offline.then_some("true"));
-    let mut pages = Pages::new(session, url, &args.page);
-    let Some(wishes) = pages.json_or::<IntentJson>().await? else { return Ok(()) };
+    let request = ListIntents::new().category(args.category).area(args.area).from(args.from).offline(args.offline);
+    let mut pages = Pages::new(session, request, &args.page);
+    let Some(wishes) = pages.json_or().await? else { return Ok(()) };
     screen.table(screen.tabulate(&wishes, wish_row))?;
     match wishes.first() {
-        None => screen.say("offers-no-wishes", &Facts::none())?,
-        Some(first) => screen.remark("offers-wishes-how", &Facts::none().text("id", forms::short(&first.intent))),
+        None => screen.say("offers-no-wishes")?,
+        Some(first) => screen.remark(msg!("offers-wishes-how", id = forms::short(&first.intent))),
     }
-    for market in pages.about["behind"].as_array().into_iter().flatten().filter_map(Value::as_str) {
-        screen.remark("offers-behind", &Facts::none().text("market", market));
+    let IntentsJson { behind, cut, .. } = answers::read(pages.about())?;
+    for market in behind {
+        screen.remark(msg!("offers-behind", market));
     }
-    if pages.about["cut"] == true {
-        screen.remark("offers-cut", &Facts::none());
+    if cut {
+        screen.remark("offers-cut");
     }
     screen.note_more(pages.rest());
     Ok(())
 }
 
 fn sender(screen: &Screen, wish: &IntentJson) -> String {
-    if wish.peer.is_some() { forms::text(&wish.peer) } else { screen.word("offers-stranger") }
+    if wish.peer.is_some() { forms::text(&wish.peer) } else { screen.text("offers-stranger") }
 }
 
 fn told(screen: &Screen, wish: &IntentJson) -> String {
@@ -118,7 +114,7 @@ fn one_wish(screen: &Screen, wish: &IntentJson) -> Done {
     lines.iter_mut().filter(|(id, _)| *id == "offers-column-says").for_each(|line| line.1 = forms::text(&wish.says));
     screen.properties(&lines)?;
     let Some(accepts) = wish.accepts_terms else { return Ok(()) };
-    screen.say(if accepts { "offers-terms-accepted" } else { "offers-terms-open" }, &Facts::none())?;
+    screen.say(if accepts { "offers-terms-accepted" } else { "offers-terms-open" })?;
     let mut clauses = wish.clauses.iter().zip(1..);
     clauses.try_for_each(|(clause, number)| screen.print(&format!("{number:>3}. {}", clause.said(screen.lang()))))
 }
@@ -128,7 +124,7 @@ pub async fn offers(session: &Session, page: Page) -> Done {
         let audience = match (&one.peer, &one.intent) {
             (Some(peer), _) => forms::text(peer),
             (None, Some(intent)) => forms::short(intent),
-            (None, None) => screen.word("offers-everybody"),
+            (None, None) => screen.text("offers-everybody"),
         };
         vec![
             ("offers-column-offer", forms::short(&one.offer)),
@@ -140,30 +136,27 @@ pub async fn offers(session: &Session, page: Page) -> Done {
             ("offers-column-chosen", forms::cell(forms::texts(&one.chosen_by))),
         ]
     };
-    Pages::new(session, Url::new("/v1/offers"), &page).show(row, "offers-none").await
+    Pages::new(session, ListOwnOffers::new(), &page).show(row, "offers-none").await
 }
 
 pub async fn run(session: &Session, command: SellerCommand) -> Done {
-    let (screen, offers) = (&session.screen, Url::new("/v1/offers"));
-    let (url, body, done) = match command {
-        SellerCommand::Publish { file } => (offers, read_file(&file)?, "offers-published"),
-        SellerCommand::Withdraw { offer } => (offers.part(&offer).word("withdraw"), json!({}), "offers-withdrawn"),
-        SellerCommand::Make(args) => {
-            let name = args.name.or_else(|| args.price.as_ref().map(|_| screen.word("offers-plain-name")));
-            let request = json!({
-                "price": args.price, "file": args.file.as_deref().map(read_file).transpose()?, "name": name,
-                "asks": Some(args.ask).filter(|asks| !asks.is_empty()), "valid": args.valid,
-                "takes_terms": args.take_terms,
-            });
-            (Url::new("/v1/intents").part(&args.intent).word("offers"), forms::without_nulls(request), "offers-made")
+    let screen = &session.screen;
+    let (request, done) = match command {
+        SellerCommand::Publish { file } => (PublishOffer::new(read_file(&file)?).to_call(), "offers-published"),
+        SellerCommand::Withdraw { offer } => (WithdrawOffer::new(offer).to_call(), "offers-withdrawn"),
+        SellerCommand::Make(MakeArgs { intent, price, file, name, ask, valid, take_terms }) => {
+            let name = name.or_else(|| price.as_ref().map(|_| screen.text("offers-plain-name")));
+            let (file, asks) = (file.as_deref().map(read_file).transpose()?, Some(ask).filter(|asks| !asks.is_empty()));
+            let quote = QuoteRequest { price, file, name, asks, valid, takes_terms: take_terms };
+            (MakeQuote::new(intent, quote).to_call(), "offers-made")
         }
     };
-    let Some(offer) = screen.json_or::<OwnOfferJson>(&session.post(&url, body).await?)? else { return Ok(()) };
-    let facts = Facts::none().text("name", offer.name.as_str()).text("id", forms::short(&offer.offer));
-    screen.say(done, &facts.text("price", wording::price(screen.lang(), &offer.file)))?;
+    let Some(offer) = session.answer(request).await? else { return Ok(()) };
+    let price = wording::price(screen.lang(), &offer.file);
+    screen.say(msg!(done, name = &offer.name, id = forms::short(&offer.offer), price))?;
     wording::places(screen.lang(), &offer).iter().try_for_each(|line| screen.print(line))?;
     if offer.ended.is_none() && offer.file["terms"] == json!([]) && offer.peer.is_none() {
-        screen.remark("offers-no-terms", &Facts::none());
+        screen.remark("offers-no-terms");
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! Lists the open wishes of customers and of boards as one list, in the order in which they came.
 //!
-//! Both kinds are numbered in memory. Of a customer's wish only what a filter needs is cached, so that what she told is
+//! Both kinds are numbered in memory. Of a customer's wish only what a filter needs is cached, so that its answers are
 //! gone when the wish ends.
 
 use std::{
@@ -8,12 +8,13 @@ use std::{
     time::Duration,
 };
 
+use allod_api::{IntentJson, IntentsJson, ListIntents, Time};
 use allod_core::{
     config::KindWord,
     daemon::node::reached,
     failure::{Failure, NodeRefusal},
 };
-use allod_formats::time_text::now;
+use allod_formats::{json::to_json, time_text::now};
 use allod_protocol::{
     exchanges::offers::{PeerWishView, PeerWishes, QuotesFor, ShowPeerWish},
     model::{
@@ -22,6 +23,7 @@ use allod_protocol::{
         market::{Area, Category, IntentId},
         refusal::{Code, Refusal},
         time::Timestamp,
+        value::Value,
     },
     step::command::Page,
     wire::post::Need,
@@ -32,13 +34,11 @@ use tokio::{
     time::{Instant, sleep, sleep_until},
 };
 
-use super::{
-    following::{self, EVENT, Following},
-    json::{IntentJson, IntentsJson},
-};
+use super::following::{self, EVENT, Following};
 use crate::{
-    api::{Api, Parameters, bad_parameter},
+    api::{Api, bad_parameter, page},
     features::customers::roster,
+    messages::quotable,
 };
 
 /// The customers' wishes that one step reads.
@@ -82,20 +82,25 @@ pub struct Wanted {
     area: Option<Area>,
     source: Option<Source>,
     page: Page,
-    pub is_newest_first: bool,
+    is_newest_first: bool,
 }
 
 impl Wanted {
-    pub fn read(parameters: &Parameters) -> Result<Self, Failure> {
+    pub fn read(request: ListIntents) -> Result<Self, Failure> {
         let bad = |what: &str| NodeRefusal::BadSelling { what: what.to_owned() };
-        let category = parameters.one("category")?.map(|word| Category::parse(&word).ok_or_else(|| bad("category")));
-        let area = parameters.one("area")?.map(|word| Area::parse(&word).ok_or_else(|| bad("area")));
+        let category = request.category.map(|word| Category::parse(&word).ok_or_else(|| bad("category")));
+        let area = request.area.map(|word| Area::parse(&word).ok_or_else(|| bad("area")));
         Ok(Self {
             category: category.transpose()?,
             area: area.transpose()?,
-            source: parameters.word("from", &[("customers", Source::Customers), ("markets", Source::Markets)])?,
-            page: parameters.page()?,
-            is_newest_first: false,
+            source: match request.from.as_deref() {
+                None => None,
+                Some("customers") => Some(Source::Customers),
+                Some("markets") => Some(Source::Markets),
+                Some(_) => return Err(bad_parameter("from", "is not customers or markets")),
+            },
+            page: page(request.limit, request.after)?,
+            is_newest_first: request.newest,
         })
     }
 
@@ -293,6 +298,24 @@ impl Open {
             Self::OnBoard(_, need) => need,
         }
     }
+
+    /// The wish without its customer and our quotes.
+    fn as_posted(&self) -> IntentJson {
+        let need = self.need();
+        let told = need
+            .tells
+            .iter()
+            .map(|(answer, value)| (answer.as_str().to_owned(), to_json(&Value::Scalar(value.clone()))));
+        IntentJson {
+            intent: self.id().long(),
+            category: need.category.as_str().to_owned(),
+            area: need.area.to_string(),
+            until: Time(need.until()),
+            tells: told.collect(),
+            says: Some(quotable(&need.says)).filter(|says| !says.is_empty()),
+            ..IntentJson::default()
+        }
+    }
 }
 
 /// Wishes with their customers and our quotes.
@@ -300,7 +323,7 @@ pub async fn described(api: &Api, open: Vec<Open>) -> Result<Vec<IntentJson>, Fa
     let (quotes, _) = api.run(QuotesFor(open.iter().map(Open::id).collect())).await?;
     let roster = roster::current(api).await?;
     let describe = |(open, quotes): (Open, Vec<_>)| {
-        let mut json = IntentJson::of(open.id().long(), open.need());
+        let mut json = open.as_posted();
         let left = if let Open::Sent(wish) = open {
             json.who = Some(roster.who(wish.person));
             json.clauses = wish.terms.iter().map(Into::into).collect();

@@ -1,7 +1,10 @@
-//! Publishes, makes, withdraws and lists a company's offers, and says truly who has each.
+//! Publishes, makes, withdraws and lists a company's offers, and says who has received each.
 
 use std::time::Duration;
 
+use allod_api::{
+    Items, OfferDelivery, OfferEnding, OfferPlaceJson, OwnChoiceJson, OwnOfferJson, QuoteRequest, SellingJson, Time,
+};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_formats::{
     offer::{self, Amount, Defaults},
@@ -20,11 +23,10 @@ use tokio::time::sleep;
 use super::{
     following,
     intents::{self, Open, only_companies},
-    json::{OfferPlaceJson, OwnChoiceJson, OwnOfferJson, QuoteRequest, SellingJson},
     posting::{self, Outbox},
 };
 use crate::{
-    api::{Api, Items, bad_parameter, known_time},
+    api::{Api, bad_parameter},
     features::customers::roster::{self, Roster},
 };
 
@@ -49,7 +51,7 @@ pub async fn publish(api: &Api, file: &Value, reader: Reader) -> Result<OwnOffer
     posting::post_now(api, view.id).await;
     let mut shown = show(api, &view.id.long(), reader).await?;
     for _ in 0..FOLLOWER_LOOKS {
-        if shown.state == "sent" || shown.followers == Some(0) {
+        if shown.state == OfferDelivery::Sent || shown.followers == Some(0) {
             break;
         }
         sleep(FOLLOWER_PAUSE).await;
@@ -71,7 +73,7 @@ pub async fn quote(api: &Api, wish: &str, request: QuoteRequest, reader: Reader)
     let (open, takes_terms) = (intents::named(api, wish).await?, request.takes_terms);
     let (category, areas) = (open.need().category, vec![open.need().area.clone()]);
     let defaults = Defaults { category: Some(category), areas, ..Defaults::default() };
-    let offer = offer::from_value(&request.into_file()?, now(), &defaults)?;
+    let offer = offer::from_value(&file_of(request)?, now(), &defaults)?;
     if offer.category != category {
         let [offer, wish] = [offer.category, category].map(|category| category.as_str().to_owned());
         return Err(NodeRefusal::OtherCategory { offer, wish }.into());
@@ -84,30 +86,29 @@ pub async fn quote(api: &Api, wish: &str, request: QuoteRequest, reader: Reader)
             let id = api.run(QuoteBoard { wish, offer }).await?.0.id;
             let refusal = posting::post_now(api, id).await;
             let shown = show(api, &id.long(), reader).await?;
-            return if shown.state == "unsent" { Err(refusal.unwrap_or_else(over)) } else { Ok(shown) };
+            return if shown.state == OfferDelivery::Unsent { Err(refusal.unwrap_or_else(over)) } else { Ok(shown) };
         }
     };
     show(api, &id.long(), reader).await
 }
 
-impl QuoteRequest {
-    fn into_file(self) -> Result<Value, Failure> {
-        let mut file = match (self.price, self.file) {
-            (Some(text), None) => {
-                let bad = || NodeRefusal::BadAmount { text: text.chars().take(64).collect() };
-                offer::plain(PLAIN_NAME, &Amount::parse(&text).ok_or_else(bad)?)
-            }
-            (None, Some(file)) => file,
-            _ => return Err(bad_parameter("price", "or `file` is needed, and only one of them")),
-        };
-        let given = [("name", self.name.map(Value::from)), ("valid", self.valid.map(Value::from))];
-        for (name, value) in given.into_iter().chain([("asks", self.asks.map(Value::from))]) {
-            if let (Some(members), Some(value)) = (file.as_object_mut(), value) {
-                members.insert(name.to_owned(), value);
-            }
+/// The offer's file that a quote stands for.
+fn file_of(quote: QuoteRequest) -> Result<Value, Failure> {
+    let mut file = match (quote.price, quote.file) {
+        (Some(text), None) => {
+            let bad = || NodeRefusal::BadAmount { text: text.chars().take(64).collect() };
+            offer::plain(PLAIN_NAME, &Amount::parse(&text).ok_or_else(bad)?)
         }
-        Ok(file)
+        (None, Some(file)) => file,
+        _ => return Err(bad_parameter("price", "or `file` is needed, and only one of them")),
+    };
+    let given = [("name", quote.name.map(Value::from)), ("valid", quote.valid.map(Value::from))];
+    for (name, value) in given.into_iter().chain([("asks", quote.asks.map(Value::from))]) {
+        if let (Some(members), Some(value)) = (file.as_object_mut(), value) {
+            members.insert(name.to_owned(), value);
+        }
     }
+    Ok(file)
 }
 
 /// The offer or quote whose id begins like this.
@@ -149,12 +150,12 @@ pub fn can_be_chosen(quote: &OwnView) -> bool {
 }
 
 /// Whether a market or a customer has the offer. Once it has ended, whether all have its withdrawal.
-fn state(view: &OwnView, followers: &Followers) -> &'static str {
+fn state(view: &OwnView, followers: &Followers) -> OfferDelivery {
     let at_markets = || view.markets.iter().map(|(_, has)| *has);
     let is_sent = match (view.wish, view.person, view.ended) {
         (Some(_), Some(_), ended) => view.is_delivered || ended.is_none() && !view.chosen_by.is_empty(),
         (Some(_), None, _) if !view.chosen_by.is_empty() => true,
-        (Some(_), None, _) if !can_be_chosen(view) => return "unsent",
+        (Some(_), None, _) if !can_be_chosen(view) => return OfferDelivery::Unsent,
         (.., Some(Ending::Expired)) => true,
         (.., Some(_)) => {
             let may_be_held = followers.sent.contains(&view.id) || followers.behind.contains(&view.offer.category);
@@ -162,7 +163,7 @@ fn state(view: &OwnView, followers: &Followers) -> &'static str {
         }
         (.., None) => at_markets().any(|has| has) || followers.received.contains(&view.id),
     };
-    if is_sent { "sent" } else { "queued" }
+    if is_sent { OfferDelivery::Sent } else { OfferDelivery::Queued }
 }
 
 fn describe(api: &Api, view: OwnView, (followers, roster): (&Followers, &Roster), reader: Reader) -> OwnOfferJson {
@@ -170,21 +171,21 @@ fn describe(api: &Api, view: OwnView, (followers, roster): (&Followers, &Roster)
     let place = |(market, has): &(_, bool)| OfferPlaceJson {
         problem: outbox.problem(view.id, market).filter(|_| !has).map(str::to_owned),
         market: market.to_string(),
-        state: if *has { "sent" } else { "queued" }.to_owned(),
+        state: if *has { OfferDelivery::Sent } else { OfferDelivery::Queued }.into(),
     };
     let ending = |ending| match ending {
-        Ending::Expired => "expired",
-        Ending::Withdrawn => "withdrawn",
-        Ending::Replaced => "replaced",
+        Ending::Expired => OfferEnding::Expired,
+        Ending::Withdrawn => OfferEnding::Withdrawn,
+        Ending::Replaced => OfferEnding::Replaced,
     };
     let (is_owner, is_standing) = (reader == Reader::Owner, view.wish.is_none() && view.ended.is_none());
     let named = view.chosen_by.iter().filter(|_| is_owner);
     OwnOfferJson {
         offer: view.id.long(),
         name: view.offer.name.clone(),
-        state: state(&view, followers).to_owned(),
-        ended: view.ended.map(ending).map(str::to_owned),
-        until: known_time(view.offer.until),
+        state: state(&view, followers).into(),
+        ended: view.ended.map(ending).map(Into::into),
+        until: Time(view.offer.until),
         issued_ms: api.shards().map(|_| view.offer.issued.as_millis()),
         intent: view.wish.map(|id| id.long()),
         peer: if is_owner { view.peer.clone() } else { view.person.map(|id| id.long()) },
@@ -192,7 +193,7 @@ fn describe(api: &Api, view: OwnView, (followers, roster): (&Followers, &Roster)
         markets: view.markets.iter().map(place).collect(),
         followers: is_standing.then(|| followers.of.get(&view.offer.category).copied().unwrap_or(0)),
         chosen_by: view.chosen_by.iter().map(|by| if is_owner { by.peer.clone() } else { by.person.long() }).collect(),
-        choices: named.map(|by| OwnChoiceJson { who: roster.who(by.person), at: known_time(by.at) }).collect(),
+        choices: named.map(|by| OwnChoiceJson { who: roster.who(by.person), at: Time(by.at) }).collect(),
         file: offer::write(&view.offer),
     }
 }

@@ -5,6 +5,10 @@ mod form;
 pub mod news;
 mod wishes;
 
+use allod_api::{
+    ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson, ShowOwnOffer, ShowSelling, Url,
+    WithdrawOffer,
+};
 use allod_protocol::model::market::{Category, ComputedAnswer};
 use axum::{
     Router,
@@ -12,20 +16,15 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use self::{
     draft::{BadHours, Rest},
     form::{Form, Wrong},
 };
-use super::{
-    json::{OwnOfferJson, SellingJson},
-    wording,
-};
+use super::wording;
 use crate::{
-    api::Items,
-    client::Url,
-    features::customers::wording::{labels, link, purpose_name},
+    features::customers::wording::{labels, link, purpose_name, when},
     messages::answers,
     page::{
         Choice, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, frame::local, get, get_post,
@@ -60,11 +59,11 @@ fn path(offer: &str) -> String {
 }
 
 async fn selling(context: &PageContext) -> Result<SellingJson, Trouble> {
-    if context.is_company() { context.get(&Url::new("/v1/selling")).await } else { Err(go("/").into()) }
+    if context.is_company() { context.call(ShowSelling::new()).await } else { Err(go("/").into()) }
 }
 
 async fn fetch(context: &PageContext, id: &str) -> Result<OwnOfferJson, Trouble> {
-    context.get(&Url::new("/v1/offers").part(id)).await
+    context.call(ShowOwnOffer::new(id)).await
 }
 
 fn category_of(offer: &OwnOfferJson) -> Category {
@@ -79,19 +78,19 @@ async fn standing(context: PageContext) -> Shown {
     let (selling, locale) = (selling(&context).await?, &context.locale);
     let content = html! {
         div.top {
-            h1 { (locale.say("offers-title", [("count", selling.standing.len().into())])) }
+            h1 { (locale.say(msg!("offers-title", count = selling.standing.len()))) }
             (places(locale, OFFERS))
-            p.lead { (locale.word("offers-lead")) }
-            div.actions { a.button href="/shop/offers/new" { (locale.word("offers-write")) } }
+            p.lead { (locale.say("offers-lead")) }
+            div.actions { a.button href="/shop/offers/new" { (locale.say("offers-write")) } }
         }
         ul.ledger { @for offer in selling.standing.iter().rev() { (row(locale, offer)) } }
         section.part {
-            h2 { (locale.word("offers-reach")) }
-            p { (locale.say("offers-reach-followers", [("count", selling.followers.into())])) }
+            h2 { (locale.say("offers-reach")) }
+            p { (locale.say(msg!("offers-reach-followers", count = selling.followers))) }
             (markets(locale, &selling))
         }
     };
-    Ok(context.screen(Tab::Offers, &locale.text("offers-place", []), &content))
+    Ok(context.screen(Tab::Offers, &locale.text("offers-place"), &content))
 }
 
 /// Says at which markets the company sells, or what it needs for that.
@@ -99,12 +98,12 @@ fn markets(locale: &Locale, selling: &SellingJson) -> Markup {
     let names = Vec::from_iter(selling.markets.iter().map(|market| bdi(market)));
     html! {
         @if selling.has_domain && !names.is_empty() {
-            p { (locale.say("offers-reach-markets", [("markets", locale.list(&names).into())])) }
+            p { (locale.say(msg!("offers-reach-markets", markets = locale.list(&names)))) }
         } @else {
-            p { (locale.word("offers-reach-needs")) }
+            p { (locale.say("offers-reach-needs")) }
             ol.terms {
-                li { a href="/shop/domain" { (locale.word("offers-reach-domain")) } }
-                li { a href="/settings/markets" { (locale.word("offers-reach-market")) } }
+                li { (locale.link("/shop/domain", "offers-reach-domain")) }
+                li { (locale.link("/settings/markets", "offers-reach-market")) }
             }
         }
     }
@@ -123,40 +122,40 @@ fn row(locale: &Locale, offer: &OwnOfferJson) -> Markup {
             p { (wording::category(lang, category_of(offer).as_str())) " · " (wording::price(lang, &offer.file)) }
             @match (&offer.peer, &offer.intent) {
                 (Some(peer), _) => p.soft { (locale.about("offers-for-customer", peer)) },
-                (None, Some(_)) => p.soft { (locale.word("offers-for-stranger")) },
+                (None, Some(_)) => p.soft { (locale.say("offers-for-stranger")) },
                 (None, None) => {},
             }
             @if !offer.chosen_by.is_empty() {
-                p { span.best { (locale.say("offers-chosen-count", [("count", offer.chosen_by.len().into())])) } }
+                p { span.best { (locale.say(msg!("offers-chosen-count", count = offer.chosen_by.len()))) } }
             }
         }
     }
 }
 
 async fn all(context: PageContext, asked: Sent) -> Shown {
-    let url = Url::new("/v1/offers").with("limit", &LINES.to_string()).with_some("after", asked.some("after"));
-    let (page, locale): (Items<OwnOfferJson>, _) = (context.get(&url).await?, &context.locale);
+    let request = ListOwnOffers::new().limit(LINES).after(asked.some("after"));
+    let (page, locale) = (context.call(request).await?, &context.locale);
     let content = html! {
         div.top {
-            h1 { (locale.word(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
+            h1 { (locale.say(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
             (places(locale, ALL))
-            p.soft { (locale.word("offers-all-how")) }
+            p.soft { (locale.say("offers-all-how")) }
         }
         ul.ledger { @for offer in &page.items { (row(locale, offer)) } }
         @if let Some(next) = &page.next {
-            p { a rel="next" href=(Url::new(ALL).with("after", next).as_str()) { (locale.word("page-more")) } }
+            p { a rel="next" href=(Url::new(ALL).with("after", next).as_str()) { (locale.say("page-more")) } }
         }
     };
-    Ok(context.screen(Tab::Offers, &locale.text("offers-place-all", []), &content))
+    Ok(context.screen(Tab::Offers, &locale.text("offers-place-all"), &content))
 }
 
 async fn one(context: PageContext, id: String) -> Shown {
     let (offer, locale) = (fetch(&context, &id).await?, &context.locale);
     let (here, is_standing) = (path(&offer.offer), offer.followers.is_some());
-    let is_untried = offer.markets.iter().any(|place| place.state == "queued" && place.problem.is_none());
+    let is_untried = offer.markets.iter().any(|place| place.state == OfferDelivery::Queued && place.problem.is_none());
     let content = html! {
-        @if is_standing { (back(OFFERS, locale.word("offers-place-standing"))) }
-        @else { (back(ALL, locale.word("offers-place-all"))) }
+        @if is_standing { (back(OFFERS, locale.say("offers-place-standing"))) }
+        @else { (back(ALL, locale.say("offers-place-all"))) }
         div.top {
             h1 { (bdi(&offer.name)) }
             p.lead.sentence { (wording::state(locale.lang(), &offer)) }
@@ -165,21 +164,21 @@ async fn one(context: PageContext, id: String) -> Shown {
         }
         @if !offer.choices.is_empty() {
             section.part {
-                h2 { (locale.say("offers-chosen-count", [("count", offer.choices.len().into())])) }
+                h2 { (locale.say(msg!("offers-chosen-count", count = offer.choices.len()))) }
                 ul.happened {
                     @for choice in context.paged(&offer.choices) {
-                        li { (news::when(locale, &choice.at)) p { (link(locale, &choice.who)) } }
+                        li { (when(locale, choice.at)) p { (link(locale, &choice.who)) } }
                     }
                 }
                 (context.pager(offer.choices.len()))
-                p.small.soft { (locale.word("offers-chosen-how")) }
+                p.small.soft { (locale.say("offers-chosen-how")) }
             }
         }
         (content(locale, &offer))
         @if offer.ended.is_none() {
             div.actions {
-                @if is_standing { a.button href={ (here) "/change" } { (locale.word("offers-change")) } }
-                a href={ (here) "/withdraw" } { (locale.word("offers-withdraw")) }
+                @if is_standing { a.button href={ (here) "/change" } { (locale.say("offers-change")) } }
+                a href={ (here) "/withdraw" } { (locale.say("offers-withdraw")) }
             }
         }
     };
@@ -189,12 +188,13 @@ async fn one(context: PageContext, id: String) -> Shown {
 /// All that an offer says.
 fn content(locale: &Locale, offer: &OwnOfferJson) -> Markup {
     let (file, lang) = (&offer.file, locale.lang());
-    let line = |id: &str, said: Markup| html! { div { dt { (locale.word(id)) } dd { (said) } } };
+    let line = |id: &str, said: Markup| html! { div { dt { (locale.say(id)) } dd { (said) } } };
     let (asks, terms) = (labels(locale, &strings(&file["asks"])), strings(&file["terms"]));
-    let kept = [
-        ("purpose", purpose_name(locale, file["purpose"].as_str().unwrap_or_default()).into()),
-        ("span", form::span(locale, file["keeps"].as_str().unwrap_or_default()).into()),
-    ];
+    let kept = msg!(
+        "offers-kept-for",
+        purpose = purpose_name(locale, file["purpose"].as_str().unwrap_or_default()),
+        span = form::span(locale, file["keeps"].as_str().unwrap_or_default())
+    );
     let stated = allod_formats::offer::facts::of(category_of(offer)).iter();
     let criteria = file["requires"].as_array().map(Vec::as_slice).unwrap_or_default();
     html! {
@@ -206,17 +206,17 @@ fn content(locale: &Locale, offer: &OwnOfferJson) -> Markup {
                 div { dt { (fact.label(lang)) } dd { (bdi(&things::read(locale, &file["facts"][&fact.name]))) } }
             }
             (line("offers-who-may", html! {
-                @if offer.followers.is_none() { p { (locale.word("offers-only-wisher")) } }
-                @else if criteria.is_empty() { (locale.word("offers-no-criteria")) }
+                @if offer.followers.is_none() { p { (locale.say("offers-only-wisher")) } }
+                @else if criteria.is_empty() { (locale.say("offers-no-criteria")) }
                 @for one in criteria { p { (criterion(locale, one)) } }
             }))
             (line("offers-you-get", html! {
-                @if asks.is_empty() { (locale.word("offers-asks-nothing")) }
-                @else { p { (asks.join(", ")) } p.soft { (locale.say("offers-kept-for", kept)) } }
+                @if asks.is_empty() { (locale.say("offers-asks-nothing")) }
+                @else { p { (asks.join(", ")) } p.soft { (locale.say(kept)) } }
             }))
             (line("column-agreement", html! {
-                @if offer.takes_terms { (locale.word("offers-terms-theirs")) }
-                @else if terms.is_empty() { a href="/shop/terms" { (locale.word("offers-terms-none")) } }
+                @if offer.takes_terms { (locale.say("offers-terms-theirs")) }
+                @else if terms.is_empty() { (locale.link("/shop/terms", "offers-terms-none")) }
                 @else { (terms.join(", ")) }
             }))
         }
@@ -227,13 +227,13 @@ fn criterion(locale: &Locale, one: &Value) -> Markup {
     let Some(answer) = one["answer"].as_str().and_then(ComputedAnswer::parse) else { return Markup::default() };
     let bounds = ["min", "max", "is"].into_iter().filter(|bound| !one[bound].is_null()).map(|bound| {
         let value = if bound == "is" { things::read(locale, &one[bound]) } else { things::money(locale, &one[bound]) };
-        locale.say(&format!("offers-bound-{bound}"), [("value", value.into())])
+        locale.say(msg!(format!("offers-bound-{bound}"), value))
     });
     let (label, bounds) = (answers::label(locale.lang(), answer), locale.list(&Vec::from_iter(bounds)));
     let unit = format!("offers-unit-{}", answers::key(answer));
     html! {
-        (locale.say("offers-criterion", [("label", label.into()), ("bounds", bounds.into())]))
-        @if locale.has(&unit) { " " span.hint { (locale.word(&unit)) } }
+        (locale.say(msg!("offers-criterion", label, bounds)))
+        @if locale.has(&unit) { " " span.hint { (locale.say(&unit)) } }
     }
 }
 
@@ -250,19 +250,19 @@ async fn new(context: PageContext, asked: Sent) -> Shown {
         return Ok(writing(&context, None, category, &fresh(locale, &selling, ""), None));
     }
     let content = html! {
-        (back(OFFERS, locale.word("offers-place-standing")))
+        (back(OFFERS, locale.say("offers-place-standing")))
         form.part action="/shop/offers/new" {
             fieldset {
-                legend { h1 { (locale.word("offers-which-category")) } }
+                legend { h1 { (locale.say("offers-which-category")) } }
                 @for word in Category::ALL.map(Category::as_str) {
                     (Choice::new("radio", "category", word, word).required(true)
                         .label(html! { (wording::category(locale.lang(), word)) }))
                 }
             }
-            div.actions { button { (locale.word("offers-go-on")) } }
+            (locale.submit("offers-go-on"))
         }
     };
-    Ok(context.question(Tab::Offers, &locale.text("offers-write", []), &content))
+    Ok(context.question(Tab::Offers, &locale.text("offers-write"), &content))
 }
 
 /// The form of a standing offer. `former` is the one that it changes.
@@ -280,20 +280,20 @@ fn writing(
         None => ("offers-write", "/shop/offers/new".to_owned()),
     };
     let content = html! {
-        (back(OFFERS, locale.word("offers-place-standing")))
-        div.top { p.soft { (wording::category(locale.lang(), category.as_str())) } h1 { (locale.word(title)) } }
+        (back(OFFERS, locale.say("offers-place-standing")))
+        div.top { p.soft { (wording::category(locale.lang(), category.as_str())) } h1 { (locale.say(title)) } }
         (form.alert())
         form.stack method="post" action=(context.to(&action)) data-still {
             input type="hidden" name="category" value=(category.as_str());
             (form.controls())
             div.part {
-                p { (locale.word(if former.is_some() { "offers-change-how" } else { "offers-publish-how" })) }
-                div.actions { button { (locale.word("offers-publish")) } }
+                p { (locale.say(if former.is_some() { "offers-change-how" } else { "offers-publish-how" })) }
+                (locale.submit("offers-publish"))
             }
         }
     };
     let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
-    (status, context.question(Tab::Offers, &locale.text(title, []), &content)).into_response()
+    (status, context.question(Tab::Offers, &locale.text(title), &content)).into_response()
 }
 
 fn rest_of(locale: &Locale, former: Option<&OwnOfferJson>) -> Rest {
@@ -329,14 +329,14 @@ async fn publish(context: &PageContext, former: Option<&OwnOfferJson>, category:
         Ok(file) if file["areas"].is_null() => return again(Wrong::of(locale, "areas", "")),
         Ok(file) => file,
     };
-    let offer: OwnOfferJson = match context.try_post_for(&Url::new("/v1/offers"), file).await {
+    let offer = match context.try_call(PublishOffer::new(file)).await {
         Ok(offer) => offer,
         Err(error) => return again(Wrong::refused(context, &error)?),
     };
     if let Some(former) = former.filter(|former| is_renamed && former.followers.is_some()) {
-        context.post(&Url::new("/v1/offers").part(&former.offer).word("withdraw"), json!({})).await?;
+        context.call(WithdrawOffer::new(&former.offer)).await?;
     }
-    Ok(context.done(&path(&offer.offer), locale.word("offers-saved")))
+    Ok(context.done(&path(&offer.offer), locale.say("offers-saved")))
 }
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> Shown {
@@ -346,15 +346,15 @@ async fn ask_to_withdraw(context: PageContext, id: String) -> Shown {
     let content = html! {
         (back(&here, bdi(&offer.name)))
         div.top {
-            h1 { (locale.say("offers-withdraw-title", [("name", (&offer.name).into())])) }
-            p.lead { (locale.word(if is_strangers { "offers-withdraw-quote-how" } else { "offers-withdraw-how" })) }
+            h1 { (locale.say(msg!("offers-withdraw-title", name = &offer.name))) }
+            p.lead { (locale.say(if is_strangers { "offers-withdraw-quote-how" } else { "offers-withdraw-how" })) }
         }
-        (context.confirm(&format!("{here}/withdraw"), &[], locale.word("offers-withdraw"), &here, "offers-keep"))
+        (context.confirm(&format!("{here}/withdraw"), &[], locale.say("offers-withdraw"), &here, "offers-keep"))
     };
-    Ok(context.question(Tab::Offers, &locale.text("offers-withdraw", []), &content))
+    Ok(context.question(Tab::Offers, &locale.text("offers-withdraw"), &content))
 }
 
 async fn withdraw(context: PageContext, id: String) -> Shown {
-    context.post(&Url::new("/v1/offers").part(&id).word("withdraw"), json!({})).await?;
-    Ok(context.done(&path(&id), context.locale.word("offers-withdrawn-said")))
+    context.call(WithdrawOffer::new(&id)).await?;
+    Ok(context.done(&path(&id), context.locale.say("offers-withdrawn-said")))
 }

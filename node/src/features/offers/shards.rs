@@ -9,6 +9,10 @@ mod merging;
 
 use std::time::Duration;
 
+use allod_api::{
+    GatewayListIntents, IntentsJson, Items, ListIntents, ListOwnOffers, OfferDelivery, Operation, OwnOfferJson,
+    PublishOffer, Request as _, ShowOwnOffer, ShowSelling,
+};
 use allod_core::daemon::node::reached;
 use axum::{
     Extension, Router,
@@ -19,13 +23,9 @@ use axum::{
 use tokio::time::{Instant, sleep};
 
 use self::call::{Call, Outcome};
-use super::{
-    json::{IntentsJson, OwnOfferJson},
-    own::Reader,
-};
+use super::own::Reader;
 use crate::{
-    api::{Api, Items},
-    client::Url,
+    api::{Api, page},
     shards::Positions,
 };
 
@@ -59,14 +59,14 @@ async fn across(api: Api, reader: Reader, route: MatchedPath, request: Request, 
     let answer = async {
         let call = Call::new(shards, reader, request, next)?;
         match route.as_str() {
-            "/v1/intents" => wishes(&api, &call).await,
-            "/v1/selling" => Ok(call.answer(&merging::selling(call.gather().await?))),
-            "/v1/offers" if is_read => {
-                let limit = call.parameters().await?.page()?.limit;
+            path if path == ListIntents::ROUTE.path => wishes(&api, &call).await,
+            path if path == ShowSelling::ROUTE.path => Ok(call.answer(&merging::selling(call.gather().await?))),
+            path if path == ListOwnOffers::ROUTE.path && is_read => {
+                let limit = page(call.operation::<ListOwnOffers>()?.limit, None)?.limit;
                 Ok(call.answer(&merging::page(call.gather::<Items<OwnOfferJson>>().await?, limit)))
             }
-            "/v1/offers" => whole_offer(&call, call.at_own().await?, POSTING_LOOKS).await,
-            path if path.starts_with("/v1/offers/") => {
+            path if path == PublishOffer::ROUTE.path => whole_offer(&call, call.at_own().await?, POSTING_LOOKS).await,
+            path if path.starts_with(ShowOwnOffer::ROUTE.path) => {
                 whole_offer(&call, call.at_holder().await?, if is_read { 1 } else { POSTING_LOOKS }).await
             }
             _ => Ok(call.answer(&call.at_holder::<serde_json::Value>().await?.1)),
@@ -80,11 +80,12 @@ async fn whole_offer(call: &Call, (holder, first): (u8, OwnOfferJson), looks: us
     if first.intent.is_some() {
         return Ok(call.answer(&first));
     }
-    let (show, mut looks) = (call.reading(&Url::new("/v1/offers").part(&first.offer)), 1..looks);
+    let (show, mut looks) = (call.reading(ShowOwnOffer::new(&first.offer)), 1..looks);
     loop {
         let mut views = show.gather_from(|shard| shard != holder).await;
         views.insert(holder, first.clone());
-        let is_posted = |view: &OwnOfferJson| view.markets.iter().all(|at| at.state == "sent" || at.problem.is_some());
+        let is_posted =
+            |view: &OwnOfferJson| view.markets.iter().all(|at| at.state == OfferDelivery::Sent || at.problem.is_some());
         if views.iter().all(|(shard, view)| *shard == holder || is_posted(view)) || looks.next().is_none() {
             let is_whole = call.missing().is_empty();
             return Ok(call.answer(&merging::offers(views.into_values(), is_whole).pop()));
@@ -95,19 +96,15 @@ async fn whole_offer(call: &Call, (holder, first): (u8, OwnOfferJson), looks: us
 
 /// Lists the wishes of one shard after those of the other, and waits for one if that is asked.
 async fn wishes(api: &Api, call: &Call) -> Outcome<Response> {
-    let parameters = call.parameters().await?;
-    let wait = parameters.read::<u8>("wait", "a number of seconds")?.unwrap_or_default();
+    let wait = call.operation::<GatewayListIntents>()?.wait.unwrap_or(0);
     if wait > 60 {
         return Ok(call.answer(&call.at_own::<IntentsJson>().await?.1));
     }
-    let (page, is_newest_first) = (parameters.page()?, parameters.flag("newest")?);
-    let mut url = Url::new("/v1/intents");
-    for name in ["category", "area", "from", "newest", "offline"] {
-        url = url.with_some(name, parameters.one(name)?.as_deref());
-    }
-    let (until, mut at) = (Instant::now() + Duration::from_secs(wait.into()), Positions::read(page.after.as_deref()));
+    let mut filter: ListIntents = call.operation()?;
+    let page = page(filter.limit.take(), filter.after.take())?;
+    let (until, mut at) = (Instant::now() + Duration::from_secs(wait), Positions::read(page.after.as_deref()));
     loop {
-        let listing = page_of_wishes(call, &url, page.limit, &mut at, is_newest_first).await?;
+        let listing = page_of_wishes(call, &filter, page.limit, &mut at).await?;
         if !listing.items.is_empty() || listing.next.is_some() || Instant::now() >= until {
             return Ok(call.answer(&listing));
         }
@@ -119,19 +116,12 @@ async fn wishes(api: &Api, call: &Call) -> Outcome<Response> {
 }
 
 /// Fills one page, and moves the cursor of each shard past what it gave.
-async fn page_of_wishes(
-    call: &Call,
-    url: &Url,
-    limit: usize,
-    at: &mut Positions,
-    is_newest_first: bool,
-) -> Outcome<IntentsJson> {
+async fn page_of_wishes(call: &Call, filter: &ListIntents, limit: usize, at: &mut Positions) -> Outcome<IntentsJson> {
     let (mut all, mut has_more) = (IntentsJson::default(), false);
     for &shard in call.all() {
         // A shard for which the page has no room is still asked how many it has.
         let room = limit.saturating_sub(all.items.len());
-        let url = url.clone().with("limit", &room.max(1).to_string());
-        let asked = call.reading(&url.with_some("after", at.0.get(&shard).map(String::as_str)));
+        let asked = call.reading(filter.to_call().page(room.max(1), at.0.get(&shard).map(String::as_str)));
         let Some(page) = asked.part::<IntentsJson>(shard).await? else { continue };
         (all.found, all.cut) = (all.found + page.found, all.cut || page.cut);
         all.behind.extend(page.behind);
@@ -140,7 +130,7 @@ async fn page_of_wishes(
             continue;
         }
         has_more |= page.next.is_some();
-        let is_through = is_newest_first && page.next.is_none();
+        let is_through = filter.newest && page.next.is_none();
         at.0.insert(shard, if is_through { super::intents::before_all(&page.cursor) } else { page.cursor });
         all.items.extend(page.items);
     }

@@ -9,30 +9,27 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_api::{
+    AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson, Invite, InvitedJson,
+    LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState,
+    PeerJson, PlannedAskJson, ReportMove, Request, ShowPairing, ShowPeer, ShowStatus, StatusJson, invitation_markets,
+};
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
     peer::pairing::invitation::read_invitation,
+    step::command::Delivery,
 };
 use clap::{Args, Subcommand};
-use serde_json::json;
+use serde_json::{Value, json};
 use tokio::{fs::File, io::AsyncReadExt};
 
-use super::{
-    pictures::Pictures,
-    routes::{InvitationJson, InvitedJson, MovedJson, PAIRING_DEADLINE, PairingJson},
-    through_markets,
-};
+use super::pictures::Pictures;
 use crate::{
-    api::json::PeerJson,
     cli::{CliError, Consent, Done, Page, Pages, Screen, Session, answers, asking, error::Failure, forms},
-    client::{Body, Url},
-    features::{
-        node::routes::{ListeningJson, StatusJson},
-        peers::shown,
-    },
-    messages::{Facts, Lang},
+    features::peers::shown,
+    messages::Lang,
 };
 
 #[derive(Args, Debug)]
@@ -76,43 +73,47 @@ pub struct RequestArgs {
 
 impl RequestArgs {
     /// The member `ask` of a request, if anything is asked.
-    pub fn json(&self) -> Done<Option<serde_json::Value>> {
+    pub fn json(&self) -> Done<Option<PlannedAskJson>> {
         let Some(purpose) = &self.purpose else { return Ok(None) };
         if self.needed.is_empty() && self.welcome.is_empty() {
-            return Err(CliError::usage("invite-nothing-asked", Facts::none()));
+            return Err(CliError::usage("invite-nothing-asked"));
         }
-        Ok(Some(forms::without_nulls(json!({
-            "selectors": self.needed, "optional": self.welcome, "purpose": forms::purpose(purpose)?,
-            "reason": self.reason, "benefit": self.in_return, "mode": self.mode, "terms": self.own_terms,
-            "lasts_s": forms::duration("--for", self.lasts.as_deref())?.map(|lasts| lasts.as_secs()),
-        }))))
+        Ok(Some(PlannedAskJson {
+            selectors: self.needed.clone(),
+            optional: self.welcome.clone(),
+            purpose: forms::purpose(purpose)?,
+            reason: self.reason.clone(),
+            benefit: self.in_return.clone(),
+            until: None,
+            lasts_s: forms::duration("--for", self.lasts.as_deref())?.map(|lasts| lasts.as_secs()),
+            mode: self.mode.clone(),
+            terms: self.own_terms.clone(),
+        }))
     }
 }
 
 pub async fn invite(session: &Session, args: InviteArgs) -> Done {
     let expires_s = forms::duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
-    let request = forms::without_nulls(json!({
-        "account": args.account, "customer": args.customer, "ask": args.request.json()?, "expires_s": expires_s,
-    }));
+    let request =
+        Invite { expires_s, account: args.account.clone(), customer: args.customer.clone(), ask: args.request.json()? };
     let consent = asking::consent(args.yes).required_by_node(session).await?;
     let status = status_for_invitation(session, consent).await?;
     let mut for_here = status.as_ref().is_some_and(|status| !status.is_reached());
-    let reach = status.map(|status| status.reach).unwrap_or_default();
+    let reach = status.and_then(|status| status.reach.known());
     if for_here && consent == Consent::Asked {
         if choose_way(session).await? == Way::Accept {
             let args = AcceptArgs { text: Vec::new(), image: None, name: None, moved: None, yes: false };
             return accept(session, args).await;
         }
-        let answer = session.post(&Url::new("/v1/reachable"), json!({})).await?;
-        for_here = !answers::read::<ListeningJson>(&answer)?.reachable;
+        for_here = !session.call(LetOthersReach::new()).await?.reachable;
     }
-    let answer: InvitedJson = answers::read(&session.post(&Url::new("/v1/invitations"), request).await?)?;
-    let id = forms::text(&answer.id);
+    let answer = session.json(request).await?;
+    let id = forms::text(&answers::read::<InvitedJson>(&answer)?.id);
     give_up_on_interrupt(session, &id);
-    let unseen = |_| CliError::failed(Code::Failed, "invite-unseen", Facts::none());
-    let shown = show_invitation(session, &args, &answer, for_here, &reach);
+    let unseen = |_| CliError::failed(Code::Failed, "invite-unseen");
+    let shown = show_invitation(session, &args, &answer, for_here, reach);
     or_give_up(session, shown.and_then(|()| session.screen.still_read().map_err(unseen))).await?;
-    let view = await_stage(session, &id, "open", None).await?;
+    let view = await_stage(session, &id, PairingState::Open, None).await?;
     compare(session, &id, view, consent).await
 }
 
@@ -121,7 +122,7 @@ async fn status_for_invitation(session: &Session, consent: Consent) -> Done<Opti
     if consent == Consent::Given && session.screen.is_json() {
         return Ok(None);
     }
-    session.fetch(&Url::new("/v1/status")).await.map(Some)
+    session.call(ShowStatus::new()).await.map(Some)
 }
 
 /// How to pair when this computer can't be reached.
@@ -135,9 +136,9 @@ enum Way {
 
 async fn choose_way(session: &Session) -> Done<Way> {
     let screen = &session.screen;
-    screen.note(&["invite-here", "invite-reach-none", "invite-ways"].map(|id| screen.word(id)).join("\n"));
+    screen.note(&["invite-here", "invite-reach-none", "invite-ways"].map(|id| screen.text(id)).join("\n"));
     loop {
-        match asking::line(screen.word("ask-way")).await?.trim() {
+        match asking::line(screen.text("ask-way")).await?.trim() {
             "1" => return Ok(Way::Invite),
             "2" => return Ok(Way::Accept),
             _ => {}
@@ -147,8 +148,7 @@ async fn choose_way(session: &Session) -> Done<Way> {
 
 /// Makes Ctrl-C reject an unconfirmed pairing, so that the other side does not keep waiting.
 fn give_up_on_interrupt(session: &Session, id: &str) {
-    let url = Url::new("/v1/pairings").part(id).word("confirm");
-    session.on_interrupt.replace(Some((url, json!({ "same": false }))));
+    session.on_interrupt.replace(Some(ConfirmPairing::new(id, ConfirmRequest { same: false }).to_call().untyped()));
 }
 
 /// Rejects the pairing if `done` is an error.
@@ -159,18 +159,24 @@ async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
     done
 }
 
-fn show_invitation(session: &Session, args: &InviteArgs, answer: &InvitedJson, for_here: bool, reach: &str) -> Done {
-    let screen = &session.screen;
+fn show_invitation(
+    session: &Session,
+    args: &InviteArgs,
+    json: &Value,
+    for_here: bool,
+    reach: Option<NodeReach>,
+) -> Done {
+    let (screen, answer) = (&session.screen, answers::read::<InvitedJson>(json)?);
     let text = forms::text(&answer.invitation);
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
     if screen.is_json() {
-        return screen.json(&json!({ "invitation": text, "expires": answer.expires }));
+        return screen.json(&json!({ "invitation": text, "expires": json["expires"] }));
     }
-    let how = screen.text("invite-how", &Facts::none().text("expires", screen.time(&answer.expires)));
+    let how = screen.text(msg!("invite-how", expires = screen.time(&answer.expires)));
     let mut said = format!("{text}\n\n{how}\n");
-    let way = Some(format!("invite-reach-{reach}")).filter(|_| matches!(reach, "none" | "market"));
+    let way = reach.filter(|reach| *reach != NodeReach::Direct).map(|reach| format!("invite-reach-{}", reach.as_str()));
     for id in for_here.then_some("invite-here").into_iter().chain(way.as_deref()) {
-        said.push_str(&screen.word(id));
+        said.push_str(&screen.text(id));
         said.push('\n');
     }
     pictures.show(screen, said, "invite-too-small")
@@ -207,14 +213,12 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
     }
     let consent = consent.required_by_node(session).await?;
     let markets = agree_to_markets(session, &text, consent).await?;
-    let request = forms::without_nulls(json!({ "text": text.trim(), "name": args.name, "markets": markets }));
-    let answer =
-        session.call(hyper::Method::POST, &Url::new("/v1/accept"), Body::Json(request), PAIRING_DEADLINE).await?;
-    let view: PairingJson = answers::read(&answer)?;
-    session.screen.remark("accept-calling", &Facts::none());
+    let request = AcceptInvitation::new(text.trim()).name(args.name).markets(markets);
+    let view: PairingJson = answers::read(&session.json_within(request, PAIRING_DEADLINE).await?)?;
+    session.screen.remark("accept-calling");
     let id = forms::text(&view.id);
     give_up_on_interrupt(session, &id);
-    let view = await_stage(session, &id, "open", Some(view)).await?;
+    let view = await_stage(session, &id, PairingState::Open, Some(view)).await?;
     if !session.screen.is_json() {
         recall_missed(session).await;
     }
@@ -222,48 +226,47 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
 }
 
 /// Names the markets of an invitation, if it has any, and asks before they are contacted.
-async fn agree_to_markets(session: &Session, text: &str, consent: Consent) -> Done<Option<Vec<String>>> {
-    let markets = read_invitation(text).map(|scanned| through_markets::named(&scanned)).unwrap_or_default();
+async fn agree_to_markets(session: &Session, text: &str, consent: Consent) -> Done<Vec<String>> {
+    let markets = read_invitation(text).map(|scanned| invitation_markets(&scanned)).unwrap_or_default();
     if markets.is_empty() {
-        return Ok(None);
+        return Ok(markets);
     }
-    let facts = Facts::none().text("markets", markets.join(", ")).number("count", markets.len() as u64);
+    let names = msg!("markets-accept-names", markets = markets.join(", "), count = markets.len());
     if consent == Consent::Asked || !session.screen.is_json() {
-        session.screen.note(&session.screen.text("markets-accept-names", &facts));
+        session.screen.note(&session.screen.text(names));
     }
-    asking::confirm_or_end(session, consent, "markets-accept-ask", &Facts::none()).await?;
-    Ok(Some(markets))
+    asking::confirm_or_end(session, consent, "markets-accept-ask").await?;
+    Ok(markets)
 }
 
 /// Lists the companies that are unreachable. The list is the same whoever invites, so an inviter's choice of name
 /// cannot steer the person.
 async fn recall_missed(session: &Session) {
-    let peers = session.get(&Url::new("/v1/peers")).await.and_then(|peers| answers::items::<PeerJson>(&peers));
-    let missed: Vec<String> = peers.into_iter().flatten().filter(PeerJson::is_missed).map(|peer| peer.peer).collect();
+    let Ok(peers) = session.call(ListPeers::new()).await else { return };
+    let missed: Vec<String> = peers.items.into_iter().filter(PeerJson::is_missed).map(|peer| peer.peer).collect();
     if !missed.is_empty() {
-        session.screen.remark("accept-missed", &Facts::none().text("peers", forms::cell(forms::texts(&missed))));
+        session.screen.remark(msg!("accept-missed", peers = forms::cell(forms::texts(&missed))));
     }
 }
 
 /// Looks for a known peer at an invitation's addresses, after the person has agreed to what this reveals to the
 /// inviter.
 async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
-    let (screen, url) = (&session.screen, Url::new("/v1/peers").part(name));
+    let screen = &session.screen;
     let addresses = read_invitation(text)?.addresses();
-    let known: PeerJson = session.fetch(&url).await?;
-    let facts = Facts::none().text("peer", &known.peer).text("addresses", forms::texts(&addresses));
+    let known = session.call(ShowPeer::new(name)).await?;
+    let facts = facts!(peer = &known.peer, addresses = forms::texts(&addresses));
     if consent == Consent::Asked {
-        screen.note(&screen.text("moved-how", &facts));
+        screen.note(&screen.text(msg!("moved-how", ..facts)));
     }
-    asking::confirm_or_end(session, consent, "moved-ask", &facts).await?;
+    asking::confirm_or_end(session, consent, msg!("moved-ask", ..facts)).await?;
     let markets = agree_to_markets(session, text, consent).await?;
-    let body = Body::Json(forms::without_nulls(json!({ "text": text, "markets": markets })));
-    let answer = session.call(hyper::Method::POST, &url.word("moved"), body, PAIRING_DEADLINE).await?;
+    let answer = session.json_within(ReportMove::new(name, text).markets(markets), PAIRING_DEADLINE).await?;
     let Some(moved) = screen.json_or::<MovedJson>(&answer)? else { return Ok(()) };
-    screen.say("moved-done", &facts)?;
-    match moved.told.first().map(|told| told.state == "delivered") {
-        Some(true) => screen.say("moved-caught-up", &facts),
-        Some(false) => forms::say_with_try(screen, "moved-not-caught-up", &facts),
+    screen.say(msg!("moved-done", ..facts))?;
+    match moved.told.first().map(|told| told.state == Delivery::Delivered) {
+        Some(true) => screen.say(msg!("moved-caught-up", ..facts)),
+        Some(false) => forms::say_with_try(screen, msg!("moved-not-caught-up", ..facts)),
         None => Ok(()),
     }
 }
@@ -274,10 +277,10 @@ async fn read_text(session: &Session, typed: String) -> Done<String> {
     let mut text = if typed == "-" { String::new() } else { typed };
     if asking::has_terminal() {
         if text.is_empty() {
-            text = asking::line(session.screen.word("ask-invitation")).await?;
+            text = asking::line(session.screen.text("ask-invitation")).await?;
         }
         while matches!(read_invitation(&text), Err(Refusal::InvitationCut {})) {
-            match asking::line(session.screen.word("ask-invitation-rest")).await? {
+            match asking::line(session.screen.text("ask-invitation-rest")).await? {
                 rest if rest.trim().is_empty() => break,
                 rest => text.push_str(&rest),
             }
@@ -294,41 +297,45 @@ async fn read_text(session: &Session, typed: String) -> Done<String> {
 }
 
 async fn read_picture(path: &Path) -> Done<String> {
-    let file = || Facts::none().text("file", path.display().to_string());
+    let file = &path.display().to_string();
     let mut bytes = Vec::new();
     // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
     let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
     let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
     reading.await.map_err(|error| CliError::file(path, &error))?;
     let scanned = tokio::task::spawn_blocking(move || qr::scan(&bytes)).await.map_err(CliError::internal)?;
-    let text = scanned
-        .map_err(|why| allod_core::failure::Failure::stopped(why, &path.display().to_string()))?
-        .map_err(|error| match error {
-            qr::ReadError::NotAPicture => CliError::failed(Code::Invalid, "cli-not-a-picture", file()),
+    let text =
+        scanned.map_err(|why| allod_core::failure::Failure::stopped(why, file))?.map_err(|error| match error {
+            qr::ReadError::NotAPicture => CliError::failed(Code::Invalid, msg!("cli-not-a-picture", file)),
             qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
-                CliError::failed(Code::TooLarge, "cli-picture-too-large", file())
+                CliError::failed(Code::TooLarge, msg!("cli-picture-too-large", file))
             }
             qr::ReadError::NoCode { width, height } => {
-                let facts = file().text("width", width.to_string()).text("height", height.to_string());
-                CliError::failed(Code::Invalid, "cli-no-code", facts)
+                let (width, height) = (width.to_string(), height.to_string());
+                CliError::failed(Code::Invalid, msg!("cli-no-code", file, width, height))
             }
         })?;
     if matches!(read_invitation(&text), Err(Refusal::NotAnInvitation { .. })) {
         let begins: String = text.chars().take(6).collect();
-        return Err(CliError::failed(Code::Invalid, "cli-other-code", Facts::none().text("begins", begins)));
+        return Err(CliError::failed(Code::Invalid, msg!("cli-other-code", begins)));
     }
     Ok(text)
 }
 
 /// Waits until the pairing is past the stage `seen`, and returns it. An ended pairing is an error.
-async fn await_stage(session: &Session, id: &str, seen: &str, mut known: Option<PairingJson>) -> Done<PairingJson> {
+async fn await_stage(
+    session: &Session,
+    id: &str,
+    seen: PairingState,
+    mut known: Option<PairingJson>,
+) -> Done<PairingJson> {
     loop {
         match known {
-            Some(view) if view.stage == "ended" => {
+            Some(view) if view.stage == PairingState::Ended => {
                 return Err(Failure::from_json(&view.error.unwrap_or_default())?.into());
             }
             Some(view) if view.stage != seen => return Ok(view),
-            _ => known = Some(session.fetch(&Url::new("/v1/pairings").part(id).with("seen", seen)).await?),
+            _ => known = Some(session.call(ShowPairing::new(id).seen(seen)).await?),
         }
     }
 }
@@ -336,15 +343,14 @@ async fn await_stage(session: &Session, id: &str, seen: &str, mut known: Option<
 /// Shows the words, asks for confirmation, and waits until the pairing completes.
 async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Consent) -> Done {
     let screen = &session.screen;
-    let url = Url::new("/v1/pairings").part(id).word("confirm");
-    if view.stage == "comparing" {
+    if view.stage == PairingState::Comparing {
         if !view.by_code {
             or_give_up(session, show_words(screen, &view, consent)).await?;
         }
         if consent == Consent::Asked {
             screen.note(&introduced(session, "pairing-with", &view).await);
             if view.by_code {
-                screen.note(&screen.word("pairing-by-code"));
+                screen.note(&screen.text("pairing-by-code"));
             }
         }
         let (question, refusal) = if view.by_code {
@@ -352,18 +358,17 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         } else {
             ("pairing-ask", Refusal::WordsDiffer {})
         };
-        let same = consent == Consent::Given
-            || or_give_up(session, asking::confirm(session, question, &Facts::none()).await).await?;
-        let answer = session.post(&url, json!({ "same": same })).await;
+        let same = consent == Consent::Given || or_give_up(session, asking::confirm(session, question).await).await?;
+        let answer = session.call(ConfirmPairing::new(id, ConfirmRequest { same })).await;
         if !same {
             return Err(refusal.into());
         }
-        view = answers::read(&answer?)?;
+        view = answer?;
     }
-    if view.stage == "waiting" && !view.by_code {
-        screen.remark("pairing-waiting", &Facts::none());
+    if view.stage == PairingState::Waiting && !view.by_code {
+        screen.remark("pairing-waiting");
     }
-    let view = await_stage(session, id, "waiting", Some(view)).await?;
+    let view = await_stage(session, id, PairingState::Waiting, Some(view)).await?;
     if screen.is_json() {
         let emoji: Vec<&String> = view.emoji.iter().map(|each| &each.emoji).collect();
         let mut paired = json!({
@@ -377,24 +382,24 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         }
         return screen.json(&paired);
     }
-    let peer = Facts::none().text("peer", forms::text(&view.peer));
+    let peer = forms::text(&view.peer);
     screen.print(&introduced(session, "pairing-done", &view).await)?;
     warn_of_others(screen, &view);
     if view.by_code {
-        return screen.say("pairing-by-code-next", &peer.text("words", numbered(view.words.iter().map(forms::text))));
+        return screen.say(msg!("pairing-by-code-next", words = numbered(view.words.iter().map(forms::text)), peer));
     }
-    screen.say("pairing-next", &peer)
+    screen.say(msg!("pairing-next", peer))
 }
 
 /// Returns a sentence that names the other side, and says whether that name is proven.
 async fn introduced(session: &Session, id: &str, view: &PairingJson) -> String {
     let peer = forms::text(&view.peer);
     let unproven = shown::unproven_of(session, &peer).await;
-    format!("{} {unproven}", session.screen.text(id, &Facts::none().text("peer", peer)))
+    format!("{} {unproven}", session.screen.text(msg!(id, peer)))
 }
 
 fn show_words(screen: &Screen, view: &PairingJson, consent: Consent) -> Done {
-    let mut lines = vec![screen.word("pairing-compare")];
+    let mut lines = vec![screen.text("pairing-compare")];
     let words = view.words.iter();
     lines.push(format!("  {}", numbered(words.map(forms::text))));
     let emoji = view.emoji.iter().map(|each| {
@@ -403,7 +408,7 @@ fn show_words(screen: &Screen, view: &PairingJson, consent: Consent) -> Done {
     });
     lines.push(format!("  {}", numbered(emoji)));
     if view.account.is_some() {
-        lines.push(screen.text("pairing-account", &Facts::none().text("account", forms::text(&view.account))));
+        lines.push(screen.text(msg!("pairing-account", account = forms::text(&view.account))));
     }
     let text = lines.join("\n");
     match (screen.is_json(), consent) {
@@ -422,7 +427,7 @@ fn numbered(words: impl Iterator<Item = String>) -> String {
 
 fn warn_of_others(screen: &Screen, view: &PairingJson) {
     if view.others_tried > 0 {
-        screen.remark("pairing-others", &Facts::none().number("count", view.others_tried));
+        screen.remark(msg!("pairing-others", count = view.others_tried));
     }
 }
 
@@ -441,9 +446,7 @@ pub enum InvitationsAction {
 
 pub async fn invitations(session: &Session, args: InvitationsArgs) -> Done {
     if args.action.is_some() {
-        let url = Url::new("/v1/invitations");
-        let answer = session.call(hyper::Method::DELETE, &url, Body::None, crate::client::ANSWER_DEADLINE).await?;
-        return session.screen.json_or_say(&answer, "invitations-cancelled", &Facts::none());
+        return session.order(CancelInvitations::new(), "invitations-cancelled").await;
     }
     let row = |screen: &Screen, item: &InvitationJson| {
         vec![
@@ -451,5 +454,5 @@ pub async fn invitations(session: &Session, args: InvitationsArgs) -> Done {
             ("column-state", screen.term("invitation-state", &item.state)),
         ]
     };
-    Pages::whole(session, Url::new("/v1/invitations"), &args.page).show(row, "no-invitations").await
+    Pages::whole(session, ListInvitations::new(), &args.page).show(row, "no-invitations").await
 }

@@ -10,10 +10,7 @@ use allod_platform::file;
 use allod_protocol::model::refusal::Code;
 use unicode_width::UnicodeWidthStr;
 
-use crate::{
-    cli::{CliError, Done, Screen},
-    messages::Facts,
-};
+use crate::cli::{CliError, Done, Screen};
 
 /// A QR code, and the files that hold it.
 pub struct Pictures<'a> {
@@ -25,8 +22,7 @@ pub struct Pictures<'a> {
 impl<'a> Pictures<'a> {
     /// Draws the QR code of a text, and writes it to the files that are named.
     pub fn of(text: &str, png: Option<&'a Path>, svg: Option<&'a Path>) -> Done<Self> {
-        let code =
-            qr::Code::of(text).map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long", Facts::none()))?;
+        let code = qr::Code::of(text).map_err(|_| CliError::failed(Code::Failed, "cli-code-too-long"))?;
         if let Some(file) = png {
             write_picture(file, &code.png())?;
         }
@@ -40,7 +36,7 @@ impl<'a> Pictures<'a> {
     pub fn show(&self, screen: &Screen, mut said: String, too_small: &str) -> Done {
         let code = &self.code;
         for file in [self.png, self.svg].into_iter().flatten() {
-            said.push_str(&screen.text("invite-picture", &Facts::none().text("file", file.display().to_string())));
+            said.push_str(&screen.text(msg!("invite-picture", file = file.display())));
             said.push('\n');
         }
         let window = terminal_size::terminal_size_of(io::stdout());
@@ -62,7 +58,7 @@ impl<'a> Pictures<'a> {
             screen.write(format!("{said}{}", code.terminal(margin, paint)).as_bytes())
         } else {
             screen.write(said.as_bytes())?;
-            screen.say(too_small, &Facts::none())
+            screen.say(too_small)
         }
     }
 }

@@ -1,5 +1,6 @@
-//! What accepting an invitation has to do with the markets that it names: consent before, and the truth after silence.
+//! Requires consent to the markets that an invitation names, and explains why an inviter was not reached.
 
+use allod_api::invitation_markets;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::{
     model::{address::any_is_open_to_all, market::MarketUrl, refusal::Refusal},
@@ -7,14 +8,6 @@ use allod_protocol::{
 };
 
 use crate::api::Api;
-
-/// The id of the refusal that asks for consent.
-pub const NOT_AGREED: &str = "node-markets-not-agreed";
-
-/// The markets that a code names, as requests and sentences write them.
-pub fn named(scanned: &Scanned) -> Vec<String> {
-    scanned.markets().iter().map(MarketUrl::to_string).collect()
-}
 
 /// Refuses unless each market that the code names is ours, or among those that the caller agreed to.
 pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> Result<(), Failure> {
@@ -34,7 +27,7 @@ pub fn explained(failure: Failure, scanned: &Scanned) -> Failure {
     if !is_code && failure.id != (Refusal::InviterSilent {}).id() {
         return failure;
     }
-    match named(scanned).join(", ") {
+    match invitation_markets(scanned).join(", ") {
         markets if !markets.is_empty() => NodeRefusal::SilentAtMarkets { markets }.into(),
         _ if any_is_open_to_all(&scanned.addresses()) => failure,
         _ if is_code => NodeRefusal::CodeNeedsMarket {}.into(),

@@ -1,20 +1,17 @@
 //! The command `payments`.
 
+use allod_api::{PaymentJson, PaymentsTotalJson};
 use allod_formats::payee::key;
 use clap::Args;
 
-use super::{
-    routes::{PaymentJson, PaymentsTotalJson, categories},
-    table::counted,
-};
+use super::{routes::categories, table::counted};
 use crate::{
     cli::{Done, Page, Pages, Screen, Session, answers, forms},
-    client::Url,
     features::insights::{
         figures::{group_name, number},
         period::Period,
     },
-    messages::{Facts, plain},
+    messages::plain,
     page::Locale,
 };
 
@@ -39,12 +36,11 @@ pub async fn payments(session: &Session, args: PaymentsArgs) -> Done {
         .category
         .as_deref()
         .map(|typed| categories().find(|known| key(&group_name(&locale, known)) == key(typed)).unwrap_or(typed));
-    let url = Url::new("/v1/payments").with_some("company", args.company.as_deref()).with_some("category", category);
     let period = Period::typed(session, args.since.as_deref(), args.until.as_deref())?;
-    let mut pages = Pages::new(session, period.on(url), &args.page);
-    let Some(payments) = pages.json_or::<PaymentJson>().await? else { return Ok(()) };
+    let mut pages = Pages::new(session, period.list_payments().company(args.company).category(category), &args.page);
+    let Some(payments) = pages.json_or().await? else { return Ok(()) };
     if payments.is_empty() {
-        return screen.say("payments-none", &Facts::none());
+        return screen.say("payments-none");
     }
     let amount = |payment: &PaymentJson| locale.money(number(&payment.amount), &payment.currency);
     let widest = payments.iter().map(|payment| amount(payment).chars().count()).max();
@@ -62,11 +58,11 @@ pub async fn payments(session: &Session, args: PaymentsArgs) -> Done {
     screen.table(screen.tabulate(&payments, row))?;
     let total = |total: &PaymentsTotalJson| {
         let amount = locale.money(number(&total.amount), &total.currency);
-        locale.text("payments-total-line", [("amount", amount.into()), ("lines", counted(&locale, total).into())])
+        locale.text(msg!("payments-total-line", amount, lines = counted(&locale, total)))
     };
-    let totals: Vec<PaymentsTotalJson> = answers::read(&pages.about["totals"])?;
+    let totals: Vec<PaymentsTotalJson> = answers::read(&pages.about()["totals"])?;
     let mut lines: Vec<String> = totals.iter().map(total).collect();
-    lines.extend(payments.iter().any(|payment| payment.guessed).then(|| screen.word("payments-guess-sign")));
+    lines.extend(payments.iter().any(|payment| payment.guessed).then(|| screen.text("payments-guess-sign")));
     screen.print(&format!("\n{}", lines.join("\n")))?;
     screen.note_more(pages.rest());
     Ok(())

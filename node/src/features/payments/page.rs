@@ -1,7 +1,8 @@
-//! The screen of the payments behind a figure, and the list of all that moved on the person's accounts.
+//! The screen of the payments behind a figure, and the list of all transactions.
 
 use std::time::Duration;
 
+use allod_api::{ListPayments, PaymentJson, PaymentsJson, PaymentsTotalJson, SortedRecordJson, Url};
 use allod_core::finance::sums::{Flow, INCOME};
 use axum::Router;
 use jiff::civil::Date;
@@ -9,18 +10,16 @@ use maud::{Markup, html};
 use rust_decimal::Decimal;
 
 use super::{
-    routes::{PaymentJson, PaymentsJson, PaymentsTotalJson, categories},
+    routes::categories,
     table::{ROWS, table},
 };
 use crate::{
-    client::Url,
     features::{
         corrections::correct_link,
         insights::{
             figures::{group_name, label, number},
             period::Period,
         },
-        records::search::SortedRecordJson,
     },
     page::{
         Field, Locale, Page, PageContext, Shown, Tab, Trouble, back, bdi, charges_path, get, indexed, late,
@@ -35,9 +34,9 @@ pub fn routes() -> Router<Page> {
     Router::new().route("/payments", get(payments))
 }
 
-/// Returns `path` with the screen's own choices and this period.
-fn address(context: &PageContext, path: &str, period: Period) -> Url {
-    CHOICES.iter().fold(period.on(Url::new(path)), |url, name| url.with_some(name, context.query.some(name)))
+/// Returns the URL with the screen's own choices and this period.
+fn address(context: &PageContext, period: Period) -> Url {
+    CHOICES.iter().fold(period.on(Url::new("/payments")), |url, name| url.with_some(name, context.query.some(name)))
 }
 
 async fn payments(context: PageContext) -> Shown {
@@ -45,9 +44,10 @@ async fn payments(context: PageContext) -> Shown {
     let end = |name| query.one(name).parse().ok();
     let period = Period { since: end("since"), until: end("until") };
     // After unlocking, this shows the waiting screen until the books are made.
-    indexed::<PaymentsJson>(&context, &Url::new("/v1/payments").with("limit", "1")).await?;
-    let url = address(&context, "/v1/payments", period).with("after", &context.skipped().to_string());
-    let (found, refusal) = match context.try_get(&url.with("limit", &ROWS.to_string())).await {
+    indexed(&context, ListPayments::new().limit(1)).await?;
+    let [company, payee, contract, category, currency] = CHOICES.map(|name| query.some(name).map(str::to_owned));
+    let request = ListPayments { company, payee, contract, category, currency, ..period.list_payments() };
+    let (found, refusal) = match context.try_call(request.after(context.skipped()).limit(ROWS)).await {
         Ok(found) => (found, None),
         Err(error) => (PaymentsJson::default(), Some(context.refusal(&error)?)),
     };
@@ -55,7 +55,7 @@ async fn payments(context: PageContext) -> Shown {
     let category = query.some("category").filter(|_| refusal.is_none());
     let payees: Vec<Markup> = found.payees.iter().map(|name| bdi(name)).collect();
     let content = html! {
-        (back(period.insights().as_str(), locale.word("insights-place")))
+        (back(period.insights().as_str(), locale.say("insights-place")))
         div.top {
             h1 { (title(locale, &found.totals, category, period)) }
             @if let Some(why) = &refusal { p role="alert" { (late(why)) } }
@@ -67,7 +67,7 @@ async fn payments(context: PageContext) -> Shown {
                 }
             }
             @if query.some("contract").is_some() && !found.items.is_empty() {
-                p { (locale.word("payments-of-contract")) }
+                p { (locale.say("payments-of-contract")) }
             }
             (neighbours(&context, period))
         }
@@ -75,25 +75,25 @@ async fn payments(context: PageContext) -> Shown {
             div.part {
                 (table(&context, "payments-caption", &found.items, &found.totals))
                 (context.pager_by(usize::try_from(lines).unwrap_or(usize::MAX), ROWS))
-                p.soft.small { (locale.word(note(category))) }
+                p.soft.small { (locale.say(note(category))) }
             }
         }
         @if let [payee] = &found.payees[..] { (about(&context, payee, category, !found.items.is_empty())) }
         (choice(&context, found.items.is_empty()))
     };
-    Ok(context.screen(Tab::Data, &locale.text("insights-column-payments", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("insights-column-payments"), &content))
 }
 
 fn title(locale: &Locale, totals: &[PaymentsTotalJson], category: Option<&str>, period: Period) -> Markup {
     let is_negative = totals.iter().all(|total| number(&total.amount) < Decimal::ZERO);
     let sign = if is_negative { Decimal::NEGATIVE_ONE } else { Decimal::ONE };
     let amounts = totals.iter().map(|total| html! { (locale.money(sign * number(&total.amount), &total.currency)) });
-    let (amount, when) = (locale.list(&amounts.collect::<Vec<_>>()), ("when", period.words(locale).into()));
+    let (amount, when) = (locale.list(&amounts.collect::<Vec<_>>()), period.words(locale));
     match category.map_or(Flow::Spending, Flow::of) {
-        _ if totals.is_empty() => locale.word("payments-title-none"),
+        _ if totals.is_empty() => locale.say("payments-title-none"),
         Flow::Spending => period.spent(locale, amount, is_negative),
-        Flow::Income => locale.say("payments-title-income", [("amount", amount.into()), when]),
-        Flow::LeftOut => locale.say("payments-title-left-out", [("amount", amount.into()), when]),
+        Flow::Income => locale.say(msg!("payments-title-income", amount, when)),
+        Flow::LeftOut => locale.say(msg!("payments-title-left-out", amount, when)),
     }
 }
 
@@ -114,9 +114,9 @@ fn neighbours(context: &PageContext, period: Period) -> Markup {
         [1, 0, -1].into_iter().filter_map(|steps| period.earlier(steps)).filter(has_begun).collect();
     html! {
         @if near.len() > 1 {
-            nav.local aria-label=(context.locale.text("insights-choose", [])) {
+            nav.local aria-label=(context.locale.text("insights-choose")) {
                 @for other in near {
-                    a href=(address(context, "/payments", other).as_str())
+                    a href=(address(context, other).as_str())
                         aria-current=[(other == period).then_some("page")]
                     { span.sentence { (other.name(&context.locale).unwrap_or_default()) } }
                 }
@@ -132,9 +132,9 @@ fn about(context: &PageContext, payee: &str, category: Option<&str>, has_any: bo
     html! {
         p.actions {
             @if has_any && category.is_none_or(|category| Flow::of(category) == Flow::Spending) {
-                a href=(charges_path(payee)) { (locale.word("page-register-charges")) }
+                (locale.link(charges_path(payee), "page-register-charges"))
             } @else if category.is_none() {
-                a href=(income.as_str()) { (locale.say("payments-see-income", [("name", payee.into())])) }
+                (locale.link(income.as_str(), msg!("payments-see-income", name = payee)))
             }
             (correct_link(locale, payee, &context.here.to_string()))
         }
@@ -144,18 +144,18 @@ fn about(context: &PageContext, payee: &str, category: Option<&str>, has_any: bo
 /// Renders the form that chooses other payments.
 fn choice(context: &PageContext, is_open: bool) -> Markup {
     let (locale, query) = (&context.locale, &context.query);
-    let day = |name, id| Field { kind: "date", ..Field::text(name, locale.word(id), query.one(name)) };
+    let day = |name, id| Field { kind: "date", ..Field::text(name, locale.say(id), query.one(name)) };
     let who = if query.some("company").is_some() { "company" } else { "payee" };
     html! {
         details open[is_open] {
-            summary { (locale.word("payments-choose")) }
+            summary { (locale.say("payments-choose")) }
             form.opened action="/payments" {
                 div.filters {
-                    (Field::text(who, locale.word("payments-column-payee"), query.one(who)))
+                    (Field::text(who, locale.say("payments-column-payee"), query.one(who)))
                     div.field {
-                        label for="category" { (locale.word("insights-column-category")) }
+                        label for="category" { (locale.say("insights-column-category")) }
                         select #category name="category" {
-                            option value="" { (locale.word("payments-all-spending")) }
+                            option value="" { (locale.say("payments-all-spending")) }
                             @for category in categories() {
                                 option value=(category) selected[query.one("category") == category] {
                                     (group_name(locale, category))
@@ -165,7 +165,7 @@ fn choice(context: &PageContext, is_open: bool) -> Markup {
                     }
                 }
                 div.filters { (day("since", "payments-since")) (day("until", "payments-until")) }
-                div.actions { button { (locale.word("payments-show")) } }
+                (locale.submit("payments-show"))
             }
         }
     }
@@ -178,8 +178,8 @@ pub async fn of_records(context: &PageContext, records: &[SortedRecordJson]) -> 
     // A time may fall on another day here than where it was written.
     let since = days.iter().min().and_then(|day| day.yesterday().ok());
     let period = Period { since, until: days.iter().max().and_then(|day| day.tomorrow().ok()) };
-    let url = records.iter().fold(period.on(Url::new("/v1/payments")), |url, one| url.with("record", &one.record));
-    let known: PaymentsJson = indexed(context, &url).await?;
+    let paths: Vec<_> = records.iter().map(|one| &one.record).collect();
+    let known = indexed(context, period.list_payments().record(paths)).await?;
     let row = |SortedRecordJson { record, fields }: &SortedRecordJson| {
         let (known, text) = (known.items.iter().find(|known| known.record == *record), |name| text_in(fields, name));
         PaymentJson {
@@ -201,14 +201,14 @@ pub async fn of_records(context: &PageContext, records: &[SortedRecordJson]) -> 
 pub async fn of_search(context: &PageContext, words: &str) -> Markup {
     // A search does not wait for books that are still being made.
     const AWAITED: Duration = Duration::from_millis(300);
-    let (locale, url) = (&context.locale, Url::new("/v1/payments").with("payee", words).with("limit", "1"));
-    let found = tokio::time::timeout(AWAITED, context.try_get::<PaymentsJson>(&url)).await.ok().and_then(Result::ok);
+    let (locale, request) = (&context.locale, ListPayments::new().payee(words).limit(1));
+    let found = tokio::time::timeout(AWAITED, context.try_call(request)).await.ok().and_then(Result::ok);
     html! {
         @if let Some(found) = found.filter(|found| !found.items.is_empty()) {
             @let names = locale.some_of(&found.payees.iter().map(|name| bdi(name)).collect::<Vec<_>>());
             p {
                 a href=(Url::new("/payments").with("payee", words).as_str()) {
-                    (locale.say("payments-of-search", [("name", names.into())]))
+                    (locale.say(msg!("payments-of-search", name = names)))
                 }
             }
         }

@@ -1,13 +1,13 @@
 //! The table of payments that the screens share.
 
+use allod_api::{OWN, PAYMENT_PREFIX, PaymentJson, PaymentsTotalJson};
 use allod_core::finance::sums::Flow;
 use maud::{Markup, html};
 use rust_decimal::Decimal;
 
-use super::routes::{KIND, PaymentJson, PaymentsTotalJson};
 use crate::{
     features::{
-        corrections::{OWN, category_control, correct_link, credit_controls, form},
+        corrections::{category_control, correct_link, credit_controls, form},
         insights::figures::{group_name, month_name, number},
     },
     page::{Locale, PageContext, bdi, record_path},
@@ -21,13 +21,13 @@ pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], tot
     let locale = &context.locale;
     html! {
         table.statement {
-            caption { (locale.word(caption)) }
+            caption { (locale.say(caption)) }
             thead {
                 tr {
                     @for id in ["payments-column-date", "payments-column-payee", "insights-column-category"] {
-                        th scope="col" { (locale.word(id)) }
+                        th scope="col" { (locale.say(id)) }
                     }
-                    th.number scope="col" { (locale.word("insights-column-sum")) }
+                    th.number scope="col" { (locale.say("insights-column-sum")) }
                 }
             }
             tbody { @for payment in payments { (row(context, payment)) } }
@@ -35,7 +35,7 @@ pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], tot
                 @for total in totals {
                     tr {
                         th scope="row" colspan="3" {
-                            (locale.say("payments-total", [("lines", counted(locale, total).into())]))
+                            (locale.say(msg!("payments-total", lines = counted(locale, total))))
                         }
                         td.number { (locale.money(number(&total.amount), &total.currency)) }
                     }
@@ -47,7 +47,7 @@ pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], tot
 
 /// Returns a text such as "12 payments and one refund".
 pub fn counted(locale: &Locale, total: &PaymentsTotalJson) -> String {
-    locale.text("payments-counted", [("count", total.count.into()), ("refunds", total.refunds.into())])
+    locale.text(msg!("payments-counted", count = total.count, refunds = total.refunds))
 }
 
 fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
@@ -55,7 +55,7 @@ fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
     let name = match &payment.payee {
         Some(payee) => bdi(payee),
         None if payment.category == "cash" => html! { (group_name(locale, &payment.category)) },
-        None => locale.word("payments-no-payee"),
+        None => locale.say("payments-no-payee"),
     };
     html! {
         tr {
@@ -78,9 +78,9 @@ fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
     let (locale, back, category) = (&context.locale, context.here.to_string(), payment.category.as_str());
     let (name, is_spent) = (group_name(locale, category), Flow::of(category) == Flow::Spending);
     match &payment.payee {
-        _ if category.is_empty() => locale.word("payments-in-no-sum"),
+        _ if category.is_empty() => locale.say("payments-in-no-sum"),
         payee if payment.credit => {
-            let id = payment.record.strip_prefix(KIND).unwrap_or_default();
+            let id = payment.record.strip_prefix(PAYMENT_PREFIX).unwrap_or_default();
             let controls = credit_controls(locale, id, category, payment.guessed);
             form(context, payee.as_deref().unwrap_or_default(), &back, controls)
         }
@@ -88,7 +88,7 @@ fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
             category_control(context, payee, category, payment.guessed, &back)
         }
         Some(payee) => html! { (name) " " (correct_link(locale, payee, &back)) },
-        None if payment.guessed => locale.say("payments-guess", [("category", name.into())]),
+        None if payment.guessed => locale.say(msg!("payments-guess", category = name)),
         None => html! { (name) },
     }
 }

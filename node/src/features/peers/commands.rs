@@ -1,15 +1,13 @@
 //! The commands `peers` and `sync`.
 
-use clap::{Args, Subcommand};
-use serde_json::json;
-
-use super::{doubts, shown, untold::UntoldPeerJson};
-use crate::{
-    api::json::PeerJson,
-    cli::{Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
-    client::Url,
-    messages::Facts,
+use allod_api::{
+    ListPeers, ListUntold, OptionalWord, PeerJson, RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers,
 };
+use allod_protocol::step::command::{PeerState, Via};
+use clap::{Args, Subcommand};
+
+use super::{doubts, shown};
+use crate::cli::{Done, Page, Pages, Row, Screen, Session, asking, forms};
 
 #[derive(Args, Debug)]
 pub struct PeersArgs {
@@ -51,49 +49,43 @@ pub async fn peers(session: &Session, args: PeersArgs) -> Done {
         None => list(session, &args.page).await,
         Some(PeersAction::Show { peer }) => show(session, &peer).await,
         Some(PeersAction::Rename { old, new }) => {
-            let url = Url::new("/v1/peers").part(&old).word("rename");
-            let answer = session.post(&url, json!({ "to": new })).await?;
-            session.screen.json_or_say(&answer, "peer-renamed", &Facts::none().text("old", old).text("new", new))
+            session.order(RenamePeer::new(&old, &new), msg!("peer-renamed", old, new)).await
         }
         Some(PeersAction::Account { peer, account, .. }) => {
-            let url = Url::new("/v1/peers").part(&peer).word("account");
-            let answer = session.post(&url, forms::without_nulls(json!({ "account": account }))).await?;
-            let Some(now) = session.screen.json_or::<PeerJson>(&answer)? else { return Ok(()) };
-            let facts = Facts::none().text("peer", now.peer).text("account", now.account.unwrap_or_default());
-            session.screen.say("peer-account-set", &facts)
+            let Some(now) = session.answer(SetPeerAccount::new(peer).account(account)).await? else { return Ok(()) };
+            session.screen.say(msg!("peer-account-set", peer = now.peer, account = now.account.unwrap_or_default()))
         }
         Some(PeersAction::Customer { peer, number, yes, .. }) => {
-            let known: PeerJson = session.fetch(&Url::new("/v1/peers").part(&peer)).await?;
+            let known = session.call(ShowPeer::new(&peer)).await?;
             if known.by_code && number.is_some() {
-                let facts = Facts::none().text("peer", &known.peer).text("words", known.words.join(" "));
-                asking::confirm_or_end(session, asking::consent(yes), "peer-customer-words", &facts).await?;
+                let question = msg!("peer-customer-words", peer = &known.peer, words = known.words.join(" "));
+                asking::confirm_or_end(session, asking::consent(yes), question).await?;
             }
-            let url = Url::new("/v1/peers").part(&known.id).word("customer");
-            let answer = session.post(&url, forms::without_nulls(json!({ "customer": number }))).await?;
-            let Some(now) = session.screen.json_or::<PeerJson>(&answer)? else { return Ok(()) };
-            let facts = Facts::none().text("peer", now.peer).text("number", now.customer.unwrap_or_default());
-            session.screen.say("peer-customer-set", &facts)
+            let Some(now) = session.answer(SetPeerCustomer::new(known.id).customer(number)).await? else {
+                return Ok(());
+            };
+            session.screen.say(msg!("peer-customer-set", peer = now.peer, number = now.customer.unwrap_or_default()))
         }
     }
 }
 
 fn online(screen: &Screen, peer: &PeerJson) -> String {
     match (peer.online, screen.time(&peer.last_seen)) {
-        (true, _) if peer.via.as_deref() == Some("market") => screen.word("markets-online"),
-        (true, _) => screen.word("online"),
-        (_, seen) if seen.is_empty() => screen.word("never-seen"),
+        (true, _) if peer.via.is(Via::Market) => screen.text("markets-online"),
+        (true, _) => screen.text("online"),
+        (_, seen) if seen.is_empty() => screen.text("never-seen"),
         (_, seen) => seen,
     }
 }
 
 fn state(screen: &Screen, peer: &PeerJson) -> String {
-    let state = match peer.state.as_str() {
+    let state = match peer.state.known() {
         _ if peer.knows_newer => "older",
-        "paired" if peer.is_within_reach() && peer.untold.is_some() => "unanswered",
-        "paired" if !peer.online && peer.next_visit.is_some() => "visited",
-        "paired" if !peer.online && peer.last_problem.is_some() => "unreached",
-        "paired" if !peer.online => "offline",
-        state => state,
+        Some(PeerState::Paired) if peer.is_within_reach() && peer.untold.is_some() => "unanswered",
+        Some(PeerState::Paired) if !peer.online && peer.next_visit.is_some() => "visited",
+        Some(PeerState::Paired) if !peer.online && peer.last_problem.is_some() => "unreached",
+        Some(PeerState::Paired) if !peer.online => "offline",
+        _ => peer.state.as_str(),
     };
     screen.term("peer-state", doubts::state(&peer.doubts).unwrap_or(state))
 }
@@ -113,18 +105,17 @@ pub fn row(screen: &Screen, peer: &PeerJson) -> Row {
 }
 
 async fn list(session: &Session, page: &Page) -> Done {
-    Pages::whole(session, Url::new("/v1/peers"), page).show(row, "no-peers").await?;
+    Pages::whole(session, ListPeers::new(), page).show(row, "no-peers").await?;
     if session.screen.is_json() {
         return Ok(());
     }
-    let all: Vec<UntoldPeerJson> = answers::items(&session.get(&Url::new("/v1/untold")).await?)?;
+    let all = session.call(ListUntold::new()).await?.items;
     all.iter().try_for_each(|one| shown::say_untold(&session.screen, &one.peer, Some(&one.untold)))
 }
 
 async fn show(session: &Session, name: &str) -> Done {
     let screen = &session.screen;
-    let peer = session.get(&Url::new("/v1/peers").part(name)).await?;
-    let Some(peer) = screen.json_or::<PeerJson>(&peer)? else { return Ok(()) };
+    let Some(peer) = session.answer(ShowPeer::new(name)).await? else { return Ok(()) };
     screen.properties(&[
         ("column-peer", forms::text(&peer.peer)),
         ("peer-column-id", forms::short(&peer.id)),
@@ -147,21 +138,18 @@ async fn show(session: &Session, name: &str) -> Done {
     if peer.needs_market {
         let theirs = peer.other_markets.first().cloned();
         let id = if theirs.is_some() { "doctor-market-theirs" } else { "doctor-market-needed" };
-        let facts = Facts::none().text("peer", &peer.peer).text("market", theirs.unwrap_or_default());
-        forms::say_with_try(screen, id, &facts)?;
+        forms::say_with_try(screen, msg!(id, peer = &peer.peer, market = theirs.unwrap_or_default()))?;
     }
     if peer.by_code {
-        screen.say("peer-by-code", &Facts::none().text("words", peer.words.join(" ")))?;
+        screen.say(msg!("peer-by-code", words = peer.words.join(" ")))?;
     }
     if peer.self_named && peer.account.is_none() && peer.customer.is_none() {
-        let facts = Facts::none().text("peer", &peer.peer).text("id", forms::short(&peer.id));
-        forms::say_with_try(screen, "peer-self-named", &facts)?;
+        forms::say_with_try(screen, msg!("peer-self-named", peer = &peer.peer, id = forms::short(&peer.id)))?;
     }
     shown::say_untold(screen, &peer.peer, peer.untold.as_ref())?;
     doubts::say(screen, name, &peer.doubts)?;
     for concern in &peer.concerns {
-        let facts = Facts::none().number("count", concern.count).text("peer", &peer.peer);
-        forms::say_with_try(screen, &forms::text(&concern.id), &facts)?;
+        forms::say_with_try(screen, msg!(forms::text(&concern.id), count = concern.count, peer = &peer.peer))?;
     }
     Ok(())
 }
@@ -172,7 +160,7 @@ pub struct SyncArgs {
 }
 
 pub async fn sync(session: &Session, args: SyncArgs) -> Done {
-    let request = args.peer.as_ref().map_or_else(|| json!({}), |peer| json!({ "peer": peer }));
-    let answer = session.post(&Url::new("/v1/sync"), request).await?;
-    session.screen.json_or_say(&answer, "sync-started", &Facts::none().text("peer", args.peer.unwrap_or_default()))
+    session
+        .order(SyncPeers::new().peer(args.peer.as_ref()), msg!("sync-started", peer = args.peer.unwrap_or_default()))
+        .await
 }

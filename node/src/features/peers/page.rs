@@ -1,15 +1,10 @@
 //! Notes and actions on the page for doubts about who restored a backup.
 
+use allod_api::{AcceptBackup, DoubtJson, PeerJson};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::doubts::{BACKUP_WAITS, PAUSED};
-use crate::{
-    api::json::{DoubtJson, PeerJson},
-    client::Url,
-    page::{Field, Locale, Page, PageContext, Shown, Trouble, company_path, post},
-};
+use crate::page::{Field, Locale, Page, PageContext, Shown, Trouble, company_path, post};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/companies/{peer}/accept-backup", post(accept_backup))
@@ -22,7 +17,7 @@ pub fn first(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
 
 fn sentence(locale: &Locale, name: &str, doubt: &DoubtJson) -> Markup {
     let at = locale.day(&doubt.at);
-    locale.say(&format!("page-{}", doubt.id), [("peer", name.into()), ("at", at.into())])
+    locale.say(msg!(format!("page-{}", doubt.id), peer = name, at))
 }
 
 /// A note for each doubt, with what the person can do about it.
@@ -41,10 +36,10 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
             div.note {
                 p { (sentence(locale, name, doubt)) }
                 @match doubt.id.as_str() {
-                    PAUSED => { (yes("resume")) }
-                    BACKUP_WAITS => { (yes("accept-backup")) }
+                    DoubtJson::PAUSED => { (yes("resume")) }
+                    DoubtJson::BACKUP_WAITS => { (yes("accept-backup")) }
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
-                    _ => { p { a href=(path("end")) { (locale.word("page-doubt-end")) } } }
+                    _ => { p { (locale.link(path("end"), "page-doubt-end")) } }
                 }
             }
         }
@@ -62,7 +57,7 @@ pub async fn of_all(context: &PageContext) -> Result<Markup, Trouble> {
 }
 
 async fn accept_backup(context: PageContext, name: String) -> Shown {
-    context.post(&Url::new("/v1/peers").part(&name).word("accept-backup"), json!({})).await?;
+    context.call(AcceptBackup::new(&name)).await?;
     Ok(context.done(&company_path(&name), context.locale.about("page-doubt-accepted", &name)))
 }
 
@@ -72,21 +67,20 @@ pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<PeerJson
     const AT_ONCE: usize = 10;
     let mut views = Vec::new();
     for some in names.chunks(AT_ONCE) {
-        let urls: Vec<Url> = some.iter().map(|name| Url::new("/v1/peers").part(name)).collect();
-        views.extend(futures::future::try_join_all(urls.iter().map(|url| context.get::<PeerJson>(url))).await?);
+        views.extend(futures::future::try_join_all(some.iter().map(|name| context.peer(name))).await?);
     }
     Ok(views)
 }
 
 /// The field for a peer's name. On a company's node it never starts with a name that the peer chose.
 pub fn name_field(locale: &Locale, peer: &PeerJson) -> Markup {
-    let label = locale.word("page-company-call");
+    let label = locale.say("page-company-call");
     html! {
         @if let Some(account) = &peer.account {
-            p { (locale.say("page-company-account", [("account", account.into())])) }
+            p { (locale.say(msg!("page-company-account", account))) }
         }
         @if peer.self_named {
-            (Field::text("chosen", html! { (label) " " span.hint { (locale.word("page-company-self-named")) } }, ""))
+            (Field::text("chosen", html! { (label) " " span.hint { (locale.say("page-company-self-named")) } }, ""))
         } @else {
             (Field::text("name", label, &peer.peer))
         }

@@ -5,19 +5,18 @@
 
 use std::io::{self, IsTerminal};
 
+use allod_api::{FieldJson, Items, ListRecords, ReadFields, ReadHistory, RecordJson};
 use allod_protocol::model::{
     answer::SOURCE_COMPUTED,
     path::{FieldPath, Kind},
     schema::Schema,
+    value::Type,
 };
 use clap::Args;
 
-use super::routes::RecordJson;
 use crate::{
-    api::json::FieldJson,
-    cli::{Done, Page, Pages, Row, Screen, Session, answers, forms},
-    client::Url,
-    messages::{Facts, plain_lines},
+    cli::{Done, Page, Pages, Row, Screen, Session, forms},
+    messages::plain_lines,
 };
 
 /// Fields of a record that a line of `list` names.
@@ -36,19 +35,14 @@ pub struct GetArgs {
 }
 
 pub async fn get(session: &Session, args: GetArgs) -> Done {
-    let url = args.paths.iter().fold(Url::new("/v1/fields"), |url, path| url.with("path", path));
-    let url = url.with_some("purpose", args.purpose.as_deref()).with_some("reason", args.reason.as_deref());
-    let answer = session.get(&url.with_some("from", args.from.as_deref())).await?;
+    let request = ReadFields::new(&args.paths).from(args.from).purpose(args.purpose).reason(args.reason);
+    let Some(Items { items, .. }) = session.answer(request).await? else { return Ok(()) };
     let screen = &session.screen;
-    if screen.is_json() {
-        return screen.json(&answer);
-    }
-    let items: &[FieldJson] = &answers::items(&answer)?;
-    if let ([path], [item]) = (&args.paths[..], items)
+    if let ([path], [item]) = (&args.paths[..], &items[..])
         && path.parse::<FieldPath>().is_ok()
     {
         if item.source == SOURCE_COMPUTED {
-            screen.note(&screen.word(if item.peer.is_some() { "answers-held" } else { "answers-leaving" }));
+            screen.note(&screen.text(if item.peer.is_some() { "answers-held" } else { "answers-leaving" }));
         }
         let value = forms::value(&item.value);
         return screen.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
@@ -60,8 +54,7 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
     let shown: Vec<FieldJson> = items.iter().filter(is_shown).cloned().collect();
     screen.table(screen.tabulate(&shown, field))?;
     if shown.len() < items.len() {
-        let facts = Facts::none().number("count", (items.len() - shown.len()) as u64);
-        screen.note(&screen.text("get-technical", &facts));
+        screen.note(&screen.text(msg!("get-technical", count = items.len() - shown.len())));
     }
     Ok(())
 }
@@ -80,7 +73,7 @@ fn field(screen: &Screen, item: &FieldJson) -> Row {
     vec![
         ("column-path", forms::text(&item.path)),
         ("column-value", in_table(screen, item)),
-        ("column-type", screen.term("type", &item.r#type)),
+        ("column-type", screen.term("type", item.r#type.as_str())),
         ("column-at", screen.time(&item.at)),
         ("column-source", source),
         ("column-about", forms::about(screen, &item.about)),
@@ -90,9 +83,9 @@ fn field(screen: &Screen, item: &FieldJson) -> Row {
 /// Formats a value as a table cell. Bytes show their size, and long text is cut. `get PATH` prints the whole value.
 fn in_table(screen: &Screen, item: &FieldJson) -> String {
     let value = forms::value(&item.value);
-    if item.r#type == "bytes" {
+    if item.r#type == Type::Bytes {
         let bytes = value.trim_end_matches('=').len() * 3 / 4;
-        return screen.text("value-of-bytes", &Facts::none().number("bytes", bytes as u64));
+        return screen.text(msg!("value-of-bytes", bytes));
     }
     forms::cell(value)
 }
@@ -101,8 +94,8 @@ fn in_table(screen: &Screen, item: &FieldJson) -> String {
 fn source(screen: &Screen, source: &str) -> String {
     match source.split_once(':') {
         Some(("peer", name)) => name.to_owned(),
-        Some(("given", name)) => screen.text("source-given-by", &Facts::none().text("name", name)),
-        Some(("import", name)) => screen.text("source-import-of", &Facts::none().text("name", name)),
+        Some(("given", name)) => screen.text(msg!("source-given-by", name)),
+        Some(("import", name)) => screen.text(msg!("source-import-of", name)),
         _ => screen.term("source", source),
     }
 }
@@ -117,7 +110,6 @@ pub struct ListArgs {
 }
 
 pub async fn list(session: &Session, args: ListArgs) -> Done {
-    let url = Url::new("/v1/records").with_some("prefix", args.prefix.as_deref());
     // One record is shown whole.
     let most = if args.prefix.as_ref().is_some_and(|prefix| prefix.contains('/')) { usize::MAX } else { FIELDS_SHOWN };
     let row = |screen: &Screen, item: &RecordJson| {
@@ -128,9 +120,8 @@ pub async fn list(session: &Session, args: ListArgs) -> Done {
             ("column-about", forms::about(screen, &item.about)),
         ]
     };
-    let url = url.with_some("from", args.from.as_deref());
     let empty = if args.from.is_some() { "nothing-lent-here" } else { "no-records" };
-    Pages::new(session, url, &args.page).show(row, empty).await
+    Pages::new(session, ListRecords::new().prefix(args.prefix).from(args.from), &args.page).show(row, empty).await
 }
 
 /// Lists a record's field names. If there are more than `most`, lists those of its schema in schema order, and counts
@@ -150,7 +141,7 @@ fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
     let known = names.iter().filter(|name| place(name) < usize::MAX).count();
     names.truncate(if known > 0 { most.min(known) } else { most });
     let count = all - names.len();
-    screen.text("fields-more", &Facts::none().text("fields", names.join(", ")).number("count", count as u64))
+    screen.text(msg!("fields-more", fields = names.join(", "), count))
 }
 
 #[derive(Args, Debug)]
@@ -169,6 +160,5 @@ pub async fn history(session: &Session, args: HistoryArgs) -> Done {
             ("column-source", source(screen, &item.source)),
         ]
     };
-    let url = Url::new("/v1/history").with("path", &args.path);
-    Pages::new(session, url, &args.page).show(row, "no-versions").await
+    Pages::new(session, ReadHistory::new(args.path), &args.page).show(row, "no-versions").await
 }

@@ -1,22 +1,21 @@
 //! The route with which a company writes a record about a customer, and gives it for good.
 
+use allod_api::{GiveToPeer, GivenJson, told};
 use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_protocol::{
     model::{schema::Schema, value::Type},
     step::command::{self, DeliveryStatus, SetItem},
 };
-use axum::{Json, http::HeaderMap};
-use serde::{Deserialize, Serialize};
+use axum::http::HeaderMap;
 use serde_json::{Map, Value};
-use utoipa::ToSchema;
 
 use super::routes::{language_of, written};
 use crate::{
     api::{
-        Api, Body, PathPart, Reply, Routes, ToldJson, bad_parameter,
+        Api, Reply, Routes, bad_parameter,
         input::{field_path, read_purpose, record_path},
-        routes, told,
+        routes,
     },
     messages::Lang,
 };
@@ -28,34 +27,9 @@ pub fn routes() -> Routes {
     routes!("records", [give_to_peer])
 }
 
-/// What `POST /v1/peers/{name}/records` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct GiveRequest {
-    /// Its kind and id, such as `invoice/7`.
-    record: String,
-    /// Values by field name. A field that is left out stays as it is.
-    #[schema(value_type = Object)]
-    fields: Map<String, Value>,
-}
-
-/// Whether the customer has heard of it. The list is empty if nothing changed.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[schema(as = Told)]
-pub struct GivenJson {
-    pub told: Vec<ToldJson>,
-}
-
-/// Writes a record about a customer and gives it for good, all or nothing. Repeating it changes nothing.
-#[utoipa::path(post, path = "/v1/peers/{name}/records", request_body = GiveRequest,
-    responses((status = 200, body = GivenJson)))]
-async fn give_to_peer(
-    api: Api,
-    headers: HeaderMap,
-    PathPart(name): PathPart,
-    Body(request): Body<GiveRequest>,
-) -> Reply<GivenJson> {
-    Ok(Json(GivenJson { told: told(give(&api, name, &request.record, request.fields, language_of(&headers)).await?) }))
+async fn give_to_peer(api: Api, headers: HeaderMap, request: GiveToPeer) -> Reply<GivenJson> {
+    let GiveToPeer { name, record, fields } = request;
+    Ok(GivenJson { told: told(give(&api, name, &record, fields, language_of(&headers)).await?) })
 }
 
 /// Runs [`command::Give`]. A field has the type that its kind's schema names, or else that of its JSON.

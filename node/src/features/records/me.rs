@@ -1,21 +1,20 @@
 //! The `me` command, which asks for the person's details in their language and stores them where companies ask for
 //! them.
 
-use allod_protocol::model::{path::Kind, schema::Schema};
+use allod_api::{FieldJson, ReadFields, Request, SetFields, SetItemJson};
+use allod_protocol::model::{path::Kind, refusal::Code, schema::Schema};
 use clap::Args;
 use serde_json::{Value, json};
 
-use super::routes::WrittenJson;
 use crate::{
-    api::json::FieldJson,
     cli::{
         Session, answers, asking,
         error::Done,
         forms,
         screen::{Screen, Table},
     },
-    client::{ClientError, Url},
-    messages::{Facts, Lang},
+    client::ClientError,
+    messages::Lang,
 };
 
 /// The person's own card.
@@ -49,8 +48,8 @@ pub async fn me(session: &Session, args: MeArgs) -> Done {
 
 /// The fields of the person's own card; none if it does not exist yet.
 async fn card(session: &Session) -> Done<Value> {
-    match session.client.get(&Url::new("/v1/fields").with("path", CARD)).await {
-        Err(ClientError::Answered(error)) if error.code == "not_found" => Ok(json!({ "items": [] })),
+    match session.client.call(ReadFields::new([CARD]).to_call().untyped()).await {
+        Err(ClientError::Answered(error)) if error.code == Code::NotFound => Ok(json!({ "items": [] })),
         answer => answer.map_err(|error| session.explain(error)),
     }
 }
@@ -74,27 +73,27 @@ fn label(screen: &Screen, name: &str) -> String {
 /// Asks for each detail and writes the new ones. Returns whether any was written.
 async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
     let screen = &session.screen;
-    screen.note(&screen.word("me-begins"));
+    screen.note(&screen.text("me-begins"));
     let mut written = Vec::new();
     for field in DETAILS {
         let present = value(card, field);
-        let facts = Facts::none().text("label", label(screen, field));
+        let label = label(screen, field);
         let question = match &present {
-            Some(present) => screen.text("me-ask-again", &facts.text("value", present)),
-            None => screen.text("me-ask", &facts),
+            Some(present) => screen.text(msg!("me-ask-again", value = present, label)),
+            None => screen.text(msg!("me-ask", label)),
         };
         let answer = asking::line(question).await?;
         let answer = answer.trim();
         if !answer.is_empty() && present.as_deref() != Some(answer) {
-            written.push(json!({ "path": format!("{CARD}/{field}"), "text": answer }));
+            written.push(SetItemJson::new(format!("{CARD}/{field}"), answer));
         }
     }
     if written.is_empty() {
         return Ok(false);
     }
-    let answer = session.post(&Url::new("/v1/set"), json!({ "items": written })).await?;
+    let answer = session.call(SetFields::new(written)).await?;
     screen.print("")?;
-    forms::say_told(screen, &answers::read::<WrittenJson>(&answer)?.told)?;
+    forms::say_told(screen, &answer.told)?;
     Ok(true)
 }
 
@@ -102,7 +101,7 @@ fn show(screen: &Screen, card: &[FieldJson]) -> Done {
     let there: Vec<(&str, String)> =
         DETAILS.into_iter().filter_map(|field| Some((field, value(card, field)?))).collect();
     if there.is_empty() {
-        return screen.say("me-nothing", &Facts::none());
+        return screen.say("me-nothing");
     }
     let mut table = Table::new(screen, &["column-detail", "column-value", "column-path"]);
     for (field, value) in &there {
@@ -113,8 +112,8 @@ fn show(screen: &Screen, card: &[FieldJson]) -> Done {
         DETAILS.iter().filter(|field| value(card, field).is_none()).map(|field| label(screen, field)).collect();
     screen.note("");
     if !lacking.is_empty() {
-        screen.note(&screen.text("me-lacking", &Facts::none().text("details", lacking.join(", "))));
+        screen.note(&screen.text(msg!("me-lacking", details = lacking.join(", "))));
     }
-    screen.note(&screen.word("me-next"));
+    screen.note(&screen.text("me-next"));
     Ok(())
 }

@@ -1,15 +1,10 @@
 //! The `remove` command, which removes a field at once, or a record after a preview and confirmation.
 
+use allod_api::{ListRecords, RemovePath};
 use allod_protocol::model::path::Path;
 use clap::Args;
-use serde_json::json;
 
-use super::routes::{RecordJson, RemovedJson};
-use crate::{
-    cli::{Consent, Done, Session, answers, asking, forms},
-    client::Url,
-    messages::Facts,
-};
+use crate::cli::{Consent, Done, Session, asking, forms};
 
 #[derive(Args, Debug)]
 pub struct RemoveArgs {
@@ -23,25 +18,18 @@ pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
     if let Ok(Path::Record(record)) = args.path.parse::<Path>() {
         let consent = asking::consent(args.yes);
         if consent != Consent::Given {
-            let url = Url::new("/v1/records").with("prefix", &record.to_string()).with("limit", "1");
-            let answer = session.get(&url).await?;
-            let fields = answers::items::<RecordJson>(&answer)?
-                .first()
-                .map(|item| forms::texts(&item.fields))
-                .unwrap_or_default();
-            let facts = Facts::none().text("record", record.to_string()).text("fields", fields);
+            let listed = session.call(ListRecords::new().prefix(record.to_string()).limit(1)).await?;
+            let fields = listed.items.first().map(|item| forms::texts(&item.fields)).unwrap_or_default();
             if consent == Consent::Asked {
-                screen.note(&screen.text("remove-preview", &facts));
+                screen.note(&screen.text(msg!("remove-preview", record = record.to_string(), fields)));
             }
         }
-        let facts = Facts::none().text("record", record.to_string());
-        asking::confirm_or_end(session, consent, "remove-ask", &facts).await?;
+        asking::confirm_or_end(session, consent, msg!("remove-ask", record = record.to_string())).await?;
     }
-    let answer = session.post(&Url::new("/v1/remove"), json!({ "path": args.path })).await?;
-    let Some(answer) = screen.json_or::<RemovedJson>(&answer)? else { return Ok(()) };
-    screen.say("remove-done", &Facts::none().number("count", answer.removed))?;
-    if let Some(until) = &answer.backup_until {
-        screen.say("backups-hold", &Facts::none().text("day", screen.time(until)))?;
+    let Some(answer) = session.answer(RemovePath::new(args.path)).await? else { return Ok(()) };
+    screen.say(msg!("remove-done", count = answer.removed))?;
+    if let Some(day) = answer.backup_until {
+        screen.say(msg!("backups-hold", day))?;
     }
     forms::say_told(screen, &answer.told)
 }

@@ -1,9 +1,11 @@
 //! Routes that write and read the node's own records, and read those lent to it.
-//!
-//! They are `/v1/set`, `/v1/fields`, `/v1/records`, `/v1/history`, `/v1/remove` and `/v1/export`.
 
+use allod_api::{
+    ExportPageJson, ExportRecords, FieldJson, Items, ListRecords, ReadFields, ReadHistory, RecordJson, RemovePath,
+    RemovedJson, SetFields, SetItemJson, Time, VersionJson, WrittenJson, may_name_file, told,
+};
 use allod_core::failure::Failure;
-use allod_formats::{export, json};
+use allod_formats::json;
 use allod_protocol::{
     exchanges::rights::CONCLUDED,
     model::{
@@ -14,24 +16,17 @@ use allod_protocol::{
         value::{Scalar, Type, Value},
     },
     peer::petname::{EVERYBODY, NOBODY},
-    step::command::{self, ExportedRecord, FieldView, Input, RecordView, SetItem, Why, WrittenView},
+    step::command::{self, Input, SetItem, Why},
 };
-use axum::{
-    Json,
-    http::{HeaderMap, header::CONTENT_LANGUAGE},
-};
+use axum::http::{HeaderMap, header::CONTENT_LANGUAGE};
 use data_encoding::BASE64;
-use serde::{Deserialize, Serialize};
-use serde_json::Map;
-use utoipa::ToSchema;
 
 use super::computed;
 use crate::{
     api::{
-        Api, Body, Items, Paged, Parameters, Reply, Routes, ToldJson, bad_parameter,
+        Api, Reply, Routes, bad_parameter,
         input::{field_path, path, read_kind, read_purpose, record_path},
-        json::FieldJson,
-        known_time, routes, told,
+        page, routes,
     },
     features::files,
     messages::Lang,
@@ -44,149 +39,7 @@ pub fn routes() -> Routes {
         .merge(super::give::routes())
 }
 
-/// What `POST /v1/set` takes: all of it is written, or nothing.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct SetRequest {
-    items: Vec<SetItemJson>,
-}
-
-/// One field to write: exactly one of `value` and `bytes` is there. Neither is where only `about` is said; then `path`
-/// may name a record.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct SetItemJson {
-    path: String,
-    /// One of the nine types. Without it the kind's schema decides, else the field's present type, else text.
-    r#type: Option<String>,
-    /// As `/v1/fields` gives it, or its written form as a text.
-    #[serde(alias = "text")]
-    value: Option<serde_json::Value>,
-    /// Base64.
-    bytes: Option<String>,
-    /// On a company's node: whom the record is about, by an account, a name that the company typed, a `c-` id,
-    /// `everybody` or `nobody`. It stays as it is unless given.
-    about: Option<String>,
-    /// On a company's node: the value is a conclusion about that peer, drawn by these criteria. They are written to
-    /// `FIELD.concluded`.
-    concluded: Option<String>,
-}
-
-/// What was written.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct WrittenJson {
-    pub written: Vec<VersionJson>,
-    pub told: Vec<ToldJson>,
-}
-
-/// A field and the number of its newest version.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct VersionJson {
-    pub path: String,
-    pub version: u64,
-}
-
-impl From<WrittenView> for VersionJson {
-    fn from(written: WrittenView) -> Self {
-        Self { path: written.path.to_string(), version: written.version }
-    }
-}
-
-impl From<FieldView> for FieldJson {
-    fn from(field: FieldView) -> Self {
-        Self {
-            path: field.path,
-            value: json::to_json(&field.value),
-            r#type: field.value.kind_of().as_str().into(),
-            version: field.version,
-            at: known_time(field.at),
-            source: field.source,
-            peer: field.peer,
-            grant: field.grant,
-            selector: field.selector.map(|selector| selector.to_string()),
-            about: field.about,
-        }
-    }
-}
-
-/// A record without its values.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RecordJson {
-    pub id: String,
-    pub kind: String,
-    pub fields: Vec<String>,
-    pub at: String,
-    /// As in a field.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub about: Option<String>,
-}
-
-impl From<RecordView> for RecordJson {
-    fn from(record: RecordView) -> Self {
-        let RecordView { id, kind, fields, at, about } = record;
-        Self { id, kind: kind.to_string(), fields, at: known_time(at), about }
-    }
-}
-
-/// A record with its values.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ExportedJson {
-    pub record: String,
-    /// By field name: `{"value","type","version","at","source"}`. Members of lists and maps carry their types.
-    /// A given value also has `accepted`.
-    #[schema(value_type = Object)]
-    pub fields: Map<String, serde_json::Value>,
-    /// As in a field.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub about: Option<String>,
-}
-
-impl From<ExportedRecord> for ExportedJson {
-    fn from(exported: ExportedRecord) -> Self {
-        let fields = exported.fields.iter().map(|(name, field)| {
-            let mut json = export::field_to_json(&field.value, field.version, &known_time(field.at), &field.source);
-            if field.source.starts_with(allod_protocol::sharing::gift::SOURCE_PREFIX) {
-                json[export::ACCEPTED] = (!exported.waiting.contains(name)).into();
-            }
-            (name.to_string(), json)
-        });
-        let fields = fields.collect();
-        Self { record: exported.record.to_string(), fields, about: exported.about }
-    }
-}
-
-/// A page of an export.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ExportPageJson {
-    /// Now.
-    pub exported: String,
-    #[serde(flatten)]
-    pub page: Items<ExportedJson>,
-}
-
-/// What `POST /v1/remove` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct RemoveRequest {
-    /// A field or a record.
-    path: String,
-}
-
-/// What was removed.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RemovedJson {
-    pub removed: u64,
-    pub told: Vec<ToldJson>,
-    /// Until when a daily backup may still hold it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub backup_until: Option<String>,
-}
-
-/// Writes fields, all or none.
-#[utoipa::path(post, path = "/v1/set", request_body = SetRequest, responses((status = 200, body = WrittenJson)),
-    params(("Content-Language" = Option<String>, Header,
-        description = "`fr` where dates, numbers and yes are written as French people do")))]
-async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> Reply<WrittenJson> {
+async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJson> {
     let lang = language_of(&headers);
     let (mut items, mut about) = (Vec::new(), Vec::new());
     for mut item in request.items {
@@ -205,7 +58,7 @@ async fn set(api: Api, headers: HeaderMap, Body(request): Body<SetRequest>) -> R
         api.run(allod_protocol::peer::about::NoOthers(written_about)).await?;
     }
     let (written, who) = api.run(command::Set { items, about }).await?;
-    Ok(Json(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) }))
+    Ok(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) })
 }
 
 /// The language in which a request writes dates and numbers.
@@ -290,85 +143,62 @@ fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: La
     }
 }
 
-/// Values of our own, or what a peer lends.
-#[utoipa::path(get, path = "/v1/fields", responses((status = 200, body = Items<FieldJson>)),
-    params(
-        ("path" = Vec<String>, Query, description = "A field or record; may stand there several times"),
-        ("from" = Option<String>, Query, description = "The peer that lends"),
-        ("purpose" = Option<String>, Query, description = "With `from`: only grants for this purpose count"),
-        ("reason" = Option<String>, Query,
-            description = "With `from`: a few words for the lender, 128 bytes at most")))]
-async fn fields(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
-    let paths = parameters.all("path").iter().map(|text| path(text)).collect::<Result<Vec<_>, _>>()?;
-    let from = parameters.one("from")?;
+async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
+    let paths = request.path.iter().map(|text| path(text)).collect::<Result<Vec<_>, _>>()?;
+    let from = request.from;
     let why = Why {
-        purpose: parameters.one("purpose")?.as_deref().map(read_purpose).transpose()?,
-        reason: parameters.one("reason")?.unwrap_or_default(),
+        purpose: request.purpose.as_deref().map(read_purpose).transpose()?,
+        reason: request.reason.unwrap_or_default(),
     };
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing").into());
     }
     if from.is_none() && paths.iter().any(|path| record_of(path.clone()).kind.is_computed()) {
-        return Ok(Json(Items::all(computed::get(&api, paths).await?)));
+        return Ok(Items::all(computed::get(&api, paths).await?));
     }
     let (fields, _) = api.run(command::Get { paths, from, why }).await?;
-    Ok(Json(Items::all(fields)))
+    Ok(Items::all(fields))
 }
 
-/// Records and the names of their fields, no values.
-#[utoipa::path(get, path = "/v1/records", responses((status = 200, body = Items<RecordJson>)),
-    params(
-        ("prefix" = Option<String>, Query, description = "`kind` or `kind/id`"),
-        ("from" = Option<String>, Query, description = "The peer that lends"), Paged))]
-async fn records(api: Api, parameters: Parameters) -> Reply<Items<RecordJson>> {
+async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
     let (mut kind, mut record) = (None, None);
-    match parameters.one("prefix")? {
+    match request.prefix {
         Some(text) if text.contains('/') => record = Some(record_path(&text)?),
         Some(text) => kind = Some(read_kind(&text)?),
         None => {}
     }
-    let from = parameters.one("from")?;
-    let page = parameters.page()?;
-    let (listing, _) = api.run(command::List { kind, record, from, page }).await?;
-    Ok(Json(Items::of(listing)))
+    let page = page(request.limit, request.after)?;
+    let (listing, _) = api.run(command::List { kind, record, from: request.from, page }).await?;
+    Ok(Items::of(listing))
 }
 
-/// Every version of a field.
-#[utoipa::path(get, path = "/v1/history", responses((status = 200, body = Items<FieldJson>)),
-    params(("path" = String, Query), Paged))]
-async fn history(api: Api, parameters: Parameters) -> Reply<Items<FieldJson>> {
-    let text = parameters.required("path")?;
-    let page = parameters.page()?;
-    if let Some(answer) = ComputedAnswer::parse(&text) {
+async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
+    let page = page(request.limit, request.after)?;
+    if let Some(answer) = ComputedAnswer::parse(&request.path) {
         let versions = computed::history(&api, answer).await?;
-        return Ok(Json(Items::of(page.of(versions, |view| view.version.to_string()))));
+        return Ok(Items::of(page.of(versions, |view| view.version.to_string())));
     }
-    let (listing, _) = api.run(command::History { path: field_path(&text)?, page }).await?;
-    Ok(Json(Items::of(listing)))
+    let (listing, _) = api.run(command::History { path: field_path(&request.path)?, page }).await?;
+    Ok(Items::of(listing))
 }
 
-/// Removes a field or a record, shreds its keys, tells followers.
-#[utoipa::path(post, path = "/v1/remove", request_body = RemoveRequest, responses((status = 200, body = RemovedJson)))]
-async fn remove(api: Api, Body(request): Body<RemoveRequest>) -> Reply<RemovedJson> {
+async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
-    let may_name_a_file = files::may_name(&record_of(path.clone()).kind);
+    let may_name_a_file = may_name_file(&record_of(path.clone()).kind);
     let (removed, who) = api.run(command::Remove { path }).await?;
     if may_name_a_file {
         files::remove_unnamed(&api).await?;
     }
-    let backup_until = crate::features::backups::schedule::holds_until(&api).await.map(known_time);
-    Ok(Json(RemovedJson { removed, told: told(who), backup_until }))
+    let backup_until = crate::features::backups::schedule::holds_until(&api).await.map(Time);
+    Ok(RemovedJson { removed, told: told(who), backup_until })
 }
 
-/// Whole records with their values.
-#[utoipa::path(get, path = "/v1/export", responses((status = 200, body = ExportPageJson)),
-    params(("kind" = Option<String>, Query), Paged))]
-async fn export(api: Api, parameters: Parameters) -> Reply<ExportPageJson> {
-    let kind = parameters.one("kind")?.map(|text| read_kind(&text)).transpose()?;
-    let page = parameters.page()?;
+async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
+    let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
+    let page = page(request.limit, request.after)?;
     let (listing, _) = api.run(command::Export { kind, page }).await?;
-    let exported = known_time(api.node().clock().now().wall);
-    Ok(Json(ExportPageJson { exported, page: Items::of(listing) }))
+    let exported = Time(api.node().clock().now().wall);
+    Ok(ExportPageJson { exported, page: Items::of(listing) })
 }
 
 #[cfg(test)]

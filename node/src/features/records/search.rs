@@ -2,22 +2,19 @@
 
 use std::sync::Arc;
 
+use allod_api::{FoundJson, Items, KindJson, ListKinds, ListOfKind, Search, SortedRecordJson, Time, Word};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::Books,
     index::{Found, Index},
 };
 use allod_platform::process;
-use allod_protocol::step::command::FieldView;
-use axum::Json;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use super::search_lent::LentSearch;
 use crate::api::{
-    Api, Items, Parameters, PathPart, Reply, Routes,
+    Api, Reply, Routes,
     input::{read_kind, read_purpose},
-    internal, known_time, routes,
+    internal, read_time, routes,
 };
 
 /// The most results in one answer.
@@ -27,45 +24,9 @@ pub fn routes() -> Routes {
     routes!("records", [search, kinds, of_kind])
 }
 
-/// A field that was found.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct FoundJson {
-    pub path: String,
-    /// What the record is called, where the value does not say it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub record: Option<String>,
-    /// The day and amount of an own record, where it has them.
-    #[serde(default)]
-    pub beside: serde_json::Value,
-    pub value: serde_json::Value,
-    pub r#type: String,
-    at: String,
-    source: String,
-    /// Who lends it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    peer: Option<String>,
-}
-
-impl From<FieldView> for FoundJson {
-    fn from(view: FieldView) -> Self {
-        let FieldView { path, value, at, source, peer, .. } = view;
-        let (r#type, value) = (value.kind_of().as_str().to_owned(), allod_formats::json::to_json(&value));
-        Self { path, record: None, beside: serde_json::json!({}), value, r#type, at: known_time(at), source, peer }
-    }
-}
-
-impl From<Found> for FoundJson {
-    fn from(found: Found) -> Self {
-        let Found { path, record, beside, value, value_type, at, source } = found;
-        Self { path, record, beside, value, r#type: value_type, at, source, peer: None }
-    }
-}
-
-/// A kind, and how many records it has.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct KindJson {
-    pub kind: String,
-    pub records: u64,
+fn found_json(Found { path, record, beside, value, value_type, at, source }: Found) -> FoundJson {
+    let at = Time(read_time(&at).unwrap_or_default());
+    FoundJson { path, record, beside, value, r#type: Word::parse(&value_type), at, source, peer: None }
 }
 
 fn failed(error: rusqlite::Error) -> Failure {
@@ -132,21 +93,14 @@ pub async fn forget(api: &Api) {
     *api.index().lock().await = None;
 }
 
-/// Own values in which these words stand, best first. With `from`, what that peer lends; each value then counts as a
-/// read.
-#[utoipa::path(get, path = "/v1/search", responses((status = 200, body = Items<FoundJson>)),
-    params(
-        ("q" = String, Query), ("kind" = Option<String>, Query), ("from" = Option<String>, Query),
-        ("purpose" = Option<String>, Query), ("limit" = Option<usize>, Query), ("after" = Option<usize>, Query)))]
-async fn search(api: Api, parameters: Parameters) -> Reply<Items<FoundJson>> {
-    let text = parameters.required("q")?;
-    let kind = parameters.one("kind")?.as_deref().map(read_kind).transpose()?;
-    let from = parameters.one("from")?;
-    let purpose = parameters.one("purpose")?.as_deref().map(read_purpose).transpose()?;
-    let limit = parameters.read("limit", "a number")?.unwrap_or(50).min(FOUND_MAX);
-    let skip: usize = parameters.read("after", "a cursor")?.unwrap_or(0);
+async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
+    let text = request.q;
+    let kind = request.kind.as_deref().map(read_kind).transpose()?;
+    let purpose = request.purpose.as_deref().map(read_purpose).transpose()?;
+    let limit = request.limit.unwrap_or(50).min(FOUND_MAX);
+    let skip = request.after.unwrap_or(0);
     let end = skip.saturating_add(limit);
-    let (items, has_more) = if let Some(peer) = from {
+    let (items, has_more) = if let Some(peer) = request.from {
         let (found, has_more) = LentSearch { peer, text, kind, purpose, after: None }.read(&api, skip, limit).await?;
         (found.into_iter().map(Into::into).collect(), has_more)
     } else {
@@ -154,34 +108,20 @@ async fn search(api: Api, parameters: Parameters) -> Reply<Items<FoundJson>> {
         let found =
             with_index(&api, move |index| Ok(index.search(&text, kind.as_deref(), end.saturating_add(1)))).await?;
         let has_more = found.len() > end;
-        (found.into_iter().take(end).skip(skip).map(Into::into).collect(), has_more)
+        (found.into_iter().take(end).skip(skip).map(found_json).collect(), has_more)
     };
-    Ok(Json(Items { items, next: has_more.then(|| end.to_string()) }))
+    Ok(Items { items, next: has_more.then(|| end.to_string()) })
 }
 
-/// Each kind with how many records it has.
-#[utoipa::path(get, path = "/v1/kinds", responses((status = 200, body = Items<KindJson>)))]
-async fn kinds(api: Api) -> Reply<Items<KindJson>> {
+async fn kinds(api: Api, _: ListKinds) -> Reply<Items<KindJson>> {
     let kinds = with_index(&api, |index| Ok(index.kinds())).await?;
-    Ok(Json(Items::all(kinds.into_iter().map(|(kind, records)| KindJson { kind, records }).collect())))
+    Ok(Items::all(kinds.into_iter().map(|(kind, records)| KindJson { kind, records }).collect()))
 }
 
-/// A record in the list of its kind.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct SortedRecordJson {
-    pub record: String,
-    /// `value` and `type` by field name, without files.
-    #[schema(value_type = Object)]
-    pub fields: serde_json::Value,
-}
-
-/// The records of one kind, newest first and then by name.
-#[utoipa::path(get, path = "/v1/kinds/{kind}", responses((status = 200, body = Items<SortedRecordJson>)),
-    params(("skip" = Option<usize>, Query), ("limit" = Option<usize>, Query)))]
-async fn of_kind(api: Api, PathPart(kind): PathPart, parameters: Parameters) -> Reply<Items<SortedRecordJson>> {
-    let skip: usize = parameters.read("skip", "a number")?.unwrap_or(0);
-    let limit = parameters.read("limit", "a number")?.unwrap_or(50).min(FOUND_MAX);
+async fn of_kind(api: Api, request: ListOfKind) -> Reply<Items<SortedRecordJson>> {
+    let skip = request.skip.unwrap_or(0);
+    let limit = request.limit.unwrap_or(50).min(FOUND_MAX);
     let [skip, limit] = [skip, limit].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
-    let records = with_index(&api, move |index| Ok(index.records(&kind, skip, limit))).await?;
-    Ok(Json(Items::all(records.into_iter().map(|(record, fields)| SortedRecordJson { record, fields }).collect())))
+    let records = with_index(&api, move |index| Ok(index.records(&request.kind, skip, limit))).await?;
+    Ok(Items::all(records.into_iter().map(|(record, fields)| SortedRecordJson { record, fields }).collect()))
 }

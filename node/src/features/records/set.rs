@@ -10,6 +10,7 @@ use std::{
     path::Path,
 };
 
+use allod_api::{CompanyJson, ListCompanies, SetFields, SetItemJson};
 use allod_protocol::model::{
     limits::VALUE_MAX_BYTES,
     path::{FieldPath, Kind, PathError, RecordPath},
@@ -19,15 +20,10 @@ use allod_protocol::model::{
 };
 use clap::Args;
 use data_encoding::BASE64;
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::{routes::WrittenJson, sender::ADDRESS};
-use crate::{
-    api::json::HoldJson,
-    cli::{CliError, Done, Session, answers, asking, forms},
-    client::Url,
-    messages::Facts,
-};
+use super::sender::ADDRESS;
+use crate::cli::{CliError, Done, Session, asking, forms};
 
 /// The largest request body.
 const REQUEST_MAX_BYTES: usize = 1024 * 1024;
@@ -81,29 +77,26 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
             Origin::File(file) => read_file(item, Path::new(file))?,
             Origin::Asked => asked.next().expect("one content was read for each item without a value"),
             Origin::None => {
-                bodies.push(json!({ "path": item.path, "about": about }));
+                bodies.push(SetItemJson { path: item.path.clone(), about: args.about.clone(), ..Default::default() });
                 continue;
             }
         };
         bodies.push(body(item, content, &args)?);
     }
-    let request = json!({ "items": bodies });
-    let size_bytes = request.to_string().len();
-    if size_bytes > REQUEST_MAX_BYTES {
-        let facts = Facts::none().number("most", REQUEST_MAX_BYTES as u64);
-        return Err(CliError::failed(Code::TooLarge, "cli-too-much-at-once", facts));
+    let request = SetFields::new(bodies);
+    if json!(request).to_string().len() > REQUEST_MAX_BYTES {
+        return Err(CliError::failed(Code::TooLarge, msg!("cli-too-much-at-once", most = REQUEST_MAX_BYTES)));
     }
-    let answer = session.post(&Url::new("/v1/set"), request).await?;
-    let Some(answer) = session.screen.json_or::<WrittenJson>(&answer)? else { return Ok(()) };
+    let Some(answer) = session.answer(request).await? else { return Ok(()) };
     let written = answer.written.len();
     if written > 0 {
-        session.screen.say("set-done", &Facts::none().number("count", written as u64))?;
+        session.screen.say(msg!("set-done", count = written))?;
     }
     if let Some(about) = about {
-        session.screen.say("set-about", &Facts::none().text("about", about))?;
+        session.screen.say(msg!("set-about", about))?;
     }
     if args.concluded.is_some() {
-        session.screen.say("set-concluded", &Facts::none())?;
+        session.screen.say("set-concluded")?;
     }
     forms::say_told(&session.screen, &answer.told)?;
     if answer.written.iter().any(|one| one.path == "contact/me/street" && one.version > 1) {
@@ -111,8 +104,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     }
     for item in &items {
         if let Some(usual) = usual_path(&item.path) {
-            let facts = Facts::none().text("typed", &item.path).text("path", usual);
-            session.screen.note(&session.screen.text("set-usual-path", &facts));
+            session.screen.note(&session.screen.text(msg!("set-usual-path", typed = &item.path, path = usual)));
         }
     }
     Ok(())
@@ -156,7 +148,7 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
         }
         Err(_) => {
             let meant = format!("contact/me/{}", meant(path));
-            Err(CliError::usage("cli-set-path", Facts::none().text("typed", path).text("path", meant)))
+            Err(CliError::usage(msg!("cli-set-path", typed = path, path = meant)))
         }
     }
 }
@@ -172,18 +164,16 @@ fn meant(typed: &str) -> &'static str {
     contact.and_then(|contact| contact.fields.iter().find(is_it)).map_or("street", |field| field.name.as_str())
 }
 
-fn body(item: &Item, content: Content, args: &SetArgs) -> Done<Value> {
-    let (size_bytes, key, content) = match content {
-        Content::Text(text) => (text.len(), "value", text),
-        Content::Bytes(bytes) => (bytes.len(), "bytes", BASE64.encode(&bytes)),
+fn body(item: &Item, content: Content, args: &SetArgs) -> Done<SetItemJson> {
+    let (size_bytes, value, bytes) = match content {
+        Content::Text(text) => (text.len(), Some(text.into()), None),
+        Content::Bytes(bytes) => (bytes.len(), None, Some(BASE64.encode(&bytes))),
     };
     if size_bytes > VALUE_MAX_BYTES {
         return Err(too_large(item, size_bytes));
     }
-    Ok(forms::without_nulls(json!({
-        "path": item.path, "type": item.explicit.map(|explicit| explicit.as_str()), key: content,
-        "about": args.about, "concluded": args.concluded,
-    })))
+    let (path, r#type) = (item.path.clone(), item.explicit.map(|explicit| explicit.as_str().to_owned()));
+    Ok(SetItemJson { path, r#type, value, bytes, about: args.about.clone(), concluded: args.concluded.clone() })
 }
 
 fn too_large(item: &Item, size_bytes: usize) -> CliError {
@@ -226,11 +216,11 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
     }
     if io::stdin().is_terminal() {
         if !asking::has_terminal() {
-            return Err(CliError::usage("cli-no-value", Facts::none().text("path", &asked[0].path)));
+            return Err(CliError::usage(msg!("cli-no-value", path = &asked[0].path)));
         }
         let mut contents = Vec::with_capacity(asked.len());
         for item in asked {
-            let question = session.screen.text("ask-value", &Facts::none().text("path", &item.path));
+            let question = session.screen.text(msg!("ask-value", path = &item.path));
             contents.push(Content::Text(asking::line(question).await?));
         }
         return Ok(contents);
@@ -238,7 +228,7 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
     let bytes = read_value(io::stdin().lock(), Path::new("-"), asked[0])?;
     // An empty stdin is a script's mistake far more often than a value; `PATH=` writes an empty one.
     if bytes.is_empty() {
-        return Err(CliError::usage("cli-no-value", Facts::none().text("path", &asked[0].path)));
+        return Err(CliError::usage(msg!("cli-no-value", path = &asked[0].path)));
     }
     if let [item] = asked[..] {
         return Ok(vec![content(item, bytes)]);
@@ -246,8 +236,7 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
     let whole = bytes.strip_suffix(b"\n").unwrap_or(&bytes);
     let lines: Vec<&[u8]> = whole.split(|byte| *byte == b'\n').collect();
     if lines.len() != asked.len() {
-        let facts = Facts::none().number("paths", asked.len() as u64).number("lines", lines.len() as u64);
-        return Err(CliError::usage("cli-lines-and-paths", facts));
+        return Err(CliError::usage(msg!("cli-lines-and-paths", paths = asked.len(), lines = lines.len())));
     }
     Ok(asked
         .iter()
@@ -256,23 +245,19 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
         .collect())
 }
 
-/// The part of a company that a move concerns. The register imports the records, so its own type is out of reach.
-#[derive(serde::Deserialize, utoipa::ToSchema)]
-struct Holder {
-    company: String,
-    who: String,
-    holds: Vec<HoldJson>,
-}
-
 /// After a change of address, lists who still has the old one, with the command that writes to each.
 async fn after_move(session: &Session) -> Done {
     // The address is saved by now, so a register that can't be read is no failure.
-    let listed = session.client.get(&Url::new("/v1/companies").with("has", ADDRESS)).await.unwrap_or_default();
-    for Holder { company, who, holds } in answers::items(&listed)? {
+    let Ok(listed) = session.call(ListCompanies::new().has(ADDRESS)).await else { return Ok(()) };
+    for CompanyJson { who, holds, .. } in listed.items {
         if !holds.iter().any(|hold| hold.lent) {
             let is_sure = holds.iter().any(|hold| hold.sure);
-            let facts = Facts::none().text("peer", company).number("sure", is_sure.into()).text("who", who);
-            session.screen.say("letter-how-move", &facts)?;
+            session.screen.say(msg!(
+                "letter-how-move",
+                peer = who.company,
+                sure = u8::from(is_sure),
+                who = who.handle
+            ))?;
         }
     }
     Ok(())

@@ -1,15 +1,10 @@
 //! The `review` command.
 
+use allod_api::{ApproveReview, Request, ReviewJson, ShowReview};
 use allod_protocol::operations::review::SYSTEMS;
 use clap::Args;
-use serde_json::json;
 
-use super::routes::ReviewJson;
-use crate::{
-    cli::{Done, Screen, Session, forms},
-    client::Url,
-    messages::Facts,
-};
+use crate::cli::{Done, Screen, Session, forms};
 
 #[derive(Args, Debug)]
 pub struct ReviewArgs {
@@ -18,28 +13,26 @@ pub struct ReviewArgs {
 }
 
 pub async fn review(session: &Session, args: ReviewArgs) -> Done {
-    let url = Url::new("/v1/review");
-    let answer = match &args.approve {
-        Some(id) => session.post(&url.part(id).word("approve"), json!({})).await?,
-        None => session.get(&url).await?,
-    };
-    let Some(waiting) = session.screen.json_or::<ReviewJson>(&answer)? else { return Ok(()) };
-    if waiting.is_empty() { session.screen.say("review-none", &Facts::none()) } else { say(&session.screen, &waiting) }
+    let request = args.approve.map_or(ShowReview::new().to_call(), |id| ApproveReview::new(id).to_call());
+    let Some(waiting) = session.answer(request).await? else { return Ok(()) };
+    if waiting.is_empty() { session.screen.say("review-none") } else { say(&session.screen, &waiting) }
 }
 
 /// Prints what waits, each with the command that approves it.
 pub fn say(screen: &Screen, waiting: &ReviewJson) -> Done {
-    let about = |id: &str| Facts::none().text("id", forms::short(&id.to_owned()));
     if let Some(systems) = &waiting.systems {
-        let facts = Facts::none().text("id", SYSTEMS).number("count", systems.len() as u64);
-        forms::say_with_try(screen, "review-systems", &facts.text("systems", forms::texts(systems)))?;
+        let (count, systems) = (systems.len(), forms::texts(systems));
+        forms::say_with_try(screen, msg!("review-systems", id = SYSTEMS, count, systems))?;
     }
     for key in &waiting.keys {
-        let facts = about(&key.key).text("name", forms::text(&key.name)).text("scopes", forms::texts(&key.scopes));
-        forms::say_with_try(screen, "review-key", &facts)?;
+        let (name, scopes) = (forms::text(&key.name), forms::texts(&key.scopes));
+        forms::say_with_try(screen, msg!("review-key", id = forms::short(&key.key), name, scopes))?;
     }
     for code in &waiting.codes {
-        forms::say_with_try(screen, "review-code", &about(&code.code).text("made", screen.time(&code.made)))?;
+        forms::say_with_try(
+            screen,
+            msg!("review-code", made = screen.time(&code.made), id = forms::short(&code.code)),
+        )?;
     }
     Ok(())
 }
@@ -50,5 +43,5 @@ pub async fn to_mention(session: &Session) -> ReviewJson {
         return ReviewJson::default();
     }
     // A node that has not been restarted since an update lacks this route.
-    session.fetch(&Url::new("/v1/review")).await.unwrap_or_default()
+    session.call(ShowReview::new()).await.unwrap_or_default()
 }

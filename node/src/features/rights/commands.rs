@@ -1,20 +1,23 @@
 //! The `rights` command, which lists, makes, answers and withdraws rights requests.
 
-use allod_protocol::model::refusal::Code;
+use allod_api::{
+    AddLetterStep, AnswerRight, ExplanationJson, ListRights, OutcomeWord, Request, RequestDirection, RequestJson,
+    RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight,
+    Word,
+};
+use allod_protocol::{
+    model::refusal::Code,
+    step::command::{Hindrance, PeerState},
+};
 use clap::{Args, Subcommand};
-use serde_json::json;
 
 use super::{
-    json::{ExplanationJson, NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, SentRequestJson},
     letters::commands as letters,
     outcome_commands::{self, CompanyOptions, LendArgs},
-    right::RightWord,
 };
 use crate::{
-    api::json::PeerJson,
-    cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
-    client::Url,
-    features::{companies::who::CompanyJson, peers::shown, records::sender::ADDRESS},
+    cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, asking, forms},
+    features::{peers::shown, records::sender::ADDRESS},
     messages::Facts,
 };
 
@@ -80,20 +83,20 @@ struct AnswerArgs {
 }
 
 pub async fn rights(session: &Session, args: RightsArgs) -> Done {
-    let (screen, url) = (&session.screen, Url::new("/v1/rights"));
-    let (url, body, done) = match args.action {
+    let (call, done) = match args.action {
         None => return list(session, &args).await,
         Some(Action::Lend(args)) => return outcome_commands::lend(session, args).await,
         Some(Action::Letter(action)) => return letters::run(session, action).await,
         Some(Action::Show { request, to: Some(to) }) => return letters::export(session, &request, &to).await,
-        Some(Action::Show { request, .. }) => return show(session, &url.part(&request)).await,
+        Some(Action::Show { request, .. }) => return show(session, &request).await,
         Some(Action::Request(args)) => return request(session, *args).await,
         Some(Action::Withdraw { request }) if letters::by_letter(session, &request).await?.is_some() => {
-            return letters::note(session, &request, json!({ "what": "withdrawn" })).await;
+            return letters::note(session, AddLetterStep::new(request, StepKind::Withdrawn)).await;
         }
-        Some(Action::Withdraw { request }) => (url.part(&request).word("withdraw"), json!({}), "rights-withdrawn"),
+        Some(Action::Withdraw { request }) => (WithdrawRight::new(request).to_call(), "rights-withdrawn"),
         Some(Action::Answer(AnswerArgs { request, outcome, filing, ground, told, text, company, yes })) => {
-            let answer = RightAnswerRequest {
+            let answer = AnswerRight {
+                id: request,
                 outcome,
                 ground: ground.unwrap_or_default(),
                 text: text.unwrap_or_default(),
@@ -103,30 +106,30 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
                 by_hand: company.by_hand,
                 include: company.include,
             };
-            if letters::file_answer(session, &request, &answer, &filing, yes).await? {
+            if letters::file_answer(session, &answer, &filing, yes).await? {
                 return Ok(());
             }
             if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !yes {
-                outcome_commands::confirm(session, &request, &answer).await?;
+                outcome_commands::confirm(session, &answer).await?;
             }
             let done = if outcome == OutcomeWord::Extend { "rights-extended" } else { "rights-answered" };
-            (url.part(&request).word("answer"), json!(answer), done)
+            (answer.to_call(), done)
         }
     };
-    say_sent(screen, &session.post(&url, body).await?, done)
+    say_sent(&session.screen, session.answer(call).await?, done)
 }
 
-fn say_sent(screen: &Screen, answer: &serde_json::Value, done: &str) -> Done {
-    let Some(sent) = screen.json_or::<SentRequestJson>(answer)? else { return Ok(()) };
+fn say_sent(screen: &Screen, sent: Option<SentRequestJson>, done: &str) -> Done {
+    let Some(sent) = sent else { return Ok(()) };
     let facts = facts(screen, &sent.request);
-    screen.say(done, &facts)?;
+    screen.say(msg!(done, ..facts))?;
     outcome_commands::say(screen, &sent.request, &facts)?;
     outcome_commands::say_left_out(screen, &sent)?;
-    match sent.told.first().and_then(|told| told.because.as_deref()) {
-        None if sent.told.is_empty() => screen.say("rights-not-told", &facts),
-        None => screen.say("rights-delivered", &facts),
-        Some("offline" | "unanswered") => screen.say("rights-queued", &facts),
-        Some(_) => forms::say_with_try(screen, "rights-stuck", &facts),
+    match sent.told.first().and_then(|told| told.because.as_ref()).map(Word::known) {
+        None if sent.told.is_empty() => screen.say(msg!("rights-not-told", ..facts)),
+        None => screen.say(msg!("rights-delivered", ..facts)),
+        Some(Some(Hindrance::Offline | Hindrance::Unanswered)) => screen.say(msg!("rights-queued", ..facts)),
+        Some(_) => forms::say_with_try(screen, msg!("rights-stuck", ..facts)),
     }
 }
 
@@ -134,8 +137,8 @@ fn say_sent(screen: &Screen, answer: &serde_json::Value, done: &str) -> Done {
 async fn request(session: &Session, mut args: RequestArgs) -> Done {
     let screen = &session.screen;
     let mut new =
-        NewRightRequest { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
-    let company: CompanyJson = session.fetch(&Url::new("/v1/companies").part(&new.who)).await?;
+        RequestRight { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
+    let company = session.call(ShowCompany::new(&new.who)).await?;
     let may_go_direct = args.letter.prepare(session, &new, args.yes).await?;
     if let (Some(peer), Some(relationship), true) = (&company.who.peer, &company.who.relationship, may_go_direct) {
         let own_words = std::mem::take(&mut new.text);
@@ -147,33 +150,33 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
         }
         confirm(session, &new, is_by_id, args.yes).await?;
         new.who.clone_from(relationship);
-        match session.post(&Url::new("/v1/rights"), json!(new)).await {
+        match session.answer(&new).await {
             Err(CliError::Failed(failure)) if failure.id() == "peer-too-old" => {}
             answer => {
-                say_sent(screen, &answer?, "rights-requested")?;
+                say_sent(screen, answer?, "rights-requested")?;
                 return args.letter.remember(session, &company.who.id).await;
             }
         }
         new.text = own_words;
-        screen.remark("letter-too-old", &Facts::none().text("peer", peer));
+        screen.remark(msg!("letter-too-old", peer));
     }
     letters::request(session, &new, &args.letter, args.yes).await?;
     args.letter.remember(session, &company.who.id).await
 }
 
 /// Shows the text and its recipient, and asks.
-async fn confirm(session: &Session, new: &NewRightRequest, is_by_id: bool, yes: bool) -> Done {
+async fn confirm(session: &Session, new: &RequestRight, is_by_id: bool, yes: bool) -> Done {
     let (screen, consent) = (&session.screen, asking::consent(yes));
-    let peer: PeerJson = answers::read(&session.get(&Url::new("/v1/peers").part(&new.who)).await?)?;
-    let facts = Facts::none().text("peer", &new.who).text("paths", new.paths.join(", "));
+    let peer = session.call(ShowPeer::new(&new.who)).await?;
+    let facts = facts!(peer = &new.who, paths = new.paths.join(", "));
     // A correction carries values, and a forgotten peer may share its name with the company that the person means.
-    if new.right == RightWord::Rectify && peer.state == "closed" && !is_by_id {
-        return Err(CliError::failed(Code::Usage, "rights-forgotten", facts.text("id", &peer.id)));
+    if new.right == RightWord::Rectify && peer.state == PeerState::Closed && !is_by_id {
+        return Err(CliError::failed(Code::Usage, msg!("rights-forgotten", id = &peer.id, ..facts)));
     }
     if consent.required()? == Consent::Asked || !screen.is_json() {
-        screen.note(&format!("{} {}", screen.text("leaving", &facts), shown::unproven(screen, &peer)));
-        let only = if new.paths.is_empty() { String::new() } else { screen.text("rights-only", &facts) };
-        for line in [screen.word(&new.right.message("right")), only, forms::text(&new.text)]
+        screen.note(&format!("{} {}", screen.text(msg!("leaving", ..facts)), shown::unproven(screen, &peer)));
+        let only = if new.paths.is_empty() { String::new() } else { screen.text(msg!("rights-only", ..facts)) };
+        for line in [screen.text(new.right.message("right")), only, forms::text(&new.text)]
             .iter()
             .filter(|line| !line.is_empty())
         {
@@ -182,10 +185,10 @@ async fn confirm(session: &Session, new: &NewRightRequest, is_by_id: bool, yes: 
         outcome_commands::note_corrections(session, new).await?;
         let warning = format!("letter-{}", new.right.message("warn"));
         if screen.has(&warning) {
-            screen.note(&screen.text(&warning, &facts));
+            screen.note(&screen.text(msg!(warning, ..facts)));
         }
     }
-    asking::confirm_or_end(session, consent, "rights-ask", &facts).await
+    asking::confirm_or_end(session, consent, msg!("rights-ask", ..facts)).await
 }
 
 fn row(screen: &Screen, request: &RequestJson) -> Row {
@@ -194,32 +197,26 @@ fn row(screen: &Screen, request: &RequestJson) -> Row {
         Some(proceeding) if proceeding.mishap().is_some() => "bounced",
         _ => request.state.as_str(),
     };
+    let is_stopped =
+        matches!(request.state.known(), Some(RequestState::Draft | RequestState::Paused | RequestState::Cancelled));
     vec![
         ("rights-column-request", forms::short(&request.request)),
         ("column-peer", forms::text(&request.who)),
-        ("column-direction", screen.term("rights-direction", &request.direction)),
-        ("column-what", request.subject(screen.lang())),
-        (
-            "rights-column-due",
-            if ["draft", "paused", "cancelled"].contains(&request.state.as_str()) {
-                String::new()
-            } else {
-                forms::day(screen, &request.due)
-            },
-        ),
+        ("column-direction", screen.term("rights-direction", request.direction.as_str())),
+        ("column-what", super::shown::subject(request, screen.lang())),
+        ("rights-column-due", if is_stopped { String::new() } else { forms::day(screen, &request.due) }),
         ("column-state", screen.term("rights-state", state)),
     ]
 }
 
 async fn list(session: &Session, args: &RightsArgs) -> Done {
-    let direction = args.incoming.then_some("in").or(args.outgoing.then_some("out"));
-    let url = Url::new("/v1/rights").with_some("direction", direction);
-    Pages::new(session, url, &args.page).show(row, "rights-none").await
+    let direction = args.incoming.then_some(RequestDirection::In).or(args.outgoing.then_some(RequestDirection::Out));
+    Pages::new(session, ListRights::new().direction(direction), &args.page).show(row, "rights-none").await
 }
 
-async fn show(session: &Session, url: &Url) -> Done {
+async fn show(session: &Session, id: &str) -> Done {
     let screen = &session.screen;
-    let Some(request) = screen.json_or::<RequestJson>(&session.get(url).await?)? else { return Ok(()) };
+    let Some(request) = session.answer(ShowRight::new(id)).await? else { return Ok(()) };
     if let Some(letter) = &request.letter {
         return letters::show(screen, letter);
     }
@@ -242,20 +239,17 @@ async fn show(session: &Session, url: &Url) -> Done {
     lines.extend(request.answer.iter().flat_map(|one| explained("column-ended", one)));
     screen.properties(&lines)?;
     outcome_commands::show(session, &request, &facts(screen, &request)).await?;
-    let is_ours = request.direction == "out";
+    let is_ours = request.is_ours();
     let notes = [
         (request.received.is_none(), "rights-no-receipt"),
-        (is_ours && request.state == "overdue", "rights-late"),
+        (is_ours && request.state == RequestState::Overdue, "rights-late"),
         (!is_ours && request.in_doubt, "rights-in-doubt"),
         (!is_ours, &request.right.message("rights-how")),
     ];
     let mut notes = notes.into_iter().filter(|(applies, _)| *applies && request.next.is_some());
-    notes.try_for_each(|(_, id)| screen.say(id, &facts(screen, &request)))
+    notes.try_for_each(|(_, id)| screen.say(msg!(id, ..facts(screen, &request))))
 }
 
 fn facts(screen: &Screen, request: &RequestJson) -> Facts {
-    Facts::none()
-        .text("peer", &request.who)
-        .text("id", forms::short(&request.request))
-        .text("day", forms::day(screen, &request.due))
+    facts!(peer = &request.who, id = forms::short(&request.request), day = forms::day(screen, &request.due))
 }

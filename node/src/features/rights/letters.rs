@@ -8,18 +8,18 @@ pub mod cancelling;
 pub mod commands;
 mod compose;
 pub mod contracts;
-mod deadlines;
 pub mod law;
-pub mod mail;
 pub mod moving;
+mod news;
 pub mod page;
-pub mod proceeding;
 pub mod replies;
 pub mod routes;
 pub mod sending;
+mod standing;
 pub mod store;
+pub mod wording;
 
-pub use self::deadlines::news;
+pub use self::news::news;
 
 allod_protocol::refusals! {
     /// Why a letter can't be written, or a step can't be noted.

@@ -2,23 +2,22 @@
 
 use std::collections::BTreeMap;
 
+use allod_api::{
+    FieldJson, Lend, ListPeers, OptionalWord, ReadFields, ReadRightValues, RequestJson, RequestRight, RightTallyJson,
+    RightWord, ShowRight, SystemPartJson, Time, Url, WriteLetter, is_annex, lendable,
+};
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, LENT_COPY},
     model::{limits::SELECTORS_MAX, path::Selector},
+    step::command::PeerState,
+    wire::body::NodeKind,
 };
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::{
-    json::{NewRightRequest, RequestJson, RightTallyJson, SystemPartJson},
-    outcome::{is_annex, lendable},
-    right::RightWord,
-    shown::correct_path,
-};
+use super::shown::correct_path;
 use crate::{
-    api::json::{FieldJson, PeerJson, Text},
-    client::Url,
+    api::json::Text,
     features::domain::page::identity,
     page::{
         Choice, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, get_post, go, marked,
@@ -44,9 +43,9 @@ pub fn routes() -> Router<Page> {
 pub fn tallies(locale: &Locale, heading: &str, tallies: &[RightTallyJson]) -> Markup {
     html! {
         section.part {
-            h2 { (locale.word(heading)) }
+            h2 { (locale.say(heading)) }
             @if tallies.is_empty() {
-                p { (locale.word("rights-list-nothing")) }
+                p { (locale.say("rights-list-nothing")) }
             } @else {
                 ul.ledger {
                     @for tally in tallies {
@@ -57,9 +56,9 @@ pub fn tallies(locale: &Locale, heading: &str, tallies: &[RightTallyJson]) -> Ma
                             div.row {
                                 b {
                                     (bdi(&kind_label(locale, &tally.kind)))
-                                    @if tally.lent { " " (locale.word("page-answer-lent")) }
+                                    @if tally.lent { " " (locale.say("page-answer-lent")) }
                                 }
-                                span.end { (locale.say("page-answer-records", [("count", tally.records.into())])) }
+                                span.end { (locale.say(msg!("page-answer-records", count = tally.records))) }
                             }
                             @if !is_annex(&tally.kind) { p.soft { (bdi(&labels.join(", "))) } }
                         }
@@ -75,27 +74,24 @@ pub fn systems(locale: &Locale, systems: &[SystemPartJson], waiting_for: &[Strin
     html! {
         @if !systems.is_empty() || !waiting_for.is_empty() {
             section.part {
-                h2 { (locale.word("rights-systems")) }
+                h2 { (locale.say("rights-systems")) }
                 ul.ledger {
                     @for part in systems {
-                        @let system = || ("system", (&part.system).into());
-                        @let kind = |kind: &str| ("kind", bdi(&kind_label(locale, kind)).into());
-                        @let count = |records: u32| ("count", u64::from(records).into());
+                        @let system = &part.system;
+                        @let facts = |kind, count: u32| facts!(system, kind = bdi(&kind_label(locale, kind)), count);
                         li {
-                            @if part.is_empty() { p { (locale.say("rights-system-nothing", [system()])) } }
+                            @if part.is_empty() { p { (locale.say(msg!("rights-system-nothing", system))) } }
                             @for (id, one) in part.done() {
-                                p { (locale.say(id, [system(), kind(&one.kind), count(one.records)])) }
+                                p { (locale.say(msg!(id, ..facts(&one.kind, one.records)))) }
                             }
                             @for one in &part.kept {
-                                @let until = ("until", locale.day(&one.until).into());
-                                @let ground = ("ground", (&one.ground).into());
-                                @let parts = [system(), kind(&one.kind), count(one.records), until, ground];
-                                p { (locale.say(one.message(), parts)) }
+                                @let (until, ground) = (locale.day(&one.until), &one.ground);
+                                p { (locale.say(msg!(one.message(), until, ground, ..facts(&one.kind, one.records)))) }
                             }
                         }
                     }
                     @for name in waiting_for {
-                        li { p.late { (locale.say("rights-system-waits", [("system", name.into())])) } }
+                        li { p.late { (locale.say(msg!("rights-system-waits", system = name))) } }
                     }
                 }
             }
@@ -105,9 +101,9 @@ pub fn systems(locale: &Locale, systems: &[SystemPartJson], waiting_for: &[Strin
 
 /// What the answer to a request did, and on the person's side what it brought.
 pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Markup, Trouble> {
-    let (locale, outcome, is_ours) = (&context.locale, &request.outcome, request.direction == "out");
+    let (locale, outcome, is_ours) = (&context.locale, &request.outcome, request.is_ours());
     let say = |id| locale.about(id, &request.who);
-    let until = |id, at: &str| locale.say(id, [("until", locale.day(at).into())]);
+    let until = |id: &str, at: &Time| locale.say(msg!(id, until = locale.day(at)));
     let values = if is_ours && outcome.given.is_some() { values(context, &request.request).await? } else { Vec::new() };
     let mut lists = outcome.lists();
     // The values themselves say more than their count.
@@ -119,21 +115,21 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
         @for (heading, list) in lists { (tallies(locale, heading, list)) }
         @if let Some(at) = &outcome.kept_until { p { b { (until("rights-kept-until", at)) } } }
         @if outcome.keeps_without_end() { p { b { (say("rights-kept-no-end")) } } }
-        @if outcome.erased.is_some() { p { (locale.word("rights-connection-stays")) } }
+        @if outcome.erased.is_some() { p { (locale.say("rights-connection-stays")) } }
         (systems(locale, &outcome.systems, &[]))
         @if !values.is_empty() {
             section.part {
-                h2 { (locale.word("page-answer-now")) }
+                h2 { (locale.say("page-answer-now")) }
                 div.actions {
                     @if !lendable(values).is_empty() {
-                        a.button href={ "/requests/" (request.request) "/lend" } { (locale.word("page-answer-lend")) }
+                        a.button href={ "/requests/" (request.request) "/lend" } { (locale.say("page-answer-lend")) }
                     }
                     a.button.second
                         href=(Url::new("/requests/new").with("who", &request.who).with("right", "erase").as_str())
                     {
-                        (locale.word("page-answer-erase"))
+                        (locale.say("page-answer-erase"))
                     }
-                    a href="/requests" { (locale.word("page-answer-enough")) }
+                    (locale.link("/requests", "page-answer-enough"))
                 }
             }
         }
@@ -147,7 +143,7 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
 }
 
 async fn values(context: &PageContext, id: &str) -> Result<Vec<FieldJson>, Trouble> {
-    context.items(&Url::new("/v1/rights").part(id).word("values")).await
+    context.items(ReadRightValues::new(id)).await
 }
 
 fn written(locale: &Locale, field: &FieldJson) -> String {
@@ -182,7 +178,7 @@ fn brought(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -
                         div {
                             dt { (bdi(&field_label(locale, kind, field))) }
                             dd.value { (marked(bdi(&written(locale, one)))) }
-                            dd { (locale.word("page-answer-criteria")) " " q { (bdi(&things::value(locale, why))) } }
+                            dd { (locale.say("page-answer-criteria")) " " q { (bdi(&things::value(locale, why))) } }
                         }
                     }
                 }
@@ -205,7 +201,7 @@ fn brought(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -
                         div.row {
                             h3.name { a href=(record_path(record)) { (bdi(&kind_label(locale, kind))) } }
                             @if kind != LENT_COPY {
-                                a.end href=(correct_path(&request.who, record)) { (locale.word("page-answer-wrong")) }
+                                a.end href=(correct_path(&request.who, record)) { (locale.say("page-answer-wrong")) }
                             }
                         }
                         @for one in shown {
@@ -239,30 +235,30 @@ fn tick(locale: &Locale, value: &str, label: &str, shown: &str, is_ticked: bool)
                 " "
                 span.value { (marked(bdi(shown))) }
                 " "
-                span.stays { (locale.word("page-ask-stays")) }
+                span.stays { (locale.say("page-ask-stays")) }
             }
         }
     }
 }
 
 async fn choose_loan(context: PageContext, id: String) -> Shown {
-    let request: RequestJson = context.get(&Url::new("/v1/rights").part(&id)).await?;
-    let mut others: Vec<PeerJson> = context.items(&Url::new("/v1/peers")).await?;
+    let request = context.call(ShowRight::new(&id)).await?;
+    let mut others = context.items(ListPeers::new()).await?;
     let (locale, here) = (&context.locale, Url::new("/requests").part(&id));
-    others.retain(|peer| peer.kind.as_text() == "vendor" && peer.state == "paired" && peer.peer != request.who);
+    others.retain(|peer| peer.kind.is(NodeKind::Vendor) && peer.state == PeerState::Paired && peer.peer != request.who);
     let mut columns: BTreeMap<String, Vec<FieldJson>> = BTreeMap::new();
     for one in lendable(values(&context, &id).await?) {
         columns.entry(column_of(&one)).or_default().push(one);
     }
     let content = html! {
-        (back(here.as_str(), locale.word("page-answer-back")))
+        (back(here.as_str(), locale.say("page-answer-back")))
         div.top { h1 { (locale.about("page-answer-lend-title", &request.who)) } }
         @if others.is_empty() {
-            p { a href="/connect" { (locale.word("page-answer-lend-nobody")) } }
+            p { (locale.link("/connect", "page-answer-lend-nobody")) }
         } @else {
             form.stack method="post" action=(context.to(&format!("{}/lend", here.as_str()))) {
                 fieldset.part {
-                    legend { (locale.word("page-answer-lend-to")) }
+                    legend { (locale.say("page-answer-lend-to")) }
                     div.choices {
                         @for peer in &others {
                             (Choice::new("radio", "peer", &peer.id, &peer.peer)
@@ -272,13 +268,13 @@ async fn choose_loan(context: PageContext, id: String) -> Shown {
                     }
                 }
                 fieldset.part {
-                    legend { (locale.word("page-answer-lend-what")) }
-                    p { (locale.word("page-answer-lend-stays")) }
+                    legend { (locale.say("page-answer-lend-what")) }
+                    p { (locale.say("page-answer-lend-stays")) }
                     div.asked {
                         @for (column, fields) in &columns {
                             @let (kind, _, name) = parts(column);
                             @let more = (fields.len() > SAMPLES)
-                                .then(|| locale.text("page-answer-more", [("count", (fields.len() - SAMPLES).into())]));
+                                .then(|| locale.text(msg!("page-answer-more", count = fields.len() - SAMPLES)));
                             @let shown: Vec<String> =
                                 fields.iter().take(SAMPLES).map(|one| written(locale, one)).chain(more).collect();
                             @let is_delicate =
@@ -289,31 +285,29 @@ async fn choose_loan(context: PageContext, id: String) -> Shown {
                     }
                 }
                 fieldset.part {
-                    legend { (locale.word("page-answer-lend-for")) }
+                    legend { (locale.say("page-answer-lend-for")) }
                     div.choices {
                         @for purpose in PURPOSES {
                             (Choice::new("radio", "purpose", purpose, purpose)
                                 .checked(purpose == PURPOSES[0])
-                                .label(html! { b { (locale.word(&format!("purpose-{purpose}"))) } }))
+                                .label(html! { b { (locale.say(format!("purpose-{purpose}"))) } }))
                         }
                     }
                 }
                 div.field {
-                    label for="day" { (locale.word("page-ask-until")) }
+                    label for="day" { (locale.say("page-ask-until")) }
                     input #day type="date" name="day" required min=(locale.day_ahead(0).to_string())
                         value=(locale.day_ahead(LENT_DAYS).to_string());
                 }
                 section.note {
-                    h2 { (locale.word("page-ask-cannot-undo")) }
-                    p { (locale.word("page-ask-once")) " " (locale.word("page-may-remember")) }
+                    h2 { (locale.say("page-ask-cannot-undo")) }
+                    p { (locale.say("page-ask-once")) " " (locale.say("page-may-remember")) }
                 }
-                div.actions {
-                    button { (locale.word("page-ask-lend")) } a href=(here.as_str()) { (locale.word("page-not-now")) }
-                }
+                (locale.submit_or("page-ask-lend", here.as_str(), "page-not-now"))
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-answer-lend", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-answer-lend"), &content))
 }
 
 async fn lend(mut context: PageContext, id: String, sent: Sent) -> Shown {
@@ -322,27 +316,24 @@ async fn lend(mut context: PageContext, id: String, sent: Sent) -> Shown {
         all.iter().filter(|one| ticked.contains(&column_of(one).as_str())).map(|one| one.path.as_str()).collect();
     let Some(until) = context.locale.end_of_day(sent.one("day")).filter(|_| !paths.is_empty()) else {
         context.said =
-            Some(context.locale.word(if paths.is_empty() { "page-answer-tick-one" } else { "page-ask-no-day" }));
+            Some(context.locale.say(if paths.is_empty() { "page-answer-tick-one" } else { "page-ask-no-day" }));
         return choose_loan(context, id).await;
     };
     for selectors in paths.chunks(SELECTORS_MAX) {
-        let grant = json!({
-            "peer": peer, "selectors": selectors, "purpose": sent.one("purpose"), "until": until, "mode": "once",
-        });
-        context.post(&Url::new("/v1/grants"), grant).await?;
+        context.call(Lend::new(peer, selectors, sent.one("purpose")).until(&until).mode("once")).await?;
     }
-    let said = context.locale.say("page-answer-lend-done", [("peer", peer.into()), ("count", paths.len().into())]);
+    let said = context.locale.say(msg!("page-answer-lend-done", peer, count = paths.len()));
     Ok(context.tell(&company_path(peer), said))
 }
 
 async fn choose_corrections(context: PageContext, sent: Sent) -> Shown {
     let (locale, who, record) = (&context.locale, sent.one("who"), sent.some("record").unwrap_or(ME));
     let peer = context.peer(who).await?;
-    let mut fields = things::in_order(&context.items(&Url::new("/v1/fields").with("path", record)).await?);
+    let mut fields = things::in_order(&context.items(ReadFields::new([record])).await?);
     fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| field.path.ends_with(end)));
     let all = of_fields(locale, &fields);
     let content = html! {
-        (back("/requests", locale.word("page-requests")))
+        (back("/requests", locale.say("page-requests")))
         form.stack method="post" action=(context.to("/requests/correct")) {
             input type="hidden" name="who" value=(who);
             input type="hidden" name="record" value=(record);
@@ -351,44 +342,38 @@ async fn choose_corrections(context: PageContext, sent: Sent) -> Shown {
                 p.soft { (identity(locale, &peer)) }
                 p {
                     (locale.about("page-correct-how", who)) " "
-                    a href=(record_path(record)) { (locale.word("page-correct-first")) }
+                    (locale.link(record_path(record), "page-correct-first"))
                 }
                 div.asked {
                     @for thing in &all { (tick(locale, &thing.selectors.join(" "), &thing.label, &thing.value, false)) }
                 }
             }
             div.field {
-                label for="text" { (locale.word("page-request-text")) }
+                label for="text" { (locale.say("page-request-text")) }
                 input #text type="text" name="text" maxlength="500";
             }
-            section.note {
-                h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.about("page-correct-keeps", who)) }
-            }
-            div.actions {
-                button { (locale.word("page-request-send")) } a href="/requests" { (locale.word("page-not-now")) }
-            }
+            (locale.note("page-ask-cannot-undo", msg!("page-correct-keeps", peer = who)))
+            (locale.submit_or("page-request-send", "/requests", "page-not-now"))
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("right-rectify", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("right-rectify"), &content))
 }
 
 async fn correct(context: PageContext, sent: Sent) -> Shown {
     let paths: Vec<&str> = sent.all("what").into_iter().flat_map(|paths| paths.split(' ')).collect();
     if paths.is_empty() && sent.one("text").is_empty() {
         let form = correct_path(sent.one("who"), sent.one("record"));
-        return Ok(context.tell(&form, context.locale.word("page-answer-tick-one")));
+        return Ok(context.tell(&form, context.locale.say("page-answer-tick-one")));
     }
     let who = context.peer(sent.one("who")).await?.id;
-    let (paths, text) = (paths.into_iter().map(str::to_owned).collect(), sent.one("text").to_owned());
-    let new = NewRightRequest { who, right: RightWord::Rectify, paths, text };
-    let answer: RequestJson = match context.try_post_for(&Url::new("/v1/rights"), json!(new)).await {
+    let new = RequestRight::new(who, RightWord::Rectify).paths(paths).text(sent.one("text"));
+    let answer = match context.try_call(&new).await {
         Err(crate::client::ClientError::Answered(error)) if error.id == "peer-too-old" => {
             context.say_next(context.locale.about("letter-too-old", sent.one("who")));
             let lang = context.locale.lang().as_str();
-            let new = json!({ "who": new.who, "right": new.right, "paths": new.paths, "text": new.text, "lang": lang });
-            context.post_for(&Url::new("/v1/letters"), new).await?
+            context.call(WriteLetter::new(new.who, new.right).paths(new.paths).text(new.text).lang(lang)).await?
         }
         other => other.map_err(|error| context.trouble(&error))?,
     };
-    Ok(go(&super::shown::path(&answer.request)))
+    Ok(go(&super::shown::path(&answer.request.request)))
 }

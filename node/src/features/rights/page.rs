@@ -1,18 +1,17 @@
 //! Screens that list the person's requests, start a new one, and show the progress of one.
 
-use allod_protocol::exchanges::rights::Right;
+use allod_api::{
+    ExplanationJson, ListRights, RequestDirection, RequestJson, RequestState, ShowRight, Time, WithdrawRight,
+};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::{
-    json::{ExplanationJson, RequestJson},
     letters::{page as letters, page::choosing},
-    shown::{last_day, path, standing},
+    shown::{last_day, path, standing, subject},
 };
 use crate::{
-    client::Url,
-    features::companies::{page::OpenRequest, who::addressee},
+    features::companies::page::OpenRequest,
     page::{
         Locale, Page, PageContext, Shown, Tab, Trouble, back, bdi, company_places, get, get_post, go, mention_own,
         post,
@@ -35,15 +34,15 @@ pub fn routes() -> Router<Page> {
 
 /// The person's requests that no company has answered yet.
 pub async fn open_requests(context: &PageContext) -> Result<Vec<OpenRequest>, Trouble> {
-    let mut all: Vec<RequestJson> = context.all(&Url::new("/v1/rights").with("direction", "out"), usize::MAX).await?;
-    all.retain(|request| matches!(request.state.as_str(), "waiting" | "extended" | "overdue"));
+    let mut all = context.all(ListRights::new().direction(RequestDirection::Out)).await?;
+    all.retain(|request| request.state.is_running() || request.state == RequestState::Overdue);
     let open = |request: RequestJson| OpenRequest {
         id: request.request,
-        right: Right::from(request.right).word(),
+        right: request.right.word(),
         due: request.due,
-        is_overdue: request.state == "overdue",
+        is_overdue: request.state == RequestState::Overdue,
         who: request.who,
-        addressee: request.letter.map(|letter| addressee(&letter.proceeding.company, &letter.proceeding.who)),
+        addressee: request.letter.map(|letter| letter.proceeding.addressee()),
     };
     Ok(all.into_iter().map(open).collect())
 }
@@ -52,71 +51,70 @@ async fn all(context: PageContext) -> Shown {
     if context.is_company() {
         return super::queue_page::queue(context).await;
     }
-    let mut requests: Vec<RequestJson> =
-        context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
+    let mut requests = context.at_least(LISTED_MAX, ListRights::new().direction(RequestDirection::Out)).await?;
     requests.reverse();
     // A draft that was dropped was never a request.
     requests.retain(|one| {
-        one.state != "withdrawn" || one.letter.iter().all(|letter| !letter.proceeding.posted().is_empty())
+        one.state != RequestState::Withdrawn || one.letter.iter().all(|letter| !letter.proceeding.posted().is_empty())
     });
     // Open requests come first, the most urgent on top.
-    requests.sort_by_cached_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on.clone())));
-    let (locale, open) =
-        (&context.locale, requests.iter().filter(|request| request.next.is_some() && request.state != "draft").count());
+    requests.sort_by_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on)));
+    let (locale, open) = (
+        &context.locale,
+        requests.iter().filter(|request| request.next.is_some() && request.state != RequestState::Draft).count(),
+    );
     let content = html! {
         div.top {
-            h1 { (locale.say("page-requests-title", [("count", open.into())])) } (company_places(locale, "/requests"))
+            h1 { (locale.say(msg!("page-requests-title", count = open))) } (company_places(locale, "/requests"))
         }
-        @if requests.is_empty() { p { (locale.word("page-requests-none")) } }
+        @if requests.is_empty() { p { (locale.say("page-requests-none")) } }
         @for group in context.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
             section.part {
-                @if group[0].next.is_none() { h2 { (locale.word("letter-list-closed")) } }
+                @if group[0].next.is_none() { h2 { (locale.say("letter-list-closed")) } }
                 ul.ledger {
                     @for request in group {
-                        @let link = html! {
-                            a href=(path(&request.request)) { (request.subject(locale.lang())) }
-                        };
+                        @let link = html! { a href=(path(&request.request)) { (subject(request, locale.lang())) } };
                         li {
                             @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
-                            p.late[request.state == "overdue"] { (standing(locale, request)) }
+                            p.late[request.state == RequestState::Overdue] { (standing(locale, request)) }
                         }
                     }
                 }
             }
         }
         (context.pager(requests.len()))
-        div.actions { a.button href="/requests/new" { (locale.word("page-request-new")) } }
+        div.actions { a.button href="/requests/new" { (locale.say("page-request-new")) } }
     };
-    Ok(context.screen(Tab::Companies, &locale.text("page-requests", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("page-requests"), &content))
 }
 
 async fn one(context: PageContext, id: String) -> Shown {
-    let request: RequestJson = context.get(&Url::new("/v1/rights").part(&id)).await?;
-    if request.direction == "in" {
+    let request = context.call(ShowRight::new(&id)).await?;
+    if !request.is_ours() {
         return super::queue_page::one(&context, &request, None).await;
     }
     if let Some(letter) = &request.letter {
         return Ok(letters::one(&context, letter));
     }
     let (locale, is_open) = (&context.locale, request.next.is_some());
-    let say = |id| locale.say(id, [("peer", (&request.who).into()), ("day", last_day(locale, &request).into())]);
-    let day = |at: &str| html! { span.soft { (locale.day(at)) } };
+    let say = |id: &str| locale.say(msg!(id, peer = &request.who, day = last_day(locale, &request)));
+    let day = |at: &Time| html! { span.soft { (locale.day(at)) } };
     let quoted = |words: &str| html! { @if !words.is_empty() { p { q { (bdi(words)) } } } };
     let explained = |one: &ExplanationJson| {
         html! {
             (day(&one.at)) (quoted(&one.ground)) (quoted(&one.text))
             @if !one.passed_to.is_empty() {
-                p { (locale.word("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) }
+                p { (locale.say("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) }
             }
         }
     };
     let content = html! {
-        (back("/requests", locale.word("page-requests")))
+        (back("/requests", locale.say("page-requests")))
         div.top {
             h1 { (standing(locale, &request)) }
-            p.lead { (locale.word(&request.right.message("right"))) }
+            p.lead { (locale.say(request.right.message("right"))) }
             @if !request.paths.is_empty() {
-                p { (locale.say("rights-only", [("paths", in_words(locale, &request.paths).into())])) }
+                p { (locale.say(msg!("rights-only", paths = in_words(locale, &request.paths)))) }
             }
         }
         ol.way {
@@ -132,13 +130,12 @@ async fn one(context: PageContext, id: String) -> Shown {
                     b { (say("page-request-today")) }
                     @if request.received.is_none() { span.soft { (say("rights-no-receipt")) } }
                 }
-                li.ahead {
-                    b { (say(if request.state == "overdue" { "rights-late" } else { "page-request-last-day" })) }
-                }
+                @let is_late = request.state == RequestState::Overdue;
+                li.ahead { b { (say(if is_late { "rights-late" } else { "page-request-last-day" })) } }
             }
         }
         (super::outcome_page::outcome(&context, &request).await?)
-        @if ["overdue", "refused", "partly"].contains(&request.state.as_str()) {
+        @if request.state.is_unsatisfied() {
             (letters::follow_ups(&context, &request.request, false))
         }
         @if is_open {
@@ -151,7 +148,7 @@ async fn one(context: PageContext, id: String) -> Shown {
             ))
         }
     };
-    Ok(context.screen(Tab::Companies, &locale.text(&request.right.message("right"), []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text(request.right.message("right")), &content))
 }
 
 /// Names the paths of the person's request in words.
@@ -165,6 +162,6 @@ fn in_words(locale: &Locale, paths: &[String]) -> Markup {
 }
 
 async fn withdraw(context: PageContext, id: String) -> Shown {
-    context.post(&Url::new("/v1/rights").part(&id).word("withdraw"), json!({})).await?;
+    context.call(WithdrawRight::new(&id)).await?;
     Ok(go(&path(&id)))
 }

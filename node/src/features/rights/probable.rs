@@ -4,6 +4,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use allod_api::{EvidenceJson, GuessesJson, SameWord, UnlinkedJson};
 use allod_core::{
     failure::Failure,
     index::{
@@ -21,9 +22,7 @@ use allod_protocol::{
     },
     step::command::{PeerState, ReadPeople, Usage},
 };
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use crate::{
     api::Api,
@@ -38,63 +37,6 @@ const VAGUE_MAX: usize = 10;
 /// Parts of the names of fields that hold a customer's number, and of those that hold a person's name.
 const NUMBER_FIELDS: [&str; 4] = ["customer", "client", "kunde", "source_id"];
 const NAME_FIELDS: [&str; 5] = ["name", "nom", "counterparty", "customer", "client"];
-
-/// What a record has in common with the asker, strongest first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum SameWord {
-    Number,
-    Email,
-    Phone,
-    NameAndPostcode,
-    Name,
-    PartOfName,
-}
-
-/// One reason to think that a record is about the asker.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
-pub struct EvidenceJson {
-    /// Only the asker says so, by their name, a loan, a correction or their message. An impostor can say the same.
-    pub own_word: bool,
-    pub same: SameWord,
-}
-
-impl EvidenceJson {
-    /// The ids of its two sentences: what is the same, and on whose word.
-    pub const fn messages(self) -> [&'static str; 2] {
-        let same = match self.same {
-            SameWord::Number => "rights-same-number",
-            SameWord::Email => "rights-same-email",
-            SameWord::Phone => "rights-same-phone",
-            SameWord::NameAndPostcode => "rights-same-name-and-postcode",
-            SameWord::Name => "rights-same-name",
-            SameWord::PartOfName => "rights-same-part-of-name",
-        };
-        [same, if self.own_word { "rights-by-own-word" } else { "rights-by-our-records" }]
-    }
-}
-
-/// A record that is linked to no customer.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UnlinkedJson {
-    pub record: String,
-    /// `value` and `type` by field name, without files.
-    #[schema(value_type = Object)]
-    pub fields: Value,
-    /// Strongest first.
-    pub evidence: Vec<EvidenceJson>,
-}
-
-/// The unlinked records that a company should look at before it answers.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct GuessesJson {
-    /// Those that may be about the asker, likeliest first. These are guesses.
-    pub probable: Vec<UnlinkedJson>,
-    /// At least so many more are not listed.
-    pub more: u64,
-    /// Those that were searched for or named, unless they are among the probable ones.
-    pub found: Vec<UnlinkedJson>,
-}
 
 /// What the company looks for itself.
 #[derive(Default)]

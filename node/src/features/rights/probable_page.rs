@@ -1,11 +1,8 @@
 //! The part of an answer's form in which a company decides about unlinked records.
 
+use allod_api::{GuessesJson, RightWord, UnlinkedJson};
 use maud::{Markup, html};
 
-use super::{
-    probable::{GuessesJson, UnlinkedJson},
-    right::RightWord,
-};
 use crate::page::{
     Choice, Locale, Sent, bdi, record_path,
     records::{record_title, telling_values},
@@ -26,25 +23,23 @@ pub fn fieldset(locale: &Locale, right: RightWord, guesses: &GuessesJson, typed:
     };
     html! {
         fieldset.part {
-            legend { (locale.say("page-probable-title", [("count", (probable.len() as u64 + more).into())])) }
-            @if !probable.is_empty() { p { (locale.word("page-probable-guess")) } }
-            p { (locale.word(if right == RightWord::Erase { "page-probable-goes" } else { "page-probable-given" })) }
+            legend { (locale.say(msg!("page-probable-title", count = probable.len() as u64 + more))) }
+            @if !probable.is_empty() { p { (locale.say("page-probable-guess")) } }
+            p { (locale.say(if right == RightWord::Erase { "page-probable-goes" } else { "page-probable-given" })) }
             @if probable.iter().flat_map(|one| &one.evidence).any(|one| one.own_word) {
-                div.note { p { (locale.word("rights-own-word-warning")) } }
+                div.note { p { (locale.say("rights-own-word-warning")) } }
             }
             @for one in probable { input type="hidden" name="seen" value=(one.record); }
             (list("probable", probable))
-            @if *more > 0 { p { (locale.say("rights-probable-more", [("count", (*more).into())])) } }
+            @if *more > 0 { p { (locale.say(msg!("rights-probable-more", count = *more))) } }
             div.field {
-                label for="q" {
-                    (locale.word("page-probable-search")) " " span.hint { (locale.word("page-probable-search-why")) }
-                }
+                label for="q" { (locale.hinted("page-probable-search", "page-probable-search-why")) }
                 div.search {
                     input #q type="search" name="q" value=(words) autofocus[!words.is_empty()];
-                    button.second name="search" value="yes" formnovalidate { (locale.word("page-search")) }
+                    button.second name="search" value="yes" formnovalidate { (locale.say("page-search")) }
                 }
             }
-            @if !words.is_empty() && found.is_empty() { p role="status" { (locale.word("page-probable-no-other")) } }
+            @if !words.is_empty() && found.is_empty() { p role="status" { (locale.say("page-probable-no-other")) } }
             (list("found", found))
         }
     }
@@ -56,11 +51,11 @@ fn record(locale: &Locale, id: &str, one: &UnlinkedJson, is_ticked: bool) -> Mar
         b { (bdi(&title)) } " " span.hint.yours { (bdi(&telling_values(locale, &one.fields))) }
         @for evidence in &one.evidence {
             @let [same, by] = evidence.messages();
-            " " span.hint { (locale.word(same)) " " span.late[evidence.own_word] { (locale.word(by)) } }
+            " " span.hint { (locale.say(same)) " " span.late[evidence.own_word] { (locale.say(by)) } }
         }
     };
     html! {
         (Choice::new("checkbox", "include", id, &one.record).checked(is_ticked).label(label))
-        a.small href=(record_path(&one.record)) { (locale.word("page-probable-see")) span.unseen { " " (bdi(&title)) } }
+        a.small href=(record_path(&one.record)) { (locale.say("page-probable-see")) span.unseen { " " (bdi(&title)) } }
     }
 }

@@ -1,22 +1,24 @@
 //! Routes under `/v1/rights`, which make, list, answer and withdraw rights requests.
 
+use allod_api::{
+    AnswerRight, GuessesJson, Items, ListRights, OutcomeWord, RequestDirection, RequestJson, RequestRight,
+    SentRequestJson, ShowRight, WithdrawRight, told,
+};
 use allod_protocol::{
     exchanges::rights::{self, Explanation, Step, View},
     operations::fulfil::clues::Gather,
     step::command::DeliveryStatus,
 };
-use axum::Json;
 
 use super::{
-    json::{NewRightRequest, OutcomeWord, RequestJson, RightAnswerRequest, SentRequestJson},
     letters::{replies, routes as letters, sending},
     outcome, parts,
-    probable::{self, GuessesJson, Sought},
+    probable::{self, Sought},
 };
 use crate::{
-    api::{Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, routes, told},
+    api::{Api, Reply, Routes, page, routes},
     features::companies::who,
-    shards::Others,
+    shards::{Listed, Others},
 };
 
 pub fn routes() -> Routes {
@@ -28,26 +30,18 @@ pub fn routes() -> Routes {
         .merge(replies::routes())
 }
 
-fn sent((view, peers): (View, Vec<DeliveryStatus>)) -> Json<SentRequestJson> {
-    let (via, files, left_out) = ("allod".to_owned(), Vec::new(), Vec::new());
-    Json(SentRequestJson { request: view.into(), via, files, told: told(peers), left_out, left_out_more: None })
+fn sent((view, peers): (View, Vec<DeliveryStatus>)) -> SentRequestJson {
+    SentRequestJson::new(view.into(), "allod", told(peers))
 }
 
-/// Asks a company for access or erasure. This also works after the relationship has ended.
-#[utoipa::path(post, path = "/v1/rights", request_body = NewRightRequest,
-    responses((status = 200, body = SentRequestJson)))]
-async fn request_right(api: Api, Body(new): Body<NewRightRequest>) -> Reply<SentRequestJson> {
+async fn request_right(api: Api, new: RequestRight) -> Reply<SentRequestJson> {
     let peer = who::peer(&api, new.who).await?;
     Ok(api.run(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)?)
 }
 
-/// Requests both ways, oldest first, of all shards.
-#[utoipa::path(get, path = "/v1/rights", responses((status = 200, body = Items<RequestJson>)),
-    params(("direction" = Option<String>, Query, description = "`in` or `out`"),
-        ("waiting" = Option<bool>, Query, description = "Only those that wait for our answer, by due date"), Paged))]
-async fn list_rights(api: Api, others: Others, parameters: Parameters) -> Reply<Items<RequestJson>> {
-    let ours = parameters.word("direction", &[("in", false), ("out", true)])?;
-    let (page, is_waiting) = (parameters.page()?, parameters.flag("waiting")?);
+async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Items<RequestJson>> {
+    let ours = request.direction.map(|direction| direction == RequestDirection::Out);
+    let (page, is_waiting) = (page(request.limit, request.after)?, request.waiting);
     let own = if is_waiting {
         Items::of(api.run(rights::ListWaiting(others.own_page(&page))).await?.0)
     } else {
@@ -55,43 +49,41 @@ async fn list_rights(api: Api, others: Others, parameters: Parameters) -> Reply<
     };
     let is_by_due = is_waiting || ours == Some(false);
     let order = |request: &RequestJson| {
-        let due = request.next.as_ref().filter(|_| is_by_due).map(|_| request.due.clone());
-        (due.is_none(), due, request.asked.clone())
+        let due = request.next.as_ref().filter(|_| is_by_due).map(|_| request.due);
+        (due.is_none(), due, request.asked)
     };
-    Ok(Json(others.merge(&page, own, order).await))
+    Ok(others.merge(&page, own, order).await)
 }
 
-/// One request.
-#[utoipa::path(get, path = "/v1/rights/{id}", responses((status = 200, body = RequestJson)))]
-async fn show_right(api: Api, PathPart(id): PathPart) -> Reply<RequestJson> {
-    Ok(Json(sending::with_outgoing(&api, letters::find(&api, &id).await?).await?))
+async fn show_right(api: Api, ShowRight { id }: ShowRight) -> Reply<RequestJson> {
+    Ok(sending::with_outgoing(&api, letters::find(&api, &id).await?).await?)
 }
 
-/// Signs the company's answer, or takes two more months. `done` and `partly` give, erase or correct the records about
-/// the person.
-#[utoipa::path(post, path = "/v1/rights/{id}/answer", request_body = RightAnswerRequest,
-    responses((status = 200, body = SentRequestJson)))]
-async fn answer_right(
-    api: Api,
-    PathPart(request): PathPart,
-    Body(answer): Body<RightAnswerRequest>,
-) -> Reply<SentRequestJson> {
+async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let mut guesses = GuessesJson::default();
     if matches!(answer.outcome, OutcomeWord::Done | OutcomeWord::Partly) {
-        let asker = api.run(Gather(request.clone())).await?.0;
+        let asker = api.run(Gather(answer.id.clone())).await?.0;
         guesses = probable::guess(&api, asker, Sought::default()).await?.unwrap_or_default();
         guesses.probable.retain(|one| !answer.include.contains(&one.record));
     }
-    let Json(answered) = sent(outcome::answer(&api, request, answer).await?);
+    let answered = sent(outcome::answer(&api, answer).await?);
     let (left_out, left_out_more) = (guesses.probable, Some(guesses.more).filter(|more| *more > 0));
-    Ok(Json(SentRequestJson { left_out, left_out_more, ..answered }))
+    Ok(SentRequestJson { left_out, left_out_more, ..answered })
 }
 
-/// Withdraws a request of ours.
-#[utoipa::path(post, path = "/v1/rights/{id}/withdraw", responses((status = 200, body = SentRequestJson)))]
-async fn withdraw_right(api: Api, PathPart(request): PathPart) -> Reply<SentRequestJson> {
+async fn withdraw_right(api: Api, WithdrawRight { id: request }: WithdrawRight) -> Reply<SentRequestJson> {
     Ok(api
         .run(rights::Reply { request, step: Step::Withdrawn, explanation: Explanation::default() })
         .await
         .map(sent)?)
+}
+
+impl Listed for RequestJson {
+    fn id(&self) -> &str {
+        &self.request
+    }
+
+    fn lies_on(&mut self, shard: u8) {
+        self.shard = Some(shard);
+    }
 }

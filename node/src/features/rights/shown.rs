@@ -2,35 +2,36 @@
 
 use std::time::Duration;
 
-use allod_formats::time_text::parse_rfc3339;
+use allod_api::{RequestJson, Url};
+use allod_core::failure::NodeRefusal;
+use serde::de::DeserializeOwned;
 
-use super::json::RequestJson;
+use super::letters::wording;
 use crate::{
-    client::Url,
+    api::errors::error_json,
+    client::ClientError,
     messages::{Lang, Messages},
     page::Locale,
 };
 
-impl RequestJson {
-    /// What is asked, in a few words.
-    pub fn subject(&self, lang: Lang) -> String {
-        let of_letter = self.letter.as_ref().map(|letter| letter.subject(lang));
-        of_letter.unwrap_or_else(|| Messages::of(lang).word(&self.right.message("right")))
-    }
+/// What is asked, in a few words.
+pub fn subject(request: &RequestJson, lang: Lang) -> String {
+    let of_letter = request.letter.as_ref().map(|letter| wording::subject(letter, lang));
+    of_letter.unwrap_or_else(|| Messages::of(lang).text(request.right.message("right")))
 }
 
 /// The state of a request in one line.
 pub fn standing(locale: &Locale, request: &RequestJson) -> String {
     if let Some(letter) = &request.letter {
-        return letter.title(locale.lang());
+        return wording::title(letter, locale.lang());
     }
-    let parts = [("peer", (&request.who).into()), ("day", last_day(locale, request).into())];
-    locale.text(&format!("page-request-is-{}", request.state), parts)
+    let id = format!("page-request-is-{}", request.state);
+    locale.text(msg!(id, peer = &request.who, day = last_day(locale, request)))
 }
 
 /// Formats the deadline, which is a day in UTC. Its noon is used, since that has the same date in local time.
 pub fn last_day(locale: &Locale, request: &RequestJson) -> String {
-    parse_rfc3339(&request.due).map(|due| locale.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
+    request.due.known().map(|due| locale.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
 }
 
 /// The screen of a request.
@@ -41,4 +42,12 @@ pub fn path(id: &str) -> String {
 /// Returns the path of the screen that sends a company the correct values of a record.
 pub fn correct_path(who: &str, record: &str) -> String {
     Url::new("/requests/correct").with("who", who).with("record", record).as_str().to_owned()
+}
+
+/// Reads a form's choice. A word that the form does not offer gets the node's own refusal.
+pub fn chosen<T: DeserializeOwned>(word: &str) -> Result<T, ClientError> {
+    serde_json::from_value(word.into()).map_err(|error| {
+        let refusal = NodeRefusal::BadBody { why: error.to_string() };
+        ClientError::Answered(Box::new(error_json(&refusal.into()).error))
+    })
 }

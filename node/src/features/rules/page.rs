@@ -1,14 +1,16 @@
 //! The screen of rules, the news items for their loans, and the warnings above an ask.
 
-use allod_protocol::model::purpose::Purpose;
+use allod_api::{
+    AddRule, AskFlagJson, KeepRuleLoan, ListPeers, ListRuleCandidates, ListRuleLoans, ListRules, OptionalWord,
+    PeerJson, RemoveRule, RuleAction, RuleCandidateJson, RuleJson, RuleLoanJson, Url,
+};
+use allod_protocol::{model::purpose::Purpose, step::command::PeerState, wire::body::NodeKind};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::{Value, json};
 
-use super::routes::{RuleAction, RuleCandidateJson, RuleJson, RuleLoanJson};
 use crate::{
-    api::json::{AskFlagJson, PeerJson, Text},
-    client::{ClientError, Url},
+    api::json::Text,
+    client::ClientError,
     features::domain::page::identity,
     page::{
         Choice, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, bdi, company_path, company_places,
@@ -32,27 +34,27 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn all(context: PageContext) -> Shown {
-    let (rules, locale) = (context.items::<RuleJson>(&Url::new("/v1/rules")).await?, &context.locale);
+    let (rules, locale) = (context.items(ListRules::new()).await?, &context.locale);
     let (lending, refusing): (Vec<_>, Vec<_>) = rules.iter().partition(|rule| rule.action == RuleAction::Lend);
-    let peers: Vec<PeerJson> = context.items(&Url::new("/v1/peers")).await?;
-    let candidates: Vec<RuleCandidateJson> = context.items(&Url::new("/v1/rules/candidates")).await?;
+    let peers = context.items(ListPeers::new()).await?;
+    let candidates = context.items(ListRuleCandidates::new()).await?;
     let without_rule = candidates.iter().filter(|one| rules.iter().all(|rule| rule.who.as_ref() != Some(&one.who)));
     let peer_of = |one: &RuleCandidateJson| peers.iter().find(|peer| peer.peer == one.who);
     let offered: Vec<_> = without_rule.filter_map(|one| Some((peer_of(one)?, &one.selectors[..]))).collect();
     let title = match (refusing.len(), lending.len()) {
-        (0, 0) => locale.word("rules-none"),
-        (no, yes) => locale.say("page-rules-title", [("no", no.into()), ("yes", yes.into())]),
+        (0, 0) => locale.say("rules-none"),
+        (no, yes) => locale.say(msg!("page-rules-title", no, yes)),
     };
     let content = html! {
-        div.top { h1 { (title) } (company_places(locale, "/rules")) p.lead { (locale.word("page-rules-lead")) } }
+        div.top { h1 { (title) } (company_places(locale, "/rules")) p.lead { (locale.say("page-rules-lead")) } }
         section.part {
-            h2 { (locale.word("rules-refuses")) } (ledger(&context, &refusing)) (refuse_form(&context, &peers))
+            h2 { (locale.say("rules-refuses")) } (ledger(&context, &refusing)) (refuse_form(&context, &peers))
         }
         section.part {
-            h2 { (locale.word("rules-lends")) }
+            h2 { (locale.say("rules-lends")) }
             (ledger(&context, &lending))
             p.soft {
-                (locale.word(if lending.is_empty() && offered.is_empty() {
+                (locale.say(if lending.is_empty() && offered.is_empty() {
                     "page-rules-lend-first"
                 } else {
                     "page-rules-today"
@@ -61,13 +63,13 @@ async fn all(context: PageContext) -> Shown {
             @if !offered.is_empty() { (lend_form(&context, &offered)) }
         }
     };
-    Ok(context.screen(Tab::Companies, &locale.text("page-rules", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("page-rules"), &content))
 }
 
 fn thing(locale: &Locale, what: &str) -> Markup {
     match what.matches('/').count() {
-        _ if what == "contact/*" => locale.word("page-rules-what-contacts"),
-        0 if THINGS.contains(&what) => locale.word(&format!("page-rules-what-{what}")),
+        _ if what == "contact/*" => locale.say("page-rules-what-contacts"),
+        0 if THINGS.contains(&what) => locale.say(format!("page-rules-what-{what}")),
         0 => bdi(&kind_label(locale, what)),
         1 => bdi(what),
         _ => mention_own(locale, &[what]),
@@ -76,7 +78,7 @@ fn thing(locale: &Locale, what: &str) -> Markup {
 
 fn purposes(locale: &Locale, terms: &[&str]) -> Markup {
     if terms == ADS {
-        return locale.word("page-rules-ads");
+        return locale.say("page-rules-ads");
     }
     either(locale, terms.iter().map(|term| purpose(locale, term)).collect())
 }
@@ -84,7 +86,7 @@ fn purposes(locale: &Locale, terms: &[&str]) -> Markup {
 fn either(locale: &Locale, parts: Vec<Markup>) -> Markup {
     html! {
         @for (place, part) in parts.iter().enumerate() {
-            @if place > 0 { " " (locale.word("page-rules-or")) " " } (part)
+            @if place > 0 { " " (locale.say("page-rules-or")) " " } (part)
         }
     }
 }
@@ -93,16 +95,16 @@ fn either(locale: &Locale, parts: Vec<Markup>) -> Markup {
 fn name(locale: &Locale, rule: &RuleJson) -> Markup {
     let (what, terms) = (texts(&rule.what), texts(&rule.purposes));
     let things = if what.is_empty() {
-        locale.word("page-rules-something")
+        locale.say("page-rules-something")
     } else {
         either(locale, what.iter().map(|what| thing(locale, what)).collect())
     };
     let wish = html! { (things) " " (purposes(locale, &terms)) };
     match rule.who.as_deref() {
         Some(who) if what.is_empty() && terms.is_empty() => bdi(who),
-        Some(who) => locale.say("page-rules-when", [("peer", who.into()), ("wish", wish.into())]),
-        None if rule.relationship.is_some() => locale.word("rules-stranger"),
-        None => locale.say("page-rules-whoever", [("wish", wish.into())]),
+        Some(who) => locale.say(msg!("page-rules-when", peer = who, wish)),
+        None if rule.relationship.is_some() => locale.say("rules-stranger"),
+        None => locale.say(msg!("page-rules-whoever", wish)),
     }
 }
 
@@ -110,31 +112,28 @@ fn ledger(context: &PageContext, rules: &[&RuleJson]) -> Markup {
     let locale = &context.locale;
     let line = |rule: &RuleJson| {
         let (name, lends) = (name(locale, rule), texts(&rule.selectors));
-        let day = locale.day(&rule.last);
+        let day = rule.last;
         html! {
             div.row {
                 h3.name { (name) }
                 form.end method="post" action=(context.to(Url::new("/rules").part(&rule.rule).word("end").as_str())) {
-                    button.second { (locale.word("page-rules-end")) span.unseen { " " (name) } }
+                    button.second { (locale.say("page-rules-end")) span.unseen { " " (name) } }
                 }
             }
             p {
                 @if !lends.is_empty() {
-                    (locale.say("page-rules-gets", [("things", mention(locale, &lends).into())])) " "
+                    (locale.say(msg!("page-rules-gets", things = mention(locale, &lends)))) " "
                 } @else if rule.action == RuleAction::Lend {
-                    (locale.word("page-rules-idle")) " "
+                    (locale.say("page-rules-idle")) " "
                 }
-                (locale.say(
-                    "page-rules-answered",
-                    [("count", rule.answered.into()), ("peer", rule.last_peer.as_text().into()), ("day", day.into())],
-                ))
+                (locale.say(msg!("page-rules-answered", count = rule.answered, peer = rule.last_peer.as_text(), day)))
             }
             @for waiting in &rule.waiting {
                 @let ask = Url::new("/asks").part(&waiting.ask);
                 p { b { (locale.about("page-rules-waiting", &waiting.peer)) } }
                 form.actions method="post" action=(context.to(ask.clone().word("why").as_str())) {
                     button { (locale.about("page-rules-waiting-no", &waiting.peer)) }
-                    a href=(ask.as_str()) { (locale.word("page-ask-see")) }
+                    (locale.link(ask.as_str(), "page-ask-see"))
                 }
             }
         }
@@ -143,19 +142,20 @@ fn ledger(context: &PageContext, rules: &[&RuleJson]) -> Markup {
 }
 
 fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
+    let peers = peers.iter().filter(|peer| peer.state != PeerState::Closed && !peer.kind.is(NodeKind::Agent));
     let locale = &context.locale;
     let fields = html! {
         div.field {
-            label for="no" { (locale.word("page-rules-who")) " " span.hint { (locale.word("page-rules-who-hint")) } }
+            label for="no" { (locale.hinted("page-rules-who", "page-rules-who-hint")) }
             select #no name="no" required {
-                option value="" { (locale.word("page-rules-choose")) }
-                @for peer in peers.iter().filter(|peer| peer.state != "closed" && peer.kind.as_text() != "agent") {
+                option value="" { (locale.say("page-rules-choose")) }
+                @for peer in peers {
                     option value={ "who " (peer.id) } { (peer.peer) }
                 }
-                optgroup label=(locale.text("page-rules-by-thing", [])) {
+                optgroup label=(locale.text("page-rules-by-thing")) {
                     @for what in THINGS { option value={ "what " (what) } { (thing(locale, what)) } }
                 }
-                optgroup label=(locale.text("page-rules-by-purpose", [])) {
+                optgroup label=(locale.text("page-rules-by-purpose")) {
                     option value={ "for " (ADS.join(" ")) } { (purposes(locale, &ADS)) }
                     @for term in Purpose::all().filter(|term| !ADS.contains(term)) {
                         option value={ "for " (term) } { (purposes(locale, &[term])) }
@@ -164,20 +164,20 @@ fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
             }
         }
     };
-    context.drawer(locale.word("page-rules-refuse"), "/rules", "page-rules-refuse-do", fields)
+    context.drawer(locale.say("page-rules-refuse"), "/rules", "page-rules-refuse-do", fields)
 }
 
 fn lend_form(context: &PageContext, offered: &[(&PeerJson, &[String])]) -> Markup {
     let locale = &context.locale;
     let fields = html! {
         fieldset.part {
-            legend { (locale.word("page-rules-which")) }
-            p { (locale.word("rules-limits")) }
+            legend { (locale.say("page-rules-which")) }
+            p { (locale.say("rules-limits")) }
             div.choices {
                 @for (peer, selectors) in offered {
                     @let id = &peer.id;
                     @let hint = html! {
-                        (locale.say("page-rules-gets", [("things", mention(locale, &texts(selectors)).into())])) " "
+                        (locale.say(msg!("page-rules-gets", things = mention(locale, &texts(selectors))))) " "
                         (identity(locale, peer))
                     };
                     (Choice::new("radio", "again", id, id).required(true).titled(bdi(&peer.peer), hint))
@@ -185,56 +185,53 @@ fn lend_form(context: &PageContext, offered: &[(&PeerJson, &[String])]) -> Marku
             }
         }
     };
-    context.drawer(locale.word("page-rules-lend"), "/rules", "page-rules-lend-do", fields)
+    context.drawer(locale.say("page-rules-lend"), "/rules", "page-rules-lend-do", fields)
 }
 
 async fn add(context: PageContext, sent: Sent) -> Shown {
-    let new = match sent.one("no").split_once(' ') {
-        Some(("who", who)) => json!({ "action": "refuse", "who": who }),
-        Some(("what", what)) => json!({ "action": "refuse", "what": [what] }),
-        Some((_, terms)) => json!({ "action": "refuse", "purposes": terms.split(' ').collect::<Vec<_>>() }),
-        None => json!({ "action": "lend", "who": sent.all("again").first() }),
+    let refuse = AddRule::new(RuleAction::Refuse);
+    let rule = match sent.one("no").split_once(' ') {
+        Some(("who", who)) => refuse.who(who),
+        Some(("what", what)) => refuse.what([what]),
+        Some((_, terms)) => refuse.purposes(Vec::from_iter(terms.split(' '))),
+        None => AddRule::new(RuleAction::Lend).who(sent.all("again").first()),
     };
-    act(&context, &Url::new("/v1/rules"), new, "page-rules-added", "/rules").await
+    context.call(rule).await?;
+    Ok(context.done("/rules", context.locale.say("page-rules-added")))
 }
 
 async fn end(context: PageContext, id: String) -> Shown {
-    act(&context, &Url::new("/v1/rules").part(&id).word("remove"), json!({}), "rules-ended", "/rules").await
+    context.call(RemoveRule { id }).await?;
+    Ok(context.done("/rules", context.locale.say("rules-ended")))
 }
 
 async fn keep(context: PageContext, id: String) -> Shown {
-    act(&context, &Url::new("/v1/grants").part(&id).word("keep"), json!({}), "rules-kept", "/").await
-}
-
-async fn act(context: &PageContext, url: &Url, body: Value, done: &str, then: &str) -> Shown {
-    context.post(url, body).await?;
-    Ok(context.done(then, context.locale.word(done)))
+    context.call(KeepRuleLoan { id }).await?;
+    Ok(context.done("/", context.locale.say("rules-kept")))
 }
 
 /// Returns a news item for each loan by a rule, until the person keeps or revokes it.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (loans, locale) = (reader.items(&Url::new("/v1/rules/loans")).await?, &reader.locale);
+    let (loans, locale) = (reader.items(ListRuleLoans::new()).await?, &reader.locale);
     let item = |loan: &RuleLoanJson| {
         let (peer, selectors, grant) = (&loan.peer, texts(&loan.selectors), &loan.grant);
-        let (things, day) = (mention(locale, &selectors), locale.day(&loan.at));
-        let parts =
-            [("things", things.into()), ("purpose", purpose(locale, &loan.purpose).into()), ("day", day.into())];
-        let line = locale.say("page-rules-lent-what", parts);
+        let (things, day) = (mention(locale, &selectors), loan.at);
+        let line = locale.say(msg!("page-rules-lent-what", things, purpose = purpose(locale, &loan.purpose), day));
         let actions = html! {
             @if loan.active {
-                a.button href=(take_back_path(peer, &loan.selectors)) { (locale.word("page-rules-take-back")) }
+                a.button href=(take_back_path(peer, &loan.selectors)) { (locale.say("page-rules-take-back")) }
             }
             form method="post" action=(reader.to(&format!("/rules/keep/{grant}"))) {
-                button.second { (locale.word("page-rules-keep")) }
+                button.second { (locale.say("page-rules-keep")) }
             }
-            a href="/rules" { (locale.word("page-rules")) }
+            (locale.link("/rules", "page-rules"))
         };
-        let end = if loan.active { locale.until(time(&loan.until)) } else { locale.word("rules-loan-over") };
+        let end = if loan.active { locale.until(time(&loan.until)) } else { locale.say("rules-loan-over") };
         // Each loan has a link of its own, so that each is notified.
         Item::new(Rank::ByRule, locale.about("page-rules-lent", peer), format!("{}#{grant}", company_path(peer)), line)
             .end(end)
             .actions(actions)
-            .notice(locale.text("page-rules-lent", [("peer", peer.into())]), locale.text("page-rules-notice", []))
+            .notice(locale.text(msg!("page-rules-lent", peer)), locale.text("page-rules-notice"))
     };
     Ok(loans.iter().map(item).collect())
 }
@@ -244,10 +241,10 @@ pub fn flags(locale: &Locale, flags: &[AskFlagJson]) -> Markup {
     html! {
         @if !flags.is_empty() {
             section.note {
-                h2 { (locale.word("page-rules-flags")) }
+                h2 { (locale.say("page-rules-flags")) }
                 @for flag in flags {
                     @let things = html! { b { (mention_own(locale, &texts(&flag.selectors))) } };
-                    p { (locale.say(&format!("rules-beyond-{}", flag.beyond), [("things", things.into())])) }
+                    p { (locale.say(msg!(format!("rules-beyond-{}", flag.beyond), things))) }
                 }
             }
         }

@@ -14,12 +14,9 @@ use allod_core::{
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use crate::{
-    cli::{
-        Consent, Done, Session,
-        asking::{self, Source, passphrase_question},
-    },
-    messages::Facts,
+use crate::cli::{
+    Consent, Done, Session,
+    asking::{self, Source, passphrase_question},
 };
 
 #[derive(Args, Debug)]
@@ -77,14 +74,14 @@ async fn checked(session: &Session, Files { url_file, secret_file }: Files) -> D
     let home = session.home.clone();
     let files = blocking(move || database::lasting(&home, &url_file, &secret_file)).await?;
     for path in database::open_to_others(&files.url_file, &files.secret_file) {
-        session.screen.remark("store-file-open", &Facts::none().text("path", path.display().to_string()));
+        session.screen.remark(msg!("store-file-open", path = path.display()));
     }
     Ok(files)
 }
 
 async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBuf>) -> Done {
     let (screen, home, to) = (&session.screen, session.home.clone(), checked(session, files).await?);
-    let facts = Facts::none().text("secret", to.secret_file.display().to_string());
+    let secret = to.secret_file.display().to_string();
     let prepared = blocking(move || Move::prepare(&home, to)).await?;
     let has_passphrase = prepared.needs_passphrase()?;
     let key = if has_passphrase {
@@ -96,12 +93,12 @@ async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBu
     if screen.is_json() {
         return screen.json(&json!({ "shard": 0, "rows": rows }));
     }
-    screen.say("store-moved", &Facts::none().number("rows", rows))?;
+    screen.say(msg!("store-moved", rows))?;
     if has_passphrase {
-        screen.say("store-moved-passphrase", &Facts::none())?;
+        screen.say("store-moved-passphrase")?;
     }
-    screen.say("store-moved-secret", &facts)?;
-    screen.say("store-moved-next", &Facts::none())
+    screen.say(msg!("store-moved-secret", secret))?;
+    screen.say("store-moved-next")
 }
 
 async fn join(session: &Session, files: Files, Wanted(wanted): Wanted) -> Done {
@@ -110,32 +107,30 @@ async fn join(session: &Session, files: Files, Wanted(wanted): Wanted) -> Done {
     if screen.is_json() {
         return screen.json(&json!({ "shard": shard }));
     }
-    let facts = Facts::none().text("home", session.home.display().to_string()).text("name", name);
-    screen.say("store-joined", &facts.number("shard", shard.into()))?;
-    screen.say(if wanted.is_some() { "store-joined-standby" } else { "store-joined-new" }, &Facts::none())
+    screen.say(msg!("store-joined", shard, home = session.home.display(), name))?;
+    screen.say(if wanted.is_some() { "store-joined-standby" } else { "store-joined-new" })
 }
 
 async fn restored(session: &Session, consent: Consent) -> Done {
     let (screen, home) = (&session.screen, session.home.clone());
     let unserved = blocking(move || Unserved::find(&home)).await?;
     let shard = u64::from(unserved.number());
-    let facts = Facts::none().number("shard", shard);
     if !unserved.is_noticed() {
         if consent == Consent::Missing {
             return Err(Failure::from(NodeRefusal::ShardNotBehind { shard }).into());
         }
-        asking::confirm_or_end(session, consent, "store-restored-ask", &facts).await?;
+        asking::confirm_or_end(session, consent, msg!("store-restored-ask", shard)).await?;
     }
     let others = blocking(move || unserved.restore()).await?;
     if screen.is_json() {
         return screen.json(&json!({ "shard": shard, "other_shards": others }));
     }
     for line in ["store-restored", "store-restored-pause", "store-restored-lost", "store-restored-systems"] {
-        screen.say(line, &facts)?;
+        screen.say(msg!(line, shard))?;
     }
     if !others.is_empty() {
         let numbers = Vec::from_iter(others.iter().map(u8::to_string));
-        screen.say("store-restored-others", &Facts::none().text("shards", numbers.join(", ")))?;
+        screen.say(msg!("store-restored-others", shards = numbers.join(", ")))?;
     }
-    screen.say("store-restored-next", &Facts::none())
+    screen.say("store-restored-next")
 }

@@ -2,37 +2,19 @@
 //!
 //! The letter asks for an answer, and never treats silence as one.
 
+use allod_api::{Letter, TermsJson, Who};
 use allod_core::failure::Failure;
 
-use super::json::TermsJson;
 use crate::{
-    api::{Api, errors::ErrorBody},
-    features::{
-        companies::who::{self, Who},
-        records::sender,
-    },
-    letter::{Letter, long_date},
+    api::Api,
+    features::{companies::who, records::sender},
+    letter::long_date,
     messages::{Lang, Messages},
 };
 
-/// Whether a proposal failed because the company cannot get it through Allod.
-pub fn is_needed(error: &ErrorBody) -> bool {
-    is_needed_after(&error.id)
-}
-
-/// Whether the refusal with this id means that a company can only be written to.
-pub fn is_needed_after(id: &str) -> bool {
-    ["no-peer", "peer-closed", "peer-too-old"].contains(&id)
-}
-
-/// The name of the letter's files.
-pub fn stem(who: &str) -> String {
-    format!("terms-{}", who.to_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-"))
-}
-
 /// Composes the letter.
 pub async fn write(api: &Api, who: &str, set: &TermsJson, lang: Lang) -> Result<Letter, Failure> {
-    let word = |part: &str| Messages::of(lang).word(&format!("terms-letter-{part}"));
+    let word = |part: &str| Messages::of(lang).text(format!("terms-letter-{part}"));
     let mut body = vec![word("greeting"), word("opening")];
     body.extend(set.clauses.iter().zip(1..).map(|(clause, number)| format!("{number}. {}", clause.said(lang))));
     body.extend(["answer", "rights", "closing"].map(word));

@@ -1,28 +1,26 @@
 //! Screens that show and choose the person's terms, answer a company's terms, and list what was signed.
 
+use allod_api::{
+    AddTerms, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, CompanyJson, Enforcement, ListCompanies,
+    ListGrants, ListProposals, ListTerms, OpenProposalState, ProposalJson, ProposeTerms, SetDefaultTerms, ShowAsk,
+    ShowProposal, ShowReceipt, TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Url,
+    WriteTermsLetter, company_letter_stem, needs_letter,
+};
 use allod_protocol::{
     model::id::AskId,
     sharing::terms::{clauses::Ready, sets},
 };
 use axum::{Router, response::Response};
 use maud::{Markup, html};
-use serde_json::{Value, json};
 
-use super::{
-    json::{ProposalJson, TermsJson, title},
-    letter, receipt,
-};
+use super::wording::{receipt_id, receipt_text, title};
 use crate::{
-    api::json::{AskDetailJson, AskJson, ClauseJson, GrantJson, TermsChangeJson, TermsChoiceJson},
-    client::{ClientError, Url},
-    features::{
-        companies::{page as register, recipient::Who},
-        domain::page::identity,
-    },
-    letter::Letter,
+    client::ClientError,
+    features::{companies::page as register, domain::page::identity},
+    letter,
     page::{
-        Choice, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, company_places,
-        get, get_post, go, marked, mention_own, post, texts, things::purpose,
+        Choice, Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, back, bdi, company_places, get,
+        get_post, go, marked, mention_own, post, texts, things::purpose,
     },
 };
 
@@ -67,62 +65,57 @@ fn choice(kind: &str, name: &str, value: &str, is_checked: bool, label: Markup, 
     Choice::new(kind, name, value, value).checked(is_checked).required(kind == "radio").titled(label, hint)
 }
 
-async fn all_sets(context: &PageContext) -> Result<Vec<TermsJson>, Trouble> {
-    context.items(&Url::new("/v1/terms")).await
-}
-
 /// The person's default. A company has none.
 fn default_of(sets: &[TermsJson]) -> Option<&TermsJson> {
     sets.iter().find(|set| set.default_for.iter().any(|scope| scope == sets::ALL))
 }
 
 async fn mine(context: PageContext) -> Shown {
-    let (locale, sets) = (&context.locale, all_sets(&context).await?);
-    let mut proposals: Vec<ProposalJson> = context.all(&Url::new("/v1/proposals"), LISTED_MAX).await?;
+    let (locale, sets) = (&context.locale, context.items(ListTerms::new()).await?);
+    let mut proposals = context.at_least(LISTED_MAX, ListProposals::new()).await?;
     proposals.reverse();
     proposals.sort_by_key(|one| (one.answers.is_empty(), one.ended));
     let default = default_of(&sets);
-    let companies: Vec<Who> =
-        if default.is_some() { context.items(&Url::new("/v1/companies")).await? } else { Vec::new() };
+    let companies = if default.is_some() { context.items(ListCompanies::new()).await? } else { Vec::new() };
     let content = html! {
         div.top {
-            h1 { (locale.say("terms-page-title", [("count", default.map_or(0, |set| set.clauses.len()).into())])) }
+            h1 { (locale.say(msg!("terms-page-title", count = default.map_or(0, |set| set.clauses.len())))) }
             (company_places(locale, "/terms"))
-            @if default.is_some() { p.lead { (locale.word("terms-page-lead")) } }
+            @if default.is_some() { p.lead { (locale.say("terms-page-lead")) } }
         }
         @if let Some(set) = default {
             ul.ledger {
                 @for clause in &set.clauses {
-                    @let kept = locale.word(&format!("terms-kept-{}", clause.kept_by));
+                    @let kept = locale.say(format!("terms-kept-{}", clause.kept_by));
                     li {
                         div.row {
                             h2.name { (sentence(locale, clause)) }
                             p.end {
-                                @match clause.kept_by.as_str() {
-                                    "software" => span.best { (kept) },
-                                    "check" => b { (kept) },
+                                @match clause.kept_by.known() {
+                                    Some(Enforcement::Software) => span.best { (kept) },
+                                    Some(Enforcement::Check) => b { (kept) },
                                     _ => span.soft { (kept) },
                                 }
                             }
                         }
-                        p { (locale.word(&format!("terms-behind-{}", clause.clause))) }
+                        p { (locale.say(format!("terms-behind-{}", clause.clause))) }
                     }
                 }
             }
             @for other in sets.iter().filter(|other| other.terms != set.terms && !other.default_for.is_empty()) {
                 details {
                     summary {
-                        span { (locale.say("terms-page-other", [("name", title(&other.terms, locale.lang()).into())])) }
+                        span { (locale.say(msg!("terms-page-other", name = title(&other.terms, locale.lang())))) }
                     }
                     div.opened { (numbered(locale, &other.clauses)) }
                 }
             }
-            div.actions { a.button href="/terms/choose" { (locale.word("terms-page-choose")) } }
+            div.actions { a.button href="/terms/choose" { (locale.say("terms-page-choose")) } }
         }
         section.part {
-            h2 { (locale.word("terms-page-who")) }
+            h2 { (locale.say("terms-page-who")) }
             @if proposals.is_empty() {
-                p { (locale.word("terms-no-agreements")) }
+                p { (locale.say("terms-no-agreements")) }
             } @else {
                 ul.ledger {
                     @for one in context.paged(&proposals) {
@@ -138,36 +131,33 @@ async fn mine(context: PageContext) -> Shown {
             }
             @if let Some(set) = default.filter(|_| !companies.is_empty()) {
                 details {
-                    summary { (locale.word("terms-page-propose")) }
+                    summary { (locale.say("terms-page-propose")) }
                     form.opened method="post" action=(context.to("/terms/propose")) {
                         input type="hidden" name="terms" value=(set.terms);
                         div.field {
-                            label for="who" {
-                                (locale.word("terms-page-which")) " "
-                                span.hint { (locale.word("terms-page-which-hint")) }
-                            }
+                            label for="who" { (locale.hinted("terms-page-which", "terms-page-which-hint")) }
                             select #who name="who" {
-                                @for one in &companies {
-                                    option value=(one.handle) { (register::told_apart(locale, one)) }
+                                @for CompanyJson { who, .. } in &companies {
+                                    option value=(who.handle) { (register::told_apart(locale, who)) }
                                 }
                             }
                         }
-                        div.actions { button { (locale.word("terms-page-propose-do")) } }
+                        (locale.submit("terms-page-propose-do"))
                     }
                 }
             }
         }
         @if default.is_some() {
             section.part {
-                h2 { (locale.word("terms-page-rules")) } p { a href="/rules" { (locale.word("terms-page-rules-see")) } }
+                h2 { (locale.say("terms-page-rules")) } p { (locale.link("/rules", "terms-page-rules-see")) }
             }
         }
     };
-    Ok(context.screen(Tab::Companies, &locale.text("terms-page", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("terms-page"), &content))
 }
 
 async fn choose(context: PageContext) -> Shown {
-    let (locale, sets) = (&context.locale, all_sets(&context).await?);
+    let (locale, sets) = (&context.locale, context.items(ListTerms::new()).await?);
     let now = default_of(&sets).map_or(&[][..], |set| &set.clauses);
     let has = |word: &str| now.iter().any(|clause| clause.clause == word);
     let ready = &sets[..sets::READY.len().min(sets.len())];
@@ -180,14 +170,14 @@ async fn choose(context: PageContext) -> Shown {
     let own = now.iter().filter(|clause| clause.is_own());
     let own: Vec<String> = own.map(|one| one.sentences.values().cloned().collect::<Vec<_>>().join(" | ")).collect();
     let content = html! {
-        (back("/terms", locale.word("terms-page")))
+        (back("/terms", locale.say("terms-page")))
         form.stack method="post" action=(context.to("/terms/choose")) {
             fieldset.part {
-                legend { h1 { (locale.word("terms-page-what")) } }
-                p { (locale.word("terms-page-what-lead")) }
+                legend { h1 { (locale.say("terms-page-what")) } }
+                p { (locale.say("terms-page-what-lead")) }
                 div.choices {
                     @for set in ready {
-                        @let hint = locale.word(&format!("terms-hint-{}", set.terms.to_lowercase()));
+                        @let hint = locale.say(format!("terms-hint-{}", set.terms.to_lowercase()));
                         (choice(
                             "radio",
                             "set",
@@ -200,40 +190,37 @@ async fn choose(context: PageContext) -> Shown {
                 }
             }
             fieldset.part {
-                legend { (locale.word("terms-page-more")) }
+                legend { (locale.say("terms-page-more")) }
                 div.choices {
                     @for ready in EXTRAS.into_iter().chain(added).filter_map(Ready::named) {
                         @let clause = ClauseJson::from(&ready.clause());
                         @let hint = html! {
-                            (locale.word(&format!("terms-hint-{}", clause.kept_by))) " "
-                            (locale.word(&format!("terms-behind-{}", ready.word)))
+                            (locale.say(format!("terms-hint-{}", clause.kept_by))) " "
+                            (locale.say(format!("terms-behind-{}", ready.word)))
                         };
                         (choice("checkbox", "clause", ready.word, has(ready.word), sentence(locale, &clause), hint))
                     }
                 }
                 details open[!own.is_empty()] {
-                    summary { (locale.word("terms-page-own")) }
+                    summary { (locale.say("terms-page-own")) }
                     div.opened {
                         @for (place, words) in own.iter().map(String::as_str).chain([""]).enumerate() {
                             div.field {
                                 label for={ "own" (place) } {
-                                    (locale.word("terms-page-own-label")) " "
-                                    span.hint { (locale.word("terms-behind-own")) }
+                                    (locale.hinted("terms-page-own-label", "terms-behind-own"))
                                 }
                                 input id={ "own" (place) } name="clause" value=(words) maxlength="500"
                                     pattern=r".*\S +\S.*";
                             }
                         }
-                        p.soft { (locale.word("terms-own-words")) }
+                        p.soft { (locale.say("terms-own-words")) }
                     }
                 }
             }
-            div.actions {
-                button { (locale.word("terms-page-use")) } a href="/terms" { (locale.word("terms-page-leave")) }
-            }
+            (locale.submit_or("terms-page-use", "/terms", "terms-page-leave"))
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("terms-page-what", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("terms-page-what"), &content))
 }
 
 async fn keep(context: PageContext, sent: Sent) -> Shown {
@@ -242,20 +229,19 @@ async fn keep(context: PageContext, sent: Sent) -> Shown {
     let name = if let [ready] = clauses[..] {
         ready
     } else {
-        context.post(&Url::new("/v1/terms"), json!({ "name": CHOSEN, "clauses": clauses, "replace": true })).await?;
+        context.call(AddTerms::new(CHOSEN, clauses).replace(true)).await?;
         CHOSEN
     };
-    context.post(&Url::new("/v1/terms").part(name).word("default"), json!({})).await?;
+    context.call(SetDefaultTerms::new(name)).await?;
     let said = if name == sets::BUILT_IN { "terms-chosen-built-in" } else { "terms-chosen" };
-    Ok(context.tell("/terms", context.locale.word(said)))
+    Ok(context.tell("/terms", context.locale.say(said)))
 }
 
 async fn propose(context: PageContext, sent: Sent) -> Shown {
     let (who, terms) = (sent.one("who"), sent.one("terms"));
-    match context.try_post_for::<ProposalJson>(&Url::new("/v1/proposals"), json!({ "who": who, "terms": terms })).await
-    {
+    match context.try_call(ProposeTerms::new(who, terms)).await {
         Ok(answer) => Ok(go(&path(&answer.proposal))),
-        Err(ClientError::Answered(error)) if letter::is_needed(&error) => {
+        Err(ClientError::Answered(error)) if needs_letter(&error.id) => {
             Ok(go(Url::new("/terms/letter").with("who", who).with("terms", terms).as_str()))
         }
         Err(error) => Err(context.trouble(&error)),
@@ -264,79 +250,68 @@ async fn propose(context: PageContext, sent: Sent) -> Shown {
 
 async fn by_letter(context: PageContext, wanted: Sent) -> Shown {
     let (locale, who, terms) = (&context.locale, wanted.one("who"), wanted.one("terms"));
-    let url = Url::new("/v1/terms").part(terms).word("letter").with("who", who).with("lang", locale.lang().as_str());
-    let letter: Letter = context.get(&url).await?;
+    let letter = context.call(WriteTermsLetter::new(terms, who).lang(locale.lang().as_str())).await?;
     if let Some(format) = wanted.some("format") {
-        return Ok(letter.download(&letter::stem(who), format, &[]));
+        return Ok(letter::download(&letter, &company_letter_stem("terms", who), format, &[]));
     }
     let company = register::read(&context, who).await?.who;
     let file = |format| Url::new("/terms/letter").with("who", who).with("terms", terms).with("format", format);
     let content = html! {
-        (back("/terms", locale.word("terms-page")))
-        div.top {
-            h1 { (locale.about("terms-page-letter", &company.company)) }
-            p.lead { (locale.word("terms-page-letter-lead")) }
-        }
-        (letter.markup())
+        (back("/terms", locale.say("terms-page")))
+        (locale.heading(msg!("terms-page-letter", peer = &company.company), "terms-page-letter-lead"))
+        (letter::markup(&letter))
         @if company.guessed { p.note { (locale.about("letter-guessed", &company.company)) } }
         div.actions {
-            a.button href=(file("eml").as_str()) { (locale.word("terms-page-letter-mail")) }
-            a.button.second href=(file("pdf").as_str()) { (locale.word("terms-page-letter-print")) }
+            a.button href=(file("eml").as_str()) { (locale.say("terms-page-letter-mail")) }
+            a.button.second href=(file("pdf").as_str()) { (locale.say("terms-page-letter-print")) }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("terms-page", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("terms-page"), &content))
 }
 
 async fn one(context: PageContext, id: String, wanted: Sent) -> Shown {
     if id.starts_with(AskId::PREFIX) {
-        let AskDetailJson { ask, under, .. } = context.get(&Url::new("/v1/asks").part(&id)).await?;
-        return Ok(match under.filter(|choice| choice.state == "differs") {
+        let AskDetailJson { ask, under, .. } = context.call(ShowAsk::new(&id)).await?;
+        return Ok(match under.filter(|choice| choice.state == TermsState::Differs) {
             Some(choice) => question(&context, &id, &ask.peer, &choice.changes, Some(&ask)).await?,
             None => go(Url::new("/asks").part(&id).as_str()),
         });
     }
-    let one: ProposalJson = context.get(&Url::new("/v1/proposals").part(&id)).await?;
-    if one.direction == "out" && !one.answers.is_empty() {
+    let one = context.call(ShowProposal::new(&id)).await?;
+    if one.direction == AskWay::Out && !one.answers.is_empty() {
         let ask = match wanted.some("ask") {
-            Some(ask) => Some(context.get(&Url::new("/v1/asks").part(ask)).await?),
+            Some(ask) => Some(context.call(ShowAsk::new(ask)).await?.ask),
             None => None,
         };
         return question(&context, &id, &one.who, &one.changes, ask.as_ref()).await;
     }
-    let mut loans: Vec<GrantJson> = context.all(&Url::new("/v1/grants").with("peer", &one.who), LISTED_MAX).await?;
+    let mut loans = context.at_least(LISTED_MAX, ListGrants::new().peer(&one.who)).await?;
     loans.retain(|loan| one.hash.as_ref() == Some(&loan.agreement));
     let locale = &context.locale;
     let content = html! {
-        (back("/terms", locale.word("terms-page")))
+        (back("/terms", locale.say("terms-page")))
         div.top { h1 { (standing(locale, &one)) } p.lead { (locale.day(&one.at)) } }
         (numbered(locale, &one.clauses))
-        @if let Some(until) = &one.until { p { (locale.say("terms-until", [("day", locale.day(until).into())])) } }
+        @if let Some(day) = one.until { p { (locale.say(msg!("terms-until", day))) } }
         (machine_lines(locale, one.clauses.iter().collect()))
         @if !one.answers.is_empty() {
             form.actions method="post" action=(context.to(&path(&id))) {
-                button name="answer" value="accept" { (locale.word("terms-page-sign")) }
-                button.second name="answer" value="decline" { (locale.word("page-ask-no")) }
+                button name="answer" value="accept" { (locale.say("terms-page-sign")) }
+                button.second name="answer" value="decline" { (locale.say("page-ask-no")) }
             }
         }
         @if !loans.is_empty() {
             section.part {
-                h2 { (locale.word("terms-page-receipts")) }
-                p { (locale.word("terms-page-receipts-lead")) }
+                h2 { (locale.say("terms-page-receipts")) }
+                p { (locale.say("terms-page-receipts-lead")) }
                 ul.ledger {
                     @for loan in context.paged(&loans) {
                         @let file = format!("/receipts/{}", loan.grant);
                         li {
                             div.row {
-                                a href=(file) {
-                                    (locale.say(
-                                        "terms-page-receipt",
-                                        [
-                                            ("day", locale.day(&loan.from).into()),
-                                            ("things", mention_own(locale, &texts(&loan.selectors)).into()),
-                                        ],
-                                    ))
-                                }
-                                a.end href={ (file) "?format=iso27560" } { (locale.word("terms-page-receipt-data")) }
+                                @let things = mention_own(locale, &texts(&loan.selectors));
+                                (locale.link(&file, msg!("terms-page-receipt", day = loan.from, things)))
+                                a.end href={ (file) "?format=iso27560" } { (locale.say("terms-page-receipt-data")) }
                             }
                         }
                     }
@@ -345,14 +320,14 @@ async fn one(context: PageContext, id: String, wanted: Sent) -> Shown {
             }
         }
     };
-    Ok(context.screen(Tab::Companies, &locale.text("terms-page", []), &content))
+    Ok(context.screen(Tab::Companies, &locale.text("terms-page"), &content))
 }
 
 fn machine_lines(locale: &Locale, clauses: Vec<&ClauseJson>) -> Markup {
     html! {
         @if !clauses.is_empty() {
             details {
-                summary { (locale.word("terms-page-machine")) }
+                summary { (locale.say("terms-page-machine")) }
                 div.opened { @for clause in clauses { p.soft { (bdi(&clause.machine)) } } }
             }
         }
@@ -369,10 +344,10 @@ async fn question(
 ) -> Shown {
     let known = context.peer(peer).await?;
     let locale = &context.locale;
-    let say = |id: &str| locale.say(id, [("peer", peer.into()), ("count", changes.len().into())]);
+    let say = |id: &str| locale.say(msg!(id, peer, count = changes.len()));
     let side = |clause: &Option<ClauseJson>| match clause {
         Some(clause) => sentence(locale, clause),
-        None => html! { span.soft { (locale.word("terms-says-nothing")) } },
+        None => html! { span.soft { (locale.say("terms-says-nothing")) } },
     };
     let heading = |change: &TermsChangeJson| match (&change.person, &change.company) {
         (_, Some(new)) if locale.has(&format!("terms-wants-{}", new.clause)) => format!("terms-wants-{}", new.clause),
@@ -382,23 +357,23 @@ async fn question(
     };
     let asked: Vec<&str> = ask.iter().flat_map(|ask| &ask.selectors).map(|one| one.selector.as_str()).collect();
     let content = html! {
-        (back("/terms", locale.word("terms-page")))
+        (back("/terms", locale.say("terms-page")))
         div.top {
             h1 { (say("terms-page-differs")) }
             @if let Some(ask) = ask {
                 p.lead {
-                    (locale.say("terms-page-asks", [("things", marked(mention_own(locale, &asked)).into())])) " "
-                    (locale.say("page-ask-purpose", [("purpose", purpose(locale, &ask.purpose).into())]))
+                    (locale.say(msg!("terms-page-asks", things = marked(mention_own(locale, &asked))))) " "
+                    (locale.say(msg!("page-ask-purpose", purpose = purpose(locale, &ask.purpose))))
                 }
             }
             p.soft { (identity(locale, &known)) }
         }
         @for change in changes {
             section.part {
-                h2 { (locale.word(&heading(change))) }
+                h2 { (locale.say(&heading(change))) }
                 dl.record {
-                    div { dt { (locale.word("terms-page-you-say")) } dd { (side(&change.person)) } }
-                    div { dt { (locale.word("terms-page-it-says")) } dd { (side(&change.company)) } }
+                    div { dt { (locale.say("terms-page-you-say")) } dd { (side(&change.person)) } }
+                    div { dt { (locale.say("terms-page-it-says")) } dd { (side(&change.company)) } }
                 }
             }
         }
@@ -406,7 +381,7 @@ async fn question(
         form.stack method="post" action=(context.to(&path(id))) {
             input type="hidden" name="ask" value=(ask.map_or("", |ask| &ask.ask));
             fieldset.part {
-                legend { (locale.word("terms-page-answer")) }
+                legend { (locale.say("terms-page-answer")) }
                 div.choices {
                     @for answer in ["accept", "decline"].into_iter().chain(ask.map(|_| "no")) {
                         (choice(
@@ -421,11 +396,11 @@ async fn question(
                 }
             }
             div.actions {
-                button { span { (say("terms-page-answer-do")) } } a href="/" { (locale.word("page-ask-later")) }
+                button { span { (say("terms-page-answer-do")) } } (locale.link("/", "page-ask-later"))
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("terms-is-countered-out", [("peer", peer.into())]), &content))
+    Ok(context.question(Tab::Companies, &locale.text(msg!("terms-is-countered-out", peer)), &content))
 }
 
 async fn answer(context: PageContext, id: String, sent: Sent) -> Shown {
@@ -433,23 +408,23 @@ async fn answer(context: PageContext, id: String, sent: Sent) -> Shown {
     if sent.one("answer") == "no" {
         return Ok(go(ask.word("no").as_str()));
     }
-    let url = Url::new("/v1/proposals").part(&id).word("answer");
-    let proposal: ProposalJson = context.post_for(&url, json!({ "answer": sent.one("answer") })).await?;
+    let Some(answer) = TermsAnswerWord::parse(sent.one("answer")) else { return one(context, id, sent).await };
+    let proposal = context.call(AnswerProposal::new(id, answer)).await?;
     Ok(if sent.one("ask").is_empty() { go(&path(&proposal.proposal)) } else { go(ask.as_str()) })
 }
 
 async fn download_receipt(context: PageContext, id: String, wanted: Sent) -> Shown {
-    let data: Value = context.get(&Url::new("/v1/grants").part(&id).word("receipt")).await?;
+    let data = context.call(ShowReceipt::new(&id)).await?;
     let (kind, extension, body) = match wanted.one("format") {
         "iso27560" => ("application/ld+json", "jsonld", format!("{data:#}\n")),
-        _ => ("text/plain; charset=utf-8", "txt", receipt::as_text(&data, context.locale.lang())),
+        _ => ("text/plain; charset=utf-8", "txt", receipt_text(&data, context.locale.lang())),
     };
-    Ok(crate::letter::attachment(&format!("{}.{extension}", receipt::id(&data)), kind, body))
+    Ok(letter::attachment(&format!("{}.{extension}", receipt_id(&data)), kind, body))
 }
 
 /// Redirects to the company's terms, if the person has to answer those before the ask.
 pub fn before_ask(detail: &AskDetailJson) -> Option<Response> {
-    let choice = detail.under.as_ref().filter(|choice| ["differs", "countered"].contains(&choice.state.as_str()))?;
+    let choice = detail.under.as_ref().filter(|choice| choice.needs_answer())?;
     let id = &detail.ask.ask;
     Some(go(Url::new("/terms").part(choice.proposal.as_deref().unwrap_or(id)).with("ask", id).as_str()))
 }
@@ -460,7 +435,8 @@ pub fn holds_back(detail: &AskDetailJson) -> bool {
 }
 
 fn is_unsigned(under: &TermsChoiceJson) -> bool {
-    matches!(under.state.as_str(), "proposed" | "countered" | "declined" | "differs" | "cannot_sign")
+    under.needs_answer()
+        || matches!(under.state.known(), Some(TermsState::Proposed | TermsState::Declined | TermsState::CannotSign))
 }
 
 /// The part of an ask's form that shows the terms.
@@ -474,7 +450,7 @@ pub fn going_with(locale: &Locale, under: &TermsChoiceJson, peer: &str) -> Marku
     let say = |id: &str| locale.about(id, peer);
     html! {
         section.part {
-            h2 { (locale.word("terms-page-go-with")) }
+            h2 { (locale.say("terms-page-go-with")) }
             (numbered(locale, &under.clauses))
             p { b { (say(&under.standing())) } }
             @if is_unsigned(under) {
@@ -495,13 +471,13 @@ pub fn going_with(locale: &Locale, under: &TermsChoiceJson, peer: &str) -> Marku
 /// Returns a news item for each proposal that waits for an answer.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (locale, mut news) = (&reader.locale, Vec::new());
-    for state in ["countered", "proposed"] {
-        let listed: Vec<ProposalJson> = reader.all(&Url::new("/v1/proposals").with("state", state)).await?;
+    for state in [OpenProposalState::Countered, OpenProposalState::Proposed] {
+        let listed = reader.all(ListProposals::new().state(state)).await?;
         for one in listed.into_iter().filter(|one| !one.answers.is_empty()) {
             let item =
-                Item::new(Rank::Waits, standing(locale, &one), path(&one.proposal), locale.word("terms-page-waits"));
-            let title = locale.text(&one.standing(), [("peer", (&one.who).into())]);
-            news.push(item.notice(title, locale.text("terms-page-waits", [])));
+                Item::new(Rank::Waits, standing(locale, &one), path(&one.proposal), locale.say("terms-page-waits"));
+            let title = locale.text(msg!(one.standing(), peer = &one.who));
+            news.push(item.notice(title, locale.text("terms-page-waits")));
         }
     }
     Ok(news)

@@ -1,5 +1,6 @@
-//! Renders a receipt as JSON-LD, following ISO/IEC TS 27560 with the DPV 2.3 vocabulary, and as text.
+//! Renders a receipt as JSON-LD, following ISO/IEC TS 27560 with the DPV 2.3 vocabulary.
 
+use allod_formats::time_text::known_time;
 use allod_protocol::{
     sharing::{
         agreement::{BUILT_IN_EN, BUILT_IN_FR},
@@ -13,11 +14,7 @@ use allod_protocol::{
 };
 use serde_json::{Value, json};
 
-use super::json::word;
-use crate::{
-    api::{json::Text, reply::known_time},
-    messages::{Facts, Lang, Messages, plain},
-};
+use crate::messages::{Facts, Lang, Messages};
 
 /// Terms that Allod defines, since DPV has none for signatures and hashes.
 const OWN_TERMS: [&str; 15] = [
@@ -54,8 +51,8 @@ fn context() -> Value {
     context
 }
 
-fn in_both(id: &str, facts: &Facts) -> Value {
-    Lang::ALL.map(|lang| json!({ "@language": lang.as_str(), "@value": Messages::of(lang).text(id, facts) })).into()
+fn in_both(id: &str, facts: &Facts) -> [Value; 2] {
+    Lang::ALL.map(|lang| json!({ "@language": lang.as_str(), "@value": Messages::of(lang).text(msg!(id, ..facts)) }))
 }
 
 /// Every signature with the exact bytes that it covers, so that any Ed25519 program can check it.
@@ -68,7 +65,7 @@ fn signatures(Receipt { loan, parties, negotiation, signatures, .. }: &Receipt) 
     let sides = ["person", "company"];
     let steps = negotiation.iter().flat_map(|one| one.steps.iter().zip(one.statements(parties)));
     for (round, (step, statement)) in steps.enumerate() {
-        let about = word(&step.verb);
+        let about = format!("{:?}", step.verb).to_lowercase();
         add(sides[round % 2], &about, &parties.signer(round).key, terms::SIGNED_AS, &statement, &step.signature);
         if let Some(by) = &step.domain {
             let vouched = DomainSignature::statement(&by.domain, parties, &statement);
@@ -110,7 +107,7 @@ fn agreement(receipt: &Receipt) -> Value {
 pub fn linked_data(receipt: &Receipt) -> Value {
     let Receipt { loan, parties, holder, negotiation, .. } = receipt;
     let domain = negotiation.as_ref().and_then(|one| one.domain());
-    let facts = Facts::none().text("domain", domain.map_or("", |by| &by.domain));
+    let facts = facts!(domain = domain.map_or("", |by| &by.domain));
     let [person, company] = [parties.person, parties.company].map(|party| format!("urn:allod:key:{}", hex(&party.key)));
     let moment = |at| json!({ "@type": "xsd:dateTime", "@value": known_time(at) });
     let described = |class: &str, id| json!({ "@type": class, "dct:description": in_both(id, &facts) });
@@ -122,7 +119,7 @@ pub fn linked_data(receipt: &Receipt) -> Value {
         (true, "receipt-limits"),
         (negotiation.is_some(), "receipt-how"),
     ];
-    let notes = notes.into_iter().filter(|note| note.0).flat_map(|(_, id)| list(&in_both(id, &facts)).to_vec());
+    let notes = notes.into_iter().filter(|note| note.0).flat_map(|(_, id)| in_both(id, &facts));
     let data =
         loan.selectors.iter().map(|one| json!({ "@type": "dpv:PersonalData", "dct:identifier": one.to_string() }));
     let agreement = agreement(receipt);
@@ -174,56 +171,4 @@ pub fn linked_data(receipt: &Receipt) -> Value {
         "agreement": agreement,
         "signatures": signatures(receipt),
     })
-}
-
-/// The id of a receipt's grant.
-pub fn id(receipt: &Value) -> &str {
-    receipt["dct:identifier"].as_text()
-}
-
-fn list(member: &Value) -> &[Value] {
-    member.as_array().map_or(&[], Vec::as_slice)
-}
-
-/// The same receipt as text. Its times are in UTC, so that it does not depend on where it is made.
-pub fn as_text(receipt: &Value, lang: Lang) -> String {
-    let (messages, process, agreement) = (Messages::of(lang), &receipt["dpv:hasProcess"][0], &receipt["agreement"]);
-    let mut lines = vec![messages.text("receipt-title", &Facts::none().text("id", id(receipt)))];
-    let line = |id: &str, value: &str| (!value.is_empty()).then(|| format!("{} {}", messages.word(id), plain(value)));
-    let data: Vec<&str> =
-        list(&process["dpv:hasPersonalData"]).iter().map(|one| one["dct:identifier"].as_text()).collect();
-    let purpose = process["dpv:hasPurpose"][0]["@id"].as_text().trim_start_matches("dpv:");
-    lines.push(String::new());
-    lines.extend(line("receipt-holder", receipt["dpv:hasDataController"]["dpv:hasName"].as_text()));
-    lines.extend(line("receipt-what", &data.join(", ")));
-    lines.push(messages.text("receipt-purpose", &Facts::none().text("purpose", purpose)));
-    lines.extend(line("receipt-mode", &messages.word(&format!("mode-{}", process["mode"].as_text()))));
-    lines.extend(line("receipt-from", process["from"]["@value"].as_text()));
-    lines.extend(line("receipt-until", process["until"]["@value"].as_text()));
-    lines.extend([String::new(), messages.word("receipt-terms")]);
-    for (clause, number) in list(&agreement["clauses"]).iter().zip(1..) {
-        let mut sentences: Vec<&Value> = list(&clause["sentences"]).iter().collect();
-        sentences.sort_by_key(|one| one["dct:language"] != lang.as_str());
-        let said = sentences
-            .iter()
-            .map(|one| format!("[{}] {}", one["dct:language"].as_text(), one["dct:description"].as_text()));
-        let all: Vec<String> =
-            said.chain(clause["machine"].as_str().map(str::to_owned)).map(|one| plain(&one)).collect();
-        lines.push(format!("{number:>2}. {}", all.join("\n    ")));
-    }
-    for note in list(&receipt["dct:description"]).iter().filter(|note| note["@language"] == lang.as_str()) {
-        lines.extend([String::new(), plain(note["@value"].as_text())]);
-    }
-    lines.push(String::new());
-    for (id, key) in [("receipt-hash", "hash"), ("receipt-text-hash", "textHash"), ("receipt-salt", "salt")] {
-        lines.extend(line(id, agreement[key].as_text()));
-    }
-    for one in list(&receipt["signatures"]) {
-        let [by, about] = ["by", "about"].map(|key| messages.word(&format!("receipt-{key}-{}", one[key].as_text())));
-        lines.extend([String::new(), format!("{by} {about}")]);
-        for key in ["key", "message", "signature"] {
-            lines.extend(line(&format!("receipt-{key}"), one[key].as_text()).map(|line| format!("  {line}")));
-        }
-    }
-    lines.join("\n") + "\n"
 }

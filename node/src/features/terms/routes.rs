@@ -1,5 +1,10 @@
 //! Routes under `/v1/terms`, `/v1/proposals` and `/v1/agreements`, and the route for a grant's receipt.
 
+use allod_api::{
+    AcceptTerms, AddTerms, AgreementJson, AnswerProposal, Items, Letter, ListAgreements, ListProposals, ListTerms,
+    OpenProposalState, ProposalJson, ProposeTerms, SetDefaultTerms, ShowLoanTerms, ShowProposal, ShowReceipt,
+    ShowTerms, TermsAnswerWord, TermsChoiceJson, TermsJson, WriteTermsLetter, told,
+};
 use allod_core::failure::Failure;
 use allod_protocol::{
     sharing::terms::{
@@ -10,23 +15,16 @@ use allod_protocol::{
     },
     step::command::{Answer, Command, DeliveryStatus},
 };
-use axum::Json;
-use clap::ValueEnum;
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
-use super::{
-    json::{AgreementJson, ProposalJson, TermsJson},
-    letter, receipt,
-};
+use super::{letter, receipt, wording::title};
 use crate::{
     api::{
-        Api, Body, Items, Paged, Parameters, PathPart, Reply, Routes, bad_parameter, input::read_purpose,
-        json::TermsChoiceJson, read_time, routes, told,
+        Api, Reply, Routes, bad_parameter,
+        input::{page, read_purpose},
+        read_time, routes,
     },
     features::companies::who,
-    letter::Letter,
     messages::Lang,
     shards::{Listed, Others},
 };
@@ -74,144 +72,66 @@ pub async fn choice_for(api: &Api, ask: &str) -> Option<TermsChoiceJson> {
     Some(api.run(Choose { loan: Loan::Asked(ask.to_owned()), named: None, propose: false }).await.ok()?.0.into())
 }
 
-/// What `POST /v1/terms` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct NewTermsRequest {
-    name: String,
-    /// Ready sets, words of ready clauses, sentences, or `WORD=SENTENCE`.
-    clauses: Vec<String>,
-    #[serde(default)]
-    replace: bool,
+async fn run(api: &Api, task: Sets) -> Reply<Items<TermsJson>> {
+    let sets = api.run(task).await?.0.into_iter();
+    Ok(Items::all(sets.map(|listed| TermsJson::new(title(&listed.set.name, Lang::English), listed)).collect()))
 }
 
-/// What `POST /v1/terms/{name}/default` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct DefaultTermsRequest {
-    /// A purpose, or one of `everyday`, `tailoring`, `promotion` and `studies`; all purposes unless given.
-    #[serde(rename = "for")]
-    scope: Option<String>,
+async fn list_terms(api: Api, _: ListTerms) -> Reply<Items<TermsJson>> {
+    run(&api, Sets::List).await
 }
 
-/// What `POST /v1/accepted-terms` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct AcceptTermsRequest {
-    terms: Vec<String>,
-}
-
-/// What `POST /v1/proposals` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ProposeTermsRequest {
-    who: String,
-    terms: String,
-    /// RFC 3339. No loan begins under the agreement after it.
-    until: Option<String>,
-}
-
-#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema, ValueEnum)]
-#[serde(rename_all = "lowercase")]
-pub enum TermsAnswerWord {
-    Accept,
-    Decline,
-    Counter,
-}
-
-/// What `POST /v1/proposals/{id}/answer` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct AnswerTermsRequest {
-    answer: TermsAnswerWord,
-    /// The set to offer instead; with `counter` only.
-    terms: Option<String>,
-}
-
-/// The ready sets of terms, and our own.
-#[utoipa::path(get, path = "/v1/terms", responses((status = 200, body = Items<TermsJson>)))]
-async fn list_terms(api: Api) -> Reply<Items<TermsJson>> {
-    Ok(Json(Items::all(api.run(Sets::List).await?.0)))
-}
-
-/// Writes a set of our own.
-#[utoipa::path(post, path = "/v1/terms", request_body = NewTermsRequest, responses((status = 200, body = TermsJson)))]
-async fn new_terms(api: Api, Body(new): Body<NewTermsRequest>) -> Reply<TermsJson> {
+async fn new_terms(api: Api, new: AddTerms) -> Reply<TermsJson> {
     let task = Sets::New { name: new.name, clauses: new.clauses, replace: new.replace };
-    Ok(Json(api.run(task).await?.0.remove(0).into()))
+    Ok(run(&api, task).await?.items.remove(0))
 }
 
-/// One set.
-#[utoipa::path(get, path = "/v1/terms/{name}", responses((status = 200, body = TermsJson)))]
-async fn show_terms(api: Api, PathPart(name): PathPart) -> Reply<TermsJson> {
-    Ok(Json(api.run(Sets::Show(name)).await?.0.remove(0).into()))
+async fn show_terms(api: Api, ShowTerms { name }: ShowTerms) -> Reply<TermsJson> {
+    Ok(run(&api, Sets::Show(name)).await?.items.remove(0))
 }
 
-/// From now on a company has to sign this set before it is lent anything.
-#[utoipa::path(post, path = "/v1/terms/{name}/default", request_body = DefaultTermsRequest,
-    responses((status = 200, body = TermsJson)))]
-async fn default_terms(
-    api: Api,
-    PathPart(name): PathPart,
-    Body(request): Body<DefaultTermsRequest>,
-) -> Reply<TermsJson> {
-    let task = Sets::Default { name, scope: request.scope.unwrap_or_else(|| sets::ALL.to_owned()) };
-    Ok(Json(api.run(task).await?.0.remove(0).into()))
+async fn default_terms(api: Api, request: SetDefaultTerms) -> Reply<TermsJson> {
+    let task = Sets::Default { name: request.name, scope: request.scope.unwrap_or_else(|| sets::ALL.to_owned()) };
+    Ok(run(&api, task).await?.items.remove(0))
 }
 
-/// A letter that proposes a set to a company without Allod. Nothing is sent or stored.
-#[utoipa::path(get, path = "/v1/terms/{name}/letter", responses((status = 200, body = Letter)),
-    params(("who" = String, Query), ("lang" = Option<String>, Query, description = "`en` or `fr`")))]
-async fn terms_letter(api: Api, PathPart(name): PathPart, parameters: Parameters) -> Reply<Letter> {
-    let who = parameters.required("who")?;
-    let lang = Lang::of_locale(&parameters.one("lang")?.unwrap_or_default());
-    let set = api.run(Sets::Show(name)).await?.0.remove(0).into();
-    Ok(letter::write(&api, &who, &set, lang).await.map(Json)?)
+async fn terms_letter(api: Api, request: WriteTermsLetter) -> Reply<Letter> {
+    let lang = Lang::of_locale(&request.lang.unwrap_or_default());
+    let set = run(&api, Sets::Show(request.name)).await?.items.remove(0);
+    Ok(letter::write(&api, &request.who, &set, lang).await?)
 }
 
-/// From now on this company signs these sets, and no others, without being asked.
-#[utoipa::path(post, path = "/v1/accepted-terms", request_body = AcceptTermsRequest,
-    responses((status = 200, body = Items<TermsJson>)))]
-async fn accept_terms(api: Api, Body(request): Body<AcceptTermsRequest>) -> Reply<Items<TermsJson>> {
-    Ok(Json(Items::all(api.run(Sets::Accept(request.terms)).await?.0)))
+async fn accept_terms(api: Api, request: AcceptTerms) -> Reply<Items<TermsJson>> {
+    run(&api, Sets::Accept(request.terms)).await
 }
 
 /// Reads a proposal again after a step, since the peer's answer can have come with its acknowledgement.
 async fn sent(api: &Api, (view, peers): (View, Vec<DeliveryStatus>)) -> Reply<ProposalJson> {
     let now = api.run(terms::Show(view.proposal.shown.long())).await?.0;
-    Ok(Json(ProposalJson { told: told(peers), ..now.into() }))
+    Ok(ProposalJson { told: told(peers), ..now.into() })
 }
 
-/// Signs a set of terms and sends it to a company.
-#[utoipa::path(post, path = "/v1/proposals", request_body = ProposeTermsRequest,
-    responses((status = 200, body = ProposalJson)))]
-async fn propose_terms(api: Api, Body(new): Body<ProposeTermsRequest>) -> Reply<ProposalJson> {
+async fn propose_terms(api: Api, new: ProposeTerms) -> Reply<ProposalJson> {
     let until = new.until.as_deref().map(read_time).transpose()?;
     let peer = who::peer(&api, new.who).await?;
     sent(&api, api.run(terms::Propose { peer, terms: new.terms, until }).await?).await
 }
 
-async fn list(api: &Api, parameters: Parameters, state: Option<terms::State>) -> Result<terms::List, Failure> {
-    let peer = match parameters.one("who")? {
-        Some(name) => Some(who::peer(api, name).await?),
-        None => None,
-    };
-    Ok(terms::List { peer, state, page: parameters.page()? })
+async fn peer(api: &Api, who: Option<String>) -> Result<Option<String>, Failure> {
+    let Some(name) = who else { return Ok(None) };
+    Ok(Some(who::peer(api, name).await?))
 }
 
-/// Proposals, oldest first, of all shards.
-#[utoipa::path(get, path = "/v1/proposals", responses((status = 200, body = Items<ProposalJson>)),
-    params(("who" = Option<String>, Query),
-        ("state" = Option<String>, Query, description = "`proposed` or `countered`"), Paged))]
-async fn list_proposals(api: Api, others: Others, parameters: Parameters) -> Reply<Items<ProposalJson>> {
-    let state =
-        parameters.word("state", &[("proposed", terms::State::Proposed), ("countered", terms::State::Countered)])?;
-    let mut wanted = list(&api, parameters, state).await?;
+async fn list_proposals(api: Api, others: Others, request: ListProposals) -> Reply<Items<ProposalJson>> {
+    let state = request.state.map(|state| match state {
+        OpenProposalState::Proposed => terms::State::Proposed,
+        OpenProposalState::Countered => terms::State::Countered,
+    });
+    let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
     // A name is one shard's own.
-    let (others, page) = (if wanted.peer.is_some() { Others::default() } else { others }, wanted.page.clone());
-    wanted.page = others.own_page(&page);
-    let own = Items::of(api.run(wanted).await?.0);
-    Ok(Json(others.merge(&page, own, |proposal: &ProposalJson| proposal.at.clone()).await))
+    let others = if peer.is_some() { Others::default() } else { others };
+    let own = Items::of(api.run(terms::List { peer, state, page: others.own_page(&page) }).await?.0);
+    Ok(others.merge(&page, own, |proposal: &ProposalJson| proposal.at.to_string()).await)
 }
 
 impl Listed for ProposalJson {
@@ -220,47 +140,30 @@ impl Listed for ProposalJson {
     }
 }
 
-/// One proposal, by its own id or that of its agreement.
-#[utoipa::path(get, path = "/v1/proposals/{id}", responses((status = 200, body = ProposalJson)))]
-async fn show_proposal(api: Api, PathPart(id): PathPart) -> Reply<ProposalJson> {
-    Ok(Json(api.run(terms::Show(id)).await?.0.into()))
+async fn show_proposal(api: Api, ShowProposal { id }: ShowProposal) -> Reply<ProposalJson> {
+    Ok(api.run(terms::Show(id)).await?.0.into())
 }
 
-/// Answers a proposal or a counter-offer. With an ask's id it answers that ask's terms, and `decline` proposes the
-/// person's own.
-#[utoipa::path(post, path = "/v1/proposals/{id}/answer", request_body = AnswerTermsRequest,
-    responses((status = 200, body = ProposalJson)))]
-async fn answer_proposal(
-    api: Api,
-    PathPart(id): PathPart,
-    Body(request): Body<AnswerTermsRequest>,
-) -> Reply<ProposalJson> {
+async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJson> {
     let response = match (request.answer, request.terms) {
         (TermsAnswerWord::Accept, None) => Response::Accept,
         (TermsAnswerWord::Decline, None) => Response::Decline,
         (TermsAnswerWord::Counter, Some(name)) => Response::Counter(name),
         _ => return Err(bad_parameter("terms", "goes with counter, and only with it").into()),
     };
-    sent(&api, api.run(terms::Reply { id, response }).await?).await
+    sent(&api, api.run(terms::Reply { id: request.id, response }).await?).await
 }
 
-/// The terms that a loan to this peer would go under, if it did not ask for it. Nothing is proposed.
-#[utoipa::path(get, path = "/v1/peers/{name}/terms", responses((status = 200, body = TermsChoiceJson)),
-    params(("purpose" = String, Query)))]
-async fn terms_for_loan(api: Api, PathPart(peer): PathPart, parameters: Parameters) -> Reply<TermsChoiceJson> {
-    let loan = Loan::Unasked { peer, purpose: read_purpose(&parameters.required("purpose")?)? };
-    Ok(Json(api.run(Choose { loan, named: None, propose: false }).await?.0.into()))
+async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJson> {
+    let loan = Loan::Unasked { peer: request.name, purpose: read_purpose(&request.purpose)? };
+    Ok(api.run(Choose { loan, named: None, propose: false }).await?.0.into())
 }
 
-/// What both sides signed, oldest first.
-#[utoipa::path(get, path = "/v1/agreements", responses((status = 200, body = Items<AgreementJson>)),
-    params(("who" = Option<String>, Query), Paged))]
-async fn list_agreements(api: Api, parameters: Parameters) -> Reply<Items<AgreementJson>> {
-    Ok(Json(Items::of(api.run(list(&api, parameters, Some(terms::State::Accepted)).await?).await?.0)))
+async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<AgreementJson>> {
+    let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
+    Ok(Items::of(api.run(terms::List { peer, state: Some(terms::State::Accepted), page }).await?.0))
 }
 
-/// The receipt of a grant after ISO/IEC TS 27560, as JSON-LD with its context inside.
-#[utoipa::path(get, path = "/v1/grants/{id}/receipt", responses((status = 200, body = Object)))]
-async fn show_receipt(api: Api, PathPart(id): PathPart) -> Reply<Value> {
-    Ok(Json(receipt::linked_data(&api.run(Issue(id)).await?.0)))
+async fn show_receipt(api: Api, ShowReceipt { id }: ShowReceipt) -> Reply<Value> {
+    Ok(receipt::linked_data(&api.run(Issue(id)).await?.0))
 }

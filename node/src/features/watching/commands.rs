@@ -1,15 +1,14 @@
 //! The commands `breach` and `breaches`.
 
+use allod_api::{BreachJson, BreachToldJson, CloseBreach, ListBreaches, ReportBreach};
 use allod_formats::time_text::Meaning;
+use allod_protocol::step::command::Delivery;
 use clap::{Args, Subcommand};
-use hyper::Method;
-use serde_json::json;
 
-use super::routes::{BreachJson, BreachToldJson};
 use crate::{
     cli::{Consent, Done, Page, Pages, Screen, Session, answers, asking, forms},
-    client::{Body, IMPORT_DEADLINE, Url},
-    messages::{Facts, for_shell},
+    client::IMPORT_DEADLINE,
+    messages::for_shell,
 };
 
 #[derive(Args, Debug)]
@@ -29,17 +28,16 @@ pub struct BreachArgs {
 pub async fn breach(session: &Session, args: BreachArgs) -> Done {
     let screen = &session.screen;
     let since = forms::time(session, "--since", args.since.as_deref(), Meaning::Since)?;
-    let report = async |dry_run: bool| {
-        let new = json!({ "selectors": args.selectors, "since": since, "text": args.text, "dry_run": dry_run });
+    let report = |dry_run: bool| {
+        let new = ReportBreach::new(&args.selectors, &args.text).since(since.clone()).dry_run(dry_run);
         // Telling many customers takes as long as a large import.
-        session.call(Method::POST, &Url::new("/v1/breaches"), Body::Json(new), IMPORT_DEADLINE).await
+        session.json_within(new, IMPORT_DEADLINE)
     };
     let consent = asking::consent(args.yes || args.dry_run).required_by_node(session).await?;
     if consent == Consent::Asked {
         let touched = answers::read::<BreachToldJson>(&report(true).await?)?.untold.len();
-        let facts = Facts::none().number("count", touched as u64).text("text", &args.text);
         session.remark_missing();
-        asking::confirm_or_end(session, consent, "watching-ask", &facts).await?;
+        asking::confirm_or_end(session, consent, msg!("watching-ask", count = touched, text = &args.text)).await?;
     }
     let answer = report(args.dry_run).await?;
     if let Some(answer) = screen.json_or(&answer)? {
@@ -49,14 +47,15 @@ pub async fn breach(session: &Session, args: BreachArgs) -> Done {
 }
 
 fn say_told(screen: &Screen, BreachToldJson { told, untold }: BreachToldJson) -> Done {
-    screen.say("watching-touched", &Facts::none().number("count", (told.len() + untold.len()) as u64))?;
-    let names =
-        |has_it| told.iter().filter(|one| (one.state == "delivered") == has_it).map(|one| one.peer.clone()).collect();
+    screen.say(msg!("watching-touched", count = told.len() + untold.len()))?;
+    let names = |has_it| {
+        told.iter().filter(|one| (one.state == Delivery::Delivered) == has_it).map(|one| one.peer.clone()).collect()
+    };
     let groups = [("watching-told", names(true)), ("watching-queued", names(false)), ("watching-untold", untold)];
     for (id, peers) in groups.iter().filter(|(_, peers): &&(_, Vec<String>)| !peers.is_empty()) {
-        screen.say(id, &Facts::none().text("peers", forms::texts(peers)))?;
+        screen.say(msg!(id, peers = forms::texts(peers)))?;
     }
-    screen.say("watching-authority", &Facts::none())
+    screen.say("watching-authority")
 }
 
 #[derive(Args, Debug)]
@@ -73,30 +72,31 @@ enum Action {
 }
 
 pub async fn breaches(session: &Session, args: BreachesArgs) -> Done {
-    let (screen, url) = (&session.screen, Url::new("/v1/breaches"));
+    let screen = &session.screen;
     if let Some(Action::Done { id }) = args.action {
-        return session.order(&url.part(&id).word("done"), json!({}), "watching-done", &Facts::none()).await;
+        return session.order(CloseBreach { id }, "watching-done").await;
     }
-    let mut pages = Pages::whole(session, url, &args.page);
-    let Some(all) = pages.json_or::<BreachJson>().await? else { return Ok(()) };
+    let mut pages = Pages::whole(session, ListBreaches::new(), &args.page);
+    let Some(all) = pages.json_or().await? else { return Ok(()) };
     if all.is_empty() {
-        return screen.say("watching-none", &Facts::none());
+        return screen.say("watching-none");
     }
     all.iter().try_for_each(|breach| show(screen, breach))
 }
 
 fn show(screen: &Screen, breach: &BreachJson) -> Done {
-    let facts = Facts::none()
-        .text("peer", &breach.peer)
-        .text("name", for_shell(&breach.peer))
-        .text("text", &breach.text)
-        .text("when", screen.time(&breach.at))
-        .text("day", screen.time(&breach.since))
-        .text("things", forms::things(screen, &breach.selectors))
-        .text("loans", breach.grants.join(", "))
-        .text("line", revoke_line(&breach.peer, &breach.still_lent))
-        .text("id", &breach.breach);
-    screen.say("watching-reported", &facts)?;
+    let facts = facts!(
+        peer = &breach.peer,
+        name = for_shell(&breach.peer),
+        text = &breach.text,
+        when = breach.at,
+        day = breach.since,
+        things = forms::things(screen, &breach.selectors),
+        loans = breach.grants.join(", "),
+        line = revoke_line(&breach.peer, &breach.still_lent),
+        id = &breach.breach
+    );
+    screen.say(msg!("watching-reported", ..facts))?;
     let advice: Vec<String> = breach.advice.iter().map(|advice| format!("watching-advice-{advice}")).collect();
     let mut lines = vec!["watching-things", "watching-loans"];
     lines.extend(breach.since.as_ref().map(|_| "watching-since"));
@@ -105,7 +105,7 @@ fn show(screen: &Screen, breach: &BreachJson) -> Done {
         lines.extend(breach.still_lent.first().map(|_| "watching-take-back"));
         lines.extend(["watching-access", "watching-erase", "watching-close"]);
     }
-    lines.iter().try_for_each(|id| screen.print(&format!("  {}", screen.text(id, &facts))))
+    lines.iter().try_for_each(|id| screen.print(&format!("  {}", screen.text(msg!(id, ..facts)))))
 }
 
 /// The command that takes these things back from a peer, under whichever grants it has them.

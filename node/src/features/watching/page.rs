@@ -1,14 +1,15 @@
 //! The screen for a breach notice, and the form that asks a company about an unusual month.
 
+use allod_api::{
+    BreachJson, CloseBreach, GrantDirection, ListBreaches, ListGrants, RequestRight, RightWord, Url, UsedJson,
+};
+use allod_protocol::step::command::GrantState;
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
-use super::routes::BreachJson;
 use crate::{
-    api::json::{GrantJson, UsedJson},
-    client::{ClientError, Url},
-    features::{domain::page::identity, rights::json::RequestJson},
+    client::ClientError,
+    features::domain::page::identity,
     page::{
         Item, Locale, Page, PageContext, Rank, Reader, Sent, Shown, Tab, back, bdi, company_path, get_post, go,
         mention_own, nothing_there, post, take_back_path, texts, things::purpose, time,
@@ -20,68 +21,58 @@ pub fn routes() -> Router<Page> {
 }
 
 fn things(locale: &Locale, breach: &BreachJson) -> Markup {
-    locale.say("watching-things", [("things", mention_own(locale, &texts(&breach.selectors)).into())])
+    locale.say(msg!("watching-things", things = mention_own(locale, &texts(&breach.selectors))))
 }
 
 /// Returns a news item for each notice that the person has not dealt with.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (all, locale) = (reader.items::<BreachJson>(&Url::new("/v1/breaches")).await?, &reader.locale);
+    let (all, locale) = (reader.items(ListBreaches::new()).await?, &reader.locale);
     let item = |breach: &BreachJson| {
         let (peer, path) = (&breach.peer, format!("/leaks/{}", breach.breach));
         Item::new(Rank::Breach, locale.about("page-leak-title", peer), path.clone(), things(locale, breach))
-            .actions(html! { a.button href=(path) { (locale.word("page-leak-see")) } })
-            .notice(locale.text("page-leak-title", [("peer", peer.into())]), locale.text("page-leak-see", []))
+            .actions(html! { a.button href=(path) { (locale.say("page-leak-see")) } })
+            .notice(locale.text(msg!("page-leak-title", peer)), locale.text("page-leak-see"))
     };
     Ok(all.iter().filter(|breach| !breach.done).map(item).collect())
 }
 
 async fn one(context: PageContext, id: String) -> Shown {
-    let all: Vec<BreachJson> = context.items(&Url::new("/v1/breaches")).await?;
+    let all = context.items(ListBreaches::new()).await?;
     let Some(breach) = all.iter().find(|breach| breach.breach == id) else {
         return Ok(nothing_there(context).await);
     };
     let (locale, name) = (&context.locale, &breach.peer);
     let peer = context.peer(name).await?;
-    let mut loans: Vec<GrantJson> =
-        context.all(&Url::new("/v1/grants").with("direction", "given").with("peer", name), usize::MAX).await?;
+    let mut loans = context.all(ListGrants::new().direction(GrantDirection::Given).peer(name)).await?;
     loans.retain(|loan| breach.grants.contains(&loan.grant));
     let say = |id| locale.about(id, name);
     let request = |right| Url::new("/requests/new").with("who", name).with("right", right);
     let content = html! {
-        (back("/", locale.word("page-place-today")))
+        (back("/", locale.say("page-place-today")))
         div.top {
             h1 { (say("page-leak-title")) }
             p.lead {
                 (things(locale, breach))
                 @if breach.since.is_some() {
-                    " " (locale.say("watching-since", [("day", locale.day(&breach.since).into())]))
+                    " " (locale.say(msg!("watching-since", day = breach.since)))
                 }
             }
-            p {
-                (locale.say("page-leak-wrote", [("day", locale.day(&breach.at).into())])) " " q { (bdi(&breach.text)) }
-            }
+            p { (locale.say(msg!("page-leak-wrote", day = breach.at))) " " q { (bdi(&breach.text)) } }
             p.soft { (identity(locale, &peer)) }
         }
         section.part {
-            h2 { (locale.word("page-leak-loans")) }
+            h2 { (locale.say("page-leak-loans")) }
             ul.ledger {
                 @for loan in &loans {
                     li {
                         div.row {
-                            span {
-                                (locale.say(
-                                    "page-leak-loan",
-                                    [
-                                        ("day", locale.day(&loan.from).into()),
-                                        ("purpose", purpose(locale, &loan.purpose).into()),
-                                    ],
-                                ))
-                            }
+                            @let purpose = purpose(locale, &loan.purpose);
+                            span { (locale.say(msg!("page-leak-loan", day = loan.from, purpose))) }
                             span.end.until {
-                                @if loan.state == "active" {
+                                @if loan.state == GrantState::Active {
                                     (locale.until(time(&loan.until)))
                                 } @else {
-                                    (locale.word("rules-loan-over"))
+                                    (locale.say("rules-loan-over"))
                                 }
                             }
                         }
@@ -90,7 +81,7 @@ async fn one(context: PageContext, id: String) -> Shown {
             }
         }
         section.part {
-            h2 { (locale.word("page-leak-do")) }
+            h2 { (locale.say("page-leak-do")) }
             ul.terms {
                 @for advice in &breach.advice {
                     li { span { (locale.about(&format!("watching-advice-{advice}"), name)) } }
@@ -114,12 +105,12 @@ async fn one(context: PageContext, id: String) -> Shown {
             }
         }
     };
-    Ok(context.screen(Tab::Today, &locale.text("page-leak-title", [("peer", name.into())]), &content))
+    Ok(context.screen(Tab::Today, &locale.text(msg!("page-leak-title", peer = name)), &content))
 }
 
 async fn done(context: PageContext, id: String) -> Shown {
-    context.post(&Url::new("/v1/breaches").part(&id).word("done"), json!({})).await?;
-    Ok(context.done("/", context.locale.word("watching-done")))
+    context.call(CloseBreach::new(&id)).await?;
+    Ok(context.done("/", context.locale.say("watching-done")))
 }
 
 /// The form that asks a company about its latest unusual month, if it had one.
@@ -127,13 +118,13 @@ pub fn why_form(context: &PageContext, peer: &str, used: &[UsedJson]) -> Markup 
     let last = used.iter().rev().find_map(|report| Some((report, report.unusual.as_ref()?)));
     let (Some((report, unusual)), locale) = (last, &context.locale) else { return html! {} };
     // Months are counted in UTC, and the middle of one has the same name everywhere.
-    let middle = format!("{}-15T12:00:00Z", report.at.get(..7).unwrap_or_default());
+    let middle = format!("{}-15T12:00:00Z", report.at.to_string().get(..7).unwrap_or_default());
     let month = time(&middle).map(|at| locale.month(at)).unwrap_or_default();
-    let parts = [("month", month.into()), ("count", unusual.count.into()), ("usual", unusual.usual.into())];
+    let question = msg!("watching-question", month, count = unusual.count, usual = unusual.usual);
     let fields = html! {
         div.field {
-            label for="why" { (locale.word("page-why-text")) " " span.hint { (locale.word("page-why-how")) } }
-            textarea #why name="text" maxlength="500" required { (locale.text("watching-question", parts)) }
+            label for="why" { (locale.hinted("page-why-text", "page-why-how")) }
+            textarea #why name="text" maxlength="500" required { (locale.text(question)) }
         }
     };
     let summary = html! { span { (locale.about("page-why", peer)) } };
@@ -141,7 +132,7 @@ pub fn why_form(context: &PageContext, peer: &str, used: &[UsedJson]) -> Markup 
 }
 
 async fn ask_why(context: PageContext, name: String, sent: Sent) -> Shown {
-    let new = json!({ "who": context.peer(&name).await?.id, "right": "access", "text": sent.one("text") });
-    let answer: RequestJson = context.post_for(&Url::new("/v1/rights"), new).await?;
-    Ok(go(Url::new("/requests").part(&answer.request).as_str()))
+    let request = RequestRight::new(context.peer(&name).await?.id, RightWord::Access).text(sent.one("text"));
+    let answer = context.call(request).await?;
+    Ok(go(Url::new("/requests").part(&answer.request.request).as_str()))
 }

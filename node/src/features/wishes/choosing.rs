@@ -2,6 +2,7 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
+use allod_api::{ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time};
 use allod_core::{
     domain_file,
     failure::{Failure, NodeRefusal},
@@ -19,7 +20,7 @@ use allod_protocol::{
         domain::{self, Claim, State},
         markets::Markets,
     },
-    step::command::{self, ChooseOffer, Missing, Picked, WithAnswers},
+    step::command::{self, ChooseOffer, Hindrance, Missing, Picked, WithAnswers},
     wire::post::SignedOffer,
 };
 use futures::future::try_join_all;
@@ -29,12 +30,11 @@ use tokio::time::{Instant, sleep};
 use super::{
     errands,
     gathering::{Contact, Found, gather},
-    json::{ChoiceJson, ChoicePreviewJson, ChoiceRequest, MarketUseJson},
     judging::{Judge, is_metered},
     views,
 };
 use crate::{
-    api::{Api, input::field_path, internal, json::FieldJson, known_time, told},
+    api::{Api, input::field_path, internal},
     features::{markets::WAIT_MAX, records::computed},
 };
 
@@ -178,7 +178,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Pre
         missing: those(&|path| values.iter().all(|field| field.path != path.text())),
         delicate: those(&|path| Selector::Field(path.clone()).is_delicate()),
         values,
-        until: known_time(now().after(Duration::from_secs(view.offer.keeps_s))),
+        until: Time(now().after(Duration::from_secs(view.offer.keeps_s))),
         clauses: terms.clauses.iter().filter(|_| !lends.is_empty()).map(Into::into).collect(),
         terms: Some(terms.name).filter(|_| !lends.is_empty()),
         site: claim.as_ref().map(|claim| claim.domain.clone()),
@@ -233,8 +233,8 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Choi
     let end = Instant::now() + WAIT_MAX;
     let (_, peers) = api.run(WithAnswers(answers, choice)).await?;
     let mut choice = outcome(api, wish.id, end).await?;
-    if choice.state == "lent" && told(peers).iter().any(|peer| peer.because.as_deref() == Some("offline")) {
-        (choice.state, choice.because) = ("queued".to_owned(), Some("away".to_owned()));
+    if choice.state == ChoiceState::Lent && peers.iter().any(|peer| peer.because == Some(Hindrance::Offline)) {
+        (choice.state, choice.because) = (ChoiceState::Queued.into(), Some("away".to_owned()));
     }
     Ok(choice)
 }

@@ -1,4 +1,4 @@
-//! Does at markets what the engine lists: posting wishes and choices, reading quotes, and closing boxes.
+//! Runs the engine's pending work at markets: posting wishes and choices, reading quotes, and closing boxes.
 //!
 //! What is left to do is durable in the engine, so it goes on after a restart. Memory holds only when each errand is
 //! due and why it failed last. One visit at a time goes to a market, so that no box is opened after it was closed.
@@ -164,7 +164,7 @@ pub fn is_refusal(error: &MarketError) -> bool {
     }
 }
 
-/// The word of [`super::json::MarketUseJson::problem`].
+/// The word of [`allod_api::MarketUseJson::problem`].
 pub fn problem(error: &MarketError) -> &'static str {
     match error {
         MarketError::Refused { code: ProblemCode::Limit, .. } => "limit",

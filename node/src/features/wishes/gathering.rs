@@ -1,7 +1,8 @@
-//! Gathers the offers for a wish from the engine and from the boards of her markets, each once.
+//! Fetches the offers for a wish from the engine and from markets' boards, without duplicates.
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use allod_api::MarketUseJson;
 use allod_core::{failure::Failure, market::client::Client};
 use allod_formats::time_text::now;
 use allod_protocol::{
@@ -20,7 +21,6 @@ use tokio::time::Instant;
 use super::{
     boards::{Boards, Extent},
     errands::{self, Schedule, problem},
-    json::MarketUseJson,
     views,
 };
 use crate::{api::Api, features::markets::WAIT_MAX, messages::quotable};

@@ -1,7 +1,11 @@
-//! Judges offers at home, by her own readings and answers, and puts them in order.
+//! Prices and ranks offers locally, from the user's own readings and answers.
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use allod_api::{
+    CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, RequirementJson, TariffJson, TariffRateJson,
+    Time, UsageJson,
+};
 use allod_core::{
     failure::Failure,
     finance::{
@@ -24,12 +28,9 @@ use allod_protocol::{
     wire::offer::{Criterion, Hours, Offer, Price, Rate},
 };
 
-use super::{
-    json::{ComparedJson, MonthCostJson, RequirementJson, TariffJson, TariffRateJson, UsageJson},
-    views::{self, is_proven},
-};
+use super::views::{self, is_proven};
 use crate::{
-    api::{Api, known_time},
+    api::Api,
     features::{answers, records::search},
     messages::quotable,
 };
@@ -75,7 +76,7 @@ impl Judge {
             json.same_as = twin.map(|twin| twin.id.long());
             json.other_currency = currency != Some(&view.offer.price.currency);
             let saves = present.as_ref().zip(total.as_ref()).and_then(|(present, total)| present.minus(total));
-            json.saves = saves.filter(|_| !json.current && !json.omits_kwh).map(|amount| amount.to_string());
+            json.saves = saves.filter(|_| !json.current && !json.omits_kwh).map(Into::into);
             (json, total)
         }));
         judged.sort_by_cached_key(|(json, total)| {
@@ -89,7 +90,7 @@ impl Judge {
     fn usage(&self) -> Option<UsageJson> {
         let year = self.books.year();
         let (from, to) = (month(year.months().first()?), month(year.months().last()?));
-        Some(UsageJson { from, to, days: year.days().into(), kwh: year.kwh().to_string() })
+        Some(UsageJson { from, to, days: year.days().into(), kwh: OfferNumber(year.kwh()) })
     }
 
     /// One offer by itself, and its price. `is_metered` is what [`is_metered`] says of the offers beside it.
@@ -98,13 +99,13 @@ impl Judge {
         let (unpriced, cost) = (cost.as_ref().err().map(|why| why.as_str().to_owned()), cost.ok());
         let total = cost.as_ref().map(|cost| cost.total.clone());
         let (via, peer, checked_by) = match &view.origin {
-            Origin::Typed { .. } => ("typed", None, None),
+            Origin::Typed { .. } => (OfferSource::Typed, None, None),
             Origin::Peer { peer, domain } => {
-                ("peer", Some(peer), domain.as_ref().is_some_and(is_proven).then_some("me"))
+                (OfferSource::Peer, Some(peer), domain.as_ref().is_some_and(is_proven).then_some(CheckedBy::Me))
             }
             Origin::Market { seller, .. } => {
                 let is_known = self.proven.iter().any(|one| (&one.domain, one.key) == (&seller.domain, seller.key));
-                ("market", None, Some(if is_known { "me" } else { "market" }))
+                (OfferSource::Market, None, Some(if is_known { CheckedBy::Me } else { CheckedBy::Market }))
             }
         };
         let requires = Vec::from_iter(offer.requires.iter().map(|one| self.requirement(one, &offer.price.currency)));
@@ -113,17 +114,18 @@ impl Judge {
             ("coarse_readings", cost.as_ref().is_some_and(|cost| cost.is_spread)),
         ];
         let room = self.highest.as_ref().zip(total.as_ref()).and_then(|(most, total)| most.minus(total));
-        let (is_typed, current) = (via == "typed", matches!(view.origin, Origin::Typed { is_current: true, .. }));
+        let (is_typed, current) =
+            (via == OfferSource::Typed, matches!(view.origin, Origin::Typed { is_current: true, .. }));
         let mut json = ComparedJson {
             offer: view.id.long(),
             name: offer.name.clone(),
             from: views::seller(&view.origin).to_owned(),
             peer: peer.cloned(),
-            via: via.to_owned(),
+            via: via.into(),
             quote: view.is_quote,
             current,
-            checked_by: checked_by.map(str::to_owned),
-            price: total.as_ref().map(ToString::to_string),
+            checked_by: checked_by.map(Into::into),
+            price: total.clone().map(Into::into),
             unpriced_because: unpriced,
             saves: None,
             estimated: cost.as_ref().is_some_and(Cost::is_estimated),
@@ -143,7 +145,7 @@ impl Judge {
             keeps: offer::write(offer)["keeps"].as_str().unwrap_or_default().to_owned(),
             takes_terms: (!is_typed).then_some(view.takes_terms),
             terms: offer.terms.clone(),
-            valid: (!is_typed).then(|| known_time(offer.until)),
+            valid: (!is_typed).then_some(Time(offer.until)),
         };
         if !is_typed {
             clean(&mut json);
@@ -154,7 +156,7 @@ impl Judge {
     fn months(&self, cost: &Cost) -> impl Iterator<Item = MonthCostJson> {
         self.books.year().months().iter().zip(&cost.months_cents).map(|(one, cents)| MonthCostJson {
             month: month(one),
-            cost: Amount { cents: *cents, currency: String::new() }.number(),
+            cost: OfferNumber::of_cents(*cents),
             partial: one.is_partial(),
         })
     }
@@ -165,8 +167,8 @@ impl Judge {
         RequirementJson {
             answer: criterion.answer.clone(),
             met: verdict == Verdict::Met,
-            min: criterion.min.map(|min| min.to_string()),
-            max: criterion.max.map(|max| max.to_string()),
+            min: criterion.min.map(Into::into),
+            max: criterion.max.map(Into::into),
             is: criterion.is.as_ref().map(scalar),
             value: own.and_then(|(_, value)| value.as_ref()).map(scalar),
             because: (verdict != Verdict::Met).then(|| verdict.as_str().to_owned()),
@@ -234,16 +236,16 @@ fn stated(price: &Price, zone: Option<&str>) -> TariffJson {
     let rate = |rate: &Rate| TariffRateJson {
         hours: match rate.hours {
             Hours::Between { from_minute, to_minute } => format!("{}-{}", time(from_minute), time(to_minute)),
-            Hours::Meter => "meter".to_owned(),
+            Hours::Meter => TariffRateJson::METER.to_owned(),
         },
         days: (1..=7).filter(|day| rate.days != Rate::EVERY_DAY && rate.days & (1 << (day - 1)) != 0).collect(),
-        kwh: rate.kwh.to_string(),
+        kwh: rate.kwh.into(),
     };
     TariffJson {
         currency: price.currency.clone(),
-        once: price.once.to_string(),
-        monthly: price.monthly.to_string(),
-        kwh: price.kwh.map(|kwh| kwh.to_string()),
+        once: price.once.into(),
+        monthly: price.monthly.into(),
+        kwh: price.kwh.map(Into::into),
         rates: price.rates.iter().map(rate).collect(),
         zone: zone.map(str::to_owned),
     }

@@ -2,20 +2,19 @@
 
 use std::{fs::File, io::Read as _, path::PathBuf};
 
+use allod_api::{
+    BlockDomain, BlockedJson, CancelChoice, ChoicePreviewJson, ChoiceRequest, ChooseOffer, CompareOffers, ComparedJson,
+    ComparisonJson, FollowOffers, FollowedJson, ListBlocked, ListFollowed, OfferIdJson, PreviewChoice,
+    RemoveTypedOffer, Request, TypeOffer, UnblockDomain, UnfollowOffers,
+};
 use allod_formats::offer::FILE_MAX_BYTES;
 use clap::{Args, Subcommand};
-use serde_json::json;
 
-use super::{
-    intent_commands::{confirmed, wish_url},
-    json::{BlockedJson, ChoiceJson, ChoicePreviewJson, ComparedJson, ComparisonJson, FollowedJson, OfferIdJson},
-    wording,
-};
+use super::{intent_commands::confirmed, wording};
 use crate::{
-    cli::{CliError, Done, Page, Pages, Screen, Session, answers, forms},
-    client::Url,
+    cli::{CliError, Done, Page, Pages, Screen, Session, forms},
     features::offers::commands::{self as selling, SellerCommand},
-    messages::{Facts, for_shell},
+    messages::for_shell,
 };
 
 #[derive(Args, Debug)]
@@ -96,22 +95,17 @@ struct AcceptArgs {
 }
 
 pub async fn offer(session: &Session, args: OfferArgs) -> Done {
-    let (blocked, peer) = (Url::new("/v1/blocked"), |who: &str| Url::new("/v1/peers").part(who));
     match args.action {
         Action::Sell(command) => selling::run(session, command).await,
         Action::List(args) => list(session, args).await,
         Action::Add(args) => add(session, args).await,
         Action::Accept(args) => accept(session, args).await,
-        Action::Cancel { intent } => {
-            session.order(&wish_url(&intent).word("cancel"), json!({}), "wishes-cancelled", &Facts::none()).await
-        }
-        Action::Remove { offer } => {
-            session.order(&offer_url(&offer).word("remove"), json!({}), "wishes-removed", &Facts::none()).await
-        }
+        Action::Cancel { intent } => session.order(CancelChoice::new(intent), "wishes-cancelled").await,
+        Action::Remove { offer } => session.order(RemoveTypedOffer { offer }, "wishes-removed").await,
         Action::Follow { who, category } => {
-            follow(session, peer(&who).word("follow"), json!({ "categories": category }), "wishes-follows").await
+            follow(session, FollowOffers::new(who).categories(category), "wishes-follows").await
         }
-        Action::Unfollow { who } => follow(session, peer(&who).word("unfollow"), json!({}), "wishes-unfollowed").await,
+        Action::Unfollow { who } => follow(session, UnfollowOffers::new(who), "wishes-unfollowed").await,
         Action::Followed(page) => {
             let row = |screen: &Screen, one: &FollowedJson| {
                 vec![
@@ -120,35 +114,31 @@ pub async fn offer(session: &Session, args: OfferArgs) -> Done {
                     ("wishes-column-offers", one.offers.to_string()),
                 ]
             };
-            Pages::whole(session, Url::new("/v1/followed"), &page).show(row, "wishes-follows-none").await
+            Pages::whole(session, ListFollowed::new(), &page).show(row, "wishes-follows-none").await
         }
-        Action::Block { domain } => block(session, blocked, domain, "wishes-blocked").await,
-        Action::Unblock { domain } => block(session, blocked.word("remove"), domain, "wishes-unblocked").await,
+        Action::Block { domain } => block(session, BlockDomain { domain }, "wishes-blocked").await,
+        Action::Unblock { domain } => block(session, UnblockDomain { domain }, "wishes-unblocked").await,
         Action::Blocked(page) => {
             let row = |_: &Screen, one: &BlockedJson| vec![("wishes-column-site", forms::text(&one.domain))];
-            Pages::whole(session, blocked, &page).show(row, "wishes-blocked-none").await
+            Pages::whole(session, ListBlocked::new(), &page).show(row, "wishes-blocked-none").await
         }
     }
-}
-
-fn offer_url(offer: &str) -> Url {
-    Url::new("/v1/compared").part(offer)
 }
 
 fn categories(screen: &Screen, followed: &FollowedJson) -> String {
     forms::texts(&Vec::from_iter(followed.categories.iter().map(|word| wording::category(screen.lang(), word))))
 }
 
-async fn follow(session: &Session, url: Url, request: serde_json::Value, done: &str) -> Done {
+async fn follow(session: &Session, request: impl Request<Answer = FollowedJson>, done: &str) -> Done {
     let screen = &session.screen;
-    let Some(followed) = screen.json_or::<FollowedJson>(&session.post(&url, request).await?)? else { return Ok(()) };
-    screen.say(done, &Facts::none().text("peer", &followed.peer).text("categories", categories(screen, &followed)))?;
+    let Some(followed) = session.answer(request).await? else { return Ok(()) };
+    screen.say(msg!(done, peer = &followed.peer, categories = categories(screen, &followed)))?;
     forms::say_told(screen, &followed.told)
 }
 
-async fn block(session: &Session, url: Url, domain: String, done: &str) -> Done {
-    let answer = session.post(&url, json!({ "domain": domain })).await?;
-    session.screen.json_or_say(&answer, done, &Facts::of_json(&answer))
+async fn block(session: &Session, request: impl Request<Answer = BlockedJson>, done: &str) -> Done {
+    let Some(BlockedJson { domain }) = session.answer(request).await? else { return Ok(()) };
+    session.screen.say(msg!(done, domain))
 }
 
 async fn add(session: &Session, args: AddArgs) -> Done {
@@ -159,19 +149,18 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     };
     let (screen, file) = (&session.screen, args.file.map(read).transpose()?);
     let price = args.price.map(|price| wording::typed_amount(screen, &price));
-    let request = json!({ "from": args.from, "price": price, "file": file, "current": args.current });
-    let answer = session.post(&wish_url(&args.intent).word("offers"), request).await?;
-    let Some(OfferIdJson { offer }) = screen.json_or(&answer)? else { return Ok(()) };
-    let facts = Facts::none().text("offer", offer).text("from", args.from).text("id", args.intent);
-    screen.say(if args.current { "wishes-typed-current" } else { "wishes-typed" }, &facts)?;
-    screen.say("wishes-next-list", &facts)
+    let request = TypeOffer { price, file, current: args.current, ..TypeOffer::new(&args.intent, &args.from) };
+    let Some(OfferIdJson { offer }) = session.answer(request).await? else { return Ok(()) };
+    let facts = facts!(offer, from = args.from, id = args.intent);
+    screen.say(msg!(if args.current { "wishes-typed-current" } else { "wishes-typed" }, ..facts))?;
+    screen.say(msg!("wishes-next-list", ..facts))
 }
 
 async fn list(session: &Session, args: ListArgs) -> Done {
-    let url = wish_url(&args.intent).word("offers").with_some("offline", args.offline.then_some("true"));
-    let (screen, mut pages) = (&session.screen, Pages::whole(session, url, &args.page));
+    let request = CompareOffers { id: args.intent, offline: args.offline };
+    let (screen, mut pages) = (&session.screen, Pages::whole(session, request, &args.page));
     let items = pages.next().await?.unwrap_or_default();
-    let mut answer = pages.about.take();
+    let mut answer = pages.about().clone();
     answer["items"] = items.into();
     if let Some(next) = pages.rest() {
         answer["next"] = next.into();
@@ -180,25 +169,25 @@ async fn list(session: &Session, args: ListArgs) -> Done {
     for offer in &comparison.items {
         screen.print(&format!("{}\n", wording::offer(screen, offer).join("\n")))?;
     }
-    let facts = Facts::none().text("id", &comparison.wish.intent).number("count", comparison.blocked);
+    let facts = facts!(id = &comparison.wish.intent, count = comparison.blocked);
     if let Some(usage) = &comparison.usage {
         screen.print(&wording::usage(screen, usage))?;
     }
     wording::problems(screen, &comparison.markets).try_for_each(|line| screen.print(&line))?;
     if comparison.blocked > 0 {
-        screen.say("wishes-left-out", &facts)?;
+        screen.say(msg!("wishes-left-out", ..facts))?;
     }
     if let Some(choice) = &comparison.wish.choice {
         screen.print(&wording::choice(screen, choice))?;
     }
-    let is_open = !matches!(comparison.wish.state.as_str(), "chosen" | "closed");
+    let is_open = !comparison.wish.has_ended();
     let can_be_chosen = |offer: &ComparedJson| offer.eligible && offer.takes_terms == Some(true);
     if comparison.items.is_empty() {
-        screen.say("wishes-offers-none", &facts)?;
+        screen.say(msg!("wishes-offers-none", ..facts))?;
     }
     match comparison.items.iter().any(can_be_chosen) {
-        true if is_open => screen.say("wishes-next-choose", &facts)?,
-        false if is_open && comparison.items.len() < 2 => screen.say("wishes-next-type", &facts)?,
+        true if is_open => screen.say(msg!("wishes-next-choose", ..facts))?,
+        false if is_open && comparison.items.len() < 2 => screen.say(msg!("wishes-next-type", ..facts))?,
         _ => {}
     }
     screen.note_more(pages.rest());
@@ -206,21 +195,19 @@ async fn list(session: &Session, args: ListArgs) -> Done {
 }
 
 async fn accept(session: &Session, args: AcceptArgs) -> Done {
-    let (screen, only) = (&session.screen, Some(&args.only).filter(|only| !only.is_empty()));
-    let mut request = json!({ "wish": args.intent, "only": only, "terms": args.terms });
-    let answer = session.post(&offer_url(&args.offer).word("preview"), request.clone()).await?;
-    let preview: ChoicePreviewJson = answers::read(&answer)?;
-    (request["wish"], request["digest"]) = (preview.wish.clone().into(), preview.digest.clone().into());
+    let (screen, only) = (&session.screen, Some(args.only.clone()).filter(|only| !only.is_empty()));
+    let mut request = ChoiceRequest { wish: args.intent.clone(), only, terms: args.terms.clone(), digest: None };
+    let preview = session.call(PreviewChoice::new(&args.offer, request.clone())).await?;
     check_revealed(screen, &preview, &args)?;
     // Otherwise the route refuses, and says what to do first.
-    if preview.missing.is_empty() && (preview.delicate.is_empty() || only.is_some()) {
-        let facts = Facts::none().text("from", wording::seller(&preview.offer));
-        confirmed(session, args.yes, &what_leaves(screen, &preview), "wishes-ask-choose", &facts).await?;
+    if preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some()) {
+        let question = msg!("wishes-ask-choose", from = wording::seller(&preview.offer));
+        confirmed(session, args.yes, &what_leaves(screen, &preview), question).await?;
     }
-    let answer = session.post(&offer_url(&preview.offer.offer).word("accept"), request).await?;
-    let Some(choice) = screen.json_or::<ChoiceJson>(&answer)? else { return Ok(()) };
+    (request.wish, request.digest) = (Some(preview.wish), Some(preview.digest));
+    let Some(choice) = session.answer(ChooseOffer::new(preview.offer.offer, request)).await? else { return Ok(()) };
     screen.print(&wording::choice(screen, &choice))?;
-    screen.say("wishes-outside", &Facts::none())
+    screen.say("wishes-outside")
 }
 
 /// Refuses unless `--only` names each delicate answer that the company would learn from its criteria.
@@ -233,47 +220,47 @@ fn check_revealed(screen: &Screen, preview: &ChoicePreviewJson, args: &AcceptArg
     words.extend(paths.map(|path| format!("--only {}", for_shell(path))));
     words.extend(args.terms.iter().map(|terms| format!("--terms {}", for_shell(terms))));
     words.extend(args.intent.iter().map(|wish| format!("--intent {}", for_shell(wish))));
-    let facts = wording::revealed(screen, &preview.offer, one).text("example", words.join(" "));
-    Err(CliError::usage("wishes-reveals-unnamed", facts))
+    let facts = wording::revealed(screen, &preview.offer, one);
+    Err(CliError::usage(msg!("wishes-reveals-unnamed", example = words.join(" "), ..facts)))
 }
 
 fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
     let offer = &preview.offer;
-    let facts = Facts::none()
-        .text("from", wording::seller(offer))
-        .text("purpose", &offer.purpose)
-        .text("day", screen.time(&preview.until))
-        .text("site", preview.site.clone().unwrap_or_default())
-        .text("markets", preview.markets.join(", "));
+    let facts = facts!(
+        from = wording::seller(offer),
+        purpose = &offer.purpose,
+        day = preview.until,
+        site = preview.site.clone().unwrap_or_default(),
+        markets = preview.markets.join(", ")
+    );
     let mut lines = wording::offer(screen, offer);
     let lends = match (preview.values.is_empty(), offer.asks.is_empty()) {
         (true, true) => "wishes-lends-nothing",
         (true, false) => "wishes-lends-none-named",
         (false, _) => "wishes-lends",
     };
-    lines.push(screen.text(lends, &facts));
+    lines.push(screen.text(msg!(lends, ..facts)));
     lines.extend(preview.values.iter().map(|field| {
         let (_, value) = wording::answer(screen.lang(), &field.path, &field.value);
         wording::row(screen, &forms::thing(screen, &field.path), &value)
     }));
-    lines.extend(wording::later_changes(&preview.values).map(|id| screen.text(id, &facts)));
+    lines.extend(wording::later_changes(&preview.values).map(|id| screen.text(msg!(id, ..facts))));
     lines.extend(wording::clauses(screen, &preview.clauses));
     if let Some(name) = &preview.introduced_as {
-        lines.push(screen.text("wishes-introduced", &facts.clone().text("name", name)));
+        lines.push(screen.text(msg!("wishes-introduced", name, ..facts)));
     }
     let notes = [
         ("wishes-learns-met", !offer.requires.is_empty()),
         ("wishes-asks-site", preview.site.is_some()),
         ("wishes-asks-markets", !preview.markets.is_empty()),
     ];
-    lines.extend(notes.iter().filter(|(_, applies)| *applies).map(|(id, _)| screen.text(id, &facts)));
+    lines.extend(notes.iter().filter(|(_, applies)| *applies).map(|(id, _)| screen.text(msg!(id, ..facts))));
     for one in &preview.reveals {
-        lines.push(screen.text("wishes-reveals", &wording::revealed(screen, offer, one)));
+        lines.push(screen.text(msg!("wishes-reveals", ..wording::revealed(screen, offer, one))));
     }
     lines.extend(preview.watched.iter().map(|one| {
-        let facts = Facts::none().text("market", &one.market).text("peer", one.peer.clone().unwrap_or_default());
-        screen.text("wishes-watched", &facts)
+        screen.text(msg!("wishes-watched", market = &one.market, peer = one.peer.clone().unwrap_or_default()))
     }));
-    lines.push(screen.word("wishes-waits"));
+    lines.push(screen.text("wishes-waits"));
     lines
 }

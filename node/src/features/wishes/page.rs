@@ -1,4 +1,4 @@
-//! The place "To buy": the list of wishes, and the way from a wish to a chosen offer.
+//! The tab "To buy": the list of wishes, and the way from a wish to a chosen offer.
 
 mod card;
 mod choosing;
@@ -12,15 +12,13 @@ mod tariff;
 mod telling;
 mod visits;
 
+use allod_api::{CancelChoice, CloseWish, ListWishes, ShowWish};
 use axum::Router;
 use maud::html;
 
-use self::parts::{is_open, path, standing};
-use super::{json::WishJson, wording};
-use crate::{
-    client::Url,
-    page::{Page, PageContext, Shown, Tab, back, bdi, get, get_post, post},
-};
+use self::parts::{path, standing};
+use super::wording;
+use crate::page::{Page, PageContext, Shown, Tab, back, bdi, get, get_post, post};
 
 pub fn routes() -> Router<Page> {
     Router::new()
@@ -40,14 +38,11 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn all(context: PageContext) -> Shown {
-    let mut wishes: Vec<WishJson> = context.items(&Url::new("/v1/wishes")).await?;
-    wishes.sort_by_key(|wish| !is_open(wish));
-    let (locale, open) = (&context.locale, wishes.iter().filter(|wish| is_open(wish)).count());
+    let mut wishes = context.items(ListWishes::new()).await?;
+    wishes.sort_by_key(|wish| !wish.is_open());
+    let (locale, open) = (&context.locale, wishes.iter().filter(|wish| wish.is_open()).count());
     let content = html! {
-        div.top {
-            h1 { (locale.say("wishes-page-title", [("count", open.into())])) }
-            p.lead { (locale.word("wishes-page-lead")) }
-        }
+        (locale.heading(msg!("wishes-page-title", count = open), "wishes-page-lead"))
         @if !wishes.is_empty() {
             ul.ledger {
                 @for wish in context.paged(&wishes) {
@@ -55,8 +50,8 @@ async fn all(context: PageContext) -> Shown {
                         div.row {
                             h2.name { a href=(path(&wish.intent).as_str()) { (bdi(&wish.text)) } }
                             p.end.until {
-                                (wording::category(locale.lang(), &wish.category))
-                                @if is_open(wish) { ", " (locale.until(crate::page::time(&wish.until))) }
+                                (wording::category(locale.lang(), wish.category.as_str()))
+                                @if wish.is_open() { ", " (locale.until(wish.until.known())) }
                             }
                         }
                         p { (standing(locale, wish)) }
@@ -66,35 +61,35 @@ async fn all(context: PageContext) -> Shown {
         }
         (context.pager(wishes.len()))
         div.actions {
-            a.button href="/buy/new" { (locale.word("wishes-page-new")) }
-            a href="/buy/sources" { (locale.word("wishes-page-sources")) }
+            a.button href="/buy/new" { (locale.say("wishes-page-new")) }
+            (locale.link("/buy/sources", "wishes-page-sources"))
         }
     };
-    Ok(context.screen(Tab::Buy, &locale.text("page-place-buy", []), &content))
+    Ok(context.screen(Tab::Buy, &locale.text("page-place-buy"), &content))
 }
 
 async fn cancel(context: PageContext, id: String) -> Shown {
-    context.post(&parts::route(&id).word("cancel"), serde_json::json!({})).await?;
-    Ok(context.done(path(&id).as_str(), context.locale.word("wishes-cancelled")))
+    context.call(CancelChoice::new(&id)).await?;
+    Ok(context.done(path(&id).as_str(), context.locale.say("wishes-cancelled")))
 }
 
 async fn close_first(context: PageContext, id: String) -> Shown {
-    let (wish, locale, home) = (parts::wish(&context, &id).await?, &context.locale, path(&id));
+    let (wish, locale, home) = (context.call(ShowWish::new(&id)).await?, &context.locale, path(&id));
     let content = html! {
         (back(home.as_str(), bdi(&wish.text)))
         div.top {
-            h1 { (locale.word("wishes-page-close-title")) }
-            p.lead { (locale.word("wishes-page-close-what")) }
-            @if !wish.sent_to.is_empty() || !wish.markets.is_empty() { p { (locale.word("wishes-page-close-told")) } }
-            @if parts::is_waiting(&wish) { p { b { (locale.word("wishes-page-close-choice")) } } }
+            h1 { (locale.say("wishes-page-close-title")) }
+            p.lead { (locale.say("wishes-page-close-what")) }
+            @if !wish.sent_to.is_empty() || !wish.markets.is_empty() { p { (locale.say("wishes-page-close-told")) } }
+            @if wish.is_waiting() { p { b { (locale.say("wishes-page-close-choice")) } } }
         }
-        @let (action, yes) = (path(&id).word("close"), locale.word("wishes-page-close"));
+        @let (action, yes) = (path(&id).word("close"), locale.say("wishes-page-close"));
         (context.confirm(action.as_str(), &[], yes, home.as_str(), "page-not-now"))
     };
-    Ok(context.question(Tab::Buy, &locale.text("wishes-page-close-title", []), &content))
+    Ok(context.question(Tab::Buy, &locale.text("wishes-page-close-title"), &content))
 }
 
 async fn close(context: PageContext, id: String) -> Shown {
-    context.post(&parts::route(&id).word("close"), serde_json::json!({})).await?;
-    Ok(context.done("/buy", context.locale.word("wishes-closed")))
+    context.call(CloseWish { id }).await?;
+    Ok(context.done("/buy", context.locale.say("wishes-closed")))
 }

@@ -1,5 +1,11 @@
-//! The routes for buying. [`super::json`] lists them.
+//! The routes for buying.
 
+use allod_api::{
+    AddWish, BlockDomain, BlockedJson, CancelChoice, ChoiceJson, ChoicePreviewJson, ChooseOffer, CloseWish,
+    CompareOffers, ComparisonJson, FollowOffers, FollowedJson, Items, ListBlocked, ListFollowed, ListWishes,
+    OfferIdJson, PreviewChoice, PreviewWish, PublishWish, RemoveTypedOffer, SendWish, ShowWish, TypeOffer,
+    UnblockDomain, UnfollowOffers, WishJson, WishPreviewJson, WishSentJson, told,
+};
 use allod_core::{
     country,
     failure::{Failure, NodeRefusal},
@@ -18,22 +24,16 @@ use allod_protocol::{
     },
     step::command,
 };
-use axum::Json;
 use tokio::time::Instant;
 
 use super::{
     choosing, errands,
     gathering::{Contact, gather},
-    json::{
-        BlockRequest, BlockedJson, ChoiceJson, ChoicePreviewJson, ChoiceRequest, ComparisonJson, FollowRequest,
-        FollowedJson, OfferIdJson, TellRequest, TypedOfferRequest, WishJson, WishPreviewJson, WishRequest,
-        WishSentJson,
-    },
     judging::{Judge, Ranking},
     telling, views,
 };
 use crate::{
-    api::{Api, Body, Items, Parameters, PathPart, Reply, Routes, bad_parameter, internal, read_time, routes, told},
+    api::{Api, Reply, Routes, bad_parameter, internal, read_time, routes},
     features::{companies::who, markets::WAIT_MAX, records::sender::sender},
 };
 
@@ -86,15 +86,11 @@ fn amount(text: &str) -> Result<Amount, NodeRefusal> {
     Amount::parse(text).ok_or_else(|| NodeRefusal::BadAmount { text: text.chars().take(64).collect() })
 }
 
-/// Our wishes, newest first. One that has ended is kept for 90 days.
-#[utoipa::path(get, path = "/v1/wishes", responses((status = 200, body = Items<WishJson>)))]
-async fn list_wishes(api: Api) -> Reply<Items<WishJson>> {
-    Ok(Json(Items::all(views::wishes(&api, api.run(wishes::List).await?.0).await?)))
+async fn list_wishes(api: Api, _: ListWishes) -> Reply<Items<WishJson>> {
+    Ok(Items::all(views::wishes(&api, api.run(wishes::List).await?.0).await?))
 }
 
-/// Keeps a new wish at home.
-#[utoipa::path(post, path = "/v1/wishes", request_body = WishRequest, responses((status = 200, body = WishJson)))]
-async fn add_wish(api: Api, Body(new): Body<WishRequest>) -> Reply<WishJson> {
+async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
     let (category, until) = (category(&new.category)?, new.until.as_deref().map(read_time).transpose()?);
     let most = new.max.as_deref().map(amount).transpose()?;
     let most = most.map(|most| wishes::Amount { value: most.decimal(), currency: most.currency });
@@ -107,56 +103,38 @@ async fn add_wish(api: Api, Body(new): Body<WishRequest>) -> Reply<WishJson> {
     };
     let area = Some(area.filter(exists).ok_or(NodeRefusal::BadArea {})?);
     let (wish, _) = api.run(wishes::Add { text: new.text, category, area, most, until, terms: new.terms }).await?;
-    Ok(Json(views::wish(&api, wish).await?))
+    Ok(views::wish(&api, wish).await?)
 }
 
-/// One wish.
-#[utoipa::path(get, path = "/v1/wishes/{id}", responses((status = 200, body = WishJson)))]
-async fn show_wish(api: Api, PathPart(id): PathPart) -> Reply<WishJson> {
-    Ok(Json(views::wish(&api, api.run(Show(id)).await?.0).await?))
+async fn show_wish(api: Api, ShowWish { id }: ShowWish) -> Reply<WishJson> {
+    Ok(views::wish(&api, api.run(Show(id)).await?.0).await?)
 }
 
-/// Ends a wish everywhere, and cancels a choice that still waits. `markets` are those that may still have it.
-#[utoipa::path(post, path = "/v1/wishes/{id}/close", responses((status = 200, body = WishJson)))]
-async fn close_wish(api: Api, PathPart(id): PathPart) -> Reply<WishJson> {
+async fn close_wish(api: Api, CloseWish { id }: CloseWish) -> Reply<WishJson> {
     let (wish, _) = api.run(wishes::Close(id)).await?;
     errands::hurry(&api, wish.id, Instant::now() + WAIT_MAX).await?;
-    Ok(Json(views::wish(&api, wish).await?))
+    Ok(views::wish(&api, wish).await?)
 }
 
-/// Cancels a choice that still waits. The wish stays, with its offers.
-#[utoipa::path(post, path = "/v1/wishes/{id}/cancel", responses((status = 200, body = WishJson)))]
-async fn cancel_choice(api: Api, PathPart(id): PathPart) -> Reply<WishJson> {
-    Ok(Json(views::wish(&api, api.run(wishes::Cancel(id)).await?.0).await?))
+async fn cancel_choice(api: Api, CancelChoice { id }: CancelChoice) -> Reply<WishJson> {
+    Ok(views::wish(&api, api.run(wishes::Cancel(id)).await?.0).await?)
 }
 
-/// Shows all that would leave with a wish. Nothing leaves.
-#[utoipa::path(post, path = "/v1/wishes/{id}/preview", request_body = TellRequest,
-    responses((status = 200, body = WishPreviewJson)))]
-async fn preview_wish(api: Api, PathPart(id): PathPart, Body(request): Body<TellRequest>) -> Reply<WishPreviewJson> {
-    Ok(Json(telling::preview(&api, id, &request).await?.json))
+async fn preview_wish(api: Api, request: PreviewWish) -> Reply<WishPreviewJson> {
+    Ok(telling::preview(&api, request.id, &request.body).await?.json)
 }
 
-/// Posts a wish at our markets, and waits for them for at most five seconds.
-#[utoipa::path(post, path = "/v1/wishes/{id}/publish", request_body = TellRequest,
-    responses((status = 200, body = WishJson)))]
-async fn publish_wish(api: Api, PathPart(id): PathPart, Body(request): Body<TellRequest>) -> Reply<WishJson> {
+async fn publish_wish(api: Api, request: PublishWish) -> Reply<WishJson> {
     let own = api.clone();
-    Ok(Json(api.node().to_its_end(|_| async move { telling::publish(&own, id, &request).await }).await?))
+    Ok(api.node().to_its_end(|_| async move { telling::publish(&own, request.id, &request.body).await }).await?)
 }
 
-/// Sends a wish to a connected company, or writes it as a letter.
-#[utoipa::path(post, path = "/v1/wishes/{id}/send", request_body = TellRequest,
-    responses((status = 200, body = WishSentJson)))]
-async fn send_wish(api: Api, PathPart(id): PathPart, Body(request): Body<TellRequest>) -> Reply<WishSentJson> {
-    Ok(Json(telling::send(&api, id, &request).await?))
+async fn send_wish(api: Api, request: SendWish) -> Reply<WishSentJson> {
+    Ok(telling::send(&api, request.id, &request.body).await?)
 }
 
-/// The offers for a wish, judged at home. It asks our markets first, which learn the category and the country.
-#[utoipa::path(get, path = "/v1/wishes/{id}/offers", responses((status = 200, body = ComparisonJson)),
-    params(("offline" = Option<bool>, Query, description = "Contacts no market")))]
-async fn compare_offers(api: Api, PathPart(id): PathPart, parameters: Parameters) -> Reply<ComparisonJson> {
-    let contact = if parameters.flag("offline")? { Contact::Nobody } else { Contact::Markets };
+async fn compare_offers(api: Api, CompareOffers { id, offline }: CompareOffers) -> Reply<ComparisonJson> {
+    let contact = if offline { Contact::Nobody } else { Contact::Markets };
     let (wish, _) = api.run(Show(id)).await?;
     let (gathered, judge) = tokio::try_join!(gather(&api, &wish, contact), Judge::of(&api, &wish))?;
     let mut offers = Vec::from_iter(gathered.offers.into_iter().filter(|one| !one.has_ended()).map(|one| one.view));
@@ -166,14 +144,11 @@ async fn compare_offers(api: Api, PathPart(id): PathPart, parameters: Parameters
     let ranking = tokio::task::spawn_blocking(move || judge.rank(&offers)).await;
     let Ranking { items, currency, usage } = ranking.map_err(|_| internal("comparison"))?;
     let wish = views::wish(&api, api.run(Show(wish.id.long())).await?.0).await?;
-    Ok(Json(ComparisonJson { items, wish, currency, usage, markets: gathered.markets, blocked: gathered.blocked }))
+    Ok(ComparisonJson { items, wish, currency, usage, markets: gathered.markets, blocked: gathered.blocked })
 }
 
-/// Types an offer in.
-#[utoipa::path(post, path = "/v1/wishes/{id}/offers", request_body = TypedOfferRequest,
-    responses((status = 200, body = OfferIdJson)))]
-async fn type_offer(api: Api, PathPart(id): PathPart, Body(new): Body<TypedOfferRequest>) -> Reply<OfferIdJson> {
-    let ((wish, _), from) = (api.run(Show(id)).await?, new.from.trim().to_owned());
+async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
+    let ((wish, _), from) = (api.run(Show(new.id)).await?, new.from.trim().to_owned());
     let defaults = Defaults { category: Some(wish.category), ..Defaults::default() };
     let offer = match (new.price, new.file) {
         _ if from.is_empty() => {
@@ -184,35 +159,25 @@ async fn type_offer(api: Api, PathPart(id): PathPart, Body(new): Body<TypedOffer
         _ => return Err(bad_parameter("price", "is needed, or else file, but not both").into()),
     };
     let (id, _) = api.run(AddOffer { wish: wish.id.long(), from, offer, is_current: new.current }).await?;
-    Ok(Json(OfferIdJson { offer: id.long() }))
+    Ok(OfferIdJson { offer: id.long() })
 }
 
-/// Removes an offer that was typed in.
-#[utoipa::path(post, path = "/v1/compared/{offer}/remove", responses((status = 200, body = OfferIdJson)))]
-async fn remove_typed_offer(api: Api, PathPart(id): PathPart) -> Reply<OfferIdJson> {
-    let ((_, offer), _) = api.run(RemoveOffer(id)).await?;
-    Ok(Json(OfferIdJson { offer: offer.long() }))
+async fn remove_typed_offer(api: Api, request: RemoveTypedOffer) -> Reply<OfferIdJson> {
+    let ((_, offer), _) = api.run(RemoveOffer(request.offer)).await?;
+    Ok(OfferIdJson { offer: offer.long() })
 }
 
-/// Shows all that would leave if an offer were chosen. The seller is not contacted.
-#[utoipa::path(post, path = "/v1/compared/{offer}/preview", request_body = ChoiceRequest,
-    responses((status = 200, body = ChoicePreviewJson)))]
-async fn preview_choice(api: Api, PathPart(id): PathPart, Body(new): Body<ChoiceRequest>) -> Reply<ChoicePreviewJson> {
-    Ok(Json(choosing::preview(&api, &id, &new).await?.json))
+async fn preview_choice(api: Api, request: PreviewChoice) -> Reply<ChoicePreviewJson> {
+    Ok(choosing::preview(&api, &request.offer, &request.body).await?.json)
 }
 
-/// Chooses an offer, and waits at most five seconds for the loan.
-#[utoipa::path(post, path = "/v1/compared/{offer}/accept", request_body = ChoiceRequest,
-    responses((status = 200, body = ChoiceJson)))]
-async fn choose_offer(api: Api, PathPart(id): PathPart, Body(new): Body<ChoiceRequest>) -> Reply<ChoiceJson> {
-    Ok(Json(choosing::accept(&api, &id, &new).await?))
+async fn choose_offer(api: Api, request: ChooseOffer) -> Reply<ChoiceJson> {
+    Ok(choosing::accept(&api, &request.offer, &request.body).await?)
 }
 
-/// The domains whose offers are not shown.
-#[utoipa::path(get, path = "/v1/blocked", responses((status = 200, body = Items<BlockedJson>)))]
-async fn list_blocked(api: Api) -> Reply<Items<BlockedJson>> {
+async fn list_blocked(api: Api, _: ListBlocked) -> Reply<Items<BlockedJson>> {
     let (domains, _) = api.run(Blocked::List).await?;
-    Ok(Json(Items::all(domains.into_iter().map(|domain| BlockedJson { domain }).collect())))
+    Ok(Items::all(domains.into_iter().map(|domain| BlockedJson { domain }).collect()))
 }
 
 fn written(name: &str) -> Result<String, Failure> {
@@ -220,40 +185,26 @@ fn written(name: &str) -> Result<String, Failure> {
     read_domain(name).ok_or_else(bad)
 }
 
-/// Hides the offers of a domain, and of every name under it. A choice that waits for it is cancelled.
-#[utoipa::path(post, path = "/v1/blocked", request_body = BlockRequest, responses((status = 200, body = BlockedJson)))]
-async fn block_domain(api: Api, Body(request): Body<BlockRequest>) -> Reply<BlockedJson> {
+async fn block_domain(api: Api, request: BlockDomain) -> Reply<BlockedJson> {
     let domain = written(&request.domain)?;
     if registered_domain(&domain).is_none() {
         return Err(views::misuse("wishes-shared-ending", Refusal::BadDomain { name: domain }).into());
     }
     api.run(Blocked::Add(domain.clone())).await?;
-    Ok(Json(BlockedJson { domain }))
+    Ok(BlockedJson { domain })
 }
 
-/// Takes a domain off that list.
-#[utoipa::path(post, path = "/v1/blocked/remove", request_body = BlockRequest,
-    responses((status = 200, body = BlockedJson)))]
-async fn unblock_domain(api: Api, Body(request): Body<BlockRequest>) -> Reply<BlockedJson> {
+async fn unblock_domain(api: Api, request: UnblockDomain) -> Reply<BlockedJson> {
     let domain = written(&request.domain)?;
     if !api.run(Blocked::List).await?.0.contains(&domain) {
         return Err(NodeRefusal::NotBlocked { domain }.into());
     }
     api.run(Blocked::Remove(domain.clone())).await?;
-    Ok(Json(BlockedJson { domain }))
+    Ok(BlockedJson { domain })
 }
 
-impl From<FollowView> for FollowedJson {
-    fn from(FollowView { peer, categories, offers }: FollowView) -> Self {
-        let categories = categories.iter().map(|category| category.as_str().to_owned()).collect();
-        Self { peer, categories, offers: offers.len() as u64, told: Vec::new() }
-    }
-}
-
-/// The companies whose standing offers we asked to see.
-#[utoipa::path(get, path = "/v1/followed", responses((status = 200, body = Items<FollowedJson>)))]
-async fn list_followed(api: Api) -> Reply<Items<FollowedJson>> {
-    Ok(Json(Items::all(api.run(Follows).await?.0)))
+async fn list_followed(api: Api, _: ListFollowed) -> Reply<Items<FollowedJson>> {
+    Ok(Items::all(api.run(Follows).await?.0))
 }
 
 async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Result<FollowedJson, Failure> {
@@ -264,18 +215,13 @@ async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Result<Fo
     Ok(FollowedJson { told: told(peers), ..now.into() })
 }
 
-/// Asks a connected company for its standing offers. The categories replace those that were asked for before.
-#[utoipa::path(post, path = "/v1/peers/{name}/follow", request_body = FollowRequest,
-    responses((status = 200, body = FollowedJson)))]
-async fn follow_offers(api: Api, PathPart(name): PathPart, Body(new): Body<FollowRequest>) -> Reply<FollowedJson> {
+async fn follow_offers(api: Api, new: FollowOffers) -> Reply<FollowedJson> {
     let named: Vec<Category> = new.categories.iter().map(|word| category(word)).collect::<Result<_, _>>()?;
-    Ok(Json(follow(&api, name, if named.is_empty() { Category::ALL.to_vec() } else { named }).await?))
+    Ok(follow(&api, new.name, if named.is_empty() { Category::ALL.to_vec() } else { named }).await?)
 }
 
-/// Stops following a company's offers.
-#[utoipa::path(post, path = "/v1/peers/{name}/unfollow", responses((status = 200, body = FollowedJson)))]
-async fn unfollow_offers(api: Api, PathPart(name): PathPart) -> Reply<FollowedJson> {
-    Ok(Json(follow(&api, name, Vec::new()).await?))
+async fn unfollow_offers(api: Api, UnfollowOffers { name }: UnfollowOffers) -> Reply<FollowedJson> {
+    Ok(follow(&api, name, Vec::new()).await?)
 }
 
 #[cfg(test)]

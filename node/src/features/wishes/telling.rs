@@ -1,6 +1,8 @@
-//! Lets a wish leave: to her markets, to a connected company, or as a letter. Each way begins with its preview.
+//! Sends a wish to markets, to a connected company, or as a letter. Each way begins with its preview.
 
+use allod_api::{MarketUseJson, TellRequest, WishChannel, WishJson, WishPreviewJson, WishSentJson, needs_letter, told};
 use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::time_text::known_time;
 use allod_protocol::{
     exchanges::wishes::{Draft, Publish, SendTo, Show, TermsFor, WishView},
     model::{
@@ -20,13 +22,12 @@ use tokio::time::Instant;
 
 use super::{
     errands::{self, Schedule, is_refusal},
-    json::{MarketUseJson, TellRequest, WishJson, WishPreviewJson, WishSentJson},
     judging::scalar,
     letter, views,
 };
 use crate::{
-    api::{Api, bad_parameter, known_time, told},
-    features::{companies::who, markets::WAIT_MAX, records::computed, terms},
+    api::{Api, bad_parameter},
+    features::{companies::who, markets::WAIT_MAX, records::computed},
     messages::Lang,
 };
 
@@ -66,7 +67,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Pre
     };
     let mut peer = company.as_ref().and_then(|company| company.peer.clone());
     let drafted = match api.run(draft(peer.clone())).await {
-        Err(failure) if terms::letter::is_needed_after(failure.id) => {
+        Err(failure) if needs_letter(failure.id) => {
             peer = None;
             api.run(draft(None)).await
         }
@@ -77,18 +78,13 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Pre
         drafted => drafted?,
     };
     let mut json = WishPreviewJson {
-        via: "market".to_owned(),
+        via: WishChannel::Market.into(),
         category: need.category.as_str().to_owned(),
         area: need.area.to_string(),
         last_day: known_time(need.until().before(std::time::Duration::from_secs(1))).chars().take(10).collect(),
         tells: need.tells.iter().map(|(answer, value)| (answer.as_str().to_owned(), scalar(value))).collect(),
         says: Some(need.says.clone()).filter(|says| !says.is_empty()),
-        markets: Vec::new(),
-        to: None,
-        clauses: Vec::new(),
-        published_at: Vec::new(),
-        letter: None,
-        digest: String::new(),
+        ..WishPreviewJson::default()
     };
     if let Some(company) = company {
         let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
@@ -97,7 +93,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Pre
         json.clauses = set.clauses.iter().filter(|_| peer.is_some() || set.name != BUILT_IN).map(Into::into).collect();
         json.published_at = wish.markets.iter().map(|(market, _)| market.to_string()).collect();
         json.to = Some(peer.clone().unwrap_or_else(|| company.company.clone()));
-        (if peer.is_some() { "allod" } else { "letter" }).clone_into(&mut json.via);
+        json.via = if peer.is_some() { WishChannel::Allod } else { WishChannel::Letter }.into();
         if peer.is_none() {
             let lang = Lang::of_locale(request.lang.as_deref().unwrap_or_default());
             json.letter = Some(letter::write(api, company, &json, lang).await?);

@@ -1,5 +1,6 @@
 //! Turns the engine's wishes and choices into JSON, and says which markets may be used for a wish.
 
+use allod_api::{ChoiceJson, ChoiceState, MarketUseJson, Time, WishJson};
 use allod_core::{failure::Failure, market::client::Client};
 use allod_formats::{offer::Amount, text::registered_domain};
 use allod_protocol::{
@@ -9,21 +10,12 @@ use allod_protocol::{
     step::command::{self, PeerView},
 };
 
-use super::{
-    errands::{Schedule, problem},
-    json::{ChoiceJson, MarketUseJson, WishJson},
-};
+use super::errands::{Schedule, problem};
 use crate::{
-    api::{Api, known_time, rows::fingerprint},
+    api::{Api, rows::fingerprint},
     features::markets,
     messages::quotable,
 };
-
-impl MarketUseJson {
-    pub(super) fn new(market: &MarketUrl, problem: Option<&str>) -> Self {
-        Self { market: market.to_string(), problem: problem.map(str::to_owned), peer: None }
-    }
-}
 
 /// Whether a market is under a peer's registered domain. A mere claim does not count, or any peer could shut one out.
 fn runs(domain: &Standing, market: &MarketUrl) -> bool {
@@ -92,11 +84,11 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Result<Vec<WishJson>, F
         let unposted = Vec::from_iter(choices.iter().filter(|choice| choice.wish == wish.id));
         WishJson {
             intent: wish.id.long(),
-            category: wish.category.as_str().to_owned(),
+            category: wish.category.into(),
             area: wish.area.as_ref().map(ToString::to_string).unwrap_or_default(),
-            until: known_time(wish.until),
-            state: wish.state.as_str().to_owned(),
-            max: highest_price(&wish).map(|amount| amount.to_string()),
+            until: Time(wish.until),
+            state: wish.state.into(),
+            max: highest_price(&wish).map(Into::into),
             markets: having.map(|one| one.market.url.to_string()).collect(),
             waits_for: wish.markets.iter().filter(|(_, has)| !has).map(|(market, _)| waits(market)).collect(),
             sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
@@ -110,23 +102,28 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Result<Vec<WishJson>, F
 
 fn choice(deal: &DealView, unposted: &[&ChoicePost]) -> ChoiceJson {
     let (state, because) = match &deal.state {
-        DealState::Lent(_) => ("lent", None),
+        DealState::Lent(_) => (ChoiceState::Lent, None),
         DealState::AwaitsSeller if !unposted.is_empty() && unposted.len() == deal.route.theirs.len() => {
-            ("queued", Some("unposted"))
+            (ChoiceState::Queued, Some("unposted"))
         }
-        DealState::AwaitsSeller => ("queued", Some("seller")),
-        DealState::AwaitsTerms(_) => ("queued", Some("terms")),
-        DealState::Failed(wishes::Failure::Cancelled) => ("failed", Some("cancelled")),
-        DealState::Failed(wishes::Failure::OfferEnded) => ("failed", Some("ended")),
-        DealState::Failed(wishes::Failure::TermsDeclined) => ("failed", Some("declined")),
-        DealState::Failed(wishes::Failure::SellerGone) => ("failed", Some("gone")),
-        DealState::Failed(wishes::Failure::CannotLend) => ("failed", Some("impossible")),
-        DealState::Failed(wishes::Failure::TimedOut) => ("failed", Some("late")),
-        DealState::Failed(wishes::Failure::Unproven) => ("failed", Some("unproven")),
+        DealState::AwaitsSeller => (ChoiceState::Queued, Some("seller")),
+        DealState::AwaitsTerms(_) => (ChoiceState::Queued, Some("terms")),
+        DealState::Failed(why) => (
+            ChoiceState::Failed,
+            Some(match why {
+                wishes::Failure::Cancelled => ChoiceJson::CANCELLED,
+                wishes::Failure::OfferEnded => "ended",
+                wishes::Failure::TermsDeclined => "declined",
+                wishes::Failure::SellerGone => "gone",
+                wishes::Failure::CannotLend => "impossible",
+                wishes::Failure::TimedOut => "late",
+                wishes::Failure::Unproven => "unproven",
+            }),
+        ),
     };
     ChoiceJson {
         offer: deal.offer.id.long(),
-        state: state.to_owned(),
+        state: state.into(),
         name: quotable(&deal.offer.offer.name),
         from: seller(&deal.offer.origin).to_owned(),
         peer: deal.peer.clone(),

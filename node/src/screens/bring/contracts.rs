@@ -1,24 +1,20 @@
-//! The answer to an import of payments: the contracts that they show.
+//! Shows the contracts that were found in imported payments.
 
 use std::time::Duration;
 
+use allod_api::ListContracts;
 use maud::{Markup, html};
 
-use crate::{
-    api::Items,
-    client::Url,
-    features::insights::{found::Found, routes::ContractJson},
-    page::PageContext,
-};
+use crate::{features::insights::found::Found, page::PageContext};
 
 /// How long the screen waits for the contracts. After a large import, it shows the rest first.
 const AWAITED: Duration = Duration::from_secs(2);
 
 /// Renders the top of the screen. `counted` says what came in, and is the title where there is no contract.
 pub(super) async fn top(context: &PageContext, counted: &Markup) -> Markup {
-    let (locale, url) = (&context.locale, Url::new("/v1/insights/contracts"));
-    let answer = tokio::time::timeout(AWAITED, context.try_get::<Items<ContractJson>>(&url)).await;
-    let (here, is_late) = (locale.word("page-import-only-here"), answer.is_err());
+    let locale = &context.locale;
+    let answer = tokio::time::timeout(AWAITED, context.try_call(ListContracts::new())).await;
+    let (here, is_late) = (locale.say("page-import-only-here"), answer.is_err());
     let contracts = answer.ok().and_then(Result::ok).map(|all| all.items);
     html! {
         @if let Some(found) = contracts.as_ref().and_then(|contracts| Found::of(locale, contracts)) {
@@ -30,11 +26,11 @@ pub(super) async fn top(context: &PageContext, counted: &Markup) -> Markup {
                 p.lead { (here) }
                 @if is_late {
                     p data-wait {
-                        (locale.word("insights-found-waiting")) " "
-                        a href="/import/done" { (locale.word("page-look-again")) }
+                        (locale.say("insights-found-waiting")) " "
+                        (locale.link("/import/done", "page-look-again"))
                     }
                 } @else if contracts.is_some() {
-                    p { (locale.word("insights-none-renews")) }
+                    p { (locale.say("insights-none-renews")) }
                 }
             }
         }

@@ -1,14 +1,13 @@
 //! Screens on which the person explains an ambiguous table's columns, previews its payments, and confirms.
 
+use allod_api::{ImportFile, UndoImport};
 use allod_formats::import::{Topic, Understood};
 use axum::body::Bytes;
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::{Brought, Outcome, Table, bring, import_of, last_outcomes, next_of};
 use crate::{
     api::json::Text,
-    client::Url,
     features::imports::questions::{self, Question, is_payments, map_of},
     page::{Choice, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, go, late, locked},
 };
@@ -108,34 +107,32 @@ pub(super) async fn ask(context: PageContext, place: String) -> Shown {
     let (open, others): (Vec<_>, Vec<_>) =
         all.iter().partition(|question| table.unsure.is_empty() || table.unsure.contains(&question.topic));
     let content = html! {
-        (back("/import/done", locale.word("page-import-title")))
+        (back("/import/done", locale.say("page-import-title")))
         div.top {
-            h1 { (locale.say("page-table-title", [("file", (&outcome.name).into())])) }
-            p.lead { (locale.word(if outcome.read.is_ok() { "page-table-correct-lead" } else { "page-table-lead" })) }
+            h1 { (locale.say(msg!("page-table-title", file = &outcome.name))) }
+            p.lead { (locale.say(if outcome.read.is_ok() { "page-table-correct-lead" } else { "page-table-lead" })) }
         }
-        section.part { h2 #cells { (locale.word("page-table-cells")) } (cells(locale, &table)) }
+        section.part { h2 #cells { (locale.say("page-table-cells")) } (cells(locale, &table)) }
         @if !table.rows.is_empty() {
             section.part {
-                h2 { (locale.word(if table.unsure.is_empty() { "page-table-now" } else { "page-table-guess" })) }
+                h2 { (locale.say(if table.unsure.is_empty() { "page-table-now" } else { "page-table-guess" })) }
                 (payments(locale, &table))
             }
         }
         form.part method="post" action=(context.to(&format!("/import/table/{place}"))) {
-            h2 { (locale.word("page-table-questions")) }
+            h2 { (locale.say("page-table-questions")) }
             (hidden(&outcome, &table))
             @for question in &open { (field(question, &table)) }
             @if !others.is_empty() {
                 details {
-                    summary { (locale.word("page-table-others")) }
+                    summary { (locale.say("page-table-others")) }
                     div.opened { @for question in &others { (field(question, &table)) } }
                 }
             }
-            div.actions {
-                button { (locale.word("page-table-show")) } a href="/import/done" { (locale.word("page-ask-later")) }
-            }
+            (locale.submit_or("page-table-show", "/import/done", "page-ask-later"))
         }
     };
-    Ok(context.question(Tab::Data, &locale.text("page-import-title", []), &content))
+    Ok(context.question(Tab::Data, &locale.text("page-import-title"), &content))
 }
 
 /// Reads the file with the answers, without importing it.
@@ -150,9 +147,10 @@ pub(super) async fn answer(context: PageContext, place: String, sent: Sent) -> S
             questions::answer(&table, &mut map, question.topic, &answers);
         }
     }
-    let url = Url::new("/v1/import").with("map", &map.to_text(&[])).with("ask", "true").with("dry_run", "true");
-    let read =
-        bring(&context, url, outcome.name.clone(), bytes.clone(), "").await.map_err(|error| context.trouble(&error))?;
+    let request = ImportFile::new().map(map.to_text(&[])).ask(true).dry_run(true);
+    let read = bring(&context, request, outcome.name.clone(), bytes.clone(), "")
+        .await
+        .map_err(|error| context.trouble(&error))?;
     if read.read.is_ok() {
         // A file that is no table has no rows to show.
         return bring_by(&context, place, outcome, bytes, &map.to_text(&[])).await;
@@ -161,7 +159,7 @@ pub(super) async fn answer(context: PageContext, place: String, sent: Sent) -> S
     let Some(table) = read.table else { return Ok(context.tell(&here, late(read.read.err().unwrap_or_default()))) };
     let is_sure = table.understood.unsure.is_empty();
     keep(&context, place, Outcome { table: Some(table), ..outcome });
-    Ok(if is_sure { go(&format!("{here}/check")) } else { context.tell(&here, context.locale.word("page-table-more")) })
+    Ok(if is_sure { go(&format!("{here}/check")) } else { context.tell(&here, context.locale.say("page-table-more")) })
 }
 
 pub(super) async fn check(context: PageContext, place: String) -> Shown {
@@ -170,19 +168,19 @@ pub(super) async fn check(context: PageContext, place: String) -> Shown {
     let (locale, here, has_payments) =
         (&context.locale, format!("/import/table/{place}"), is_payments(&map_of(&table)));
     let content = html! {
-        (back(&here, locale.word("page-table-questions")))
+        (back(&here, locale.say("page-table-questions")))
         div.top {
-            h1 { (locale.word(if has_payments { "page-table-check" } else { "page-table-no-payments" })) }
-            p.lead { (locale.say("page-table-remembers", [("file", (&outcome.name).into())])) }
+            h1 { (locale.say(if has_payments { "page-table-check" } else { "page-table-no-payments" })) }
+            p.lead { (locale.say(msg!("page-table-remembers", file = &outcome.name))) }
         }
         @if has_payments { div.part { (payments(locale, &table)) } }
         form.actions method="post" action=(context.to(&format!("{here}/check"))) {
             (hidden(&outcome, &table))
-            button { (locale.word("page-table-confirm")) }
-            a href=(here) { (locale.word("page-table-change")) }
+            button { (locale.say("page-table-confirm")) }
+            a href=(here) { (locale.say("page-table-change")) }
         }
     };
-    Ok(context.question(Tab::Data, &locale.text("page-import-title", []), &content))
+    Ok(context.question(Tab::Data, &locale.text("page-import-title"), &content))
 }
 
 pub(super) async fn confirm(context: PageContext, place: String, sent: Sent) -> Shown {
@@ -192,21 +190,21 @@ pub(super) async fn confirm(context: PageContext, place: String, sent: Sent) -> 
 }
 
 async fn bring_by(context: &PageContext, place: usize, outcome: Outcome, bytes: Bytes, map: &str) -> Shown {
-    let url = after_undoing(context, &outcome).await?.with("map", map);
-    let read = bring(context, url, outcome.name, bytes, "").await.map_err(|error| context.trouble(&error))?;
+    let request = after_undoing(context, &outcome).await?.map(map);
+    let read = bring(context, request, outcome.name, bytes, "").await.map_err(|error| context.trouble(&error))?;
     keep(context, place, Outcome { is_packed: outcome.is_packed, ..read });
     Ok(go("/import/done"))
 }
 
-/// Returns the URL for importing the file again. If it was imported alone, that import is undone first, so that no
+/// Returns the request for importing the file again. If it was imported alone, that import is undone first, so that no
 /// wrong value remains. If it came with other files, its records are changed in place.
-async fn after_undoing(context: &PageContext, outcome: &Outcome) -> Result<Url, Trouble> {
+async fn after_undoing(context: &PageContext, outcome: &Outcome) -> Result<ImportFile, Trouble> {
     let outcomes = last_outcomes(context);
     let is_alone = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count() == 1;
     match &outcome.read {
         Ok(answer) if is_alone && import_of(&outcomes).is_some() => {
-            context.post(&Url::new("/v1/imports").part(answer.import.as_text()).word("undo"), json!({})).await?;
-            Ok(Url::new("/v1/import"))
+            context.call(UndoImport::new(answer.import.as_text())).await?;
+            Ok(ImportFile::new())
         }
         _ => Ok(next_of(&outcomes)),
     }

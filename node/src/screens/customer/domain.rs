@@ -1,13 +1,12 @@
 //! The screen on which a company proves its web site: it names the site, publishes a file there, and checks.
 
+use allod_api::{DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::for_a_company;
 use crate::{
-    client::{ClientError, Url},
-    features::domain::routes::OwnDomainJson,
+    client::ClientError,
     letter::attachment,
     page::{Field, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, get, get_post, go, late, post},
 };
@@ -26,7 +25,7 @@ pub fn routes() -> Router<Page> {
 /// Our domain, if one is named. The web site is not asked, since it may take seconds to answer.
 async fn own(context: &PageContext) -> Result<Option<OwnDomainJson>, Trouble> {
     for_a_company(context)?;
-    match context.try_get(&Url::new("/v1/domain").with("unchecked", "true")).await {
+    match context.try_call(ShowDomain::new().unchecked(true)).await {
         Err(ClientError::Answered(error)) if error.id == "domain-none" => Ok(None),
         other => other.map(Some).map_err(|error| context.trouble(&error)),
     }
@@ -39,23 +38,21 @@ async fn show(context: PageContext) -> Shown {
 /// `typed` is a name that was refused.
 async fn screen(context: &PageContext, typed: &str) -> Shown {
     let (locale, own) = (&context.locale, own(context).await?);
-    let label = html! {
-        (locale.word("page-serve-site-name")) " " span.hint { (locale.word("page-serve-site-name-how")) }
-    };
+    let label = locale.hinted("page-serve-site-name", "page-serve-site-name-how");
     let input = Field::text("site", label, typed).checked(context.said.is_some() && !typed.is_empty());
     let content = html! {
-        (back("/settings", locale.word("page-place-settings")))
+        (back("/settings", locale.say("page-place-settings")))
         div.top data-still {
-            h1 { (locale.word("page-serve-site")) }
-            p.lead { (locale.word("page-serve-site-lead")) }
+            h1 { (locale.say("page-serve-site")) }
+            p.lead { (locale.say("page-serve-site-lead")) }
         }
         @if let Some(own) = &own {
             (steps(context, own))
-            @let warning = html! { p { (locale.word("page-serve-site-remove-what")) } };
+            @let warning = html! { p { (locale.say("page-serve-site-remove-what")) } };
             div.part {
-                (context.drawer(locale.word("page-serve-site-other"), HERE, "page-go-on", input))
+                (context.drawer(locale.say("page-serve-site-other"), HERE, "page-go-on", input))
                 (context.drawer(
-                    locale.word("page-serve-site-remove"),
+                    locale.say("page-serve-site-remove"),
                     "/shop/domain/remove",
                     "page-serve-site-remove",
                     warning,
@@ -64,37 +61,37 @@ async fn screen(context: &PageContext, typed: &str) -> Shown {
         } @else {
             form.part method="post" action=(context.to(HERE)) {
                 (input)
-                p { (locale.word("page-serve-site-warns")) }
-                div.actions { button { (locale.word("page-go-on")) } }
+                p { (locale.say("page-serve-site-warns")) }
+                (locale.submit("page-go-on"))
             }
         }
     };
-    Ok(context.screen(Tab::Settings, &locale.text("page-serve-site", []), &content))
+    Ok(context.screen(Tab::Settings, &locale.text("page-serve-site"), &content))
 }
 
 fn steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
     let locale = &context.locale;
     html! {
         section.part {
-            h2 { (locale.say("page-serve-site-is", [("site", (&own.domain).into())])) }
+            h2 { (locale.say(msg!("page-serve-site-is", site = &own.domain))) }
             ol.way {
                 li.ahead {
-                    b { (locale.word("page-serve-site-file")) }
-                    p { a href=(FILE) download { (locale.word("page-serve-site-download")) } }
+                    b { (locale.say("page-serve-site-file")) }
+                    p { a href=(FILE) download { (locale.say("page-serve-site-download")) } }
                     pre.code { (own.file) }
                 }
                 li.ahead {
-                    b { (locale.word("page-serve-site-put")) }
+                    b { (locale.say("page-serve-site-put")) }
                     p.code { (bdi(&own.url)) }
-                    span.soft { (locale.word("page-serve-site-put-how")) }
+                    span.soft { (locale.say("page-serve-site-put-how")) }
                 }
                 li.ahead {
-                    b { (locale.word("page-serve-site-check")) }
-                    span.soft { (locale.word("page-serve-site-warns")) }
+                    b { (locale.say("page-serve-site-check")) }
+                    span.soft { (locale.say("page-serve-site-warns")) }
                 }
             }
             form.actions method="post" action=(context.to("/shop/domain/check")) {
-                button { (locale.word("page-serve-site-check-do")) }
+                button { (locale.say("page-serve-site-check-do")) }
             }
         }
     }
@@ -102,15 +99,15 @@ fn steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
 
 /// What a look at the web site showed.
 fn result(locale: &Locale, own: &OwnDomainJson) -> Markup {
-    let said = locale.say(&format!("page-serve-site-{}", own.state), [("site", (&own.domain).into())]);
+    let said = locale.say(msg!(format!("page-serve-site-{}", own.state), site = &own.domain));
     html! {
-        @if own.state == "proven" { span.best { (said) } } @else { (late(said)) }
-        @if own.is_outdated { " " (locale.word("domain-own-outdated")) }
+        @if own.state == DomainState::Proven { span.best { (said) } } @else { (late(said)) }
+        @if own.is_outdated { " " (locale.say("domain-own-outdated")) }
     }
 }
 
 async fn name(mut context: PageContext, sent: Sent) -> Shown {
-    match context.try_post_for(&Url::new("/v1/domain"), json!({ "domain": sent.one("site") })).await {
+    match context.try_call(ProveDomain::new(sent.one("site"))).await {
         Ok(own) => Ok(context.tell(HERE, result(&context.locale, &own))),
         Err(error) => {
             context.said = Some(late(context.refusal(&error)?));
@@ -120,7 +117,7 @@ async fn name(mut context: PageContext, sent: Sent) -> Shown {
 }
 
 async fn check(context: PageContext) -> Shown {
-    let own = context.try_get(&Url::new("/v1/domain")).await.map_err(|error| context.refused(HERE, &error))?;
+    let own = context.try_call(ShowDomain::new()).await.map_err(|error| context.refused(HERE, &error))?;
     Ok(context.tell(HERE, result(&context.locale, &own)))
 }
 
@@ -129,6 +126,6 @@ async fn download(context: PageContext) -> Shown {
 }
 
 async fn remove(context: PageContext) -> Shown {
-    context.try_post(&Url::new("/v1/domain/remove"), json!({})).await.map_err(|error| context.refused(HERE, &error))?;
-    Ok(context.done(HERE, context.locale.word("domain-removed")))
+    context.try_call(RemoveDomain::new()).await.map_err(|error| context.refused(HERE, &error))?;
+    Ok(context.done(HERE, context.locale.say("domain-removed")))
 }

@@ -1,15 +1,16 @@
 //! The screen on which a company writes an invoice and gives it to a customer.
 
-use allod_protocol::model::value::{Type, Value};
+use allod_api::{GiveToPeer, GivenJson, PeerJson};
+use allod_protocol::{
+    model::value::{Type, Value},
+    step::command::Delivery,
+};
 use axum::Router;
 use maud::{Markup, html};
-use serde::Deserialize;
-use serde_json::{Map, json};
+use serde_json::Map;
 
 use super::{back_to, below, open, who};
 use crate::{
-    api::{ToldJson, json::PeerJson},
-    client::Url,
     page::{Field, Locale, Page, PageContext, Sent, Shown, Tab, customer_path, get_post, late, things::field_label},
     typed,
 };
@@ -41,21 +42,15 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &Sent, wrong: &str) -> Sho
             div.part {
                 (input("number", "text")) (input("date", "date")) (input("total", "text")) (input("currency", "text"))
                 div.field {
-                    label for="text" { (label("text")) " " span.hint { (locale.word("page-serve-invoice-text")) } }
+                    label for="text" { (label("text")) " " span.hint { (locale.say("page-serve-invoice-text")) } }
                     textarea #text name="text" maxlength="2000" { (sent.one("text")) }
                 }
             }
-            section.note {
-                h2 { (locale.word("page-ask-cannot-undo")) }
-                p { (locale.about("page-serve-invoice-keeps", &peer.peer)) }
-            }
-            div.actions {
-                button { (locale.word("page-serve-invoice-do")) }
-                a href=(customer_path(&peer.id)) { (locale.word("page-not-now")) }
-            }
+            (locale.note("page-ask-cannot-undo", msg!("page-serve-invoice-keeps", peer = &peer.peer)))
+            (locale.submit_or("page-serve-invoice-do", customer_path(&peer.id), "page-not-now"))
         }
     };
-    Ok(context.question(Tab::Customers, &locale.text("page-serve-invoice", []), &content))
+    Ok(context.question(Tab::Customers, &locale.text("page-serve-invoice"), &content))
 }
 
 /// Reads the form as the id and the fields of a record.
@@ -84,33 +79,27 @@ fn read(locale: &Locale, sent: &Sent) -> Result<(String, Map<String, serde_json:
     Ok((id, filled.map(|(name, value)| (name.to_owned(), value.into())).collect()))
 }
 
-#[derive(Deserialize)]
-struct Given {
-    told: Vec<ToldJson>,
-}
-
 async fn give(mut context: PageContext, id: String, sent: Sent) -> Shown {
     let peer = open(&mut context, &id).await?;
     let (id, fields) = match read(&context.locale, &sent) {
         Ok(invoice) => invoice,
         Err(wrong) => {
-            context.said = Some(late(context.locale.word(&format!("page-serve-invoice-bad-{wrong}"))));
+            context.said = Some(late(context.locale.say(format!("page-serve-invoice-bad-{wrong}"))));
             return form(&context, &peer, &sent, wrong);
         }
     };
     let (record, number) = (format!("{KIND}/{id}"), sent.one("number"));
-    let parts = || [("peer", (&peer.peer).into()), ("number", number.into())];
+
     // The route would replace the values, and a mistyped number would change an invoice that the customer has.
     if !context.fields_or_none(&record).await?.is_empty() {
-        context.said = Some(late(context.locale.say("page-serve-invoice-exists", [("number", number.into())])));
+        context.said = Some(late(context.locale.say(msg!("page-serve-invoice-exists", number))));
         return form(&context, &peer, &sent, "number");
     }
-    let url = Url::new("/v1/peers").part(&peer.id).word("records");
-    match context.try_post_for::<Given>(&url, json!({ "record": record, "fields": fields })).await {
-        Ok(Given { told }) => {
-            let has_it = !told.is_empty() && told.iter().all(|told| told.state == "delivered");
+    match context.try_call(GiveToPeer::new(&peer.id, record, fields)).await {
+        Ok(GivenJson { told }) => {
+            let has_it = !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);
             let said = if has_it { "page-serve-invoice-given" } else { "page-serve-invoice-queued" };
-            Ok(context.done(&customer_path(&peer.id), context.locale.say(said, parts())))
+            Ok(context.done(&customer_path(&peer.id), context.locale.say(msg!(said, peer = &peer.peer, number))))
         }
         Err(error) => {
             context.said = Some(late(context.refusal(&error)?));

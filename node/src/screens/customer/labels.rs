@@ -1,13 +1,13 @@
 //! Screens on which a company links a customer to its own number, renames them, or disconnects.
 
+use allod_api::{ForgetPeer, PeerJson, RenamePeer, SetPeerCustomer};
+use allod_protocol::step::command::PeerState;
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::{back_to, below, open, who};
 use crate::{
-    api::json::{PeerJson, Text},
-    client::Url,
+    api::json::Text,
     features::peers::page::name_field,
     page::{Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, customer_path, get_post, go, late, post},
 };
@@ -35,26 +35,26 @@ pub fn section(context: &PageContext, peer: &PeerJson, sharing_number: u64) -> M
     let new_name = name_field(locale, peer);
     html! {
         section.part #who {
-            h2 { (locale.word("page-serve-who")) }
+            h2 { (locale.say("page-serve-who")) }
             (words(locale, peer))
-            @if sharing_number > 0 { p { (locale.say("page-serve-shared", [("count", sharing_number.into())])) } }
+            @if sharing_number > 0 { p { (locale.say(msg!("page-serve-shared", count = sharing_number))) } }
             div.actions {
                 a.button.second href=(below(peer, "number")) {
-                    (locale.word(if peer.customer.is_some() { "page-serve-relink" } else { "page-serve-link" }))
+                    (locale.say(if peer.customer.is_some() { "page-serve-relink" } else { "page-serve-link" }))
                 }
                 @if peer.customer.is_some() {
                     form method="post" action=(context.to(&below(peer, "unlink"))) {
-                        button.second { (locale.word("page-serve-unlink")) }
+                        button.second { (locale.say("page-serve-unlink")) }
                     }
                 }
             }
-            (context.drawer(locale.word("page-company-rename"), &below(peer, "name"), "page-save", new_name))
+            (context.drawer(locale.say("page-company-rename"), &below(peer, "name"), "page-save", new_name))
         }
-        @if peer.state != "closed" {
+        @if peer.state != PeerState::Closed {
             section.note {
                 h2 { (locale.about("page-end-short", name)) }
                 p { (locale.about("page-serve-end-loans", name)) }
-                p { a href=(below(peer, "end")) { (locale.word("page-end-link")) } }
+                p { (locale.link(below(peer, "end"), "page-end-link")) }
             }
         }
     }
@@ -67,7 +67,7 @@ async fn ask_number(mut context: PageContext, id: String) -> Shown {
 
 fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> Shown {
     let (locale, name) = (&context.locale, &peer.peer);
-    let label = html! { (locale.word("peer-column-customer")) " " span.hint { (locale.word("page-serve-link-how")) } };
+    let label = locale.hinted("peer-column-customer", "page-serve-link-how");
     let content = html! {
         (back_to(peer))
         div.top { h1 { (locale.about("page-serve-link-title", name)) } p.lead { (who(locale, peer)) } }
@@ -78,32 +78,26 @@ fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> Shown {
                     (words(locale, peer))
                     (Choice::new("checkbox", "same", "same", "yes")
                         .required(true)
-                        .titled(locale.word("page-serve-same"), locale.word("page-serve-same-how")))
+                        .titled(locale.say("page-serve-same"), locale.say("page-serve-same-how")))
                 }
             }
-            section.note {
-                h2 { (locale.word("page-serve-link-sure")) } p { (locale.about("page-serve-link-gets", name)) }
-            }
-            div.actions {
-                button { (locale.word("page-serve-link-do")) }
-                a href=(customer_path(&peer.id)) { (locale.word("page-not-now")) }
-            }
+            (locale.note("page-serve-link-sure", msg!("page-serve-link-gets", peer = name)))
+            (locale.submit_or("page-serve-link-do", customer_path(&peer.id), "page-not-now"))
         }
     };
-    Ok(context.question(Tab::Customers, &locale.text("page-serve-link", []), &content))
+    Ok(context.question(Tab::Customers, &locale.text("page-serve-link"), &content))
 }
 
 async fn link(mut context: PageContext, id: String, sent: Sent) -> Shown {
     let (peer, number) = (open(&mut context, &id).await?, sent.one("number"));
-    let url = Url::new("/v1/peers").part(&peer.id).word("customer");
     let why = if number.is_empty() {
-        late(context.locale.word("page-serve-link-empty"))
+        late(context.locale.say("page-serve-link-empty"))
     } else if peer.by_code && sent.one("same") != "yes" {
-        late(context.locale.word("page-serve-link-compare"))
-    } else if let Err(error) = context.try_post(&url, json!({ "customer": number })).await {
+        late(context.locale.say("page-serve-link-compare"))
+    } else if let Err(error) = context.try_call(SetPeerCustomer::new(&peer.id).customer(number)).await {
         late(context.refusal(&error)?)
     } else {
-        let said = context.locale.say("page-serve-linked", [("peer", (&peer.peer).into()), ("number", number.into())]);
+        let said = context.locale.say(msg!("page-serve-linked", peer = &peer.peer, number));
         return Ok(context.done(&customer_path(&peer.id), said));
     };
     context.said = Some(why);
@@ -112,7 +106,7 @@ async fn link(mut context: PageContext, id: String, sent: Sent) -> Shown {
 
 async fn unlink(mut context: PageContext, id: String) -> Shown {
     let peer = open(&mut context, &id).await?;
-    context.post(&Url::new("/v1/peers").part(&peer.id).word("customer"), json!({})).await?;
+    context.call(SetPeerCustomer::new(&peer.id)).await?;
     Ok(context.done(&customer_path(&peer.id), context.locale.about("page-serve-unlinked", &peer.peer)))
 }
 
@@ -123,7 +117,7 @@ async fn rename(mut context: PageContext, id: String, sent: Sent) -> Shown {
     if to.is_empty() || sent.one("name") == peer.peer {
         return Ok(go(&here));
     }
-    let renamed = context.try_post(&Url::new("/v1/peers").part(&peer.id).word("rename"), json!({ "to": to })).await;
+    let renamed = context.try_call(RenamePeer::new(&peer.id, to)).await;
     renamed.map_err(|error| context.refused(&here, &error))?;
     Ok(context.done(&here, context.locale.about("page-renamed", to)))
 }
@@ -142,11 +136,11 @@ async fn end_first(mut context: PageContext, id: String) -> Shown {
         }
         (context.confirm(&below(&peer, "end"), &[], yes, &customer_path(&peer.id), "page-end-not"))
     };
-    Ok(context.question(Tab::Customers, &locale.text("page-end-title", [("peer", name.into())]), &content))
+    Ok(context.question(Tab::Customers, &locale.text(msg!("page-end-title", peer = name)), &content))
 }
 
 async fn end(mut context: PageContext, id: String) -> Shown {
     let peer = open(&mut context, &id).await?;
-    context.post(&Url::new("/v1/peers").part(&peer.id).word("forget"), json!({})).await?;
+    context.call(ForgetPeer::new(&peer.id)).await?;
     Ok(context.done("/customers", context.locale.about("page-ended", &peer.peer)))
 }

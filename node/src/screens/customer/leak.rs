@@ -1,18 +1,15 @@
 //! The screens on which a company reports a data leak: what happened, how many are told, and what came of it.
 
+use allod_api::{BreachToldJson, ReportBreach};
 use allod_formats::time_text::{self, Meaning};
+use allod_protocol::step::command::Delivery;
 use axum::Router;
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::for_a_company;
-use crate::{
-    client::Url,
-    features::watching::routes::BreachToldJson,
-    page::{
-        Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, get_post, late, mention_theirs, texts,
-        things::{ME, Thing, gather, schema},
-    },
+use crate::page::{
+    Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, get_post, late, mention_theirs, texts,
+    things::{ME, Thing, of_selectors, schema},
 };
 
 const HERE: &str = "/shop/leak";
@@ -43,7 +40,7 @@ pub fn routes() -> Router<Page> {
 
 fn offered(locale: &Locale) -> Vec<Thing> {
     let selectors = OFFERED.map(|field| format!("{ME}/{field}"));
-    gather(locale, selectors.iter().map(|selector| (selector.as_str(), None)).collect())
+    of_selectors(locale, &selectors)
 }
 
 /// What the form says has leaked, each selector once.
@@ -69,18 +66,18 @@ async fn new(context: PageContext) -> Shown {
 
 fn form(context: &PageContext, sent: &Sent) -> Shown {
     let (locale, ticked) = (&context.locale, sent.all("what"));
-    let hinted = |id: &str| html! { (locale.word(id)) " " span.hint { (locale.word(&format!("{id}-how"))) } };
+    let hinted = |id: &str| locale.hinted(id, format!("{id}-how"));
     let tick = |id: &str, value: &str, label: Markup| {
         Choice::new("checkbox", "what", id, value).checked(ticked.contains(&value)).label(label)
     };
     let content = html! {
-        (back("/settings", locale.word("page-place-settings")))
-        div.top { h1 { (locale.word("page-serve-leak")) } p.lead { (locale.word("page-serve-leak-lead")) } }
+        (back("/settings", locale.say("page-place-settings")))
+        (locale.heading("page-serve-leak", "page-serve-leak-lead"))
         form.stack method="post" action=(context.to(HERE)) {
             fieldset.part {
-                legend { (locale.word("page-serve-leak-what")) }
+                legend { (locale.say("page-serve-leak-what")) }
                 div.choices {
-                    (tick(EVERYTHING, EVERYTHING, locale.word("page-serve-leak-everything")))
+                    (tick(EVERYTHING, EVERYTHING, locale.say("page-serve-leak-everything")))
                     @for (place, thing) in offered(locale).iter().enumerate() {
                         (tick(&format!("thing{place}"), &thing.selectors.join(" "), bdi(&thing.label)))
                     }
@@ -94,10 +91,10 @@ fn form(context: &PageContext, sent: &Sent) -> Shown {
                     textarea #text name="text" maxlength="1500" required { (sent.one("text")) }
                 }
             }
-            div.actions { button { (locale.word("page-serve-leak-count")) } }
+            (locale.submit("page-serve-leak-count"))
         }
     };
-    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak", []), &content))
+    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak"), &content))
 }
 
 /// Counts first. Only the confirmation, with `step=send`, tells anybody.
@@ -109,11 +106,10 @@ async fn report(mut context: PageContext, sent: Sent) -> Shown {
     context.said = if sent.one("step") == "change" {
         None
     } else if since.is_none() && sent.some("since").is_some() {
-        Some(late(context.locale.word("page-write-date")))
+        Some(late(context.locale.say("page-write-date")))
     } else {
         let since = since.map(time_text::rfc3339);
-        let new = json!({ "selectors": selectors, "since": since, "text": text, "dry_run": !sends });
-        match context.try_post_for::<BreachToldJson>(&Url::new("/v1/breaches"), new).await {
+        match context.try_call(ReportBreach::new(&selectors, text).since(since).dry_run(!sends)).await {
             Err(error) => Some(late(context.refusal(&error)?)),
             Ok(answer) if sends && !context.is_complete() => return unfinished(&context, &sent, &answer),
             Ok(answer) if sends => return Ok(context.tell(HERE, outcome(&context.locale, &answer))),
@@ -126,27 +122,25 @@ async fn report(mut context: PageContext, sent: Sent) -> Shown {
 fn confirm(context: &PageContext, sent: &Sent, selectors: &[String], count: usize) -> Shown {
     let locale = &context.locale;
     let content = html! {
-        (back(HERE, locale.word("page-serve-leak")))
+        (back(HERE, locale.say("page-serve-leak")))
         div.top {
-            h1 { (context.counted(count, locale.say("page-serve-leak-confirm", [("count", count.into())]))) }
+            h1 { (context.counted(count, locale.say(msg!("page-serve-leak-confirm", count)))) }
             p.lead { (mention_theirs(locale, &texts(selectors))) }
             p { q { (bdi(sent.one("text"))) } }
         }
         @if count > 0 {
-            section.note {
-                h2 { (locale.word("page-ask-cannot-undo")) } p { (locale.word("page-serve-leak-final")) }
-            }
+            (locale.note("page-ask-cannot-undo", "page-serve-leak-final"))
         }
-        p { (locale.word("watching-authority")) }
+        p { (locale.say("watching-authority")) }
         form.actions method="post" action=(context.to(HERE)) {
             (hidden(sent))
             @if count > 0 {
-                button name="step" value="send" { (locale.say("page-serve-leak-send", [("count", count.into())])) }
+                button name="step" value="send" { (locale.say(msg!("page-serve-leak-send", count))) }
             }
-            button.second name="step" value="change" { (locale.word("page-change-it")) }
+            button.second name="step" value="change" { (locale.say("page-change-it")) }
         }
     };
-    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak", []), &content))
+    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak"), &content))
 }
 
 fn hidden(sent: &Sent) -> Markup {
@@ -156,32 +150,32 @@ fn hidden(sent: &Sent) -> Markup {
     }
 }
 
-/// Keeps the report at hand while a shard has not passed it on. A customer stores a repeated one once.
+/// Keeps the report in a form while a shard has not passed it on. A customer stores a repeated one once.
 fn unfinished(context: &PageContext, sent: &Sent, answer: &BreachToldJson) -> Shown {
     let (locale, missing) = (&context.locale, context.client.missing().take());
     let content = html! {
-        (back(HERE, locale.word("page-serve-leak")))
-        div.top { h1 { (locale.word("page-shards-leak-title")) } p { q { (bdi(sent.one("text"))) } } }
+        (back(HERE, locale.say("page-serve-leak")))
+        div.top { h1 { (locale.say("page-shards-leak-title")) } p { q { (bdi(sent.one("text"))) } } }
         div.note.bad role="alert" {
-            p { b { (locale.word("page-shards-leak-again")) } } p { (context.tell_operator(&missing)) }
+            p { b { (locale.say("page-shards-leak-again")) } } p { (context.tell_operator(&missing)) }
         }
         p { (outcome(locale, answer)) }
         form.actions method="post" action=(context.to(HERE)) {
             (hidden(sent))
-            button name="step" value="send" { (locale.word("page-shards-leak-do")) }
+            button name="step" value="send" { (locale.say("page-shards-leak-do")) }
         }
     };
-    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak", []), &content))
+    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak"), &content))
 }
 
 /// Says how many have the report, how many get it later, and who can't get it.
 fn outcome(locale: &Locale, answer: &BreachToldJson) -> Markup {
-    let reached = answer.told.iter().filter(|told| told.state == "delivered").count();
+    let reached = answer.told.iter().filter(|told| told.state == Delivery::Delivered).count();
     let (queued, untold) = (answer.told.len() - reached, texts(&answer.untold));
     html! {
-        b { (locale.say("page-serve-leak-told", [("count", reached.into())])) } " "
-        @if queued > 0 { (locale.say("page-serve-leak-queued", [("count", queued.into())])) " " }
+        b { (locale.say(msg!("page-serve-leak-told", count = reached))) } " "
+        @if queued > 0 { (locale.say(msg!("page-serve-leak-queued", count = queued))) " " }
         @if !untold.is_empty() { (locale.about_all("page-serve-leak-untold", &untold)) " " }
-        (locale.word("watching-authority"))
+        (locale.say("watching-authority"))
     }
 }

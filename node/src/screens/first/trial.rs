@@ -5,13 +5,14 @@
 
 use std::sync::Mutex;
 
+use allod_api::ContractJson;
 use allod_core::finance::Books;
 use allod_formats::import::{Hints, ImportError, confined};
 use axum::{extract::Request, response::Response};
 use maud::{Markup, html};
 
 use crate::{
-    features::insights::{found::Found, routes::ContractJson},
+    features::insights::{contracts::contract_json, found::Found},
     page::{PageContext, Upload, back, first_visit::Stage, go, late, locked},
 };
 
@@ -44,13 +45,13 @@ pub(super) async fn show(context: PageContext) -> Response {
     let content = match &*locked(&tried.0) {
         Some((_, seen)) => result(&context, seen),
         None => html! {
-            div.top { h1 { (locale.word("page-first-try")) } p.lead { (locale.word("page-first-try-how")) } }
+            (locale.heading("page-first-try", "page-first-try-how"))
             (form(&context))
-            p { a href="/first/passphrase" { (locale.word("page-first-try-skip")) } }
+            p { (locale.link("/first/passphrase", "page-first-try-skip")) }
         },
     };
-    let content = html! { (back("/first/name", locale.word("page-first-your-name"))) (context.said_first()) (content) };
-    context.step(&locale.text("page-first-try", []), &content)
+    let content = html! { (back("/first/name", locale.say("page-first-your-name"))) (context.said_first()) (content) };
+    context.step(&locale.text("page-first-try"), &content)
 }
 
 fn form(context: &PageContext) -> Markup {
@@ -58,41 +59,36 @@ fn form(context: &PageContext) -> Markup {
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.to(HERE)) {
             div.field {
-                label for="file" {
-                    (locale.word("page-first-try-file")) " " span.hint { (locale.word("page-first-try-where")) }
-                }
+                label for="file" { (locale.hinted("page-first-try-file", "page-first-try-where")) }
                 input #file type="file" name="file" required;
             }
-            div.actions { button { (locale.word("page-first-try-see")) } }
+            (locale.submit("page-first-try-see"))
         }
     }
 }
 
 fn result(context: &PageContext, seen: &Seen) -> Markup {
-    let (locale, count) = (&context.locale, ("count", seen.payments.into()));
+    let (locale, count) = (&context.locale, seen.payments);
     html! {
         @if let Some(found) = Found::of(locale, &seen.contracts) {
-            div.top { h1 { (found.title()) } p.lead { (locale.say("page-first-try-read", [count])) } }
+            div.top { h1 { (found.title()) } p.lead { (locale.say(msg!("page-first-try-read", count))) } }
             (found.sections(None))
         } @else if seen.payments > 0 {
-            div.top {
-                h1 { (locale.say("page-first-try-no-contract", [count])) }
-                p.lead { (locale.word("insights-none-renews")) }
-            }
+            (locale.heading(msg!("page-first-try-no-contract", count), "insights-none-renews"))
         } @else {
-            div.top { h1 { (locale.word("page-first-try-unsure")) } p.lead { (locale.word("page-first-try-later")) } }
+            (locale.heading("page-first-try-unsure", "page-first-try-later"))
         }
         section.note {
-            h2 { (locale.word("page-first-try-not-kept")) }
-            p { (locale.word("page-first-try-keep-how")) }
-            div.actions { a.button href="/first/passphrase" { (locale.word("page-first-try-keep")) } }
+            h2 { (locale.say("page-first-try-not-kept")) }
+            p { (locale.say("page-first-try-keep-how")) }
+            div.actions { a.button href="/first/passphrase" { (locale.say("page-first-try-keep")) } }
         }
         details {
-            summary { (locale.word("page-first-try-other")) }
+            summary { (locale.say("page-first-try-other")) }
             div.opened {
                 (form(context))
                 form method="post" action=(context.to("/first/try/drop")) {
-                    button.plain { (locale.word("page-first-try-skip")) }
+                    button.plain { (locale.say("page-first-try-skip")) }
                 }
             }
         }
@@ -106,7 +102,7 @@ pub(super) async fn read(context: PageContext, form: Request) -> Response {
     let tried = tried.ok().flatten();
     let has_payments = tried.is_some();
     *locked(&context.page.kept::<Tried>().0) = tried;
-    if has_payments { go(HERE) } else { context.tell(HERE, late(context.locale.word("page-first-try-none"))) }
+    if has_payments { go(HERE) } else { context.tell(HERE, late(context.locale.say("page-first-try-none"))) }
 }
 
 pub(super) async fn drop_file(context: PageContext) -> Response {
@@ -128,7 +124,7 @@ fn see(name: &str, upload: &Upload) -> Option<Seen> {
     records.sort_by(|one, other| one.record.cmp(&other.record));
     records.dedup_by(|one, other| one.record == other.record);
     let payments = records.iter().filter(|item| item.record.kind.as_str() == "transaction").count();
-    let contracts = Books::preview(name, &records).contracts.iter().map(Into::into).collect();
+    let contracts = Books::preview(name, &records).contracts.iter().map(contract_json).collect();
     (payments > 0 || is_unsure).then_some(Seen { payments, contracts })
 }
 

@@ -1,16 +1,13 @@
 //! Forms for what Allod must not guess: which company a name means, and where its letters go.
 
+use allod_api::{AddCompany, CompanyJson, KnownBy, SetFields, SetItemJson, ShowDirectoryLists, Url, Who};
+use allod_protocol::step::command::PeerState;
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::{read, summary};
 use crate::{
-    client::{ClientError, Url},
-    features::{
-        companies::directory::ListsJson,
-        companies::who::{CompanyJson, Who},
-        domain::page::identity,
-    },
+    client::ClientError,
+    features::domain::page::identity,
     page::{
         Choice, Field, Item, Locale, PageContext, Rank, Reader, Sent, Shown, Tab, Trouble, back, bdi, company_path, go,
     },
@@ -25,15 +22,16 @@ pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup
     let senders: Vec<_> = one.mail.iter().map(|mail| bdi(&mail.sender)).collect();
     Ok(html! {
         @for peer in &peers {
-            @let id = if peer.state == "closed" { "page-same-was-connected" } else { "page-same-connected" };
-            p { (locale.say(id, [("day", locale.day(&peer.since).into())])) " " (identity(locale, peer)) }
+            @let is_closed = peer.state == PeerState::Closed;
+            @let id = if is_closed { "page-same-was-connected" } else { "page-same-connected" };
+            p { (locale.say(msg!(id, day = locale.day(&peer.since)))) " " (identity(locale, peer)) }
         }
-        @if one.known_by != ["peer"] {
+        @if one.known_by != [KnownBy::Peer] {
             p {
-                @if one.known_by.iter().any(|way| way == "typed") { (locale.word("page-same-typed")) " " }
+                @if one.known_by.iter().any(|way| *way == KnownBy::Typed) { (locale.say("page-same-typed")) " " }
                 (summary(locale, one))
                 @if !senders.is_empty() {
-                    (locale.say("page-same-senders", [("senders", locale.some_of(&senders).into())]))
+                    (locale.say(msg!("page-same-senders", senders = locale.some_of(&senders))))
                 }
             }
         }
@@ -51,10 +49,10 @@ pub async fn which(context: &PageContext, error: &ClientError, path: impl Fn(&st
         let one = read(context, id).await?;
         fits.push((path(id), portrait(context, &one).await?, one));
     }
-    let title = locale.text("page-which-title", [("name", several.fact("name").into())]);
+    let title = locale.text(msg!("page-which-title", name = several.fact("name")));
     let content = html! {
-        (back("/companies", locale.word("page-place-companies")))
-        div.top { h1 { (title) } p.lead { (locale.word("page-which-lead")) } }
+        (back("/companies", locale.say("page-place-companies")))
+        div.top { h1 { (title) } p.lead { (locale.say("page-which-lead")) } }
         ul.ledger { @for (path, portrait, one) in &fits {
             li { h2.name { a href=(path) { (bdi(&one.who.company)) } } (portrait) }
         } }
@@ -67,18 +65,19 @@ pub fn guesses(locale: &Locale, who: &Who) -> Markup {
     let mut all = Vec::new();
     if who.guessed && (who.email.is_some() || who.address.is_some()) {
         let from = if who.legal_name.is_some() { "page-guess-listed" } else { "page-guess-mail" };
-        let from = locale.say(from, [("name", who.legal_name.as_deref().unwrap_or_default().into())]);
+        let from = locale.say(msg!(from, name = who.legal_name.as_deref().unwrap_or_default()));
         all.push((who.email.clone().unwrap_or_default(), who.address.clone().unwrap_or_default(), from));
     }
     for email in who.claims.iter().filter_map(|claim| claim.email.clone()) {
-        all.push((email, String::new(), locale.word("page-guess-mail")));
+        all.push((email, String::new(), locale.say("page-guess-mail")));
     }
     let senders: Vec<_> = who.claims.iter().map(|claim| bdi(&claim.sender)).collect();
-    let claims = [("name", (&who.company).into()), ("senders", locale.list(&senders).into())];
     html! {
-        @if !senders.is_empty() { p { (locale.say("page-guess-claims", claims)) } }
+        @if !senders.is_empty() {
+            p { (locale.say(msg!("page-guess-claims", name = &who.company, senders = locale.list(&senders)))) }
+        }
         @if !all.is_empty() {
-            p { (locale.say("page-guess-check", [("name", (&who.company).into())])) }
+            p { (locale.say(msg!("page-guess-check", name = &who.company))) }
             div.choices {
                 @for (place, (email, address, from)) in all.into_iter().enumerate() {
                     @let between = if email.is_empty() || address.is_empty() { "" } else { " · " };
@@ -94,51 +93,50 @@ pub fn guesses(locale: &Locale, who: &Who) -> Markup {
 /// Stores the chosen guess as the recipient for the company with this id. Returns whether one was chosen.
 pub async fn confirm(context: &PageContext, id: &str, sent: &Sent) -> Result<bool, ClientError> {
     let Some((email, address)) = sent.exact("guess").split_once(' ') else { return Ok(false) };
-    let chosen = json!({ "name": id, "email": email, "address": address.replace('\r', "") });
-    context.try_post(&Url::new("/v1/companies"), chosen).await.map(|()| true)
+    context.try_call(AddCompany::new(id).email(email).address(address.replace('\r', ""))).await.map(|_| true)
 }
 
 /// Renders where a company's letters go, and the forms that change this.
 pub fn recipient(context: &PageContext, who: &Who) -> Markup {
     let (locale, here) = (&context.locale, company_path(&who.id));
     let guesses = guesses(locale, who);
-    let label = locale.word("page-register-country");
+    let label = locale.say("page-register-country");
     let country = Field { name: "country", label, kind: "text", complete: "country-name", value: "" };
     let search = Url::new("/companies/search").with("q", &who.company).with("name", &who.handle);
     html! {
         section.part {
-            h2 { (locale.word("page-register-where")) }
+            h2 { (locale.say("page-register-where")) }
             @if !guesses.0.is_empty() {
                 form.part method="post" action=(context.to(&format!("{here}/recipient"))) {
                     (guesses)
                     @if who.guessed || who.claims.iter().any(|claim| claim.email.is_some()) {
-                        div.actions { button.second { (locale.word("page-guess-do")) } }
+                        div.actions { button.second { (locale.say("page-guess-do")) } }
                     }
                 }
             } @else { p {
                 @for line in [&who.legal_name, &who.email, &who.address, &who.web].into_iter().flatten() {
                     (bdi(&line.replace('\n', ", "))) br;
                 }
-                @if who.guessed { b { (locale.word("page-register-guessed")) } }
-                @else if !who.is_reachable() { (locale.word("page-register-nowhere")) }
+                @if who.guessed { b { (locale.say("page-register-guessed")) } }
+                @else if !who.is_reachable() { (locale.say("page-register-nowhere")) }
             } }
             @let for_contracts = [&who.contract_email, &who.contract_address, &who.number];
             @let ids = ["companies-contract-email", "companies-contract-address", "companies-number"];
             @for (id, line) in ids.iter().zip(for_contracts) {
-                @if let Some(line) = line { p { span.soft { (locale.word(id)) } br; (bdi(&line.replace('\n', ", "))) } }
+                @if let Some(line) = line { p { span.soft { (locale.say(id)) } br; (bdi(&line.replace('\n', ", "))) } }
             }
             @if who.needs_country {
                 form.part method="post" action=(context.to(&format!("{here}/country"))) {
-                    p { (locale.word("page-register-country-why")) }
+                    p { (locale.say("page-register-country-why")) }
                     (country)
-                    div.actions { button.second { (locale.word("page-save")) } }
+                    div.actions { button.second { (locale.say("page-save")) } }
                 }
             }
             p.actions {
                 a href=(Url::new("/companies/add").with("name", &who.handle).as_str()) {
-                    (locale.word(if who.guessed { "page-register-confirm" } else { "page-register-say-where" }))
+                    (locale.say(if who.guessed { "page-register-confirm" } else { "page-register-say-where" }))
                 }
-                a href=(search.as_str()) { (locale.word("page-directory-search")) }
+                (locale.link(search.as_str(), "page-directory-search"))
             }
         }
     }
@@ -148,23 +146,22 @@ pub async fn choose_recipient(context: PageContext, id: String, sent: Sent) -> S
     let here = company_path(&id);
     let is_chosen = confirm(&context, &id, &sent).await.map_err(|error| context.refused(&here, &error))?;
     Ok(match is_chosen {
-        true => context.done(&here, context.locale.word("page-guess-done")),
-        false => context.tell(&here, context.locale.word("page-guess-none")),
+        true => context.done(&here, context.locale.say("page-guess-done")),
+        false => context.tell(&here, context.locale.say("page-guess-none")),
     })
 }
 
 pub async fn say_country(context: PageContext, id: String, sent: Sent) -> Shown {
     if let Some(country) = sent.some("country") {
-        let items = json!({ "items": [{ "path": "contact/me/country", "value": country }] });
-        context.post(&Url::new("/v1/set"), items).await?;
+        context.call(SetFields::new(vec![SetItemJson::new("contact/me/country", country)])).await?;
     }
     Ok(go(&company_path(&id)))
 }
 
 /// Returns a news item if a public list is gone, and with it the recipients that it suggested.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (lists, locale) = (reader.get::<ListsJson>(&Url::new("/v1/directory/lists")).await?, &reader.locale);
-    let (title, line) = (locale.word("page-directory-lost"), locale.word("page-directory-lost-why"));
+    let (lists, locale) = (reader.call(ShowDirectoryLists::new()).await?, &reader.locale);
+    let (title, line) = (locale.say("page-directory-lost"), locale.say("page-directory-lost-why"));
     let item = Item::new(Rank::NewCompany, title, "/companies/search".to_owned(), line);
     Ok(Vec::from_iter(lists.lost.contains(&true).then_some(item)))
 }

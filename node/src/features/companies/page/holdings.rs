@@ -1,13 +1,12 @@
 //! Shows which of the person's details a company holds, with each value and the evidence for it.
 
+use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, PaidJson, ReadFields, ReadHistory, things::answers};
 use allod_formats::time_text::parse_rfc3339;
 use maud::{Markup, Render, html};
 
 use super::{in_sentence, label};
 use crate::{
-    api::json::{FieldJson, HoldJson, Text},
-    client::Url,
-    features::companies::{paid::PaidJson, things::answers, who::CompanyJson},
+    api::json::Text,
     page::{
         Field, Locale, PageContext, Trouble, bdi, charges_path, company_path, marked,
         things::{ME, in_order, of_fields},
@@ -28,7 +27,7 @@ pub fn holders(list: &[CompanyJson], field: &FieldJson) -> Holders {
     let (mut count, changed) = (Holders::default(), time(&field.at).filter(|_| field.version > 1));
     for one in list {
         let Some(hold) = one.holds.iter().find(|hold| answers(&hold.what, &field.path)) else { continue };
-        let is_earlier = if hold.by == "mail" && hold.what == "email" {
+        let is_earlier = if hold.by == KnownBy::Mail && hold.what == "email" {
             one.mail.iter().all(|mail| !mail.to.is_empty() && !mail.to.eq_ignore_ascii_case(field.value.as_text()))
         } else {
             changed > hold.since.as_deref().and_then(parse_rfc3339)
@@ -49,7 +48,7 @@ async fn value_then(
     hold: &HoldJson,
     mine: &[FieldJson],
 ) -> Result<(String, bool), Trouble> {
-    if let Some(mail) = one.mail.first().filter(|_| hold.by == "mail" && hold.what == "email") {
+    if let Some(mail) = one.mail.first().filter(|_| hold.by == KnownBy::Mail && hold.what == "email") {
         return Ok((mail.to.clone(), false));
     }
     let (since, mut then, mut is_former) = (hold.since.as_deref().and_then(parse_rfc3339), Vec::new(), false);
@@ -61,8 +60,7 @@ async fn value_then(
             then.push(field.clone());
             continue;
         }
-        let url = Url::new("/v1/history").with("path", &field.path).with("limit", "1000");
-        let mut versions: Vec<FieldJson> = context.items_if_any(&url).await?;
+        let mut versions = context.items_if_any(ReadHistory::new(&field.path).limit(1000)).await?;
         versions.sort_by_key(|version| version.version);
         // The company may be older than anything that the person typed into Allod.
         let version = versions.iter().rfind(|version| time(&version.at) <= since).or(versions.first());
@@ -76,7 +74,7 @@ async fn value_then(
 /// Renders each held thing with its value, the evidence, and buttons to confirm or deny it.
 pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result<Markup, Trouble> {
     // Without own details there are no values to show.
-    let mine = in_order(&context.items_if_any(&Url::new("/v1/fields").with("path", ME)).await?);
+    let mine = in_order(&context.items_if_any(ReadFields::new([ME])).await?);
     let (locale, name) = (&context.locale, &one.who.company);
     let mut values = Vec::new();
     for hold in &one.holds {
@@ -87,32 +85,30 @@ pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result
         @if !one.holds.is_empty() {
             dl.record {
                 @for (hold, (value, is_former)) in one.holds.iter().zip(values) {
-                    @let value = Some(value)
-                        .filter(|value| !value.is_empty())
-                        .unwrap_or_else(|| in_sentence(locale, &hold.what));
+                    @let value = if value.is_empty() { in_sentence(locale, &hold.what) } else { value };
                     @let label = label(locale, &hold.what);
                     div {
                         dt {
                             @if label == hold.what {
-                                (locale.word("page-register-other-thing"))
+                                (locale.say("page-register-other-thing"))
                             } @else {
                                 (bdi(&label))
                             }
                         }
                         dd.value { @if hold.sure { (marked(bdi(&value))) } @else { (bdi(&value)) } }
                         dd.small.soft {
-                            (evidence(locale, one, hold)) @if is_former { " " (locale.word("page-register-former")) }
+                            (evidence(locale, one, hold)) @if is_former { " " (locale.say("page-register-former")) }
                         }
-                        @if !hold.sure || hold.by == "typed" {
+                        @if !hold.sure || hold.by == KnownBy::Typed {
                             dd.small {
                                 form.actions method="post" action=(context.to(&action)) {
                                     input type="hidden" name="what" value=(hold.what);
                                     @if is_former { input type="hidden" name="since" value=[hold.since.as_deref()]; }
                                     @if !hold.sure {
-                                        button.plain { (locale.word("page-register-yes")) span.unseen { " " (label) } }
+                                        button.plain { (locale.say("page-register-yes")) span.unseen { " " (label) } }
                                     }
                                     button.plain name="not" value="true" {
-                                        (locale.word("page-register-no")) span.unseen { " " (label) }
+                                        (locale.say("page-register-no")) span.unseen { " " (label) }
                                     }
                                 }
                             }
@@ -121,8 +117,8 @@ pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result
                 }
             }
         }
-        @let what = Field::text("what", locale.say("page-register-note-what", [("name", name.into())]), "");
-        (context.drawer(locale.word("page-register-note"), &action, "page-register-note-do", what.render()))
+        @let what = Field::text("what", locale.say(msg!("page-register-note-what", name)), "");
+        (context.drawer(locale.say("page-register-note"), &action, "page-register-note-do", what.render()))
     })
 }
 
@@ -130,35 +126,28 @@ fn evidence(locale: &Locale, one: &CompanyJson, hold: &HoldJson) -> Markup {
     let charges = |paid: &PaidJson| {
         html! {
             @if paid.payments > 0 {
-                a href=(charges_path(&paid.name)) { (locale.word("page-register-charges")) }
+                (locale.link(charges_path(&paid.name), "page-register-charges"))
             }
         }
     };
     html! {
-        @match (hold.by.as_str(), &one.bank) {
-            ("mail", _) if hold.what == "email" => {
+        @match (hold.by.known(), &one.bank) {
+            (Some(KnownBy::Mail), _) if hold.what == "email" => {
                 @for mail in one.mail.iter().take(3) {
-                    (locale.say(
-                        "page-register-mails",
-                        [
-                            ("count", u64::from(mail.mails).into()),
-                            ("sender", (&mail.sender).into()),
-                            ("bills", u64::from(mail.purchases).into()),
-                        ],
-                    ))
-                    " "
+                    @let (count, sender) = (mail.mails, &mail.sender);
+                    (locale.say(msg!("page-register-mails", count, sender, bills = mail.purchases))) " "
                     @if !mail.last.is_empty() {
-                        (locale.say("page-register-last", [("day", locale.day(&mail.last).into())])) " "
+                        (locale.say(msg!("page-register-last", day = locale.day(&mail.last)))) " "
                     }
-                    @if !mail.proven { (locale.word("page-register-unproven")) " " }
+                    @if !mail.proven { (locale.say("page-register-unproven")) " " }
                 }
             }
-            ("bank", Some(paid)) if hold.sure => {
-                (locale.word(if paid.salaries > 0 { "page-register-salary" } else { "page-register-debit" })) " "
+            (Some(KnownBy::Bank), Some(paid)) if hold.sure => {
+                (locale.say(if paid.salaries > 0 { "page-register-salary" } else { "page-register-debit" })) " "
                 (charges(paid))
             }
-            ("bank", Some(paid)) => { (locale.word("page-register-unproven-by-bank")) " " (charges(paid)) }
-            _ => (locale.word(if hold.sure { "page-register-you-noted" } else { "page-register-maybe" })),
+            (Some(KnownBy::Bank), Some(paid)) => { (locale.say("page-register-unproven-by-bank")) " " (charges(paid)) }
+            _ => (locale.say(if hold.sure { "page-register-you-noted" } else { "page-register-maybe" })),
         }
     }
 }

@@ -1,29 +1,21 @@
 //! The "Same as…" screens, which preview, make and undo a merge of two register entries.
 
+use allod_api::{CompanyJson, CorrectionKind, ListCompanies, MergeCompany, ShowCompany, UndoCorrection, Url};
 use allod_formats::import::mail::key;
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::{
     choices::{portrait, which},
     correct, summary, told_apart,
 };
 use crate::{
-    client::Url,
-    features::{
-        companies::{correct::consequences, recipient::Who, who::CompanyJson},
-        corrections::{correct_link, correct_path},
-    },
-    page::{PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, search_form},
+    features::corrections::{consequences, correct_link, correct_path},
+    page::{PageContext, Sent, Shown, Tab, back, bdi, company_path, search_form},
 };
 
-/// The address of any payee in the API, also of one that is on no list.
-fn any(who: &str) -> Url {
-    Url::new("/v1/companies").part(who).with("all", "true")
-}
-
-async fn read(context: &PageContext, who: &str) -> Result<CompanyJson, Trouble> {
-    context.get(&any(who)).await
+/// Asks for any payee, also one that is on no list.
+fn any(who: &str) -> ShowCompany {
+    ShowCompany::new(who).all(true)
 }
 
 /// The screen of a company, or that of its corrections if it is on no list.
@@ -47,10 +39,10 @@ pub fn namesakes(context: &PageContext, one: &CompanyJson) -> Markup {
     let (locale, name) = (&context.locale, &one.who.company);
     html! {
         @if let Some(other) = one.namesakes.first() { div.note {
-            p { (locale.say("page-same-namesake", [("name", name.into())])) }
+            p { (locale.say(msg!("page-same-namesake", name))) }
             p.actions {
-                a href=(company_path(other)) { (locale.word("page-same-see-other")) }
-                a href=(with(&one.who.id, other)) { (locale.word("page-same-they-are")) }
+                (locale.link(company_path(other), "page-same-see-other"))
+                (locale.link(with(&one.who.id, other), "page-same-they-are"))
             }
         } }
     }
@@ -61,14 +53,14 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
     let (locale, parts) = (&context.locale, one.merged.iter().map(|part| bdi(part)).collect::<Vec<_>>());
     html! {
         section.part {
-            h2 { (locale.word(if parts.is_empty() { "page-same-twice" } else { "page-same-one" })) }
-            @if !parts.is_empty() { p { (locale.say("page-same-parts", [("names", locale.list(&parts).into())])) } }
+            h2 { (locale.say(if parts.is_empty() { "page-same-twice" } else { "page-same-one" })) }
+            @if !parts.is_empty() { p { (locale.say(msg!("page-same-parts", names = locale.list(&parts)))) } }
             form.actions method="post" action=(context.to(&format!("{}/reset", company_path(&one.who.id)))) {
-                a href=(path(&one.who.id)) { (locale.word("page-same-link")) }
+                (locale.link(path(&one.who.id), "page-same-link"))
                 @if one.who.peer.is_some() && one.bank.is_some() {
                     (correct_link(locale, &one.who.company, &context.here.to_string()))
                 }
-                @if !parts.is_empty() { button.plain { (locale.word("page-same-part")) } }
+                @if !parts.is_empty() { button.plain { (locale.say("page-same-part")) } }
             }
         }
     }
@@ -76,16 +68,16 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
 
 /// Previews a merge with `into`. Without `into`, lists the other companies, those with a similar name first.
 pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
-    let one = read(&context, &who).await?;
+    let one = context.call(any(&who)).await?;
     if let Some(into) = wanted.some("into") {
         return preview(&context, &one, into).await;
     }
     let (locale, id, words) = (&context.locale, &one.who.id, wanted.one("q"));
-    let mut others: Vec<CompanyJson> = context.items(&Url::new("/v1/companies")).await?;
+    let mut others = context.items(ListCompanies::new()).await?;
     others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
     // A payee that was only paid by transfer is not listed, but can be found by its full name.
     if !words.is_empty() {
-        let named = context.get_if_any(&any(words)).await?;
+        let named = context.call_if_any(any(words)).await?;
         let is_new = |named: &CompanyJson| others.iter().chain([&one]).all(|other| other.who.id != named.who.id);
         let named = named.filter(is_new);
         others.extend(named);
@@ -93,15 +85,15 @@ pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
     let own = key(&one.who.company);
     let shared = |name: &str| key(name).chars().zip(own.chars()).take_while(|(one, other)| one == other).count();
     others.sort_by_cached_key(|other| std::cmp::Reverse(shared(&other.who.company).max(1)));
-    let title = locale.text("page-same-title", [("name", (&one.who.company).into())]);
+    let title = locale.text(msg!("page-same-title", name = &one.who.company));
     let content = html! {
         (back(&screen_of(&one), bdi(&one.who.company)))
         div.top {
             h1 { (title) }
-            p.lead { (locale.word("page-same-lead")) }
+            p.lead { (locale.say("page-same-lead")) }
             (search_form(locale, &path(id), ["page-companies-search"; 2], words))
         }
-        @if others.is_empty() { p { (locale.word("page-same-nobody")) } } @else {
+        @if others.is_empty() { p { (locale.say("page-same-nobody")) } } @else {
             ul.ledger { @for other in context.paged(&others) { li {
                 h2.name { a href=(with(id, &other.who.id)) { (bdi(&told_apart(locale, &other.who))) } }
                 p { (summary(locale, other)) }
@@ -114,24 +106,22 @@ pub async fn choose(context: PageContext, who: String, wanted: Sent) -> Shown {
 
 async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> Shown {
     let (locale, id) = (&context.locale, &one.who.id);
-    if let Err(error) = context.try_get::<Who>(&any(into)).await {
-        return which(context, &error, |into| with(id, into)).await;
-    }
-    let other = read(context, into).await?;
-    let asked = json!({ "into": other.who.id, "dry_run": true });
-    let merged = context.try_post_for(&Url::new("/v1/companies").part(id).word("merge"), asked).await;
-    let merged: CompanyJson = merged.map_err(|error| context.refused(&path(id), &error))?;
+    let other = match context.try_call(any(into)).await {
+        Ok(other) => other,
+        Err(error) => return which(context, &error, |into| with(id, into)).await,
+    };
+    let merged = context.try_call(MergeCompany::new(id, &other.who.id).dry_run(true)).await;
+    let merged = merged.map_err(|error| context.refused(&path(id), &error))?;
     let both = [(one, portrait(context, one).await?), (&other, portrait(context, &other).await?)];
-    let follows = consequences(&merged);
-    let (title, yes) = (locale.text("page-same-ask", []), locale.word("page-same-do"));
+    let (title, yes) = (locale.text("page-same-ask"), locale.say("page-same-do"));
     let content = html! {
-        (back(&path(id), locale.word("page-same-link")))
+        (back(&path(id), locale.say("page-same-link")))
         div.top { h1 { (title) } }
         ul.ledger { @for (company, portrait) in &both { li { h2.name { (bdi(&company.who.company)) } (portrait) } } }
         section.part {
-            h2 { (locale.word("page-same-follows")) }
-            @for (id, facts) in &follows { p { (locale.terminal(id, facts).unwrap_or_default()) } }
-            p { (locale.word("page-same-undo")) }
+            h2 { (locale.say("page-same-follows")) }
+            @for message in consequences(&merged.who) { p { (locale.terminal(message).unwrap_or_default()) } }
+            p { (locale.say("page-same-undo")) }
         }
         (context.confirm(&path(id), &[("into", &other.who.id)], yes, &screen_of(one), "page-same-not"))
     };
@@ -139,16 +129,15 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> Shown 
 }
 
 pub async fn merge(context: PageContext, who: String, sent: Sent) -> Shown {
-    let url = Url::new("/v1/companies").part(&who).word("merge");
-    let merged: CompanyJson = context.post_for(&url, json!({ "into": sent.one("into") })).await?;
-    let said = context.locale.say("companies-merged", [("name", (&merged.who.company).into())]);
+    let merged = context.call(MergeCompany::new(who, sent.one("into"))).await?;
+    let said = context.locale.say(msg!("companies-merged", name = &merged.who.company));
     Ok(correct::done(&context, &screen_of(&merged), said, merged.corrections.get(..1).unwrap_or_default()))
 }
 
 /// Undoes the merges of a company. Its other corrections stay.
 pub async fn reset(context: PageContext, who: String) -> Shown {
-    for merge in read(&context, &who).await?.corrections.iter().filter(|one| one.what == "merge") {
-        context.post(&correct::undo_url(&merge.correction), json!({})).await?;
+    for merge in context.call(any(&who)).await?.corrections.iter().filter(|one| one.what == CorrectionKind::Merge) {
+        context.call(UndoCorrection::new(&merge.correction)).await?;
     }
-    Ok(context.done("/companies", context.locale.word("page-same-apart")))
+    Ok(context.done("/companies", context.locale.say("page-same-apart")))
 }

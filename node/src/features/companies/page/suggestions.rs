@@ -1,17 +1,14 @@
-//! The head of the list of companies: those about which the person may want to do something, each with that action.
+//! Suggests which companies to write to: those that send the most ads, and those that are no longer used.
 
 use std::cmp::Reverse;
 
+use allod_api::{CompanyJson, Url};
 use allod_formats::time_text::parse_rfc3339;
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, html};
 
 use super::link;
-use crate::{
-    client::Url,
-    features::companies::who::CompanyJson,
-    page::{Locale, bdi},
-};
+use crate::page::{Locale, bdi};
 
 /// Each list shows this many companies, and folds away the others up to the second number.
 const SHOWN: usize = 3;
@@ -38,7 +35,7 @@ pub fn suggestions(locale: &Locale, list: &[CompanyJson]) -> Markup {
     let ads = |one: &CompanyJson| one.mail.iter().map(|sender| u64::from(sender.ads)).sum::<u64>();
     let mut writing: Vec<_> = open().filter(|one| ads(one) >= ADS_MIN).collect();
     writing.sort_by_key(|one| Reverse(ads(one)));
-    let say_ads = |one| (one, locale.say("page-register-ads", [("count", ads(one).into())]));
+    let say_ads = |one| (one, locale.say(msg!("page-register-ads", count = ads(one))));
     let writing: Vec<_> = writing.into_iter().take(LISTED_MAX).map(say_ads).collect();
 
     // Time is counted back from where the files end, since an old statement does not show that anything has stopped.
@@ -56,7 +53,7 @@ pub fn suggestions(locale: &Locale, list: &[CompanyJson]) -> Markup {
     let mut unused: Vec<_> =
         open().filter(|one| !one.holds.is_empty()).filter_map(|one| Some((one, unused(one)?))).collect();
     unused.sort_by_key(|(one, (last, _))| (Reverse(one.holds.iter().filter(|hold| hold.sure).count()), *last));
-    let say_since = |(one, (last, id))| (one, locale.say(id, [("month", locale.month(last).into())]));
+    let say_since = |(one, (last, id)): (_, (_, &str))| (one, locale.say(msg!(id, month = locale.month(last))));
     let unused: Vec<_> = unused.into_iter().take(LISTED_MAX).map(say_since).collect();
     html! {
         (part(locale, ["page-register-writes-most", "object", "page-register-stop-ads"], &writing))
@@ -72,7 +69,7 @@ fn part(locale: &Locale, [title, right, action]: [&str; 3], all: &[(&CompanyJson
                 div.row {
                     h3.name { (link(one)) }
                     a.end href=(Url::new("/requests/new").with("who", &one.who.handle).with("right", right).as_str()) {
-                        (locale.word(action)) span.unseen { " " (bdi(&one.who.company)) }
+                        (locale.say(action)) span.unseen { " " (bdi(&one.who.company)) }
                     }
                 }
                 p { (why) }
@@ -83,11 +80,11 @@ fn part(locale: &Locale, [title, right, action]: [&str; 3], all: &[(&CompanyJson
     html! {
         @if !first.is_empty() {
             section.part {
-                h2 { (locale.word(title)) }
+                h2 { (locale.say(title)) }
                 (ledger(first))
                 @if !rest.is_empty() {
                     details {
-                        summary { (locale.say("page-register-more", [("count", rest.len().into())])) }
+                        summary { (locale.say(msg!("page-register-more", count = rest.len()))) }
                         div.opened { (ledger(rest)) }
                     }
                 }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use allod_api::{ID_PREFIX, PaidJson, PayeeGuessJson};
 use allod_core::{
     failure::Failure,
     finance::corrections::{Change, Correction, Corrections, Said},
@@ -18,13 +19,10 @@ use allod_protocol::{
 use crate::{
     api::{Api, input::record_path, rows::fingerprint},
     features::companies::{
-        paid::{GuessJson, PaidJson, Tally},
+        paid::Tally,
         stored::{Stored, now, remove, set},
     },
 };
-
-/// The prefix of a company's id, unless the company is only a peer. A petname cannot contain `/`.
-pub const ID_PREFIX: &str = "company/";
 
 /// One company.
 #[derive(Default)]
@@ -41,7 +39,7 @@ pub struct Entry {
     /// The best evidence comes first.
     pub senders: Vec<Sender>,
     pub paid: Option<PaidJson>,
-    pub guess: GuessJson,
+    pub guess: PayeeGuessJson,
     /// Set if the person renamed or merged it.
     pub(super) joined: Option<Said>,
     /// The newest first.

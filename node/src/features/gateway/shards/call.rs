@@ -2,11 +2,12 @@
 
 use std::{sync::Arc, time::Duration};
 
+use allod_api::Operation;
 use allod_core::failure::Failure;
 use allod_gateway::shards::{Away, Shards};
 use axum::{
     body::{Body, Bytes},
-    extract::{FromRequestParts, Request},
+    extract::Request,
     http::{Method, StatusCode, header::AUTHORIZATION, request::Parts},
     middleware::Next,
     response::Response,
@@ -16,8 +17,12 @@ use serde::de::DeserializeOwned;
 use tokio::time::timeout;
 
 use crate::{
-    api::{Api, ApiError, input::Whole, lease},
-    client::{ANSWER_DEADLINE, Url},
+    api::{
+        Api,
+        input::{Whole, peek},
+        lease,
+    },
+    client::ANSWER_DEADLINE,
     features::gateway::refusals::{refusal, worded},
 };
 
@@ -55,23 +60,19 @@ impl Call {
         Self { api, shards, head, handler }
     }
 
-    /// The same call with another query.
-    pub fn with_url(&self, url: &Url) -> Self {
-        let mut call = self.clone();
+    /// The same operation with other fields.
+    pub fn with(&self, operation: &impl Operation) -> Self {
+        let (mut call, allod_api::Call { url, body, .. }) = (self.clone(), operation.to_call());
         call.head.uri = url.as_str().parse().expect("a `Url` is escaped");
+        if let Some(body) = body {
+            call.head.extensions.insert(Whole(Arc::new(body.to_string().into_bytes().into())));
+        }
         call
     }
 
-    /// The same call with another body.
-    pub fn with_body(&self, body: &serde_json::Value) -> Self {
-        let mut call = self.clone();
-        call.head.extensions.insert(Whole(Arc::new(body.to_string().into_bytes().into())));
-        call
-    }
-
-    /// Reads its parameters or its body, as a handler does.
-    pub async fn extract<T: FromRequestParts<(), Rejection = ApiError>>(&self) -> Outcome<T> {
-        Ok(T::from_request_parts(&mut self.head.clone(), &()).await.map_err(|error| refusal(error.0))?)
+    /// Reads its operation, as its handler does.
+    pub fn operation<O: Operation>(&self) -> Outcome<O> {
+        Ok(peek(&self.head).map_err(refusal)?)
     }
 
     /// The numbers of all shards.

@@ -6,6 +6,7 @@
 
 use std::time::Duration;
 
+use allod_api::{FeedConfirmedJson, FeedJson, GatewayDone, GatewayReadFeed};
 use allod_core::daemon::node::reached;
 use allod_protocol::{
     model::refusal::Refusal,
@@ -16,17 +17,12 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use futures::{StreamExt, stream::FuturesUnordered};
-use serde_json::json;
 use tokio::time::{Instant, sleep, sleep_until};
 
 use super::call::{Call, Gathered, Outcome, gather, numbers};
-use crate::{
-    api::{Body, Parameters},
-    client::Url,
-    features::gateway::{
-        feed::{ConfirmedJson, FeedDoneRequest, FeedJson, WAIT_MAX_S, Wanted},
-        refusals::refusal,
-    },
+use crate::features::gateway::{
+    feed::{WAIT_MAX_S, Wanted},
+    refusals::refusal,
 };
 
 /// While a call waits, the pause before it tries a shard again or looks for a new one.
@@ -34,7 +30,7 @@ const LOOK_PAUSE: Duration = Duration::from_secs(1);
 
 /// Answers `GET /v1/feed`.
 pub(super) async fn read(call: &Call) -> Outcome {
-    let Wanted { after, limit, wait } = Wanted::read(&call.extract::<Parameters>().await?).map_err(refusal)?;
+    let Wanted { after, limit, wait } = Wanted::read(call.operation()?).map_err(refusal)?;
     let (mut positions, until) = (after.unwrap_or_default(), Instant::now() + wait);
     loop {
         let (page, owing) = next_page(call, &mut positions, limit).await?;
@@ -98,9 +94,8 @@ async fn shards_for(call: &Call, positions: &Positions) -> Outcome<Vec<u8>> {
 
 /// The call that reads on at one shard.
 fn reading(call: &Call, position: &Position, limit: usize, wait_s: u64) -> Call {
-    let after = position.after.map(|cursor| cursor.to_string()).unwrap_or_default();
-    let url = Url::new("/v1/feed").with("after", &after).with("limit", &limit.to_string());
-    call.with_url(&url.with("wait", &wait_s.to_string()))
+    let after = position.after.map(|cursor| cursor.to_string());
+    call.with(&GatewayReadFeed::new().after(after).limit(limit).wait(wait_s))
 }
 
 /// Returns when a shard has something to say, or one was added. It fails if the key has ended meanwhile, which this
@@ -130,13 +125,13 @@ async fn news_at(call: &Call, position: &Position) -> Outcome<()> {
 
 /// Answers `POST /v1/feed/done`. A shard that is down only goes on waiting, and each later cursor has its part again.
 pub(super) async fn done(call: &Call) -> Outcome {
-    let Body(FeedDoneRequest { cursor }) = call.extract().await?;
+    let GatewayDone { cursor } = call.operation()?;
     let positions: Positions = cursor.parse().map_err(refusal)?;
     if !positions.is_within(&shards_for(call, &positions).await?) {
         return Ok(refusal(Refusal::OldCursor {}));
     }
-    let part = |one: &Position| Some((one.shard, call.with_body(&json!({ "cursor": one.after?.to_string() }))));
+    let part = |one: &Position| Some((one.shard, call.with(&GatewayDone::new(one.after?.to_string()))));
     let Gathered { mut answers, missing } = gather(positions.0.iter().filter_map(part).collect()).await?;
-    let (_, ConfirmedJson { system, .. }) = answers.pop().ok_or_else(|| refusal(Refusal::BadCursor {}))?;
-    Ok(Json(ConfirmedJson { system, missing: numbers(&missing) }).into_response())
+    let (_, FeedConfirmedJson { system, .. }) = answers.pop().ok_or_else(|| refusal(Refusal::BadCursor {}))?;
+    Ok(Json(FeedConfirmedJson { system, missing: numbers(&missing) }).into_response())
 }

@@ -1,7 +1,8 @@
-//! Has a writer check a key, for a node that has no engine to ask.
+//! Asks a shard's writer to check a key, for a node that has no engine of its own.
 
 use std::sync::Arc;
 
+use allod_api::KeyJson;
 use allod_core::failure::Failure;
 use allod_gateway::shards::{Away, Shards};
 use allod_protocol::{
@@ -15,7 +16,6 @@ use axum::{
 use tokio::time::timeout;
 
 use super::call::{PATIENCE, read};
-use crate::features::gateway::routes::KeyJson;
 
 /// Where a writer tells another node what the key of a call may do.
 pub const PATH: &str = "/key";

@@ -2,6 +2,7 @@
 //!
 //! Each row keeps its number in the field `customer_number`, so that it can be linked when its customer has connected.
 
+use allod_api::ListColumnJson;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_formats::import::{self, Format, Records};
 use allod_protocol::{
@@ -11,8 +12,6 @@ use allod_protocol::{
     },
     operations::customer_list::NUMBER,
 };
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{api::Api, features::customer_list::routes::with_numbers};
 
@@ -20,14 +19,6 @@ use crate::{api::Api, features::customer_list::routes::with_numbers};
 const ROWS_SEEN: usize = 200;
 const EXAMPLES: usize = 3;
 const EXAMPLE_MAX_CHARS: usize = 40;
-
-/// A column of a table of contacts.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ListColumnJson {
-    /// The field that it becomes, which `number` takes.
-    pub column: String,
-    pub examples: Vec<String>,
-}
 
 /// The columns of a table, if all its rows are contacts.
 pub(super) fn columns(format: Format, records: &Records) -> Option<Vec<ListColumnJson>> {

@@ -1,5 +1,6 @@
 //! Keeps the file behind an imported document, and gives the files of an export back to their records.
 
+use allod_api::{ImportedJson, ZIP_FORMAT};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_formats::import::{Format, Records, paper};
 use allod_protocol::{
@@ -7,11 +8,8 @@ use allod_protocol::{
     step::command,
 };
 
-use super::{ImportedJson, Writing};
-use crate::{
-    api::Api,
-    features::files::{self, archive::ZIP},
-};
+use super::Writing;
+use crate::{api::Api, features::files};
 
 /// Whether these are the records of a paper that is neither a bill nor a credit note.
 #[must_use]
@@ -56,6 +54,6 @@ impl Writing {
             }
             files::put(api, &self.name, bytes).await?;
         }
-        Ok(ImportedJson { format: ZIP.to_owned(), originals: Some(1), ..ImportedJson::default() })
+        Ok(ImportedJson { format: ZIP_FORMAT.to_owned(), originals: Some(1), ..ImportedJson::default() })
     }
 }

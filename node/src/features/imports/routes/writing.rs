@@ -1,5 +1,6 @@
-//! Writes the records of one file, in pages of one engine step each. Only the page in hand is decoded.
+//! Writes the records of one file, in pages of one engine step each. Only the current page is decoded.
 
+use allod_api::{BroughtJson, HeldBackJson, ImportedJson, SUMMED_RECORDS_MAX, SkippedJson};
 use allod_core::{
     daemon::{
         limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
@@ -7,7 +8,7 @@ use allod_core::{
     },
     failure::{Failure, NodeRefusal},
 };
-use allod_formats::import::Records;
+use allod_formats::import::{Position, Reason, Records, Skipped};
 use allod_platform::process;
 use allod_protocol::{
     model::{
@@ -16,11 +17,11 @@ use allod_protocol::{
     },
     operations::import::{Plan, Tagging},
     step::command::{
-        self, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage, ImportSoFar, ImportedView, Settled,
+        self, AboutOtherView, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage, ImportSoFar, ImportedView,
+        Settled,
     },
 };
 
-use super::{BroughtJson, HeldBackJson, ImportedJson, SkippedJson};
 use crate::{
     api::Api,
     features::{events::routes::are_fields_watched, records::search},
@@ -76,7 +77,7 @@ impl Writing {
             process::give_back_memory();
         };
         let _ = tokio::task::spawn_blocking(give_back).await;
-        if !self.dry_run && all.counts.records <= super::SUMMED_RECORDS_MAX {
+        if !self.dry_run && all.counts.records <= SUMMED_RECORDS_MAX {
             tokio::spawn(search::prepare(api.clone()));
         }
         let (ImportCounts { records, new, changed, unchanged }, others) = (all.counts, all.about_others);
@@ -91,7 +92,7 @@ impl Writing {
             brought: all.brought.into_iter().map(BroughtJson::from).collect(),
             held_back: all.held_back.into_iter().map(HeldBackJson::from).chain(others.iter().map(Into::into)).collect(),
             held_back_more: all.held_back_more,
-            skipped: others.iter().map(SkippedJson::from).collect(),
+            skipped: others.into_iter().map(about_other).collect(),
             ..ImportedJson::default()
         })
     }
@@ -122,6 +123,14 @@ impl Writing {
         all.so_far = page.so_far;
         Ok(page.written_whole == page.counts.records)
     }
+}
+
+fn about_other(other: AboutOtherView) -> SkippedJson {
+    let (record, about) = (other.record.to_string(), other.about);
+    super::skipped_json(Skipped {
+        place: Position::RowOf(record.clone()),
+        reason: Reason::AboutOther { record, about },
+    })
 }
 
 pub(super) fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<HeldBackView>, page_more: u64) {

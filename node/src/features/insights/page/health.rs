@@ -1,45 +1,42 @@
 //! The screen of steps, sleep, weight and pulse, by day, month or year.
 
+use allod_api::{AVERAGED, IN_BED, ListSums, SumPeriod, Url};
 use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 
 use super::{nothing_yet, titles};
 use crate::{
-    client::Url,
     features::insights::{
         chart::{Chart, Column},
         figures::{Series, group_name, measure, month, month_name},
-        health::{AVERAGED, IN_BED},
         period::Period,
-        routes::{By, SumJson},
     },
     letter::long_date,
     page::{Locale, PageContext, Shown, Tab, back, indexed},
 };
 
 pub(super) const HERE: &str = "/insights/health";
-const PERIODS: [By; 3] = [By::Day, By::Month, By::Year];
+const PERIODS: [SumPeriod; 3] = [SumPeriod::Day, SumPeriod::Month, SumPeriod::Year];
 
 pub(super) async fn show(context: PageContext) -> Shown {
-    let by = PERIODS.into_iter().find(|by| context.query.one("by") == by.word()).unwrap_or(By::Day);
+    let by = PERIODS.into_iter().find(|by| context.query.one("by") == by.word()).unwrap_or(SumPeriod::Day);
     let mut measures = Vec::new();
     for of in ["steps"].into_iter().chain(AVERAGED) {
-        let url = Url::new("/v1/insights").with("of", of).with("by", by.word());
-        measures.push((of, indexed::<crate::api::Items<SumJson>>(&context, &url).await?.items));
+        measures.push((of, indexed(&context, ListSums::new().of(of).by(by)).await?.items));
     }
     measures.retain(|(_, sums)| !sums.is_empty());
     let locale = &context.locale;
     let content = html! {
-        (back("/insights", locale.word("insights-place")))
+        (back("/insights", locale.say("insights-place")))
         div.top {
-            h1 { (locale.word("insights-health-title")) }
+            h1 { (locale.say("insights-health-title")) }
             @if !measures.is_empty() {
-                p.lead { (locale.word("insights-health-lead")) }
-                nav.local aria-label=(locale.text("insights-health-periods", [])) {
+                p.lead { (locale.say("insights-health-lead")) }
+                nav.local aria-label=(locale.text("insights-health-periods")) {
                     @for one in PERIODS {
                         a href=(Url::new(HERE).with("by", one.word()).as_str())
                             aria-current=[(one == by).then_some("page")] {
-                            (locale.word(&format!("insights-health-by-{}", one.word())))
+                            (locale.say(format!("insights-health-by-{}", one.word())))
                         }
                     }
                 }
@@ -48,29 +45,29 @@ pub(super) async fn show(context: PageContext) -> Shown {
         @for (of, sums) in &measures {
             section.part {
                 @for series in Series::by_group(sums) { (chart(locale, &series, by)) }
-                p.soft.small { (locale.word(&format!("insights-how-{of}"))) }
+                p.soft.small { (locale.say(format!("insights-how-{of}"))) }
             }
         }
         @if measures.is_empty() { (nothing_yet(locale, "insights-health-empty")) }
-        p { a href="/import/how/health" { (locale.word("import-from-health")) } }
+        p { (locale.link("/import/how/health", "import-from-health")) }
     };
-    Ok(context.screen(Tab::Data, &locale.text("insights-health-title", []), &content))
+    Ok(context.screen(Tab::Data, &locale.text("insights-health-title"), &content))
 }
 
 /// Draws the last 30 days, 12 months or 20 years up to the newest figure, under a sentence about that one.
-fn chart(locale: &Locale, series: &Series<'_>, by: By) -> Markup {
+fn chart(locale: &Locale, series: &Series<'_>, by: SumPeriod) -> Markup {
     let (periods, last) = (series.periods(), series.last());
     let (count, step, period) = match by {
-        By::Day => (30, Span::new().days(1), Period::between(last, last)),
-        By::Month => (12, Span::new().months(1), Period::month(last)),
-        By::Year => (20, Span::new().years(1), Period::year(last)),
+        SumPeriod::Day => (30, Span::new().days(1), Period::between(last, last)),
+        SumPeriod::Month => (12, Span::new().months(1), Period::month(last)),
+        SumPeriod::Year | SumPeriod::Whole => (20, Span::new().years(1), Period::year(last)),
     };
     let column = |first: &Date| {
         let name = month_name(locale, "insights-months", *first);
         let (short, long) = match by {
-            By::Day => (format!("{} {name}", first.day()), long_date(*first, locale.lang())),
-            By::Month => (name, month(locale, *first)),
-            By::Year => (first.year().to_string(), first.year().to_string()),
+            SumPeriod::Day => (format!("{} {name}", first.day()), long_date(*first, locale.lang())),
+            SumPeriod::Month => (name, month(locale, *first)),
+            SumPeriod::Year | SumPeriod::Whole => (first.year().to_string(), first.year().to_string()),
         };
         Column { short, long, values: vec![periods.get(first).copied()] }
     };
@@ -78,22 +75,23 @@ fn chart(locale: &Locale, series: &Series<'_>, by: By) -> Markup {
     let written = |amount| measure(locale, amount, series.unit);
     let what = group_name(locale, series.group);
     let chart = Chart {
-        caption: format!("{what}, {}", locale.text(&format!("insights-health-by-{}", by.word()), []).to_lowercase()),
+        caption: format!("{what}, {}", locale.text(format!("insights-health-by-{}", by.word())).to_lowercase()),
         titles: [titles(locale, &[by.word()]), vec![what]].concat(),
         columns: firsts.iter().rev().skip_while(|first| !periods.contains_key(first)).map(column).collect(),
         average: None,
-        note: (series.group == IN_BED).then(|| locale.text("insights-in-bed-only", [])),
+        note: (series.group == IN_BED).then(|| locale.text("insights-in-bed-only")),
         written: &written,
     };
-    let title = [
-        ("group", series.group.into()),
-        ("amount", written(periods[&last]).into()),
-        ("by", by.word().into()),
-        ("when", period.words(locale).into()),
-    ];
+    let title = msg!(
+        "insights-health-figure",
+        group = series.group,
+        amount = written(periods[&last]),
+        by = by.word(),
+        when = period.words(locale)
+    );
     let so_far = period.so_far(locale, series.group, &written(periods[&last])).filter(|_| series.group == "steps");
     html! {
-        h2 { (so_far.unwrap_or_else(|| locale.text("insights-health-figure", title))) }
+        h2 { (so_far.unwrap_or_else(|| locale.text(title))) }
         @if matches!(series.group, "weight" | "pulse") { (chart.draw_points(locale)) } @else { (chart.draw(locale)) }
     }
 }

@@ -2,6 +2,7 @@
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
+use allod_api::{LEFT_OUT, ListSums, SumGroup, SumJson, SumPeriod, Url};
 use allod_core::finance::{CARD, FUTURE, sums::INCOME};
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
@@ -9,12 +10,10 @@ use rust_decimal::Decimal;
 
 use super::titles;
 use crate::{
-    client::Url,
     features::insights::{
         chart::{Chart, Column, table},
         figures::{Series, day, group_name, month, month_name, months_before, number, share},
         period::{Period, opens},
-        routes::{LEFT_OUT, SumJson},
     },
     page::{LINES, Locale, PageContext, Trouble, bdi},
 };
@@ -56,8 +55,8 @@ impl View {
     }
 
     fn heads(&self, locale: &Locale, first: &str) -> [String; 3] {
-        let name = |period: Period| period.name(locale).unwrap_or_else(|| locale.text("insights-column-twelve", []));
-        [locale.text(first, []), name(self.chosen), name(self.beside)]
+        let name = |period: Period| period.name(locale).unwrap_or_else(|| locale.text("insights-column-twelve"));
+        [locale.text(first), name(self.chosen), name(self.beside)]
     }
 }
 
@@ -77,25 +76,25 @@ pub(super) struct Spending {
 
 impl Spending {
     pub(super) async fn read(context: &PageContext) -> Result<Self, Trouble> {
-        let url = |of, group| Url::new("/v1/insights").with("of", of).with("group", group);
-        let by_month: Vec<SumJson> = context.items(&url("spend", "none")).await?;
-        let earned: Vec<SumJson> = context.items(&url(INCOME, "none")).await?;
-        let others: Vec<SumJson> = context.items(&url(LEFT_OUT, "category")).await?;
+        let monthly = |of: &str, group: SumGroup| context.items(ListSums::new().of(of).group(group));
+        let by_month = monthly("spend", SumGroup::None).await?;
+        let earned = monthly(INCOME, SumGroup::None).await?;
+        let others = monthly(LEFT_OUT, SumGroup::Category).await?;
         let (future, others): (Vec<_>, Vec<_>) = others.into_iter().partition(|sum| sum.group == FUTURE);
         let months: BTreeSet<Date> = by_month.iter().chain(&earned).chain(&others).map(|sum| day(&sum.from)).collect();
         let view = View::read(context, months.last().copied().unwrap_or(context.locale.day_ahead(0).first_of_month()));
-        let whole = |period: Period, of, group| period.on(url(of, group).with("by", "whole"));
+        let whole =
+            |period: Period, of: &str, group: SumGroup| period.list_sums().of(of).group(group).by(SumPeriod::Whole);
         let pair = async |of| {
-            let chosen: Vec<SumJson> = context.items(&whole(view.chosen, of, "category")).await?;
-            Ok::<_, Trouble>([chosen, context.items(&whole(view.beside, of, "category")).await?])
+            let chosen = context.items(whole(view.chosen, of, SumGroup::Category)).await?;
+            Ok::<_, Trouble>([chosen, context.items(whole(view.beside, of, SumGroup::Category)).await?])
         };
         let (categories, income, mut left_out) = (pair("spend").await?, pair(INCOME).await?, pair(LEFT_OUT).await?);
         left_out.iter_mut().for_each(|sums| sums.retain(|sum| sum.group != FUTURE));
         // One more tells whether there are others, and one more may be the payments without a payee.
-        let wanted = (shown_payees(context).end + 2).to_string();
-        let payees = context.items(&whole(view.chosen, "spend", "payee").with("largest", &wanted)).await?;
-        let payers = whole(view.chosen, INCOME, "payee").with("largest", &LARGEST.to_string());
-        let payers = context.items(&payers).await?;
+        let wanted = shown_payees(context).end + 2;
+        let payees = context.items(whole(view.chosen, "spend", SumGroup::Payee).largest(wanted)).await?;
+        let payers = context.items(whole(view.chosen, INCOME, SumGroup::Payee).largest(LARGEST)).await?;
         Ok(Self { view, months, by_month, future, categories, income, left_out, payees, payers })
     }
 
@@ -115,7 +114,7 @@ impl Spending {
             @if !self.is_empty() {
                 (self.choice(locale))
                 @if currencies.is_empty() {
-                    p { (locale.say("insights-nothing-then", [("when", self.view.chosen.words(locale).into())])) }
+                    p { (locale.say(msg!("insights-nothing-then", when = self.view.chosen.words(locale)))) }
                 }
             }
             @for (place, unit) in currencies.iter().enumerate() {
@@ -125,7 +124,7 @@ impl Spending {
             @for series in Series::by_unit(&self.future) {
                 @let payments = Period::default().payments(series.unit).with("category", FUTURE);
                 @let amount = opens(&payments, locale.money(series.total(), series.unit));
-                p { (locale.say("insights-future", [("count", series.count().into()), ("amount", amount.into())])) }
+                p { (locale.say(msg!("insights-future", count = series.count(), amount))) }
             }
         }
     }
@@ -135,7 +134,7 @@ impl Spending {
         let (view, first) = (&self.view, self.view.first());
         let years: BTreeSet<Date> = self.months.iter().map(|month| month.first_of_year()).collect();
         html! {
-            nav.periods aria-label=(locale.text("insights-choose", [])) {
+            nav.periods aria-label=(locale.text("insights-choose")) {
                 div.local {
                     @for year in years {
                         a href=(Period::year(year).insights().as_str())
@@ -155,7 +154,7 @@ impl Spending {
                         }
                     }
                     a href=(Period::year(first).insights().as_str()) aria-current=[view.is_year().then_some("page")] {
-                        (locale.word("insights-whole-year"))
+                        (locale.say("insights-whole-year"))
                     }
                 }
             }
@@ -179,9 +178,9 @@ impl Spending {
             section.part {
                 h2 { (period.spent(locale, figure, amount < Decimal::ZERO)) }
                 @if has(&self.income[..1]) {
-                    p { (locale.say("insights-came-in", [("amount", earned.into()), ("when", when.into())])) }
+                    p { (locale.say(msg!("insights-came-in", amount = earned, when))) }
                 }
-                @if unit.is_empty() { p { (locale.word("insights-no-currency")) } }
+                @if unit.is_empty() { p { (locale.say("insights-no-currency")) } }
                 (self.chart(locale, unit))
             }
             div.tables {
@@ -189,8 +188,8 @@ impl Spending {
                     div.part {
                         (groups(&self.categories, "insights-by-category", "insights-column-category"))
                         p.soft.small {
-                            (locale.word("insights-guessed")) " " (locale.word("insights-open-to-correct"))
-                            @if has_card { " " (locale.word("insights-card")) }
+                            (locale.say("insights-guessed")) " " (locale.say("insights-open-to-correct"))
+                            @if has_card { " " (locale.say("insights-card")) }
                         }
                     }
                 }
@@ -198,7 +197,7 @@ impl Spending {
                 @if has(&self.left_out) {
                     div.part {
                         (groups(&self.left_out, "insights-left-out", "insights-column-why"))
-                        p.soft.small { (locale.word("insights-left-out-guessed")) }
+                        p.soft.small { (locale.say("insights-left-out-guessed")) }
                     }
                 }
                 @if has(&self.income) {
@@ -233,11 +232,11 @@ impl Spending {
         let note =
             if firsts.iter().all(|first| is_whole(&first)) { "insights-average-all" } else { "insights-average" };
         let chart = Chart {
-            caption: locale.text("insights-by-month", []),
+            caption: locale.text("insights-by-month"),
             titles: titles(locale, &["month", "spent"]),
             columns: firsts.iter().map(column).collect(),
             average,
-            note: average.map(|average| locale.text(note, [("amount", written(average).into())])),
+            note: average.map(|average| locale.text(msg!(note, amount = written(average)))),
             written: &written,
         };
         let links: Vec<Url> = firsts.iter().map(|first| Period::month(*first).payments(unit)).collect();
@@ -263,7 +262,7 @@ impl Spending {
             let name = html! { a href=(link.as_str()) { (group_name(locale, group)) } };
             (with_share(&name, amounts[0].unwrap_or_default(), most), amounts.iter().zip(&links).map(cell).collect())
         };
-        table(&locale.text(caption, []), &self.view.heads(locale, head), groups.iter().map(row).collect())
+        table(&locale.text(caption), &self.view.heads(locale, head), groups.iter().map(row).collect())
     }
 
     fn companies(&self, context: &PageContext, unit: &str) -> Markup {
@@ -278,7 +277,7 @@ impl Spending {
                     } @else if all.len() > LARGEST {
                         p {
                             a href=(self.view.chosen.insights().with("companies", "all").as_str()) {
-                                (locale.word("insights-all-companies"))
+                                (locale.say("insights-all-companies"))
                             }
                         }
                     }
@@ -300,7 +299,7 @@ impl Spending {
             None => ["insights-by-company", "insights-column-company"],
             Some(_) => ["insights-by-payer", "insights-column-payer"],
         };
-        table(&locale.text(caption, []), &self.view.heads(locale, head)[..2], sums.iter().map(row).collect())
+        table(&locale.text(caption), &self.view.heads(locale, head)[..2], sums.iter().map(row).collect())
     }
 }
 

@@ -26,7 +26,7 @@ pub struct Wrong {
 
 impl Wrong {
     pub fn at(locale: &Locale, control: &str, id: &str) -> Self {
-        Self { control: control.to_owned(), said: locale.word(id) }
+        Self { control: control.to_owned(), said: locale.say(id) }
     }
 
     /// Takes the control's own sentence, or else that of the fault.
@@ -67,7 +67,7 @@ impl Form<'_> {
     pub fn controls(&self) -> Markup {
         let locale = self.locale;
         html! {
-            @if !self.rest.is_empty() { p.note { (locale.word("offers-form-rest")) } }
+            @if !self.rest.is_empty() { p.note { (locale.say("offers-form-rest")) } }
             div.part {
                 (self.line("name", "text"))
                 @if !self.is_quote { (self.line("areas", "text")) }
@@ -79,7 +79,7 @@ impl Form<'_> {
                 (self.drawer("offers-form-requires", "requires", self.requires()))
             }
             (self.line("valid", "date"))
-            p.soft { (locale.word("offers-form-terms")) }
+            p.soft { (locale.say("offers-form-terms")) }
         }
     }
 
@@ -87,15 +87,15 @@ impl Form<'_> {
         let locale = self.locale;
         html! {
             fieldset.part {
-                legend { (locale.word("offers-form-price")) }
-                p.soft { (locale.word("offers-form-price-how")) }
+                legend { (locale.say("offers-form-price")) }
+                p.soft { (locale.say("offers-form-price-how")) }
                 div.filters {
                     (self.line("price-once", "decimal")) (self.line("price-monthly", "decimal"))
                     (self.line("price-currency", "text"))
                 }
                 @if self.category == Category::Energy && self.rest.energy.is_none() {
                     div.filters { (self.line("price-kwh", "decimal")) (self.line("price-rates", "decimal")) }
-                    p.hint { (locale.word("offers-form-kwh-how")) }
+                    p.hint { (locale.say("offers-form-kwh-how")) }
                     div.filters { (self.line("hours", "text")) (self.line("price-zone", "text")) }
                 }
             }
@@ -115,17 +115,17 @@ impl Form<'_> {
         let purposes = purposes.chain(sent.some("purpose").filter(|own| !ask_form::PURPOSES.contains(own)));
         html! {
             fieldset.part {
-                legend { (locale.word("offers-form-asks")) }
-                p.soft { (locale.word("offers-form-asks-how")) }
+                legend { (locale.say("offers-form-asks")) }
+                p.soft { (locale.say("offers-form-asks-how")) }
                 div.choices { @for thing in &things { (tick(thing)) } }
                 details open[answers.iter().any(|(name, _)| sent.all("asks").contains(&name.as_str()))] {
-                    summary { span { (locale.word("answers-asking")) } }
+                    summary { span { (locale.say("answers-asking")) } }
                     div.choices { @for answer in &answers { (tick(answer)) } }
                 }
                 div.filters {
-                    (self.select("purpose", locale.word("page-asking-purpose"),
+                    (self.select("purpose", locale.say("page-asking-purpose"),
                         purposes.map(|purpose| (purpose, purpose_name(locale, purpose)))))
-                    (self.select("keeps", locale.word("page-asking-days"), self.spans()))
+                    (self.select("keeps", locale.say("page-asking-days"), self.spans()))
                 }
             }
         }
@@ -140,12 +140,12 @@ impl Form<'_> {
         let locale = self.locale;
         let answers = [("", "offers-not-stated"), ("true", "page-yes"), ("false", "page-no")];
         html! {
-            p.soft { (locale.word("offers-form-facts-how")) }
+            p.soft { (locale.say("offers-form-facts-how")) }
             @for fact in facts::of(self.category) {
                 @let (name, label) = (format!("facts-{}", fact.name), html! { (fact.label(locale.lang())) });
                 @match fact.of {
                     Type::Boolean => {
-                        (self.select(&name, label, answers.into_iter().map(|(value, id)| (value, locale.text(id, [])))))
+                        (self.select(&name, label, answers.into_iter().map(|(value, id)| (value, locale.text(id)))))
                     }
                     Type::Text => (self.input(&name, "text", label)),
                     _ => (self.input(&name, "decimal", label)),
@@ -157,18 +157,18 @@ impl Form<'_> {
     fn requires(&self) -> Markup {
         let locale = self.locale;
         html! {
-            p.soft { (locale.word("offers-form-requires-how")) }
+            p.soft { (locale.say("offers-form-requires-how")) }
             (Choice::new("checkbox", "adult", "adult", "yes").checked(self.sent.some("adult").is_some())
-                .label(locale.word("offers-form-adult")))
+                .label(locale.say("offers-form-adult")))
             @for answer in bounded(self.category) {
                 fieldset.tight {
                     legend.label {
                         (answers::label(locale.lang(), *answer)) " "
-                        span.hint { (locale.word(&format!("offers-unit-{}", answers::key(*answer)))) }
+                        span.hint { (locale.say(format!("offers-unit-{}", answers::key(*answer)))) }
                     }
                     div.filters {
-                        (self.input(&bound_name(*answer, "min"), "decimal", locale.word("offers-form-min")))
-                        (self.input(&bound_name(*answer, "max"), "decimal", locale.word("offers-form-max")))
+                        (self.input(&bound_name(*answer, "min"), "decimal", locale.say("offers-form-min")))
+                        (self.input(&bound_name(*answer, "max"), "decimal", locale.say("offers-form-max")))
                     }
                 }
             }
@@ -183,17 +183,17 @@ impl Form<'_> {
         };
         let is_open = self.sent.filled("").iter().any(|(name, _)| is_its(name))
             || self.wrong.is_some_and(|wrong| is_its(&wrong.control));
-        html! { details open[is_open] { summary { span { (self.locale.word(title)) } } div.opened { (content) } } }
+        html! { details open[is_open] { summary { span { (self.locale.say(title)) } } div.opened { (content) } } }
     }
 
     /// A control whose label and hint are named after it.
     fn line(&self, name: &str, kind: &str) -> Markup {
         let (label, hint) = (format!("offers-form-{name}"), format!("offers-form-{name}-how"));
-        let hint = self.locale.has(&hint).then(|| self.locale.word(&hint));
+        let hint = self.locale.has(&hint).then(|| self.locale.say(&hint));
         self.input(
             name,
             kind,
-            html! { (self.locale.word(&label)) @if let Some(hint) = hint { " " span.hint { (hint) } } },
+            html! { (self.locale.say(&label)) @if let Some(hint) = hint { " " span.hint { (hint) } } },
         )
     }
 
@@ -230,7 +230,7 @@ pub fn span(locale: &Locale, typed: &str) -> String {
     let Some(span) = time_text::parse_duration(typed) else { return typed.to_owned() };
     let units = [(365 * 86_400, "offers-years"), (86_400, "offers-days")];
     match units.into_iter().find(|(seconds, _)| span.as_secs().is_multiple_of(*seconds)) {
-        Some((seconds, id)) => locale.text(id, [("count", (span.as_secs() / seconds).into())]),
+        Some((seconds, id)) => locale.text(msg!(id, count = span.as_secs() / seconds)),
         None => time_text::show_duration(span, locale.lang()),
     }
 }

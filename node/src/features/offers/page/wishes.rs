@@ -2,10 +2,11 @@
 
 use std::time::Duration;
 
+use allod_api::{IntentJson, ListIntents, MakeQuote, OwnOfferJson, QuoteRequest, ShowIntent, Url};
 use allod_protocol::model::market::Category;
 use axum::{http::StatusCode, response::IntoResponse};
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::{
     WISHES, category_of,
@@ -15,16 +16,13 @@ use super::{
     fresh, markets, path, places, selling,
 };
 use crate::{
-    client::{ClientError, Url},
+    client::ClientError,
     features::{
         customers::wording::{link, name},
-        offers::{
-            json::{IntentJson, IntentsJson, OwnOfferJson},
-            wording,
-        },
+        offers::wording,
         terms,
     },
-    page::{Choice, LINES, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, late, time},
+    page::{Choice, LINES, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, late},
 };
 
 const FILTERS: [&str; 3] = ["category", "area", "from"];
@@ -35,65 +33,65 @@ fn here(wish: &str) -> String {
 
 pub async fn list(context: PageContext, asked: Sent) -> Shown {
     let (selling, locale) = (selling(&context).await?, &context.locale);
-    let filtered = |path: &str| FILTERS.iter().fold(Url::new(path), |url, name| url.with_some(name, asked.some(name)));
-    let url = filtered("/v1/intents").with("newest", "true").with("offline", "true").with("limit", &LINES.to_string());
-    let found = context.try_get(&url.with_some("after", asked.some("after"))).await;
-    let page: IntentsJson = found.map_err(|error| context.refused(WISHES, &error))?;
+    let filtered = FILTERS.iter().fold(Url::new(WISHES), |url, name| url.with_some(name, asked.some(name)));
+    let [category, area, from] = FILTERS.map(|name| asked.some(name));
+    let request = ListIntents::new().category(category).area(area).from(from).newest(true).offline(true);
+    let found = context.try_call(request.limit(LINES).after(asked.some("after"))).await;
+    let page = found.map_err(|error| context.refused(WISHES, &error))?;
     let is_filtered = FILTERS.iter().any(|name| asked.some(name).is_some());
     let title = if is_filtered { "offers-wishes-found" } else { "offers-wishes-title" };
     let content = html! {
-        div.top { h1 { (locale.say(title, [("count", page.found.into())])) } (places(locale, WISHES)) }
-        @for market in &page.behind { p.note { (locale.say("offers-behind", [("market", market.into())])) } }
-        @if page.cut { p.note { (locale.word("offers-cut")) } }
+        div.top { h1 { (locale.say(msg!(title, count = page.found))) } (places(locale, WISHES)) }
+        @for market in &page.behind { p.note { (locale.say(msg!("offers-behind", market))) } }
+        @if page.cut { p.note { (locale.say("offers-cut")) } }
         @if page.found > 1 || is_filtered { (filters(locale, &asked)) }
         ul.ledger { @for wish in &page.items { (row(locale, wish)) } }
         @if let Some(next) = &page.next {
-            p { a rel="next" href=(filtered(WISHES).with("after", next).as_str()) { (locale.word("page-more")) } }
+            p { a rel="next" href=(filtered.with("after", next).as_str()) { (locale.say("page-more")) } }
         }
         section.part {
-            h2 { (locale.word("offers-wishes-whence")) }
-            p { (locale.word("offers-wishes-whence-how")) }
+            h2 { (locale.say("offers-wishes-whence")) }
+            p { (locale.say("offers-wishes-whence-how")) }
             (markets(locale, &selling))
         }
     };
-    Ok(context.screen(Tab::Offers, &locale.text("offers-place-wishes", []), &content))
+    Ok(context.screen(Tab::Offers, &locale.text("offers-place-wishes"), &content))
 }
 
 fn filters(locale: &Locale, asked: &Sent) -> Markup {
     let select = |name: &str, options: Vec<(&str, String)>| {
         html! {
             div.field {
-                label for=(name) { (locale.word(&format!("offers-filter-{name}"))) }
+                label for=(name) { (locale.say(format!("offers-filter-{name}"))) }
                 select id=(name) name=(name) {
-                    option value="" { (locale.word("offers-filter-any")) }
+                    option value="" { (locale.say("offers-filter-any")) }
                     @for (value, text) in options { option value=(value) selected[asked.one(name) == value] { (text) } }
                 }
             }
         }
     };
     let categories = Category::ALL.map(|one| (one.as_str(), wording::category(locale.lang(), one.as_str())));
-    let sources = ["customers", "markets"].map(|word| (word, locale.text(&format!("offers-from-{word}"), [])));
+    let sources = ["customers", "markets"].map(|word| (word, locale.text(format!("offers-from-{word}"))));
     html! {
         form.filters role="search" action=(WISHES) {
             (select("from", sources.into())) (select("category", categories.into()))
             div.field {
-                label for="area" { (locale.word("offers-filter-area")) }
+                label for="area" { (locale.say("offers-filter-area")) }
                 input #area type="text" name="area" maxlength="5" autocomplete="off" value=(asked.one("area"));
             }
-            button.second { (locale.word("customers-show")) }
+            button.second { (locale.say("customers-show")) }
         }
     }
 }
 
 fn title(locale: &Locale, wish: &IntentJson) -> Markup {
     let category = wording::category(locale.lang(), &wish.category);
-    locale.say("offers-wish-title", [("category", category.into()), ("area", (&wish.area).into())])
+    locale.say(msg!("offers-wish-title", category, area = &wish.area))
 }
 
 fn until(locale: &Locale, wish: &IntentJson) -> Markup {
     // It ends with its last day in UTC, which is the next day further east.
-    let day = time(&wish.until).map(|until| locale.date(until.before(Duration::from_secs(12 * 3_600))));
-    locale.say("page-until", [("day", day.unwrap_or_default().into())])
+    locale.say(msg!("page-until", day = locale.date(wish.until.0.before(Duration::from_secs(12 * 3_600)))))
 }
 
 fn row(locale: &Locale, wish: &IntentJson) -> Markup {
@@ -105,27 +103,27 @@ fn row(locale: &Locale, wish: &IntentJson) -> Markup {
                 p.end.until { (until(locale, wish)) }
             }
             @if let Some(says) = &wish.says { p { q { (bdi(says)) } } }
-            @if !told.is_empty() { p { (locale.say("offers-wish-tells", [("answers", locale.list(&told).into())])) } }
+            @if !told.is_empty() { p { (locale.say(msg!("offers-wish-tells", answers = locale.list(&told)))) } }
             p.soft {
                 @match &wish.who {
-                    Some(who) => (locale.say("offers-wish-of-customer", [("who", name(locale, who).into())])),
-                    None => (locale.word("offers-wish-of-stranger")),
+                    Some(who) => (locale.say(msg!("offers-wish-of-customer", who = name(locale, who)))),
+                    None => (locale.say("offers-wish-of-stranger")),
                 }
             }
-            @if !wish.quotes.is_empty() { p { span.best { (locale.word("offers-wish-answered")) } } }
+            @if !wish.quotes.is_empty() { p { span.best { (locale.say("offers-wish-answered")) } } }
         }
     }
 }
 
 /// An open wish. One that is over leads back to the list.
 async fn open(context: &PageContext, id: &str) -> Result<(IntentJson, Category), Trouble> {
-    match context.try_get::<IntentJson>(&Url::new("/v1/intents").part(id)).await {
+    match context.try_call(ShowIntent::new(id)).await {
         Ok(wish) => {
             let category = Category::parse(&wish.category).unwrap_or(Category::Other);
             Ok((wish, category))
         }
         Err(ClientError::Answered(error)) if matches!(error.code.as_str(), "expired" | "not_found") => {
-            Err(context.tell(WISHES, late(context.locale.word("offers-wish-gone"))).into())
+            Err(context.tell(WISHES, late(context.locale.say("offers-wish-gone"))).into())
         }
         Err(error) => Err(context.trouble(&error)),
     }
@@ -138,7 +136,7 @@ pub async fn one(context: PageContext, id: String) -> Shown {
 /// The wish, and below it the ways to answer. `tried` is a form that was refused.
 async fn answering(context: &PageContext, id: &str, tried: Option<(&Sent, Wrong)>) -> Shown {
     let (selling, (wish, category), locale) = (selling(context).await?, open(context, id).await?, &context.locale);
-    let empty = fresh(locale, &selling, &locale.text("offers-plain-name", []));
+    let empty = fresh(locale, &selling, &locale.text("offers-plain-name"));
     let (sent, wrong) = tried.as_ref().map_or((&empty, None), |(sent, wrong)| (*sent, Some(wrong)));
     let form = Form { locale, category, sent, rest: &Rest::default(), wrong, is_quote: true };
     let mut quotes = Vec::new();
@@ -147,34 +145,34 @@ async fn answering(context: &PageContext, id: &str, tried: Option<(&Sent, Wrong)
     }
     let fitting = Vec::from_iter(selling.standing.iter().filter(|offer| category_of(offer) == category));
     let content = html! {
-        (back(WISHES, locale.word("offers-place-wishes")))
+        (back(WISHES, locale.say("offers-place-wishes")))
         div.top data-still { h1 { (title(locale, &wish)) } p.until { (until(locale, &wish)) } }
         (form.alert())
         (details(locale, &wish))
         @if !quotes.is_empty() {
             section.part {
-                h2 { (locale.word("offers-wish-answered")) }
+                h2 { (locale.say("offers-wish-answered")) }
                 ul.ledger { @for quote in &quotes { (super::row(locale, quote)) } }
             }
         }
         @if wish.quotes_left == Some(0) {
-            p.note { (locale.word("offers-wish-full")) }
+            p.note { (locale.say("offers-wish-full")) }
         } @else {
             @if !fitting.is_empty() { (reusing(context, &wish, &fitting)) }
             form.stack #answer method="post" action=(context.to(&here(&wish.intent))) {
-                h2 { (locale.word("offers-answer-title")) }
+                h2 { (locale.say("offers-answer-title")) }
                 (form.controls())
                 (terms_choice(locale, &wish, sent, "terms"))
                 div.part {
                     @let how = if wish.who.is_some() { "offers-answer-how" } else { "offers-answer-market-how" };
-                    p { (locale.word(how)) }
-                    div.actions { button { (locale.word("offers-answer")) } }
+                    p { (locale.say(how)) }
+                    (locale.submit("offers-answer"))
                 }
             }
         }
     };
     let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
-    Ok((status, context.question(Tab::Offers, &locale.text("offers-place-wishes", []), &content)).into_response())
+    Ok((status, context.question(Tab::Offers, &locale.text("offers-place-wishes"), &content)).into_response())
 }
 
 /// All that the wish holds.
@@ -183,24 +181,24 @@ fn details(locale: &Locale, wish: &IntentJson) -> Markup {
         div.part {
             dl.record {
                 div {
-                    dt { (locale.word("offers-column-from")) }
+                    dt { (locale.say("offers-column-from")) }
                     @let customer = wish.who.as_ref().map(|who| link(locale, who));
-                    dd { (customer.unwrap_or_else(|| locale.word("offers-wish-of-stranger"))) }
+                    dd { (customer.unwrap_or_else(|| locale.say("offers-wish-of-stranger"))) }
                 }
                 @if let Some(says) = &wish.says {
-                    div { dt { (locale.word("offers-column-says")) } dd { q { (bdi(says)) } } }
+                    div { dt { (locale.say("offers-column-says")) } dd { q { (bdi(says)) } } }
                 }
                 @for (label, value) in wording::tells(locale.lang(), wish) {
                     div { dt { (label) } dd { (bdi(&value)) } }
                 }
             }
-            @if !wish.tells.is_empty() { p.soft { (locale.word("offers-wish-unproven")) } }
+            @if !wish.tells.is_empty() { p.soft { (locale.say("offers-wish-unproven")) } }
         }
         @if let Some(accepts) = wish.accepts_terms {
             section.part {
-                h2 { (locale.word("offers-wish-terms")) }
+                h2 { (locale.say("offers-wish-terms")) }
                 (terms::page::numbered(locale, &wish.clauses))
-                p { (locale.word(if accepts { "offers-wish-terms-accepted" } else { "offers-wish-terms-open" })) }
+                p { (locale.say(if accepts { "offers-wish-terms-accepted" } else { "offers-wish-terms-open" })) }
             }
         }
     }
@@ -210,7 +208,7 @@ fn terms_choice(locale: &Locale, wish: &IntentJson, sent: &Sent, id: &str) -> Ma
     html! {
         @if wish.accepts_terms == Some(false) {
             (Choice::new("checkbox", "terms", id, "yes").checked(sent.some("terms").is_some())
-                .label(locale.word("offers-take-terms")))
+                .label(locale.say("offers-take-terms")))
         }
     }
 }
@@ -220,14 +218,14 @@ fn reusing(context: &PageContext, wish: &IntentJson, fitting: &[&OwnOfferJson]) 
     html! {
         form.part #reuse method="post" action=(context.to(&format!("{}/reuse", here(&wish.intent)))) {
             fieldset {
-                legend { (locale.word("offers-reuse-title")) }
+                legend { (locale.say("offers-reuse-title")) }
                 @for offer in fitting {
                     (Choice::new("radio", "offer", &offer.offer, &offer.offer).required(true)
                         .titled(bdi(&offer.name), html! { (wording::price(locale.lang(), &offer.file)) }))
                 }
             }
             (terms_choice(locale, wish, &Sent::default(), "reused-terms"))
-            div.actions { button.second { (locale.word("offers-reuse")) } }
+            div.actions { button.second { (locale.say("offers-reuse")) } }
         }
     }
 }
@@ -255,7 +253,7 @@ async fn send(
     file: Value,
     sent: &Sent,
 ) -> Result<axum::response::Response, ClientError> {
-    let request = json!({ "file": file, "takes_terms": sent.some("terms").is_some() });
-    let quote: OwnOfferJson = context.try_post_for(&Url::new("/v1/intents").part(id).word("offers"), request).await?;
-    Ok(context.done(&path(&quote.offer), context.locale.word("offers-saved")))
+    let body = QuoteRequest { file: Some(file), takes_terms: sent.some("terms").is_some(), ..QuoteRequest::default() };
+    let quote = context.try_call(MakeQuote::new(id, body)).await?;
+    Ok(context.done(&path(&quote.offer), context.locale.say("offers-saved")))
 }

@@ -2,13 +2,14 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
+use allod_api::{ErrorJson, Operation};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_gateway::shards::{Away, Shards};
 use allod_protocol::model::refusal::Refusal;
 use axum::{
     Json,
     body::{Body, Bytes},
-    extract::{FromRequestParts, Request},
+    extract::Request,
     http::{HeaderValue, Method, StatusCode, header::AUTHORIZATION, request::Parts},
     middleware::Next,
     response::{IntoResponse, Response},
@@ -19,11 +20,11 @@ use serde_json::json;
 use tokio::time::timeout;
 
 use crate::{
-    api::{ApiError, Parameters, errors::ErrorJson, input::Whole},
-    client::{
-        Url,
-        shards::{MISSING, Missing, listed},
+    api::{
+        ApiError,
+        input::{Whole, peek},
     },
+    client::shards::{MISSING, Missing, listed},
     features::offers::own::Reader,
 };
 
@@ -82,15 +83,15 @@ impl Call {
     }
 
     /// A `GET` by the same caller. This node's own shard can be asked it only if the route is the same.
-    pub fn reading(&self, url: &Url) -> Self {
-        let mut call = self.clone();
+    pub fn reading(&self, request: impl allod_api::Request) -> Self {
+        let (mut call, url) = (self.clone(), request.to_call().url);
         (call.head.method, call.head.uri) = (Method::GET, url.as_str().parse().expect("a `Url` is escaped"));
         call.head.extensions.remove::<Whole>();
         call
     }
 
-    pub async fn parameters(&self) -> Result<Parameters, Failure> {
-        Parameters::from_request_parts(&mut self.head.clone(), &()).await.map_err(|error| error.0)
+    pub fn operation<O: Operation>(&self) -> Result<O, Failure> {
+        peek(&self.head)
     }
 
     pub fn all(&self) -> &[u8] {

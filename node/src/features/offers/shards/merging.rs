@@ -2,10 +2,7 @@
 
 use std::cmp::Reverse;
 
-use crate::{
-    api::Items,
-    features::offers::json::{OwnOfferJson, SellingJson},
-};
+use allod_api::{Items, OfferDelivery, OwnOfferJson, SellingJson};
 
 /// The most choosers that a view names, as on one shard.
 const CHOSEN_MAX: usize = 1_000;
@@ -20,21 +17,17 @@ pub fn offers(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> 
             None => all.push(view),
         }
     }
-    for offer in all.iter_mut().filter(|offer| !is_whole && offer.intent.is_none() && is_taken_down(offer)) {
+    for offer in all.iter_mut().filter(|offer| !is_whole && offer.intent.is_none() && offer.is_taken_down()) {
         // The followers of a missing shard may still hold it.
-        "queued".clone_into(&mut offer.state);
+        offer.state = OfferDelivery::Queued.into();
     }
     all.sort_by_key(|offer| offer.issued_ms);
     all
 }
 
-fn is_taken_down(offer: &OwnOfferJson) -> bool {
-    offer.ended.as_ref().is_some_and(|why| why != "expired")
-}
-
 fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
     // An offer is sent once anybody has it, and its withdrawal once everybody has.
-    let decisive = if is_taken_down(known) { "queued" } else { "sent" };
+    let decisive = if known.is_taken_down() { OfferDelivery::Queued } else { OfferDelivery::Sent };
     if view.state == decisive {
         known.state = view.state;
     }
@@ -45,7 +38,7 @@ fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
     // A program gets no times, so for it they stay newest first within each shard.
     if known.choices.len() == known.chosen_by.len() {
         let mut both = Vec::from_iter(known.choices.drain(..).zip(known.chosen_by.drain(..)));
-        both.sort_by(|(one, _), (other, _)| other.at.cmp(&one.at));
+        both.sort_by_key(|(choice, _)| Reverse(choice.at));
         (known.choices, known.chosen_by) = both.into_iter().unzip();
     }
     known.choices.truncate(CHOSEN_MAX);

@@ -9,39 +9,31 @@ use std::{
     sync::LazyLock,
 };
 
+use allod_api::{
+    AddLetterStep, AnswerContents, AnswerFile, DownloadFile, ImportFile, ListRecords, Proceeding, ReadFields, Request,
+    STORED_FILE_MAX_BYTES, StopCause, UploadFile, safe_name,
+};
 use allod_formats::import::{
     Member,
     opening::{Inside, Opener},
 };
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
+use allod_protocol::model::{refusal::Code, value::Type};
 use data_encoding::BASE64;
 use http_body_util::{BodyExt, Full};
-use hyper::{Method, body::Bytes};
+use hyper::body::Bytes;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use unicode_normalization::UnicodeNormalization;
 
-use super::{
-    compose::label,
-    proceeding::{AnswerFile, Found, LetterStepRequest, Proceeding},
-};
+use super::{compose::label, standing};
 use crate::{
-    api::{
-        errors::STOPPED,
-        json::{FieldJson, Text},
-        reply::Items,
-    },
-    client::{self, Body, Client, ClientError, IMPORT_DEADLINE, Url},
-    features::{
-        files::{self, routes::StoredFileJson},
-        imports::routes::ImportedJson,
-        records::routes::RecordJson,
-    },
+    api::{errors::STOPPED, json::Text},
+    client::{Body, Client, ClientError},
+    features::files,
     messages::Lang,
 };
 
-/// The kind of the records that name the files.
-pub const KEPT: &str = files::ANSWER;
 /// How much of a file is searched for answers to the questions.
 const SEARCHED_BYTES: usize = 1024 * 1024;
 /// A shorter line that also stands in the request may be a heading of the answer.
@@ -74,7 +66,7 @@ pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
     let own = letters.map(|letter| letter.body.join(" ").to_lowercase()).collect::<Vec<_>>().join(" ");
     let is_quoted = |line: &str| line.starts_with('>') || (line.len() >= QUOTED_MIN_BYTES && own.contains(line));
     text = text.lines().filter(|line| !is_quoted(line.trim_end())).collect::<Vec<_>>().join(" ");
-    let mut asked = proceeding.asked();
+    let mut asked = standing::asked(proceeding);
     asked.retain(|asked| match PHRASES.questions.get(asked) {
         Some(phrases) => phrases.iter().any(|phrase| text.contains(phrase)),
         None => asked != "copy" && Lang::ALL.iter().any(|lang| text.contains(&label(asked, *lang).to_lowercase())),
@@ -82,29 +74,32 @@ pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
     asked
 }
 
-pub fn steps_url(id: &str) -> Url {
-    Url::new("/v1/letters").part(id).word("steps")
-}
-
 /// Notes an answer with its files, and those of its reply. Nothing is imported unless the step itself is allowed.
 pub async fn file(
     client: &Client,
     proceeding: &Proceeding,
-    mut step: LetterStepRequest,
+    mut step: AddLetterStep,
     mut files: Vec<(String, Bytes)>,
 ) -> Result<Value, ClientError> {
-    let url = steps_url(&proceeding.request);
+    step.id.clone_from(&proceeding.request);
     (step.dry_run, step.found.files) = (true, vec![AnswerFile::default(); files.len()]);
-    client.post(&url, json!(step)).await?;
+    client.call(step.to_call().untyped()).await?;
     for (name, record) in proceeding.reply(&step.reply).iter().flat_map(|reply| reply.files.iter().zip(&reply.kept)) {
         files.push((name.clone(), kept(client, record).await?.1.into()));
     }
-    let mut filing =
-        Filing { client, proceeding, import: None, found: Found::default(), would_leave: false, stopped: None };
+    let mut filing = Filing {
+        client,
+        proceeding,
+        import: None,
+        found: AnswerContents::default(),
+        would_leave: false,
+        stopped: None,
+    };
     for (name, bytes) in files {
         let (kept, before) = (keep(client, &name, &bytes).await?, filing.found.records);
         filing.open(&name, bytes).await?;
-        let (would_leave, stopped) = (std::mem::take(&mut filing.would_leave), filing.stopped.take());
+        let (would_leave, stopped) =
+            (std::mem::take(&mut filing.would_leave), StopCause::deserialize(json!(filing.stopped.take())).ok());
         let records = filing.found.records - before;
         filing.found.files.push(AnswerFile { name, kept, records, would_leave, stopped });
     }
@@ -117,7 +112,7 @@ pub async fn file(
         list.dedup();
     }
     found.things.truncate(THINGS_MAX);
-    client.post(&url, json!(LetterStepRequest { found, dry_run: false, ..step })).await
+    client.call(step.found(found).dry_run(false).to_call().untyped()).await
 }
 
 struct Filing<'f> {
@@ -125,7 +120,7 @@ struct Filing<'f> {
     proceeding: &'f Proceeding,
     /// The files of one answer are one import, and are undone together.
     import: Option<String>,
-    found: Found,
+    found: AnswerContents,
     /// Whether records of the current file were left out because a grant would have disclosed them.
     would_leave: bool,
     /// Why the current file, or one inside it, was given up.
@@ -169,17 +164,16 @@ impl Filing<'_> {
         let words = self.wait(searched).await.unwrap_or_default();
         self.found.covers.extend(covered(self.proceeding, &String::from_utf8_lossy(&words)));
         let who = &self.proceeding.who;
-        let url =
-            Url::new("/v1/import").with("name", name).with("from", who).with_some("import", self.import.as_deref());
-        let mut imported = self.send(&url, bytes.clone()).await;
+        let import = ImportFile::new().name(name).from(who).import(self.import.as_deref());
+        let mut imported = self.client.upload(&import, body(&bytes)).await;
         // A table that only might be payments is kept as the company's own rows, which count in no sum.
         let is_open = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
         if matches!(&imported, Err(ClientError::Answered(error)) if is_open(&error.id)) {
-            imported = self.send(&url.with("kind", &kind(who, name)), bytes).await;
+            imported = self.client.upload(import.kind(kind(who, name)), body(&bytes)).await;
         }
         let imported = match imported {
             // A letter or a picture is an answer too. The person is told that no record came of it.
-            Err(ClientError::Answered(error)) if error.code == "invalid" => {
+            Err(ClientError::Answered(error)) if error.code == Code::Invalid => {
                 self.would_leave |= error.id == "node-import-would-leave";
                 if error.id == STOPPED {
                     self.stopped = error.facts.get("cause").and_then(|cause| Stopped::deserialize(cause).ok());
@@ -191,18 +185,21 @@ impl Filing<'_> {
         self.import = imported.import.or(self.import.take());
         self.found.records += imported.records;
         if let Some(first) = imported.brought.first() {
-            let listed: Items<RecordJson> =
-                self.client.fetch(&Url::new("/v1/records").with("prefix", &first.record)).await?;
+            let listed = self.client.call(ListRecords::new().prefix(&first.record)).await?;
             let names = listed.items.iter().flat_map(|record| &record.fields).filter(|name| *name != "id");
             self.found.things.extend(names.map(|name| name.replace(['_', '.'], " ")));
         }
         Ok(())
     }
+}
 
-    async fn send(&self, url: &Url, bytes: Bytes) -> Result<ImportedJson, ClientError> {
-        let body = Body::Raw(Full::from(bytes).map_err(|never| match never {}).boxed_unsync());
-        client::read(self.client.call(Method::POST, url, body, IMPORT_DEADLINE).await?)
-    }
+fn body(bytes: &Bytes) -> Body {
+    Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync())
+}
+
+/// Why a file was given up, as the sandbox names it.
+pub fn stopped(file: &AnswerFile) -> Option<Stopped> {
+    Stopped::deserialize(json!(file.stopped)).ok()
 }
 
 fn send_words(parent: &Parent) -> io::Result<()> {
@@ -234,33 +231,30 @@ fn kind(who: &str, name: &str) -> String {
 
 /// Stores a file as it came, and returns its record. One that is too large is imported, but not kept.
 async fn keep(client: &Client, name: &str, bytes: &Bytes) -> Result<String, ClientError> {
-    if bytes.len() > files::MAX_BYTES {
+    if bytes.len() > STORED_FILE_MAX_BYTES {
         return Ok(String::new());
     }
-    let url = Url::new("/v1/files").with("name", &files::safe_name(name));
-    let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-    let stored: StoredFileJson = client::read(client.call(Method::POST, &url, body, IMPORT_DEADLINE).await?)?;
-    Ok(stored.record)
+    Ok(client.upload(UploadFile::new(safe_name(name)), body(bytes)).await?.record)
 }
 
 /// The name and the bytes of a file that was kept.
 pub async fn kept(client: &Client, record: &str) -> Result<(String, Vec<u8>), ClientError> {
-    let fields: Items<FieldJson> = client.fetch(&Url::new("/v1/fields").with("path", record)).await?;
+    let fields = client.call(ReadFields::new([record])).await?;
     let text = |name: &str| {
         let field = fields.items.iter().find(|field| field.path.rsplit('/').next() == Some(name));
         field.map(|field| field.value.as_text())
     };
     let mut bytes = Vec::new();
     if let Some(fingerprint) = text(files::ORIGINAL) {
-        let mut download = client.download(&files::url(fingerprint)).await?;
+        let mut download = client.download(DownloadFile::new(fingerprint)).await?;
         while let Some(piece) = download.next().await? {
             bytes.extend_from_slice(&piece);
         }
     } else {
         // An earlier release kept the file in the record itself.
-        let mut parts: Vec<_> = fields.items.iter().filter(|field| field.r#type == "bytes").collect();
+        let mut parts: Vec<_> = fields.items.iter().filter(|field| field.r#type == Type::Bytes).collect();
         parts.sort_by_key(|part| &part.path);
         bytes.extend(parts.iter().flat_map(|part| BASE64.decode(part.value.as_text().as_bytes())).flatten());
     }
-    Ok((files::safe_name(text("name").unwrap_or_default()), bytes))
+    Ok((safe_name(text("name").unwrap_or_default()), bytes))
 }

@@ -2,35 +2,27 @@
 
 use std::collections::HashMap;
 
+use allod_api::{
+    CancellingJson, CompanyJson, ContractKind, ContractNotice, Day, Items, NoticeRequest, RequestJson, RightWord,
+    RunningJson, ShowCancelling, StepKind, addressee,
+};
 use allod_core::{
     country,
     failure::Failure,
     finance::{Books, Payment, contracts::Contract, days_between},
 };
-use allod_formats::time_text::parse_rfc3339;
 use allod_protocol::{
     exchanges::rights,
     step::command::{self, Page},
 };
-use axum::Json;
 use rust_decimal::Decimal;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use super::{
-    LetterRefusal,
-    calendar::Day,
-    contracts::{Kind, Medium, Notice},
-    law::Law,
-    proceeding::What,
-    store,
-};
+use super::{LetterRefusal, contracts, routes::today, standing, store};
 use crate::{
-    api::{Api, Items, PathPart, Reply, Routes, routes},
+    api::{Api, Reply, Routes, routes},
     features::{
-        companies::who::{self, CompanyJson, Who, addressee},
+        companies::who,
         records::{search::books, sender::sender},
-        rights::{json::RequestJson, right::RightWord},
     },
 };
 
@@ -41,45 +33,20 @@ pub fn routes() -> Routes {
     routes!("rights", [letter_contracts])
 }
 
-/// What a cancellation needs to know about a company.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct CancellingJson {
-    /// With the addresses that serve for a contract.
-    pub company: Who,
-    /// The kind that the category of its payments suggests.
-    pub guess: Option<Kind>,
-    /// The code of the person's country; empty if it is not known.
-    pub country: String,
-    /// The contracts that its payments show.
-    pub contracts: Vec<RunningJson>,
-    pub today: Day,
-}
-
-/// A contract that the payments show.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RunningJson {
-    pub price: String,
-    pub currency: String,
-    /// The next payment, if it is paid once a year.
-    pub renews: Option<Day>,
-}
-
-/// The kind, contracts and addresses with which a cancellation to this company would begin.
-#[utoipa::path(get, path = "/v1/cancelling/{who}", responses((status = 200, body = CancellingJson)))]
-async fn letter_contracts(api: Api, PathPart(who): PathPart) -> Reply<CancellingJson> {
+async fn letter_contracts(api: Api, ShowCancelling { who }: ShowCancelling) -> Reply<CancellingJson> {
     let (company, books) = (who::one(&api, &who).await?, books(&api).await?);
     let running = |contract: &Contract| RunningJson {
         price: contract.price.normalize().to_string(),
         currency: contract.currency.clone(),
         renews: renews(contract),
     };
-    Ok(Json(CancellingJson {
-        guess: company.guess.category.as_deref().and_then(Kind::of_category),
+    Ok(CancellingJson {
+        guess: company.guess.category.as_deref().and_then(ContractKind::of_category),
         country: country::code(&sender(&api).await?.country).unwrap_or_default().to_owned(),
         contracts: contracts_of(&company.ids, &books).into_iter().map(running).collect(),
         company: company.who.for_a_contract(),
-        today: Day::of(api.node().clock().now().wall),
-    }))
+        today: today(&api),
+    })
 }
 
 fn contracts_of<'b>(ids: &[String], books: &'b Books) -> Vec<&'b Contract> {
@@ -91,60 +58,38 @@ fn renews(contract: &Contract) -> Option<Day> {
     (days_between(contract.last, contract.next) >= YEARLY_DAYS).then(|| contract.next.into())
 }
 
-/// What the person says about the contract that they cancel.
-#[derive(Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(default, deny_unknown_fields)]
-pub struct NoticeRequest {
-    pub kind: Kind,
-    /// Why a shorter period applies, where the rule has one.
-    pub reason: String,
-    /// What one payment is. It is needed if the company has several contracts.
-    pub price: String,
-    /// `button` or `insurer`: it was cancelled that way, and no letter is written.
-    pub by: Option<Medium>,
-}
-
-/// The country whose rules apply: the person's own, unless they chose another law.
-pub fn country_of(lives_in: &str, chosen: Option<Law>) -> String {
-    let own = country::code(lives_in).unwrap_or_default();
-    match chosen {
-        Some(Law::Fr) => "fr",
-        Some(Law::Eu) if own != "fr" => own,
-        Some(_) => "",
-        None => own,
-    }
-    .to_owned()
-}
-
-impl NoticeRequest {
-    /// Finds the contract among the company's payments.
-    ///
-    /// # Errors
-    /// `letter-which-contract` if it has several, and the price names none of them.
-    pub async fn notice(&self, api: &Api, company: &CompanyJson, country: String) -> Result<Notice, Failure> {
-        let books = books(api).await?;
-        let (all, price) = (contracts_of(&company.ids, &books), self.price.replace(',', ".").parse::<Decimal>().ok());
-        let contract = match (all.iter().find(|contract| Some(contract.price) == price), all.as_slice()) {
-            (None, []) => None,
-            (Some(contract), _) | (None, [contract]) => Some(*contract),
-            (None, _) => {
-                let prices: Vec<String> = all.iter().map(|contract| contract.price.normalize().to_string()).collect();
-                let (peer, prices) = (company.who.company.clone(), prices.join(", "));
-                return Err(LetterRefusal::WhichContract { peer, prices }.into());
-            }
-        };
-        let mut notice = Notice { kind: self.kind, country, ..Notice::default() };
-        if notice.rule().is_some_and(|rule| rule.shorter.is_some()) {
-            self.reason.trim().clone_into(&mut notice.reason);
+/// Finds the contract among the company's payments.
+///
+/// # Errors
+/// `letter-which-contract` if it has several, and the price names none of them.
+pub async fn notice(
+    asked: &NoticeRequest,
+    api: &Api,
+    company: &CompanyJson,
+    country: String,
+) -> Result<ContractNotice, Failure> {
+    let books = books(api).await?;
+    let (all, price) = (contracts_of(&company.ids, &books), asked.price.replace(',', ".").parse::<Decimal>().ok());
+    let contract = match (all.iter().find(|contract| Some(contract.price) == price), all.as_slice()) {
+        (None, []) => None,
+        (Some(contract), _) | (None, [contract]) => Some(*contract),
+        (None, _) => {
+            let prices: Vec<String> = all.iter().map(|contract| contract.price.normalize().to_string()).collect();
+            let (peer, prices) = (company.who.company.clone(), prices.join(", "));
+            return Err(LetterRefusal::WhichContract { peer, prices }.into());
         }
-        if let Some(contract) = contract {
-            notice.renews = renews(contract);
-            if all.len() > 1 || has_purchases(contract, &books) {
-                notice.price = contract.price.to_string();
-            }
-        }
-        Ok(notice)
+    };
+    let mut notice = ContractNotice { kind: asked.kind, country, ..ContractNotice::default() };
+    if contracts::rule(&notice).is_some_and(|rule| rule.shorter.is_some()) {
+        asked.reason.trim().clone_into(&mut notice.reason);
     }
+    if let Some(contract) = contract {
+        notice.renews = renews(contract);
+        if all.len() > 1 || has_purchases(contract, &books) {
+            notice.price = contract.price.to_string();
+        }
+    }
+    Ok(notice)
 }
 
 /// Whether its payee was paid more often in a year than the contract explains.
@@ -172,13 +117,14 @@ pub struct Cancellation {
 impl Cancellation {
     /// All of them, by letter and over Allod, the newest first.
     pub async fn all(api: &Api, books: &Books) -> Result<Vec<Self>, Failure> {
-        let (mut all, today) = (Vec::new(), Day::of(api.node().clock().now().wall));
-        let is_void = |state: &str| ["withdrawn", "refused"].contains(&state);
+        let (mut all, today) = (Vec::new(), today(api));
+
         for letter in store::all(api, "").await?.into_iter().filter(|letter| letter.right == RightWord::Cancel) {
-            let Some(posted) = letter.last_posted(What::Request) else { continue };
-            if !is_void(&letter.standing(today).state) {
+            let Some(posted) = letter.last_posted(StepKind::Request) else { continue };
+            if !standing::on(&letter, today).state.is_void() {
                 let price = letter.notice.as_ref().and_then(|notice| notice.price.parse().ok());
-                let (sent, last_day, is_sure) = (posted.sent.on, letter.last_day(today), letter.said_end().is_some());
+                let (sent, last_day, is_sure) =
+                    (posted.sent.on, standing::last_day(&letter, today), letter.said_end().is_some());
                 // A company that was taken off the list is still known by its id.
                 let id = letter.addressee();
                 let (who, ids) = who::names(api, &id).await.unwrap_or((letter.who, vec![id]));
@@ -188,13 +134,13 @@ impl Cancellation {
         let (direct, _) =
             api.run(rights::List { ours: Some(true), page: Page { limit: usize::MAX, after: None } }).await?;
         for one in Items::<RequestJson>::of(direct).items {
-            if one.right != RightWord::Cancel || is_void(&one.state) {
+            if one.right != RightWord::Cancel || one.state.is_void() {
                 continue;
             }
             // A peer chose its own name, so only a merge ties it to payments.
             let Ok((peer, _)) = api.run(command::Peer { name: one.who.clone() }).await else { continue };
             let Ok((who, ids)) = who::names(api, &peer.id.long()).await else { continue };
-            let Some(sent) = parse_rfc3339(&one.asked).map(Day::of) else { continue };
+            let sent = Day::of(one.asked.0);
             let price = match contracts_of(&ids, books)[..] {
                 [] => None,
                 [contract] => has_purchases(contract, books).then_some(contract.price),

@@ -2,23 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use allod_api::{Day, Letter, LetterStep, MoveRole, Proceeding, StepKind, Who};
 use allod_protocol::model::{
     path::{FieldPath, Path},
     schema::Schema,
 };
 
 use super::{
-    calendar::Day,
-    contracts::Notice,
-    law::{LAWS, Law},
-    moving::Role,
-    proceeding::{Proceeding, Step, What},
+    contracts,
+    law::{self, LAWS},
+    standing,
 };
-use crate::{
-    features::{companies::who::Who, records::sender::Sender},
-    letter::Letter,
-    messages::Lang,
-};
+use crate::{features::records::sender::Sender, letter::long_date, messages::Lang};
 
 /// What a rectification tells the company.
 pub enum Correction {
@@ -54,12 +49,12 @@ impl<'c> Composer<'c> {
 
     /// Returns the name of the authority that hears a complaint.
     pub fn authority(&self) -> String {
-        let name = &self.proceeding.law.authority(self.proceeding.governed_by(), &self.sender.country).name;
+        let name = &law::authority(self.proceeding.law, self.proceeding.governed_by(), &self.sender.country).name;
         if name.is_empty() { self.text("authority") } else { name.clone() }
     }
 
     /// Composes the first letter. `has_address` means that the company is known to have the person's postal address.
-    pub fn request(mut self, corrections: &[Correction], has_address: bool) -> Step {
+    pub fn request(mut self, corrections: &[Correction], has_address: bool) -> LetterStep {
         let Proceeding { paths, text, notice, moving, .. } = self.proceeding;
         self.facts.insert("scope", self.text(if paths.is_empty() { "everything" } else { "listed" }));
         match notice.as_ref().filter(|notice| !notice.reason.is_empty()) {
@@ -83,7 +78,7 @@ impl<'c> Composer<'c> {
                 }
                 Correction::Moved { old } => {
                     self.facts.insert("new", self.sender.address.join(", "));
-                    self.facts.extend(moving.as_ref().map(|moving| ("day", moving.day.long(self.lang))));
+                    self.facts.extend(moving.as_ref().map(|moving| ("day", long_date(moving.day.0, self.lang))));
                     self.add(if moving.is_some() { "moved_on" } else { "moved" });
                     if let Some(old) = old {
                         self.facts.insert("old", old.clone());
@@ -99,33 +94,33 @@ impl<'c> Composer<'c> {
         self.add_with("text", text.clone());
         self.add("clock");
         self.body.push(format!("{} {}", self.text("identity"), self.text("reference")).trim().to_owned());
-        self.for_company(What::Request, has_address)
+        self.for_company(StepKind::Request, has_address)
     }
 
     /// Composes a reminder or a complaint. The person's `text` replaces Allod's list of what is missing.
-    pub fn follow_up(mut self, what: What, text: &str, is_named: bool, has_address: bool) -> Step {
+    pub fn follow_up(mut self, what: StepKind, text: &str, is_named: bool, has_address: bool) -> LetterStep {
         let (proceeding, lang) = (self.proceeding, self.lang);
-        let (standing, is_complaint) = (proceeding.standing(self.today), what == What::Complaint);
+        let (standing, is_complaint) = (standing::on(proceeding, self.today), what == StepKind::Complaint);
         self.tables.splice(
             ..0,
             match what {
-                What::Complaint => vec!["complaint"],
-                What::Escalation => vec!["escalation", "reminder"],
+                StepKind::Complaint => vec!["complaint"],
+                StepKind::Escalation => vec!["escalation", "reminder"],
                 _ => vec!["reminder"],
             },
         );
         let sent = |what| proceeding.last_posted(what).map(|posted| posted.sent);
         let days = [
-            ("sent", sent(What::Request).map(|step| step.on)),
-            ("received", sent(What::Request).and_then(|step| step.received)),
-            ("extended", proceeding.last(What::Extended).map(|step| step.on)),
+            ("sent", sent(StepKind::Request).map(|step| step.on)),
+            ("received", sent(StepKind::Request).and_then(|step| step.received)),
+            ("extended", proceeding.last(StepKind::Extended).map(|step| step.on)),
             ("answered", proceeding.answer().map(|step| step.on)),
-            ("reminded", sent(What::Reminder).map(|step| step.on)),
-            ("escalated", sent(What::Escalation).map(|step| step.on)),
+            ("reminded", sent(StepKind::Reminder).map(|step| step.on)),
+            ("escalated", sent(StepKind::Escalation).map(|step| step.on)),
             ("due", Some(standing.due)),
-            ("until", Some(LAWS.reminder.end(proceeding.law.holidays(), self.today, 0))),
+            ("until", Some(LAWS.reminder.end(law::holidays(proceeding.law), self.today, 0))),
         ];
-        self.facts.extend(days.into_iter().filter_map(|(name, day)| Some((name, day?.long(lang)))));
+        self.facts.extend(days.into_iter().filter_map(|(name, day)| Some((name, long_date(day?.0, lang)))));
         if is_complaint {
             let Who { address, email, .. } = self.company;
             let lines = [Some(&self.facts["company"]), address.as_ref(), email.as_ref()].into_iter().flatten();
@@ -133,7 +128,7 @@ impl<'c> Composer<'c> {
             self.add("complaint");
         }
         let trouble = match proceeding.answer().map(|answer| answer.what) {
-            Some(What::Refused) => "refused",
+            Some(StepKind::Refused) => "refused",
             Some(_) => "partly",
             None if standing.by_law => "late",
             None => "unanswered",
@@ -144,7 +139,8 @@ impl<'c> Composer<'c> {
         self.body.push(story.join(" "));
         self.add_with("ground", proceeding.answer().map(|answer| answer.ground.clone()).unwrap_or_default());
         if trouble == "partly" && text.is_empty() {
-            let named = |asked: &String| proceeding.law.text(lang, &["question"], asked).unwrap_or(label(asked, lang));
+            let named =
+                |asked: &String| law::text(proceeding.law, lang, &["question"], asked).unwrap_or(label(asked, lang));
             self.add_with("missing", standing.missing.iter().map(named).collect::<Vec<_>>().join(", "));
         }
         self.body.extend(paragraphs(text));
@@ -158,15 +154,20 @@ impl<'c> Composer<'c> {
         if !is_complaint {
             return self.for_company(what, has_address);
         }
-        let authority = proceeding.law.authority(proceeding.governed_by(), &self.sender.country);
-        let step = Step { what, address: authority.address.clone(), web: authority.web.clone(), ..Step::default() };
+        let authority = law::authority(proceeding.law, proceeding.governed_by(), &self.sender.country);
+        let step = LetterStep {
+            what,
+            address: authority.address.clone(),
+            web: authority.web.clone(),
+            ..LetterStep::default()
+        };
         self.finish(step, vec![proceeding.authority.clone()], String::new(), (true, true))
     }
 
     /// Addresses the letter to the company, with the person's name and one way to answer. It includes the postal
     /// address only if the company already has it or must answer by post. It never does so for an unconfirmed
     /// recipient, who may be a stranger.
-    fn for_company(self, what: What, has_address: bool) -> Step {
+    fn for_company(self, what: StepKind, has_address: bool) -> LetterStep {
         let Who { email, address, web, guessed, .. } = self.company.clone();
         let is_confirmed = self.company.is_confirmed();
         let is_by_post = is_confirmed && email.is_none() && address.is_some() && !self.sender.address.is_empty();
@@ -174,19 +175,24 @@ impl<'c> Composer<'c> {
         let (address, web) = (address.unwrap_or_default(), web.unwrap_or_default());
         let is_tenancy = self.proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_tenancy());
         let role = self.proceeding.move_notice().map(|moving| moving.role);
-        let has_desk = !is_tenancy && !matches!(role, Some(Role::Employer | Role::Landlord | Role::Public));
+        let has_desk = !is_tenancy && !matches!(role, Some(MoveRole::Employer | MoveRole::Landlord | MoveRole::Public));
         let mut to = vec![self.facts["company"].clone()];
         to.extend(has_desk.then(|| self.text("desk")));
-        self.finish(Step { what, address, web, guessed, ..Step::default() }, to, email.unwrap_or_default(), shows)
+        self.finish(
+            LetterStep { what, address, web, guessed, ..LetterStep::default() },
+            to,
+            email.unwrap_or_default(),
+            shows,
+        )
     }
 
     fn finish(
         mut self,
-        step: Step,
+        step: LetterStep,
         mut to: Vec<String>,
         email: String,
         (shows_address, shows_email): (bool, bool),
-    ) -> Step {
+    ) -> LetterStep {
         self.add("closing");
         let sender = self.sender;
         let mut from = vec![sender.name.clone()];
@@ -197,12 +203,13 @@ impl<'c> Composer<'c> {
             from.extend(paragraphs(&sender.email));
         }
         to.extend(paragraphs(&step.address));
-        let (lang, dated, subject) = (self.lang.as_str().to_owned(), self.today.long(self.lang), self.text("subject"));
+        let (lang, dated, subject) =
+            (self.lang.as_str().to_owned(), long_date(self.today.0, self.lang), self.text("subject"));
         let letter = Letter { lang, from, to, email, dated, subject, body: self.body, name: sender.name.clone() };
         let cites_its_law = self.proceeding.notice.is_none() && self.proceeding.move_notice().is_none();
         let foreign =
-            cites_its_law && !sender.country.is_empty() && Law::known(&sender.country, &sender.postcode).is_none();
-        Step { on: self.today, foreign, letter: Some(letter), ..step }
+            cites_its_law && !sender.country.is_empty() && law::known(&sender.country, &sender.postcode).is_none();
+        LetterStep { on: self.today, foreign, letter: Some(letter), ..step }
     }
 
     fn add(&mut self, key: &str) {
@@ -221,8 +228,10 @@ impl<'c> Composer<'c> {
     /// Fills a template with its facts. The result is empty if this letter has no such part. Braces inside a fact are
     /// kept.
     fn text(&self, key: &str) -> String {
-        let of_rule = self.proceeding.notice.as_ref().and_then(Notice::rule).and_then(|rule| rule.text(self.lang, key));
-        let template = of_rule.or_else(|| self.proceeding.law.text(self.lang, &self.tables, key)).unwrap_or_default();
+        let of_rule =
+            self.proceeding.notice.as_ref().and_then(contracts::rule).and_then(|rule| rule.text(self.lang, key));
+        let template =
+            of_rule.or_else(|| law::text(self.proceeding.law, self.lang, &self.tables, key)).unwrap_or_default();
         let filled = template.split('{').map(|piece| match piece.split_once('}') {
             Some((name, rest)) => {
                 self.facts.get(name).map_or_else(|| format!("{{{piece}"), |fact| format!("{fact}{rest}"))

@@ -2,26 +2,11 @@
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
-use allod_protocol::exchanges::rights::Right;
-use clap::ValueEnum;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use allod_api::{Day, Law, RightWord};
+use serde::Deserialize;
 
-use super::calendar::{Day, Holidays, Period};
-use crate::{
-    features::rights::right::RightWord,
-    messages::{Lang, french_spaces},
-};
-
-/// The law of the place where the person lives.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema, ValueEnum)]
-#[serde(rename_all = "lowercase")]
-pub enum Law {
-    Eu,
-    Fr,
-    Uk,
-    California,
-}
+use super::calendar::{Holidays, Period};
+use crate::messages::{Lang, french_spaces};
 
 /// The content of `laws.toml`, which explains its keys.
 #[derive(Deserialize)]
@@ -103,71 +88,58 @@ fn country(name: &str) -> Option<&'static Country> {
     COUNTRIES.countries.iter().find(|country| country.names.contains(&name))
 }
 
-/// Whether a right is about `data` or about a `contract`.
-pub fn family(right: RightWord) -> &'static str {
-    if matches!(right, RightWord::Cancel | RightWord::Undo) { "contract" } else { "data" }
+/// The law to propose. The person sees it and can choose another.
+pub fn proposed(country_name: &str, postcode: &str, lang: Lang) -> Law {
+    // The other French-speaking countries of Europe have postcodes of four digits.
+    let seems_french = country_name.is_empty() && lang == Lang::French && postcode.len() == 5;
+    known(country_name, postcode).unwrap_or(if seems_french { Law::Fr } else { Law::Eu })
 }
 
-impl Law {
-    /// The law to propose. The person sees it and can choose another.
-    pub fn of(country_name: &str, postcode: &str, lang: Lang) -> Self {
-        // The other French-speaking countries of Europe have postcodes of four digits.
-        let seems_french = country_name.is_empty() && lang == Lang::French && postcode.len() == 5;
-        Self::known(country_name, postcode).unwrap_or(if seems_french { Self::Fr } else { Self::Eu })
-    }
+/// The law of a place, if Allod has its texts.
+pub fn known(country_name: &str, postcode: &str) -> Option<Law> {
+    let is_inside = |[first, last]: &[String; 2]| (first.as_str()..=last.as_str()).contains(&postcode);
+    country(country_name).filter(|country| country.postcodes.as_ref().is_none_or(is_inside)).map(|country| country.law)
+}
 
-    /// The law of a place, if Allod has its texts.
-    pub fn known(country_name: &str, postcode: &str) -> Option<Self> {
-        let is_inside = |[first, last]: &[String; 2]| (first.as_str()..=last.as_str()).contains(&postcode);
-        country(country_name)
-            .filter(|country| country.postcodes.as_ref().is_none_or(is_inside))
-            .map(|country| country.law)
-    }
+fn rules(law: Law) -> &'static Rules {
+    &LAWS.laws[&law]
+}
 
-    pub fn word(self) -> &'static str {
-        ["eu", "fr", "uk", "california"][self as usize]
-    }
+pub fn holidays(law: Law) -> &'static Holidays {
+    &HOLIDAYS.laws[&law]
+}
 
-    fn rules(self) -> &'static Rules {
-        &LAWS.laws[&self]
-    }
+pub fn clock(law: Law, right: RightWord) -> &'static Clock {
+    let clocks = &rules(law).clocks;
+    clocks.get(right.word()).unwrap_or(&clocks["data"])
+}
 
-    pub fn holidays(self) -> &'static Holidays {
-        &HOLIDAYS.laws[&self]
-    }
+/// Whether the letter makes no sense without the person's own words.
+pub fn needs_text(law: Law, right: RightWord) -> bool {
+    rules(law).needs_text.contains(&right)
+}
 
-    pub fn clock(self, right: RightWord) -> &'static Clock {
-        let clocks = &self.rules().clocks;
-        clocks.get(Right::from(right).word()).unwrap_or(&clocks["data"])
+/// Returns the questions that an answer is checked against. The first is the copy of the data.
+pub fn questions(law: Law, right: RightWord) -> &'static [String] {
+    match right {
+        RightWord::Access => &rules(law).questions,
+        RightWord::Port => &rules(law).questions[..1],
+        _ => &[],
     }
+}
 
-    /// Whether the letter makes no sense without the person's own words.
-    pub fn needs_text(self, right: RightWord) -> bool {
-        self.rules().needs_text.contains(&right)
-    }
+pub fn authority(law: Law, right: RightWord, country_name: &str) -> &'static Authority {
+    let national = country(country_name).filter(|country| country.law == law && right.family() == "data");
+    national.and_then(|country| country.authority.as_ref()).unwrap_or(&rules(law).authorities[right.family()])
+}
 
-    /// Returns the questions that an answer is checked against. The first is the copy of the data.
-    pub fn questions(self, right: RightWord) -> &'static [String] {
-        match right {
-            RightWord::Access => &self.rules().questions,
-            RightWord::Port => &self.rules().questions[..1],
-            _ => &[],
-        }
-    }
-
-    pub fn authority(self, right: RightWord, country_name: &str) -> &'static Authority {
-        let national = country(country_name).filter(|country| country.law == self && family(right) == "data");
-        national.and_then(|country| country.authority.as_ref()).unwrap_or(&self.rules().authorities[family(right)])
-    }
-
-    /// A text from the first of these tables that has it. A law's own texts come before those that it shares.
-    pub fn text(self, lang: Lang, tables: &[&str], key: &str) -> Option<String> {
-        let file: &toml::Table = if lang == Lang::French { &FRENCH } else { &ENGLISH };
-        let laws = [Some(self.word()), self.rules().like.map(Self::word), Some("any")];
-        let text = laws.into_iter().flatten().filter_map(|law| file.get(law)).find_map(|law| {
-            let tables = tables.iter().filter_map(|table| law.get(*table));
-            tables.chain([law]).find_map(|table| table.get(key)?.as_str())
-        })?;
-        Some(if lang == Lang::French { french_spaces(text).into_owned() } else { text.to_owned() })
-    }
+/// A text from the first of these tables that has it. A law's own texts come before those that it shares.
+pub fn text(law: Law, lang: Lang, tables: &[&str], key: &str) -> Option<String> {
+    let file: &toml::Table = if lang == Lang::French { &FRENCH } else { &ENGLISH };
+    let laws = [Some(law.word()), rules(law).like.map(Law::word), Some("any")];
+    let text = laws.into_iter().flatten().filter_map(|law| file.get(law)).find_map(|law| {
+        let tables = tables.iter().filter_map(|table| law.get(*table));
+        tables.chain([law]).find_map(|table| table.get(key)?.as_str())
+    })?;
+    Some(if lang == Lang::French { french_spaces(text).into_owned() } else { text.to_owned() })
 }

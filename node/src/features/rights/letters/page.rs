@@ -6,6 +6,10 @@ pub mod moving;
 mod notice;
 mod writing;
 
+use allod_api::{
+    ANSWER_FILE_KIND, AddLetterStep, AnswerContents, LetterJson, LetterStep, Medium, NextStep, RequestState, ShowRight,
+    StepKind, Url,
+};
 use axum::{
     Router,
     extract::{DefaultBodyLimit, Multipart, Path},
@@ -13,18 +17,14 @@ use axum::{
     routing,
 };
 use maud::{Markup, Render, html};
-use serde::Deserialize;
-use serde_json::json;
 
 use super::{
-    answer::{self, steps_url},
-    deadlines::question,
-    proceeding::{Found, LetterJson, LetterStepRequest, Step, What},
+    answer, standing,
+    wording::{self, question},
 };
 use crate::{
-    client::Url,
-    features::rights::{json::RequestJson, shown::path},
-    letter::attachment,
+    features::rights::shown::{chosen, path},
+    letter::{attachment, long_date},
     page::{
         Choice, Field, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, get, go, late, nothing_there, post,
     },
@@ -44,34 +44,35 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn load(context: &PageContext, id: &str) -> Result<LetterJson, Trouble> {
-    let request: RequestJson = context.get(&Url::new("/v1/rights").part(id)).await?;
+    let request = context.call(ShowRight::new(id)).await?;
     request.letter.ok_or_else(|| go(&path(id)).into())
 }
 
 /// The step that a form describes.
-fn step_of(context: &PageContext, sent: &Sent) -> LetterStepRequest {
-    let [on, received, ends, ground, text] =
-        ["on", "received", "ends", "ground", "text"].map(|name| sent.one(name).to_owned());
-    LetterStepRequest {
-        what: What::deserialize(json!(sent.one("what"))).unwrap_or_default(),
-        by: Deserialize::deserialize(json!(sent.one("by"))).ok(),
-        found: Found { covers: sent.all("covers").into_iter().map(str::to_owned).collect(), ..Found::default() },
-        named: !sent.one("named").is_empty(),
-        lang: context.locale.lang().as_str().to_owned(),
-        on,
-        received,
-        ends,
-        ground,
-        text,
-        ..LetterStepRequest::default()
-    }
+fn step_of(context: &PageContext, id: &str, sent: &Sent) -> AddLetterStep {
+    let covers = sent.all("covers").into_iter().map(str::to_owned).collect();
+    AddLetterStep::new(id, chosen::<StepKind>(sent.one("what")).unwrap_or_default())
+        .by(chosen::<Medium>(sent.one("by")).ok())
+        .found(AnswerContents { covers, ..AnswerContents::default() })
+        .named(!sent.one("named").is_empty())
+        .lang(context.locale.lang().as_str())
+        .on(sent.one("on"))
+        .received(sent.one("received"))
+        .ends(sent.one("ends"))
+        .ground(sent.one("ground"))
+        .text(sent.one("text"))
+}
+
+/// The target of the forms that add a step.
+fn step_action(context: &PageContext, view: &LetterJson) -> String {
+    context.to(&format!("{}/step", path(&view.proceeding.request)))
 }
 
 async fn step(context: PageContext, id: String, sent: Sent) -> Shown {
-    let (step, home) = (step_of(&context, &sent), path(&id));
+    let (step, home) = (step_of(&context, &id, &sent), path(&id));
     let sending = Url::new(&home).word("sent").with("by", sent.one("by"));
-    let before = if step.what == What::Sent { sending.as_str() } else { &home };
-    context.try_post(&steps_url(&id), json!(step)).await.map_err(|error| context.refused(before, &error))?;
+    let before = if step.what == StepKind::Sent { sending.as_str() } else { &home };
+    context.try_call(&step).await.map_err(|error| context.refused(before, &error))?;
     if !step.what.is_letter() {
         return Ok(go(&home));
     }
@@ -83,9 +84,9 @@ async fn step(context: PageContext, id: String, sent: Sent) -> Shown {
 
 async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipart) -> Shown {
     let view = load(&context, &id).await?;
-    let broken = |_| context.tell(&path(&id), late(context.locale.word("letter-upload-failed")));
+    let broken = |_| context.tell(&path(&id), late(context.locale.say("letter-upload-failed")));
     let (sent, files) = Sent::with_files(form).await.map_err(broken)?;
-    let step = step_of(&context, &sent);
+    let step = step_of(&context, &id, &sent);
     let filed = answer::file(context.page.client(), &view.proceeding, step, files).await;
     filed.map_err(|error| context.refused(&path(&id), &error))?;
     Ok(go(&path(&id)))
@@ -93,13 +94,13 @@ async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipa
 
 async fn calendar(context: PageContext, id: String) -> Shown {
     let view = load(&context, &id).await?;
-    let Some(event) = view.ics(context.locale.lang()) else { return Ok(nothing_there(context).await) };
+    let Some(event) = wording::ics(&view, context.locale.lang()) else { return Ok(nothing_there(context).await) };
     Ok(attachment(&format!("{}.ics", view.proceeding.reference()), "text/calendar; charset=utf-8", event))
 }
 
 /// Sends a kept file as a download. A company wrote it, so the browser must never show it as one of our screens.
 async fn kept_file(context: PageContext, id: String) -> Shown {
-    let kept = answer::kept(context.page.client(), &format!("{}/{id}", answer::KEPT)).await;
+    let kept = answer::kept(context.page.client(), &format!("{}/{id}", ANSWER_FILE_KIND)).await;
     let (name, bytes) = kept.map_err(|error| context.trouble(&error))?;
     Ok(attachment(&name, "application/octet-stream", bytes))
 }
@@ -109,10 +110,10 @@ pub fn follow_ups(context: &PageContext, id: &str, complaint_first: bool) -> Mar
     html! {
         div.actions {
             a.button.second[complaint_first] href={ (path(id)) "/write?what=reminder" } {
-                (context.locale.word("letter-do-remind"))
+                (context.locale.say("letter-do-remind"))
             }
             a.button.second[!complaint_first] href={ (path(id)) "/write?what=complaint" } {
-                (context.locale.word("letter-do-complain"))
+                (context.locale.say("letter-do-complain"))
             }
         }
     }
@@ -121,69 +122,68 @@ pub fn follow_ups(context: &PageContext, id: &str, complaint_first: bool) -> Mar
 /// The screen of one request. For a draft, that is its letter.
 pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     let (LetterJson { proceeding, standing, .. }, locale, lang) = (view, &context.locale, context.locale.lang());
-    let (home, state) = (path(&proceeding.request), standing.state.as_str());
-    if state == "draft" {
+    let (home, state) = (path(&proceeding.request), standing.state.clone());
+    if state == RequestState::Draft {
         return writing::stored(context, view, 0);
     }
-    let (asked, say) = (proceeding.asked(), |id| view.say(lang, id, standing.due));
-    let is_compared = ["answered", "partly"].contains(&state) && !asked.is_empty();
-    let is_running = ["waiting", "extended"].contains(&state);
+    let (asked, say) = (standing::asked(proceeding), |id| wording::say(view, lang, id, standing.due));
+    let is_compared = matches!(state.known(), Some(RequestState::Answered | RequestState::Partly)) && !asked.is_empty();
     let has_reply = proceeding.replies.iter().any(|reply| proceeding.is_open(reply));
     let today = if has_reply { "letter-reply-today" } else { "page-request-today" };
+    let clock = wording::clock_notes(view, lang).join(" ");
     let found = asked.len() - standing.missing.len();
     let title = if is_compared && found > 0 && asked.len() > 1 {
-        let parts = [("peer", (&proceeding.who).into()), ("found", found.into()), ("count", asked.len().into())];
-        locale.text("letter-compared", parts)
+        locale.text(msg!("letter-compared", peer = &proceeding.who, found, count = asked.len()))
     } else {
-        view.title(lang)
+        wording::title(view, lang)
     };
     let content = html! {
-        (back("/requests", locale.word("page-requests")))
-        div.top { h1 { (title) } p.lead { (view.subject(lang)) } }
+        (back("/requests", locale.say("page-requests")))
+        div.top { h1 { (title) } p.lead { (wording::subject(view, lang)) } }
         (mail::mishap(context, view))
         (ending(context, view))
         @if is_compared { (compared(context, view)) }
         ol.way {
-            @for (day, what, place) in view.history(lang) {
+            @for (day, what, place) in wording::history(view, lang) {
                 li {
                     b { (what) }
-                    span.soft { (day.long(lang)) }
+                    span.soft { (long_date(day.0, lang)) }
                     @if let Some(place) = place { (details(context, view, place)) }
                 }
             }
-            @if is_running {
+            @if state.is_running() {
                 li.now { b { (say(today)) } span.soft { (say("letter-days-left")) } }
-                li.ahead { b { (say("page-request-last-day")) } span.soft { (view.clock_notes(lang).join(" ")) } }
-            } @else if state == "paused" {
-                li.now { b { (say("page-request-today")) } span.soft { (view.clock_notes(lang).join(" ")) } }
-            } @else if state == "overdue" {
+                li.ahead { b { (say("page-request-last-day")) } span.soft { (clock) } }
+            } @else if state == RequestState::Paused {
+                li.now { b { (say("page-request-today")) } span.soft { (clock) } }
+            } @else if state == RequestState::Overdue {
                 li.now { b { (say(today)) } span.late { (say("letter-days-late")) } }
             }
-            @if let Some(advice) = view.advice(lang) { li.ahead { b { (advice) } } }
+            @if let Some(advice) = wording::advice(view, lang) { li.ahead { b { (advice) } } }
         }
-        @if standing.next == "send" {
+        @if standing.next == NextStep::Send {
             div.actions { a.button href={ (home) "/letter/" (proceeding.newest()) } { (say("letter-read")) } }
-        } @else if ["overdue", "refused", "partly"].contains(&state) || standing.next == "complain" {
-            (follow_ups(context, &proceeding.request, standing.next == "complain"))
+        } @else if state.is_unsatisfied() || standing.next == NextStep::Complain {
+            (follow_ups(context, &proceeding.request, standing.next == NextStep::Complain))
         }
-        @if !["", "send"].contains(&standing.next.as_str()) {
+        @if standing.next != NextStep::Nothing && standing.next != NextStep::Send {
             div.actions {
-                @if state != "paused" && !view.is_time() {
+                @if state != RequestState::Paused && !view.is_time() {
                     a href={ (home) "/calendar" } { (say("letter-do-calendar")) }
                 }
                 a href={ (home) "/sent" } { (say("letter-do-dates")) }
             }
         }
         (mail::replies(context, view))
-        @if !standing.next.is_empty() {
+        @if standing.next != NextStep::Nothing {
             section.part { h2 { (say("letter-did-it-answer")) } (answer_form(context, view)) }
-            @if state == "paused" {
-                (drawer(context, view, What::Resumed))
-            } @else if standing.next == "remind" && proceeding.clock().pauses {
-                (drawer(context, view, What::Paused))
+            @if state == RequestState::Paused {
+                (drawer(context, view, StepKind::Resumed))
+            } @else if standing.next == NextStep::Remind && standing::clock(proceeding).pauses {
+                (drawer(context, view, StepKind::Paused))
             }
-            @if view.ending(lang).is_none() { (drawer(context, view, What::Withdrawn)) }
-        } @else if state != "withdrawn" {
+            @if wording::ending(view, lang).is_none() { (drawer(context, view, StepKind::Withdrawn)) }
+        } @else if state != RequestState::Withdrawn {
             details { summary { (say("letter-answered-again")) } div.opened { (answer_form(context, view)) } }
         }
     };
@@ -193,25 +193,25 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
 /// The last day of a cancelled contract, with the forms that correct it.
 fn ending(context: &PageContext, view: &LetterJson) -> Markup {
     let (locale, proceeding) = (&context.locale, &view.proceeding);
-    let Some(ending) = view.ending(locale.lang()) else { return html! {} };
-    let action = context.to(&format!("{}/step", path(&proceeding.request)));
-    let day = proceeding.last_day(view.standing.today).map(String::from).unwrap_or_default();
+    let Some(ending) = wording::ending(view, locale.lang()) else { return html! {} };
+    let action = step_action(context, view);
+    let day = standing::last_day(proceeding, view.standing.today).map(String::from).unwrap_or_default();
     html! {
         section.part {
-            p { b { (ending) } " " (locale.word("letter-ends-watched")) }
+            p { b { (ending) } " " (locale.say("letter-ends-watched")) }
             details {
-                summary { (locale.word("letter-ends-correct")) }
+                summary { (locale.say("letter-ends-correct")) }
                 form.opened method="post" action=(action) {
                     @let label = hinted(context, "letter-ends");
                     (Field { name: "ends", label, kind: "date", complete: "off", value: &day })
-                    div.actions { button.second name="what" value="checked" { (locale.word("letter-note-it")) } }
+                    div.actions { button.second name="what" value="checked" { (locale.say("letter-note-it")) } }
                 }
             }
             details {
-                summary { (locale.word("letter-goes-on")) }
+                summary { (locale.say("letter-goes-on")) }
                 form.opened method="post" action=(action) {
                     p { (locale.about("letter-goes-on-hint", &proceeding.who)) }
-                    div.actions { button.second name="what" value="withdrawn" { (locale.word("letter-close")) } }
+                    div.actions { button.second name="what" value="withdrawn" { (locale.say("letter-close")) } }
                 }
             }
         }
@@ -220,22 +220,23 @@ fn ending(context: &PageContext, view: &LetterJson) -> Markup {
 
 /// The letter of a step, or the company's words and files.
 fn details(context: &PageContext, view: &LetterJson, place: usize) -> Markup {
-    let (Step { letter, ground, text, told, found, .. }, locale) = (&view.proceeding.steps[place], &context.locale);
+    let (LetterStep { letter, ground, text, told, found, .. }, locale) =
+        (&view.proceeding.steps[place], &context.locale);
     html! {
         @if letter.is_some() {
-            p { a href={ (path(&view.proceeding.request)) "/letter/" (place) } { (locale.word("letter-read")) } }
+            p { a href={ (path(&view.proceeding.request)) "/letter/" (place) } { (locale.say("letter-read")) } }
         }
         @for words in [ground, text] { @if !words.is_empty() { p { q { (bdi(words)) } } } }
-        @if !told.is_empty() { p { (locale.word("rights-column-passed")) " " (bdi(&told.join(", "))) } }
+        @if !told.is_empty() { p { (locale.say("rights-column-passed")) " " (bdi(&told.join(", "))) } }
         @for file in &found.files {
             p {
-                (locale.terminal("letter-file", &file.facts()).unwrap_or_default())
-                @if file.would_leave { " " (locale.word("node-import-would-leave")) }
-                @if let Some(why) = file.stopped { " " (locale.stopped(&file.name, why).0) }
+                (locale.terminal(wording::filed(file)).unwrap_or_default())
+                @if file.would_leave { " " (locale.say("node-import-would-leave")) }
+                @if let Some(why) = answer::stopped(file) { " " (locale.stopped(&file.name, why).0) }
                 @if let Some((_, id)) = file.kept.split_once('/') {
                     " "
                     a href=(Url::new("/requests/file").part(id).as_str()) {
-                        (locale.word("letter-open-file")) span.unseen { " " (file.name) }
+                        (locale.say("letter-open-file")) span.unseen { " " (file.name) }
                     }
                 }
             }
@@ -246,7 +247,7 @@ fn details(context: &PageContext, view: &LetterJson, place: usize) -> Markup {
 /// Each question of the request, and whether an answer deals with it.
 fn compared(context: &PageContext, view: &LetterJson) -> Markup {
     let (proceeding, missing, locale) = (&view.proceeding, &view.standing.missing, &context.locale);
-    let (home, asked) = (path(&proceeding.request), proceeding.asked());
+    let (home, asked) = (path(&proceeding.request), standing::asked(proceeding));
     let things: Vec<&str> = proceeding.steps.iter().flat_map(|step| &step.found.things).map(String::as_str).collect();
     html! {
         ul.ledger {
@@ -256,28 +257,28 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
                         h2.name { (question(locale.lang(), one)) }
                         p.end {
                             @if missing.contains(one) {
-                                b { (locale.word("letter-question-open")) }
+                                b { (locale.say("letter-question-open")) }
                             } @else {
-                                span.best { (locale.word("letter-question-found")) }
+                                span.best { (locale.say("letter-question-found")) }
                             }
                         }
                     }
                     @if one == "copy" && !things.is_empty() {
                         p {
-                            (locale.say("letter-things", [("things", html! { mark { (things.join(", ")) } }.into())]))
+                            (locale.say(msg!("letter-things", things = html! { mark { (things.join(", ")) } })))
                             " "
-                            a href="/data" { (locale.word("page-place-data")) }
+                            (locale.link("/data", "page-place-data"))
                         }
                     }
                 }
             }
         }
         details open[missing.len() == asked.len()] {
-            summary { (locale.word("letter-correct")) }
-            form.opened method="post" action=(context.to(&format!("{home}/step"))) {
+            summary { (locale.say("letter-correct")) }
+            form.opened method="post" action=(step_action(context, view)) {
                 fieldset.part {
-                    legend { (locale.word("letter-correct-which")) }
-                    p { (locale.word("letter-correct-why")) }
+                    legend { (locale.say("letter-correct-which")) }
+                    p { (locale.say("letter-correct-why")) }
                     div.choices {
                         @for (place, one) in asked.iter().enumerate() {
                             (Choice::new("checkbox", "covers", &format!("q{place}"), one)
@@ -286,25 +287,30 @@ fn compared(context: &PageContext, view: &LetterJson) -> Markup {
                         }
                     }
                 }
-                div.actions { button.second name="what" value="checked" { (locale.word("letter-note-it")) } }
+                div.actions { button.second name="what" value="checked" { (locale.say("letter-note-it")) } }
             }
         }
-        @if view.standing.next.is_empty() {
+        @if view.standing.next == NextStep::Nothing {
             div.actions {
                 @if !missing.is_empty() {
-                    a.button href={ (home) "/write?what=reminder" } { (locale.word("letter-do-missing")) }
+                    a.button href={ (home) "/write?what=reminder" } { (locale.say("letter-do-missing")) }
                 }
                 @let erase = Url::new("/requests/new").with("who", &proceeding.addressee()).with("right", "erase");
-                a.button.second href=(erase.as_str()) { (locale.word("letter-do-erase")) }
-                a href="/requests" { (locale.word("letter-enough")) }
+                a.button.second href=(erase.as_str()) { (locale.say("letter-do-erase")) }
+                (locale.link("/requests", "letter-enough"))
             }
         }
     }
 }
 
-/// What an answer can be.
-fn outcomes(view: &LetterJson) -> impl Iterator<Item = &'static str> {
-    ["answered", "partly", "refused"].into_iter().chain(view.standing.extendable_to.map(|_| "extended"))
+/// A button for each thing that an answer can be.
+fn outcomes(context: &PageContext, view: &LetterJson) -> Markup {
+    let extended = view.standing.extendable_to.map(|_| "extended");
+    html! {
+        @for what in ["answered", "partly", "refused"].into_iter().chain(extended) {
+            button.second name="what" value=(what) { (context.locale.say(format!("letter-it-{what}"))) }
+        }
+    }
 }
 
 fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
@@ -317,27 +323,23 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
                 label for="file" { (hinted(context, "letter-answer-file")) }
                 input type="file" id="file" name="file" multiple;
             }
-            (Field { name: "on", label: locale.word("letter-answer-on"), kind: "date", complete: "off", value: &today })
+            (Field { name: "on", label: locale.say("letter-answer-on"), kind: "date", complete: "off", value: &today })
             (Field::text("ground", hinted(context, "letter-answer-ground"), ""))
-            div.actions {
-                @for what in outcomes(view) {
-                    button.second name="what" value=(what) { (locale.word(&format!("letter-it-{what}"))) }
-                }
-            }
+            div.actions { (outcomes(context, view)) }
         }
     }
 }
 
 /// Renders a collapsed form for a rare step, with an explanation.
-fn drawer(context: &PageContext, view: &LetterJson, what: What) -> Markup {
+fn drawer(context: &PageContext, view: &LetterJson, what: StepKind) -> Markup {
     let (word, today) = (what.word(), view.standing.today);
-    let say = |id: &str| view.say(context.locale.lang(), id, today);
+    let say = |id: &str| wording::say(view, context.locale.lang(), id, today);
     html! {
         details {
             summary { (say(&format!("letter-if-{word}"))) }
-            form.opened method="post" action=(context.to(&format!("{}/step", path(&view.proceeding.request)))) {
+            form.opened method="post" action=(step_action(context, view)) {
                 p { (say(&format!("letter-if-{word}-hint"))) }
-                @if what != What::Withdrawn {
+                @if what != StepKind::Withdrawn {
                     div.field {
                         label for=(word) { (say("letter-which-day")) }
                         input type="date" id=(word) name="on" value=(String::from(today));
@@ -345,7 +347,7 @@ fn drawer(context: &PageContext, view: &LetterJson, what: What) -> Markup {
                 }
                 div.actions {
                     button.second name="what" value=(word) {
-                        (say(if what == What::Withdrawn { "letter-close" } else { "letter-note-it" }))
+                        (say(if what == StepKind::Withdrawn { "letter-close" } else { "letter-note-it" }))
                     }
                 }
             }
@@ -355,5 +357,5 @@ fn drawer(context: &PageContext, view: &LetterJson, what: What) -> Markup {
 
 /// A label with its hint.
 fn hinted(context: &PageContext, id: &str) -> Markup {
-    html! { (context.locale.word(id)) " " span.hint { (context.locale.word(&format!("{id}-hint"))) } }
+    html! { (context.locale.hinted(id, format!("{id}-hint"))) }
 }

@@ -5,29 +5,31 @@
 
 use std::time::Duration;
 
+use allod_api::{
+    LetterReply, LetterStep, Mailing, MailingOutcome, Proceeding, ReplyKind, ReplyMatch, RequestJson, SetReplyAside,
+    StepKind,
+};
 use allod_core::failure::Failure;
-pub use allod_formats::reply::MAIL_MAX_BYTES;
 use allod_formats::{
     import::mail::{Head, is_mailer, is_provider},
     reply::{self, Contents, Delivery},
     text::registered_domain,
-    time_text::parse_rfc3339,
+    time_text::{known_time, parse_rfc3339},
 };
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::time::Timestamp;
-use axum::Json;
 
 use super::{
     LetterRefusal,
-    mail::{Kind, Mailing, Match, Outcome, Reply},
-    proceeding::{Proceeding, Step, What},
     routes::{described, find, today},
     store::{self, Writing},
 };
 use crate::{
-    api::{self, Api, PathPart, Routes, known_time, routes},
-    features::{files, mailboxes, records::sender::sender, rights::json::RequestJson},
+    api::{Api, Reply, Routes, routes},
+    features::{files, mailboxes, records::sender::sender},
 };
+
+pub use allod_formats::reply::MAIL_MAX_BYTES;
 
 /// How far the provider's clock may be behind ours.
 const CLOCK_SLACK: Duration = Duration::from_secs(86_400);
@@ -65,7 +67,7 @@ pub enum Filed {
 /// that they can answer.
 pub async fn awaited(api: &Api) -> Result<Awaited, Failure> {
     let (mut requests, mut own) = (store::all(api, "").await?, Vec::new());
-    requests.retain(|request| request.last(What::Withdrawn).is_none());
+    requests.retain(|request| request.last(StepKind::Withdrawn).is_none());
     if !requests.is_empty() {
         own.extend(mailboxes::all(api).await?.into_iter().map(|mailbox| mailbox.account.address));
         own.push(sender(api).await?.email.to_lowercase());
@@ -87,7 +89,7 @@ impl Awaited {
         // Some mail servers give no sender, or a garbled one.
         let is_report = head.is_report || head.from.is_empty() || head.from.starts_with("post_master@");
         let is_wanted = |request: &Proceeding| {
-            let is_running = request.last(What::Answered).is_none() && is_after(&request.written).is_some();
+            let is_running = request.last(StepKind::Answered).is_none() && is_after(&request.written).is_some();
             (is_report && request.mailings.iter().any(is_recent))
                 || request.mailings.iter().any(|mailing| is_in_thread(mailing, head))
                 || subject.contains(&request.reference())
@@ -150,7 +152,10 @@ pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> 
     let is_nested = |to: &str| host(to).ends_with(&host(from)) || host(from).ends_with(&host(to));
     let written = request.steps.iter().filter_map(|step| Some(&step.letter.as_ref()?.email));
     // An address that was corrected before sending, or that bounced, may be a stranger's.
-    let mailed = request.mailings.iter().filter(|mailing| matches!(mailing.outcome, Outcome::Sent | Outcome::Unknown));
+    let mailed = request
+        .mailings
+        .iter()
+        .filter(|mailing| matches!(mailing.outcome, MailingOutcome::Sent | MailingOutcome::Unknown));
     let mut addresses: Vec<String> = mailed.map(|mailing| mailing.to.to_lowercase()).collect();
     if request.mailings.is_empty() {
         addresses.extend(written.map(|email| email.to_lowercase()));
@@ -178,25 +183,26 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
     let writing = api.kept::<Writing>();
     let _turn = writing.0.lock().await;
     let Some(mut request) = store::named(api, &request.request).await? else { return Ok(Filed::NoReply) };
-    let mut reply = Reply {
+    let mut reply = LetterReply {
         reply: id,
         at: known_time(arrived),
         from: head.from.clone(),
         kind: match contents.delivery {
-            Some(Delivery::Failed) => Kind::Bounce,
-            None if !is_automatic(head) => Kind::Reply,
-            _ => Kind::Automatic,
+            Some(Delivery::Failed) => ReplyKind::Bounce,
+            None if !is_automatic(head) => ReplyKind::Reply,
+            _ => ReplyKind::Automatic,
         },
-        matched_by: if mailing.is_some() { Match::Thread } else { Match::Reference },
+        matched_by: if mailing.is_some() { ReplyMatch::Thread } else { ReplyMatch::Reference },
         sure: domain_of(&head.from) == Some(&head.confirmed) && is_recipient(&request, &head.from, &before.own),
         delayed: contents.delivery == Some(Delivery::Delayed),
         subject: head.subject.clone(),
         text: contents.text,
         cut: contents.is_cut || !is_whole,
-        ..Reply::default()
+        ..LetterReply::default()
     };
-    let bounced = mailing.filter(|_| reply.kind == Kind::Bounce);
-    let has_bounced = |place: usize| request.mailings.get(place).is_none_or(|one| one.outcome == Outcome::Bounced);
+    let bounced = mailing.filter(|_| reply.kind == ReplyKind::Bounce);
+    let has_bounced =
+        |place: usize| request.mailings.get(place).is_none_or(|one| one.outcome == MailingOutcome::Bounced);
     if request.reply(&reply.reply).is_some() || bounced.is_some_and(has_bounced) {
         return Ok(Filed::Known);
     } else if !request.has_room_for(&reply) {
@@ -217,9 +223,9 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
     if let Some(place) = bounced {
         if request.is_undone_by(&request.mailings[place], reply.day()) {
             changed.push(("steps", request.steps.len()));
-            request.steps.push(Step { what: What::Bounced, on: reply.day(), ..Step::default() });
+            request.steps.push(LetterStep { what: StepKind::Bounced, on: reply.day(), ..LetterStep::default() });
         }
-        request.mailings[place].outcome = Outcome::Bounced;
+        request.mailings[place].outcome = MailingOutcome::Bounced;
         reply.undelivered_to.clone_from(&request.mailings[place].to);
         changed.push(("mailings", place));
     }
@@ -228,27 +234,13 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
     Ok(Filed::New)
 }
 
-/// What `POST /v1/letters/{id}/aside` takes.
-#[derive(serde::Deserialize, utoipa::ToSchema)]
-#[serde(deny_unknown_fields)]
-struct AsideRequest {
-    reply: String,
-}
-
-/// Notes that a reply is no answer, so that it is no longer news. It can still be filed.
-#[utoipa::path(post, path = "/v1/letters/{id}/aside", request_body = AsideRequest,
-    responses((status = 200, body = RequestJson)))]
-async fn set_reply_aside(
-    api: Api,
-    PathPart(id): PathPart,
-    api::Body(asked): api::Body<AsideRequest>,
-) -> api::Reply<RequestJson> {
+async fn set_reply_aside(api: Api, SetReplyAside { id, reply }: SetReplyAside) -> Reply<RequestJson> {
     let writing = api.kept::<Writing>();
     let _turn = writing.0.lock().await;
     let mut request = find(&api, &id).await?.letter.ok_or(LetterRefusal::OverAllod { id })?.proceeding;
-    let place = request.replies.iter().position(|reply| reply.reply == asked.reply);
+    let place = request.replies.iter().position(|one| one.reply == reply);
     let place = place.ok_or_else(|| LetterRefusal::NoReply { id: request.reference() })?;
     request.replies[place].aside = true;
     store::write(&api, &request, &[("replies", place)]).await?;
-    Ok(Json(described(request, today(&api), false)))
+    Ok(described(request, today(&api), false))
 }

@@ -2,39 +2,32 @@
 //!
 //! `/v1/rights` lists and shows these requests too.
 
+use allod_api::{
+    AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson, Items, LetterJson, LetterMove,
+    LetterReply, LetterStep, MailingOutcome, Medium, MoveRole, NextStep, NextStepJson, NoticeRequest, Proceeding,
+    RequestDirection, RequestJson, RightOutcomeJson, RightWord, SentRequestJson, StepKind, Time, Who, WriteLetter,
+};
 use allod_core::failure::Failure;
-use allod_formats::time_text::parse_rfc3339;
+use allod_formats::time_text::{known_time, parse_rfc3339};
 use allod_protocol::{
-    exchanges::rights::{self, RequestId, Right},
+    exchanges::rights::{self, RequestId},
     model::refusal::Refusal,
     step::command::{self, Page},
 };
-use axum::Json;
-use serde::Deserialize;
-use utoipa::ToSchema;
 
 use super::{
-    LetterRefusal, answer,
-    calendar::Day,
-    cancelling::{self, NoticeRequest, country_of},
+    LetterRefusal, answer, cancelling,
     compose::{Composer, Correction},
-    contracts::{Medium, Notice},
-    law::Law,
-    mail::{self, Outcome},
-    moving::{Move, Role},
-    proceeding::{Found, LetterJson, LetterStepRequest, Proceeding, Step, What},
+    contracts::country_of,
+    law, standing,
     store::{self, Writing},
 };
 use crate::{
-    api::{Api, Body, Items, PathPart, Reply, Routes, bad_parameter, internal, known_time, routes},
+    api::{Api, Reply, Routes, bad_parameter, internal, routes},
     features::{
-        companies::who::{self, CompanyJson, Who},
+        companies::who,
         mailboxes,
         records::sender::{self, ADDRESS, Sender},
-        rights::{
-            json::{ExplanationJson, NextStepJson, RequestJson, RightOutcomeJson, SentRequestJson},
-            right::RightWord,
-        },
     },
     messages::Lang,
     typed,
@@ -47,50 +40,15 @@ pub fn routes() -> Routes {
     routes!("rights", [write_letter, add_letter_step]).merge(cancelling::routes())
 }
 
-/// What `POST /v1/letters` takes.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct NewLetterRequest {
-    who: String,
-    right: RightWord,
-    /// Paths or plain words. For `rectify`, the letter gives the present value of each path, and `address` tells of a
-    /// move.
-    #[serde(default)]
-    paths: Vec<String>,
-    #[serde(default)]
-    text: String,
-    /// For `cancel`: which contract. Without it, the kind is `other`.
-    contract: Option<NoticeRequest>,
-    /// For `cancel` and a move: the contract's or customer's number; else the one that is noted for the company. For a
-    /// tenancy it is the address of the home.
-    #[serde(default)]
-    number: String,
-    /// The day of a move, or of a cancellation without a letter.
-    #[serde(default)]
-    on: String,
-    /// The letter gives the person's postal address even to a company that is not known to have it.
-    #[serde(default)]
-    return_address: bool,
-    /// Without it, the person's country decides.
-    law: Option<Law>,
-    /// `en` or `fr`.
-    #[serde(default)]
-    lang: String,
-    /// Shows the letter and stores nothing.
-    #[serde(default)]
-    dry_run: bool,
-    /// The id that a dry run gave, so that the letter keeps the reference that the person saw.
-    request: Option<String>,
-}
-
 pub(super) fn today(api: &Api) -> Day {
     Day::of(api.node().clock().now().wall)
 }
 
 pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
     unaddress_draft(&mut proceeding);
-    let (standing, sent) = (proceeding.standing(today), proceeding.last_posted(What::Request).map(|first| first.sent));
-    let explained = |step: &Step| ExplanationJson {
+    let (standing, sent) =
+        (standing::on(&proceeding, today), proceeding.last_posted(StepKind::Request).map(|first| first.sent));
+    let explained = |step: &LetterStep| ExplanationJson {
         at: step.on.noon(),
         ground: step.ground.clone(),
         text: step.text.clone(),
@@ -102,23 +60,23 @@ pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool
         who: proceeding.who.clone(),
         person: None,
         shard: None,
-        direction: "out".to_owned(),
+        direction: RequestDirection::Out.into(),
         right: proceeding.right,
         paths: proceeding.paths.clone(),
         text: proceeding.text.clone(),
         state: standing.state.clone(),
-        asked: sent.map_or_else(|| proceeding.written.clone(), |sent| sent.on.noon()),
+        asked: sent.map_or_else(|| Time(parse_rfc3339(&proceeding.written).unwrap_or_default()), |sent| sent.on.noon()),
         received: sent.and_then(|sent| sent.received).map(Day::noon),
         due: standing.due.end(),
-        next: Some(next).filter(|next| !next.what.is_empty()),
-        extension: proceeding.last(What::Extended).map(explained),
+        next: Some(next).filter(|next| next.what != NextStep::Nothing),
+        extension: proceeding.last(StepKind::Extended).map(explained),
         answer: proceeding.answer().map(explained),
         in_doubt: false,
         outcome: RightOutcomeJson {
             records: proceeding.answer().map(|answer| answer.found.records),
             ..Default::default()
         },
-        sent: proceeding.mailings.iter().rfind(|mailing| mailing.outcome == Outcome::Sent).cloned(),
+        sent: proceeding.mailings.iter().rfind(|mailing| mailing.outcome == MailingOutcome::Sent).cloned(),
         replies: Some(proceeding.arrived().into_iter().cloned().collect()),
         letter: Some(LetterJson { proceeding, standing, over_allod, outgoing: None }),
     }
@@ -137,14 +95,7 @@ fn unaddress_draft(proceeding: &mut Proceeding) {
 }
 
 fn reply(request: RequestJson) -> Reply<SentRequestJson> {
-    Ok(Json(SentRequestJson {
-        request,
-        via: "letter".to_owned(),
-        files: Vec::new(),
-        told: Vec::new(),
-        left_out: Vec::new(),
-        left_out_more: None,
-    }))
+    Ok(SentRequestJson::new(request, "letter", Vec::new()))
 }
 
 /// One page of all requests, by letter and over Allod, oldest first.
@@ -160,7 +111,7 @@ pub async fn list(api: &Api, ours: Option<bool>, page: Page) -> Result<Items<Req
         proceeding.replies.iter_mut().for_each(|reply| reply.text.clear());
         all.push(described(proceeding, today(api), false));
     }
-    all.sort_by(|one, other| one.asked.cmp(&other.asked));
+    all.sort_by_key(|request| request.asked);
     Ok(Items::of(page.of(all, |request| request.request.clone())))
 }
 
@@ -207,7 +158,7 @@ async fn mailbox_for(api: &Api, company: &CompanyJson) -> Result<String, Failure
 
 /// The company with the addresses that serve for the letter at this index.
 pub(super) fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
-    match (proceeding.family(), proceeding.paper_ways(place)) {
+    match (proceeding.family(), standing::paper_ways(proceeding, place)) {
         ("data", _) => company,
         (_, None) => company.for_a_contract(),
         (_, Some(_)) => Who { email: None, web: None, claims: Vec::new(), ..company.for_a_contract() },
@@ -227,21 +178,18 @@ fn confirmed(company: &Who, about: &str) -> Result<(), LetterRefusal> {
     Err(LetterRefusal::Unconfirmed { peer, who, sort: sort.to_owned(), found, about: about.to_owned() })
 }
 
-/// Writes a request as a letter. It stays a draft until the person says that they sent it.
-#[utoipa::path(post, path = "/v1/letters", request_body = NewLetterRequest,
-    responses((status = 200, body = SentRequestJson)))]
-async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<SentRequestJson> {
+async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
     let reason = new.contract.as_ref().map(|contract| &contract.reason);
     within_limits(new.paths.iter().chain([&new.text, &new.number]).chain(reason))?;
     let (sender, company, has_address) = parties(&api, &new.who).await?;
     let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
     let (on, by) = (typed_day(&new.on, lang)?, new.contract.as_ref().and_then(|contract| contract.by));
-    let (notice, moving) = (new.notice(&api, &sender, &company).await?, new.moving(&company, on)?);
-    let NewLetterRequest { right, paths, text, law, dry_run, request, return_address, .. } = new;
-    let law = law.unwrap_or_else(|| Law::of(&sender.country, &sender.postcode, lang));
+    let (notice, moving) = (notice(&new, &api, &sender, &company).await?, moving(&new, &company, on)?);
+    let WriteLetter { right, paths, text, law, dry_run, request, return_address, .. } = new;
+    let law = law.unwrap_or_else(|| law::proposed(&sender.country, &sender.postcode, lang));
     let corrections = if right == RightWord::Rectify { corrections(&api, &sender, &paths).await? } else { Vec::new() };
-    if law.needs_text(right) && text.trim().is_empty() && corrections.is_empty() {
-        return Err(LetterRefusal::NeedsText { right: Right::from(right).word().to_owned() }.into());
+    if law::needs_text(law, right) && text.trim().is_empty() && corrections.is_empty() {
+        return Err(LetterRefusal::NeedsText { right: right.word().to_owned() }.into());
     }
     if return_address && sender.address.is_empty() {
         return Err(LetterRefusal::NoAddress {}.into());
@@ -267,7 +215,7 @@ async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<Sent
     };
     let company = recipient(company.who, &proceeding, 0);
     if by.is_none() && (proceeding.has_values() || return_address) {
-        confirmed(&company, proceeding.paper_ways(0).map_or(proceeding.family(), |_| "paper"))?;
+        confirmed(&company, standing::paper_ways(&proceeding, 0).map_or(proceeding.family(), |_| "paper"))?;
     }
     let composer = Composer::new(&proceeding, &sender, &company, today);
     (proceeding.authority, proceeding.steps) =
@@ -281,39 +229,45 @@ async fn write_letter(api: Api, Body(new): Body<NewLetterRequest>) -> Reply<Sent
     reply(described(proceeding, today, false))
 }
 
-impl NewLetterRequest {
-    fn number_at(&self, company: &CompanyJson) -> String {
-        let typed = Some(self.number.trim()).filter(|number| !number.is_empty());
-        typed.or(company.who.number.as_deref()).unwrap_or_default().to_owned()
-    }
+fn number_at(new: &WriteLetter, company: &CompanyJson) -> String {
+    let typed = Some(new.number.trim()).filter(|number| !number.is_empty());
+    typed.or(company.who.number.as_deref()).unwrap_or_default().to_owned()
+}
 
-    async fn notice(&self, api: &Api, sender: &Sender, company: &CompanyJson) -> Result<Option<Notice>, Failure> {
-        let other = NoticeRequest::default();
-        let asked = match (self.right, &self.contract) {
-            (RightWord::Cancel, asked) => asked.as_ref().unwrap_or(&other),
-            (_, None) => return Ok(None),
-            (_, Some(_)) => return Err(bad_parameter("contract", "is only for cancel")),
-        };
-        // The remembered number may be that of another contract with this company.
-        let must_be_typed = asked.kind.is_tenancy() || company.guess.contracts.len() > 1;
-        let number = if must_be_typed { self.number.trim().to_owned() } else { self.number_at(company) };
-        if number.is_empty() && self.text.trim().is_empty() && asked.by.is_none() {
-            return Err(LetterRefusal::NeedsNumber {}.into());
-        }
-        Ok(Some(Notice { number, ..asked.notice(api, company, country_of(&sender.country, self.law)).await? }))
+async fn notice(
+    new: &WriteLetter,
+    api: &Api,
+    sender: &Sender,
+    company: &CompanyJson,
+) -> Result<Option<ContractNotice>, Failure> {
+    let other = NoticeRequest::default();
+    let asked = match (new.right, &new.contract) {
+        (RightWord::Cancel, asked) => asked.as_ref().unwrap_or(&other),
+        (_, None) => return Ok(None),
+        (_, Some(_)) => return Err(bad_parameter("contract", "is only for cancel")),
+    };
+    // The remembered number may be that of another contract with this company.
+    let must_be_typed = asked.kind.is_tenancy() || company.guess.contracts.len() > 1;
+    let number = if must_be_typed { new.number.trim().to_owned() } else { number_at(new, company) };
+    if number.is_empty() && new.text.trim().is_empty() && asked.by.is_none() {
+        return Err(LetterRefusal::NeedsNumber {}.into());
     }
+    Ok(Some(ContractNotice {
+        number,
+        ..cancelling::notice(asked, api, company, country_of(&sender.country, new.law)).await?
+    }))
+}
 
-    /// A company with a contract gets a notice, which must name the day.
-    fn moving(&self, company: &CompanyJson, day: Option<Day>) -> Result<Option<Move>, LetterRefusal> {
-        if self.right != RightWord::Rectify || self.paths != [ADDRESS] {
-            return Ok(None);
-        }
-        let number = self.number_at(company);
-        match (Role::of(company), day) {
-            (Role::Other, None) => Ok(None),
-            (_, None) => Err(LetterRefusal::NeedsDay { peer: company.who.company.clone() }),
-            (role, Some(day)) => Ok(Some(Move { day, role, number })),
-        }
+/// A company with a contract gets a notice, which must name the day.
+fn moving(new: &WriteLetter, company: &CompanyJson, day: Option<Day>) -> Result<Option<LetterMove>, LetterRefusal> {
+    if new.right != RightWord::Rectify || new.paths != [ADDRESS] {
+        return Ok(None);
+    }
+    let number = number_at(new, company);
+    match (MoveRole::of(company), day) {
+        (MoveRole::Other, None) => Ok(None),
+        (_, None) => Err(LetterRefusal::NeedsDay { peer: company.who.company.clone() }),
+        (role, Some(day)) => Ok(Some(LetterMove { day, role, number })),
     }
 }
 
@@ -322,9 +276,9 @@ fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day
     if !by.needs_no_letter() {
         return Err(bad_parameter("by", "is not button or insurer"));
     }
-    proceeding.steps = vec![Step { on, ..Step::default() }];
-    let sent = Step { what: What::Sent, on, by: Some(by), ..Step::default() };
-    proceeding.allows(&sent, today)?;
+    proceeding.steps = vec![LetterStep { on, ..LetterStep::default() }];
+    let sent = LetterStep { what: StepKind::Sent, on, by: Some(by), ..LetterStep::default() };
+    standing::allows(proceeding, &sent, today)?;
     proceeding.steps.push(sent);
     Ok(())
 }
@@ -354,44 +308,23 @@ async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Result<Vec
     Ok(all)
 }
 
-/// Notes that a letter was sent or answered, stops or restarts its clock, or writes the next letter.
-#[utoipa::path(post, path = "/v1/letters/{id}/steps", request_body = LetterStepRequest,
-    responses((status = 200, body = SentRequestJson)))]
-async fn add_letter_step(
-    api: Api,
-    PathPart(id): PathPart,
-    Body(new): Body<LetterStepRequest>,
-) -> Reply<SentRequestJson> {
-    let LetterStepRequest {
-        what,
-        on,
-        received,
-        ends,
-        by,
-        ground,
-        text,
-        told,
-        mut found,
-        reply: filed,
-        named,
-        lang,
-        dry_run,
-    } = new;
+async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson> {
+    let AddLetterStep { id, what, by, ground, text, told, mut found, reply: filed, .. } = new;
     within_limits(told.iter().chain([&ground, &text]))?;
-    if matches!(what, What::Request | What::Escalation | What::Bounced) {
+    if matches!(what, StepKind::Request | StepKind::Escalation | StepKind::Bounced) {
         return Err(bad_parameter("what", "is not a step that can be added").into());
     }
-    let (lang, today, writing) = (Lang::of_locale(&lang), today(&api), api.kept::<Writing>());
-    let (mut on, mut received, mut by) = (typed_day(&on, lang)?, typed_day(&received, lang)?, by);
+    let (lang, today, writing) = (Lang::of_locale(&new.lang), today(&api), api.kept::<Writing>());
+    let (mut on, mut received, mut by) = (typed_day(&new.on, lang)?, typed_day(&new.received, lang)?, by);
     let _turn = writing.0.lock().await;
     let (mut proceeding, over_allod) = match find(&api, &id).await? {
         RequestJson { letter: Some(letter), .. } => (letter.proceeding, false),
-        request if request.direction == "out" && what.is_letter() => (adopted(&api, request, lang).await?, true),
+        request if request.is_ours() && what.is_letter() => (adopted(&api, request, lang).await?, true),
         _ => return Err(LetterRefusal::OverAllod { id }.into()),
     };
     // A proof of delivery arrives days later, and is merged with the details noted before.
-    if let Some(Step { on: sent_on, received: came, by: way, .. }) =
-        proceeding.sent(proceeding.newest()).filter(|_| what == What::Sent)
+    if let Some(LetterStep { on: sent_on, received: came, by: way, .. }) =
+        proceeding.sent(proceeding.newest()).filter(|_| what == StepKind::Sent)
     {
         (on, received, by) = (on.or(Some(*sent_on)), received.or(*came), by.or(*way));
     }
@@ -406,9 +339,10 @@ async fn add_letter_step(
         found.covers.extend(answer::covered(&proceeding, &text));
     }
     let on = on.or(received).unwrap_or(today);
-    let ends = typed_day(&ends, lang)?;
-    let mut step = Step { what, on, received, ends, by, ground, text, told, found, reply: filed, ..Step::default() };
-    match proceeding.allows(&step, today) {
+    let ends = typed_day(&new.ends, lang)?;
+    let mut step =
+        LetterStep { what, on, received, ends, by, ground, text, told, found, reply: filed, ..LetterStep::default() };
+    match standing::allows(&proceeding, &step, today) {
         // A reminder about a request over Allod is not stored, so it can't be required.
         Err(refusal) if over_allod && refusal.id == "letter-remind-first" => {}
         other => other?,
@@ -423,25 +357,30 @@ async fn add_letter_step(
         // A return address that the first letter gave is no news to the company.
         let first = proceeding.steps[0].letter.as_ref().zip(sender.address.first());
         let has_address = has_address || first.is_some_and(|(letter, street)| letter.from.contains(street));
-        let what = if what == What::Complaint && proceeding.escalates() { What::Escalation } else { what };
+        let what =
+            if what == StepKind::Complaint && standing::escalates(&proceeding) { StepKind::Escalation } else { what };
         // A complaint goes to the authority, whose address is no guess.
-        if what != What::Complaint && (proceeding.has_values() || !step.text.is_empty()) {
+        if what != StepKind::Complaint && (proceeding.has_values() || !step.text.is_empty()) {
             confirmed(&company, proceeding.family())?;
         }
-        step = Composer::new(&proceeding, &sender, &company, today).follow_up(what, &step.text, named, has_address);
+        step = Composer::new(&proceeding, &sender, &company, today).follow_up(what, &step.text, new.named, has_address);
     }
     proceeding.steps.push(step);
-    if !dry_run && !over_allod {
+    if !new.dry_run && !over_allod {
         store::append(&api, &proceeding).await?;
     }
     reply(described(proceeding, today, over_allod))
 }
 
-fn reply_to_file<'p>(proceeding: &'p Proceeding, reply: &str, what: What) -> Result<&'p mail::Reply, LetterRefusal> {
+fn reply_to_file<'p>(
+    proceeding: &'p Proceeding,
+    reply: &str,
+    what: StepKind,
+) -> Result<&'p LetterReply, LetterRefusal> {
     let id = proceeding.reference();
     match proceeding.reply(reply) {
         None => Err(LetterRefusal::NoReply { id }),
-        Some(reply) if !reply.may_answer() || !(what.is_answer() || what == What::Extended) => {
+        Some(reply) if !reply.may_answer() || !(what.is_answer() || what == StepKind::Extended) => {
             Err(LetterRefusal::NoAnswer { id })
         }
         Some(_) if proceeding.steps.last().is_some_and(|last| last.reply == reply && last.what == what) => {
@@ -464,17 +403,18 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceedi
     let RequestJson { request, who, right, paths, text, asked, received, state, extension, answer, .. } = request;
     let (peer, _) = api.run(command::Peer { name: who.clone() }).await?;
     let (sender, company, _) = parties(api, &peer.id.long()).await?;
-    let day = |at: &str| parse_rfc3339(at).map(Day::of).unwrap_or_default();
-    let step = |what, at: &str| Step { what, on: day(at), ..Step::default() };
-    let sent = Step { received: received.as_deref().map(day), ..step(What::Sent, &asked) };
-    let mut steps = vec![step(What::Request, &asked), sent];
-    steps.extend(extension.map(|extension| step(What::Extended, &extension.at)));
-    let law = Law::of(&sender.country, &sender.postcode, lang);
+    let day = |at: Time| Day::of(at.0);
+    let step = |what, at| LetterStep { what, on: day(at), ..LetterStep::default() };
+    let sent = LetterStep { received: received.map(day), ..step(StepKind::Sent, asked) };
+    let mut steps = vec![step(StepKind::Request, asked), sent];
+    steps.extend(extension.map(|extension| step(StepKind::Extended, extension.at)));
+    let law = law::proposed(&sender.country, &sender.postcode, lang);
     if let Some(ExplanationJson { at, ground, .. }) = answer {
-        let what = [What::Refused, What::Withdrawn].into_iter().find(|what| what.word() == state);
+        let what = [StepKind::Refused, StepKind::Withdrawn].into_iter().find(|what| what.word() == state.as_str());
         // The answer was not compared with the questions, so the letter must not call any of them open.
-        let found = Found { covers: [law.questions(right), &paths].concat(), ..Found::default() };
-        steps.push(Step { ground, found, ..step(what.unwrap_or(What::Partly), &at) });
+        let found =
+            AnswerContents { covers: [law::questions(law, right), &paths].concat(), ..AnswerContents::default() };
+        steps.push(LetterStep { ground, found, ..step(what.unwrap_or(StepKind::Partly), at) });
     }
     let (lang, authority) = (lang.as_str().to_owned(), String::new());
     let mut proceeding = Proceeding {
@@ -485,7 +425,7 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceedi
         law,
         lang,
         authority,
-        written: asked,
+        written: asked.to_string(),
         paths,
         text,
         notice: None,

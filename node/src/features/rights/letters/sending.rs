@@ -3,62 +3,34 @@
 //! The caller must return the fingerprint of the mail that it showed. Each attempt changes that fingerprint, so one yes
 //! sends one mail at most. Only the control API has this route: no rule, assistant or gateway leads here.
 
-use std::time::Duration;
-
+use allod_api::{
+    LetterJson, LetterStep, MAILINGS_MAX, MailedRequestJson, Mailing, MailingOutcome, Medium, OutgoingMail, Proceeding,
+    RequestJson, SendLetter, StepKind,
+};
 use allod_core::failure::Failure;
+use allod_formats::time_text::known_time;
 use allod_mail::{Account, Imap, Smtp};
-use axum::Json;
 use data_encoding::HEXLOWER;
-use serde::{Deserialize, Serialize};
 use serde_json::json;
 use sha2::{Digest, Sha256};
-use utoipa::ToSchema;
 
 use super::{
     LetterRefusal,
-    contracts::Medium,
-    mail::{MAILINGS_MAX, Mailing, Outcome},
-    proceeding::{LetterJson, Outgoing, Proceeding, Step, What},
     routes::{described, find, recipient, today},
+    standing,
     store::{self, Writing},
 };
 use crate::{
-    api::{Api, Body, PathPart, Reply, Routes, internal, known_time, routes},
+    api::{Api, Reply, Routes, internal, routes},
     features::{
         companies::who,
         mailboxes::{self, Service},
-        rights::json::RequestJson,
     },
+    letter,
 };
-
-/// How long a caller waits. Each step with the two mail servers may run into its own limit.
-pub const SEND_DEADLINE: Duration = Duration::from_secs(600);
 
 pub fn routes() -> Routes {
     routes!("rights", [send_letter])
-}
-
-/// What `POST /v1/letters/{id}/send` takes.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-#[serde(default, deny_unknown_fields)]
-pub struct SendLetterRequest {
-    /// The mailbox that sends. It may be left out if there is only one.
-    pub from: Option<String>,
-    /// `letter.outgoing.fingerprint` of the answer that the person was shown.
-    pub fingerprint: String,
-    /// Sends the letter even though it may have left before.
-    pub again: bool,
-    /// Shows the mail and sends nothing.
-    pub dry_run: bool,
-}
-
-/// A request whose letter was just sent.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MailedRequestJson {
-    #[serde(flatten)]
-    pub request: RequestJson,
-    /// Whether the mailbox's Sent folder has a copy.
-    pub in_sent_folder: bool,
 }
 
 /// Adds the mail that Allod would send, if the request has a letter that waits and can go by email.
@@ -66,7 +38,7 @@ pub async fn with_outgoing(api: &Api, mut request: RequestJson) -> Result<Reques
     let Some(LetterJson { proceeding, outgoing, .. }) = &mut request.letter else { return Ok(request) };
     let place = proceeding.newest();
     let has_email = proceeding.steps[place].letter.as_ref().is_some_and(|letter| !letter.email.is_empty());
-    if !proceeding.is_unsent() || !has_email || proceeding.paper_ways(place).is_some() {
+    if !proceeding.is_unsent() || !has_email || standing::paper_ways(proceeding, place).is_some() {
         return Ok(request);
     }
     // The person may have corrected the address since, such as after a bounce. A newer guess changes nothing.
@@ -83,28 +55,22 @@ pub async fn with_outgoing(api: &Api, mut request: RequestJson) -> Result<Reques
         let fingerprint = HEXLOWER.encode(&Sha256::digest(shown.to_string()));
         let accounts = mailboxes::all(api).await?.into_iter().map(|mailbox| mailbox.account);
         let from = accounts.filter(|account| account.smtp.is_some()).map(|account| account.address).collect();
-        *outgoing = Some(Outgoing { from, to: letter.email.clone(), fingerprint });
+        *outgoing = Some(OutgoingMail { from, to: letter.email.clone(), fingerprint });
     }
     Ok(request)
 }
 
-/// Sends the letter that waits, starts its clock, and leaves a copy in the mailbox's Sent folder.
-#[utoipa::path(post, path = "/v1/letters/{id}/send", request_body = SendLetterRequest,
-    responses((status = 200, body = MailedRequestJson)))]
-async fn send_letter(
-    api: Api,
-    PathPart(id): PathPart,
-    Body(asked): Body<SendLetterRequest>,
-) -> Reply<MailedRequestJson> {
+async fn send_letter(api: Api, asked: SendLetter) -> Reply<MailedRequestJson> {
     // A caller that hangs up must not leave the outcome unknown.
     let own = api.clone();
-    Ok(Json(api.node().to_its_end(|_| async move { send(&own, id, asked).await }).await?))
+    Ok(api.node().to_its_end(|_| async move { send(&own, asked).await }).await?)
 }
 
-async fn send(api: &Api, id: String, asked: SendLetterRequest) -> Result<MailedRequestJson, Failure> {
+async fn send(api: &Api, asked: SendLetter) -> Result<MailedRequestJson, Failure> {
     // A second click and a quick bounce both wait here until the outcome is stored.
     let writing = api.kept::<Writing>();
     let turn = writing.0.lock().await;
+    let id = asked.id;
     let mut request = with_outgoing(api, find(api, &id).await?).await?;
     let LetterJson { proceeding, outgoing, .. } = request.letter.as_mut().ok_or(LetterRefusal::OverAllod { id })?;
     let id = proceeding.reference();
@@ -131,7 +97,7 @@ async fn send(api: &Api, id: String, asked: SendLetterRequest) -> Result<MailedR
 
 /// The index of the next mailing. It replaces one that never left.
 fn free_place(proceeding: &Proceeding) -> usize {
-    let is_free = proceeding.mailings.last().is_some_and(|last| last.outcome == Outcome::Refused);
+    let is_free = proceeding.mailings.last().is_some_and(|last| last.outcome == MailingOutcome::Refused);
     proceeding.mailings.len() - usize::from(is_free)
 }
 
@@ -143,14 +109,14 @@ async fn hand_over(
     to: &str,
 ) -> Result<(String, Vec<u8>), Failure> {
     let (letter, place, now) = (proceeding.newest(), free_place(proceeding), api.node().clock().now().wall);
-    let sent = Step { what: What::Sent, on: today(api), by: Some(Medium::Email), ..Step::default() };
-    proceeding.allows(&sent, sent.on)?;
+    let sent = LetterStep { what: StepKind::Sent, on: today(api), by: Some(Medium::Email), ..LetterStep::default() };
+    standing::allows(proceeding, &sent, sent.on)?;
     let mut random = [0; 16];
     getrandom::fill(&mut random).map_err(|_| internal("random"))?;
     let (from, domain) = (&account.address, account.address.rsplit('@').next().unwrap_or_default());
     let message_id = format!("<{}@{domain}>", HEXLOWER.encode(&random));
     let written = proceeding.steps[letter].letter.clone().unwrap_or_default();
-    let mail = written.mail(&proceeding.enclosed(letter), from, &message_id, now);
+    let mail = letter::mail(&written, &proceeding.enclosed(letter), from, &message_id, now);
 
     let failure = |error| mailboxes::failure(account, Service::Smtp, error);
     let server = Smtp::connect(account).await.map_err(failure)?;
@@ -161,20 +127,20 @@ async fn hand_over(
         to: to.to_owned(),
         at: known_time(now),
         letter: letter as u64,
-        outcome: Outcome::Unknown,
+        outcome: MailingOutcome::Unknown,
     });
     // Durable before sent: after a crash the person is asked, and a reply still finds its request.
     store::write(api, proceeding, &[("mailings", place)]).await?;
     match server.send(to, &mail).await {
         Ok(()) => {
-            proceeding.mailings[place].outcome = Outcome::Sent;
+            proceeding.mailings[place].outcome = MailingOutcome::Sent;
             proceeding.steps.push(sent);
             store::write(api, proceeding, &[("mailings", place), ("steps", proceeding.steps.len() - 1)]).await?;
             Ok((message_id, mail))
         }
         Err(allod_mail::Error::OutcomeUnknown) => Err(failure(allod_mail::Error::OutcomeUnknown)),
         Err(error) => {
-            proceeding.mailings[place].outcome = Outcome::Refused;
+            proceeding.mailings[place].outcome = MailingOutcome::Refused;
             store::write(api, proceeding, &[("mailings", place)]).await?;
             let allod_mail::Error::Rejected(said) = error else { return Err(failure(error)) };
             let (who, about) = (proceeding.addressee(), proceeding.family().to_owned());

@@ -3,6 +3,7 @@
 //! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and `export` show
 //! readable values.
 
+use allod_api::Proceeding;
 use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
 use allod_formats::json;
 use allod_protocol::{
@@ -14,7 +15,6 @@ use allod_protocol::{
 };
 use serde_json::Value as Json;
 
-use super::proceeding::Proceeding;
 use crate::{
     api::{
         Api,

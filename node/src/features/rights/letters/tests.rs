@@ -2,36 +2,31 @@
 
 use std::collections::BTreeSet;
 
+use allod_api::{
+    ContractKind, ContractNotice, Day,
+    Law::{self, California, Eu, Fr, Uk},
+    LetterMove, LetterStep, Mailing, MailingOutcome, Medium, MoveRole, Proceeding, RequestState,
+    RightWord::{self, Access, Cancel, Object, Restrict, Undo},
+    StepKind, Who,
+};
 use clap::ValueEnum;
 
 use super::{
     answer::covered,
-    calendar::Day,
     compose::{Composer, Correction},
-    contracts::{Kind, Medium, Notice},
-    law::{
-        LAWS,
-        Law::{self, California, Eu, Fr, Uk},
-    },
-    mail::{Mailing, Outcome},
-    moving::{Group, Move, Role},
-    proceeding::{Proceeding, Step, What},
+    contracts,
+    law::{self, LAWS},
+    moving::Group,
     replies::is_recipient,
+    standing,
 };
-use crate::{
-    features::{
-        companies::who::Who,
-        records::sender::Sender,
-        rights::right::RightWord::{self, Access, Cancel, Object, Restrict, Undo},
-    },
-    messages::Lang,
-};
+use crate::{features::records::sender::Sender, letter, messages::Lang};
 
 #[test]
 fn every_clock_runs_over_the_end_of_a_month_and_a_holiday() {
     // Each period would end on New Year's Day 2027, a Friday.
     for (law, right) in all() {
-        let clock = law.clock(right);
+        let clock = law::clock(law, right);
         let starts = match (law, right) {
             (_, Cancel | Undo) => ["12-18", "", "", "", ""],
             (California, Object | Restrict) => ["12-10", "", "", "", ""],
@@ -41,7 +36,7 @@ fn every_clock_runs_over_the_end_of_a_month_and_a_holiday() {
         };
         let periods = [Some(clock.answer), clock.extended, clock.confirm, clock.report, clock.escalation];
         for (period, start) in periods.into_iter().zip(starts).chain([(Some(LAWS.reminder), "12-18")]) {
-            let end = period.map(|period| period.end(law.holidays(), day(&format!("2026-{start}")), 0));
+            let end = period.map(|period| period.end(law::holidays(law), day(&format!("2026-{start}")), 0));
             assert_eq!(end, (!start.is_empty()).then(|| day("2027-01-04")), "{law:?} {right:?} {period:?}");
         }
     }
@@ -62,7 +57,7 @@ fn a_deadline_follows_short_months_and_the_holidays_of_its_own_law() {
         (California, "2026-10-12", "2026-11-27", "Thanksgiving"),
         (California, "2027-11-16", "2028-01-03", "New Year's Day is kept on 31 December"),
     ] {
-        assert_eq!(sent(law, Access, received).standing(day(received)).due, day(due), "{why}");
+        assert_eq!(standing::on(&sent(law, Access, received), day(received)).due, day(due), "{why}");
     }
 }
 
@@ -74,10 +69,10 @@ fn the_clock_starts_at_receipt_or_three_days_after_posting_and_says_which() {
         (Medium::Post, None, "2027-01-15", "post"),
         (Medium::Post, Some(day("2026-12-14")), "2027-01-14", "received"),
     ] {
-        request.steps.push(Step { by: Some(by), received, ..step(What::Sent, "2026-12-12") });
-        let standing = request.standing(day(due));
-        assert_eq!((standing.due, &*standing.counted_from, &*standing.state), (day(due), from, "waiting"));
-        assert_eq!(request.standing(day(due).plus(1)).state, "overdue");
+        request.steps.push(LetterStep { by: Some(by), received, ..step(StepKind::Sent, "2026-12-12") });
+        let standing = standing::on(&request, day(due));
+        assert_eq!((standing.due, &*standing.counted_from, standing.state.as_str()), (day(due), from, "waiting"));
+        assert_eq!(standing::on(&request, day(due).plus(1)).state, RequestState::Overdue);
     }
 }
 
@@ -85,37 +80,37 @@ fn the_clock_starts_at_receipt_or_three_days_after_posting_and_says_which() {
 fn a_british_request_pauses_and_its_complaint_goes_to_the_company_first() {
     let mut request = sent(Uk, Access, "2027-01-04");
     for (what, on, expected) in [
-        (What::Paused, "2027-01-11", "paused resume Shop 2027-01-11"),
-        (What::Resumed, "2027-02-15", "waiting remind Shop 2027-03-11"),
-        (What::Extended, "2027-03-11", "extended remind Shop 2027-05-10"),
-        (What::Reminder, "2027-05-11", "overdue send Shop 2027-05-11"),
-        (What::Sent, "2027-05-11", "overdue complain Shop 2027-05-25"),
-        (What::Escalation, "2027-05-26", "overdue send Shop 2027-05-26"),
-        (What::Sent, "2027-05-26", "complained complain ICO 2027-06-25"),
-        (What::Complaint, "2027-06-28", "complained send ICO 2027-06-28"),
-        (What::Sent, "2027-06-28", "complained inquire ICO 2027-09-28"),
-        (What::Answered, "2027-07-01", "answered  ICO 2027-07-01"),
+        (StepKind::Paused, "2027-01-11", "paused resume Shop 2027-01-11"),
+        (StepKind::Resumed, "2027-02-15", "waiting remind Shop 2027-03-11"),
+        (StepKind::Extended, "2027-03-11", "extended remind Shop 2027-05-10"),
+        (StepKind::Reminder, "2027-05-11", "overdue send Shop 2027-05-11"),
+        (StepKind::Sent, "2027-05-11", "overdue complain Shop 2027-05-25"),
+        (StepKind::Escalation, "2027-05-26", "overdue send Shop 2027-05-26"),
+        (StepKind::Sent, "2027-05-26", "complained complain ICO 2027-06-25"),
+        (StepKind::Complaint, "2027-06-28", "complained send ICO 2027-06-28"),
+        (StepKind::Sent, "2027-06-28", "complained inquire ICO 2027-09-28"),
+        (StepKind::Answered, "2027-07-01", "answered  ICO 2027-07-01"),
     ] {
-        request.allows(&step(what, on), day(on)).unwrap();
+        standing::allows(&request, &step(what, on), day(on)).unwrap();
         request.steps.push(step(what, on));
-        let now = request.standing(day(on));
-        assert_eq!([now.state, now.next, now.next_to, now.next_on.into()].join(" "), expected);
+        let now = standing::on(&request, day(on));
+        assert_eq!([now.state.to_string(), now.next.to_string(), now.next_to, now.next_on.into()].join(" "), expected);
     }
 }
 
 #[test]
 fn a_step_that_the_law_or_the_calendar_does_not_allow_is_refused() {
     for (law, right, what, on, id) in [
-        (Fr, Access, What::Complaint, "2027-02-04", "letter-not-late"),
-        (Fr, Access, What::Extended, "2027-02-05", "letter-no-extension"),
-        (California, Object, What::Extended, "2027-01-05", "letter-no-extension"),
-        (California, Access, What::Paused, "2027-01-05", "letter-no-pause"),
-        (Uk, Access, What::Paused, "2027-02-05", "letter-not-running"),
-        (Uk, Access, What::Resumed, "2027-01-05", "letter-not-paused"),
-        (Fr, Cancel, What::Complaint, "2027-03-01", "letter-remind-first"),
-        (Eu, Access, What::Answered, "2027-01-03", "letter-out-of-order"),
+        (Fr, Access, StepKind::Complaint, "2027-02-04", "letter-not-late"),
+        (Fr, Access, StepKind::Extended, "2027-02-05", "letter-no-extension"),
+        (California, Object, StepKind::Extended, "2027-01-05", "letter-no-extension"),
+        (California, Access, StepKind::Paused, "2027-01-05", "letter-no-pause"),
+        (Uk, Access, StepKind::Paused, "2027-02-05", "letter-not-running"),
+        (Uk, Access, StepKind::Resumed, "2027-01-05", "letter-not-paused"),
+        (Fr, Cancel, StepKind::Complaint, "2027-03-01", "letter-remind-first"),
+        (Eu, Access, StepKind::Answered, "2027-01-03", "letter-out-of-order"),
     ] {
-        assert_eq!(sent(law, right, "2027-01-04").allows(&step(what, on), day(on)).unwrap_err().id, id);
+        assert_eq!(standing::allows(&sent(law, right, "2027-01-04"), &step(what, on), day(on)).unwrap_err().id, id);
     }
 }
 
@@ -130,7 +125,7 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
         // A cancellation of no known kind cites no law, so laws may share it.
         let is_new = seen.insert(first.body[1..first.body.len() - 1].to_vec());
         assert!(is_new || right == Cancel, "{law:?} {right:?} has another's text");
-        let later = [What::Reminder, What::Escalation, What::Complaint];
+        let later = [StepKind::Reminder, StepKind::Escalation, StepKind::Complaint];
         let later = later.map(|what| composer().follow_up(what, "", true, false).letter.unwrap());
         for letter in later.into_iter().chain([first]) {
             let of_another_law: &[&str] = match law {
@@ -141,7 +136,7 @@ fn each_right_has_its_own_whole_letters_under_each_law_in_both_languages() {
             };
             let (text, never) = (letter.text(), ["{", "()", "damages", "dommages", "passport"]);
             assert!(never.iter().chain(of_another_law).all(|word| !text.contains(word)), "{text}");
-            assert!(letter.subject.contains("r-12345678") && letter.missing().is_empty(), "{text}");
+            assert!(letter.subject.contains("r-12345678") && letter::missing(&letter).is_empty(), "{text}");
         }
     }
 }
@@ -171,9 +166,14 @@ fn a_cancellation_cites_its_own_rule_and_no_law_where_none_was_checked() {
     for ((law, country), lang) in
         places.into_iter().flat_map(|place| [Lang::English, Lang::French].map(|lang| (place, lang)))
     {
-        for kind in Kind::value_variants() {
-            let notice = Notice { kind: *kind, country: country.into(), number: "N-7".into(), ..Notice::default() };
-            let cite = notice.rule().and_then(|rule| rule.text(lang, "cite"));
+        for kind in ContractKind::value_variants() {
+            let notice = ContractNotice {
+                kind: *kind,
+                country: country.into(),
+                number: "N-7".into(),
+                ..ContractNotice::default()
+            };
+            let cite = contracts::rule(&notice).and_then(|rule| rule.text(lang, "cite"));
             let request =
                 Proceeding { notice: Some(notice), lang: lang.as_str().into(), ..sent(law, Cancel, "2027-01-04") };
             let text = first_letter(&request, &[]);
@@ -189,12 +189,14 @@ fn a_cancellation_cites_its_own_rule_and_no_law_where_none_was_checked() {
 #[test]
 fn a_supplier_gets_a_notice_of_the_move_and_any_other_company_a_correction() {
     for (law, lang) in [(Fr, "fr"), (Eu, "en"), (Uk, "en"), (California, "en")] {
-        for role in [Role::Bank, Role::Employer, Role::Insurer, Role::Energy, Role::Phone, Role::Other] {
-            let moving = Some(Move { day: day("2027-03-15"), role, number: "N-7".to_owned() });
+        for role in
+            [MoveRole::Bank, MoveRole::Employer, MoveRole::Insurer, MoveRole::Energy, MoveRole::Phone, MoveRole::Other]
+        {
+            let moving = Some(LetterMove { day: day("2027-03-15"), role, number: "N-7".to_owned() });
             let request = Proceeding { moving, lang: lang.into(), ..sent(law, RightWord::Rectify, "2027-01-04") };
             let text = first_letter(&request, &[Correction::Moved { old: None }]);
             let cites = ["rticle", "§"].iter().any(|word| text.contains(word));
-            assert_eq!((cites, text.contains("N-7")), (role == Role::Other, role != Role::Other), "{text}");
+            assert_eq!((cites, text.contains("N-7")), (role == MoveRole::Other, role != MoveRole::Other), "{text}");
             assert!(text.contains("15 ") && !text.contains('{'), "{text}");
         }
     }
@@ -221,11 +223,11 @@ fn a_neighbour_of_the_recipient_and_an_address_that_bounced_are_strangers() {
         ("shop@gmail.com", "thief@gmail.com", false),
         ("shop@small.example", "thief@small.example", false),
     ] {
-        request.mailings = vec![Mailing { to: to.to_owned(), outcome: Outcome::Sent, ..Mailing::default() }];
+        request.mailings = vec![Mailing { to: to.to_owned(), outcome: MailingOutcome::Sent, ..Mailing::default() }];
         assert_eq!(is_recipient(&request, from, &own), is_it, "{to} {from}");
     }
     request.steps[0].letter.get_or_insert_default().email.clone_from(&request.mailings[0].to);
-    request.mailings[0].outcome = Outcome::Bounced;
+    request.mailings[0].outcome = MailingOutcome::Bounced;
     assert!(!is_recipient(&request, "shop@small.example", &own));
     request.mailings.clear();
     assert!(is_recipient(&request, "shop@small.example", &own), "she sent it herself");
@@ -234,9 +236,9 @@ fn a_neighbour_of_the_recipient_and_an_address_that_bounced_are_strangers() {
 #[test]
 fn the_place_decides_the_law_and_who_hears_a_complaint() {
     let places = [("France", ""), ("GB", ""), ("USA", "94110-1234"), ("USA", "10001"), ("Suisse", "")];
-    assert_eq!(places.map(|(name, code)| Law::known(name, code)), [Some(Fr), Some(Uk), Some(California), None, None]);
-    assert_eq!([Law::of("", "69003", Lang::French), Law::of("", "1000", Lang::French)], [Fr, Eu]);
-    assert_eq!(Eu.authority(Access, "Irlande").name, "Irish Data Protection Commission");
+    assert_eq!(places.map(|(name, code)| law::known(name, code)), [Some(Fr), Some(Uk), Some(California), None, None]);
+    assert_eq!([law::proposed("", "69003", Lang::French), law::proposed("", "1000", Lang::French)], [Fr, Eu]);
+    assert_eq!(law::authority(Eu, Access, "Irlande").name, "Irish Data Protection Commission");
 }
 
 #[test]
@@ -255,28 +257,26 @@ fn day(text: &str) -> Day {
 
 #[test]
 fn a_bounce_undoes_only_a_fresh_email_that_nothing_else_bears_out() {
-    use super::{contracts::Medium, mail::Mailing};
-
     let mailing = Mailing { at: "2027-03-01T12:00:00.000Z".to_owned(), ..Mailing::default() };
     let mailed = Proceeding { mailings: vec![mailing.clone()], ..sent(Law::Eu, RightWord::Access, "2027-03-01") };
-    let after = |next: Step| Proceeding { steps: [mailed.steps.clone(), vec![next]].concat(), ..mailed.clone() };
+    let after = |next: LetterStep| Proceeding { steps: [mailed.steps.clone(), vec![next]].concat(), ..mailed.clone() };
     assert!(mailed.is_undone_by(&mailing, day("2027-03-06")));
     assert!(!mailed.is_undone_by(&mailing, day("2027-03-29")), "the company could reset its deadline");
-    let posted = Step { by: Some(Medium::Post), ..step(What::Sent, "2027-03-02") };
-    for next in [posted, step(What::Partly, "2027-03-02")] {
+    let posted = LetterStep { by: Some(Medium::Post), ..step(StepKind::Sent, "2027-03-02") };
+    for next in [posted, step(StepKind::Partly, "2027-03-02")] {
         assert!(!after(next).is_undone_by(&mailing, day("2027-03-03")));
     }
-    let standing = after(step(What::Bounced, "2027-03-02")).standing(day("2027-05-01"));
-    assert_eq!([standing.state, standing.next], ["draft", "send"]);
+    let standing = standing::on(&after(step(StepKind::Bounced, "2027-03-02")), day("2027-05-01"));
+    assert_eq!([standing.state.as_str(), standing.next.as_str()], ["draft", "send"]);
 }
 
-fn step(what: What, on: &str) -> Step {
-    Step { what, on: day(on), ground: "a reason".to_owned(), ..Step::default() }
+fn step(what: StepKind, on: &str) -> LetterStep {
+    LetterStep { what, on: day(on), ground: "a reason".to_owned(), ..LetterStep::default() }
 }
 
 fn sent(law: Law, right: RightWord, on: &str) -> Proceeding {
     let [request, who, authority, lang, written, text] = ["r-12345678", "Shop", "ICO", "en", "", ""].map(str::to_owned);
-    let steps = vec![step(What::Request, on), step(What::Sent, on)];
+    let steps = vec![step(StepKind::Request, on), step(StepKind::Sent, on)];
     Proceeding {
         request,
         who,

@@ -1,21 +1,18 @@
 //! The question before a choice, with all that the company would learn.
 
+use allod_api::{ChoicePreviewJson, ChoiceRequest, ChooseOffer, PreviewChoice, Url};
 use allod_protocol::model::market::ComputedAnswer;
 use maud::{Markup, html};
-use serde_json::{Value, json};
 
 use super::{
     card::{criterion, origin, price},
     parts::{self, path, seller},
 };
 use crate::{
-    client::{ClientError, Url},
+    client::ClientError,
     features::{
         terms::{self, page::numbered},
-        wishes::{
-            json::{ChoiceJson, ChoicePreviewJson},
-            wording,
-        },
+        wishes::wording,
     },
     messages::answers,
     page::{
@@ -24,12 +21,8 @@ use crate::{
     },
 };
 
-fn route(sent: &Sent, step: &'static str) -> Url {
-    Url::new("/v1/compared").part(sent.one("offer")).word(step)
-}
-
-fn request(id: &str, sent: &Sent) -> Value {
-    json!({ "wish": id, "terms": sent.some("terms") })
+fn request(id: &str, sent: &Sent) -> ChoiceRequest {
+    ChoiceRequest { wish: Some(id.to_owned()), terms: sent.some("terms").map(str::to_owned), only: None, digest: None }
 }
 
 fn here(id: &str, sent: &Sent) -> Url {
@@ -45,11 +38,11 @@ fn refused(context: &PageContext, id: &str, mut error: ClientError) -> Trouble {
             let name = match (fact.as_str(), value.as_str()) {
                 ("answer", Some(path)) => ComputedAnswer::parse(path).map(|answer| answers::label(lang, answer)),
                 ("path", Some(path)) => Some(selector_label(locale, path)),
-                ("name", Some(code)) if is_about_terms => Some(terms::json::title(code, lang)),
+                ("name", Some(code)) if is_about_terms => Some(terms::wording::title(code, lang)),
                 _ => None,
             };
             if let Some(name) = name {
-                *value = locale.text("wishes-quoted", [("text", name.into())]).into();
+                *value = locale.text(msg!("wishes-quoted", text = name)).into();
             }
         }
     }
@@ -58,11 +51,11 @@ fn refused(context: &PageContext, id: &str, mut error: ClientError) -> Trouble {
 
 pub async fn question(context: PageContext, id: String, wanted: Sent) -> Shown {
     let home = path(&id);
-    let preview = context.try_post_for(&route(&wanted, "preview"), request(&id, &wanted)).await;
-    let preview: ChoicePreviewJson = preview.map_err(|error| refused(&context, &id, error))?;
+    let preview = context.try_call(PreviewChoice::new(wanted.one("offer"), request(&id, &wanted))).await;
+    let preview = preview.map_err(|error| refused(&context, &id, error))?;
     let (locale, offer, from) = (&context.locale, &preview.offer, seller(&preview.offer));
     let content = html! {
-        (back(home.as_str(), locale.word("wishes-page-back")))
+        (back(home.as_str(), locale.say("wishes-page-back")))
         // What she agrees to must not change under her eyes.
         div.top data-still {
             h1 { (locale.about("wishes-page-choose-title", from)) }
@@ -76,27 +69,27 @@ pub async fn question(context: PageContext, id: String, wanted: Sent) -> Shown {
         @if !preview.clauses.is_empty() {
             section.part {
                 @if wanted.some("terms").is_some() {
-                    h2 { (locale.word("wishes-page-their-terms")) }
+                    h2 { (locale.say("wishes-page-their-terms")) }
                     p { b { (locale.about("wishes-page-their-terms-how", from)) } }
                 } @else {
-                    h2 { (locale.word("wishes-page-row-terms")) }
+                    h2 { (locale.say("wishes-page-row-terms")) }
                 }
                 (numbered(locale, &preview.clauses))
             }
         }
         section.note {
-            h2 { (locale.word("page-ask-cannot-undo")) }
-            @if let Some(site) = &preview.site { p { (locale.say("wishes-asks-site", [("site", site.into())])) } }
+            h2 { (locale.say("page-ask-cannot-undo")) }
+            @if let Some(site) = &preview.site { p { (locale.say(msg!("wishes-asks-site", site))) } }
             @if !preview.markets.is_empty() {
                 @let markets = parts::markets(locale, &preview.markets);
-                p { (locale.say("wishes-asks-markets", [("markets", markets.into())])) }
+                p { (locale.say(msg!("wishes-asks-markets", markets))) }
             }
             @for one in &preview.watched {
-                @let peer = marked(bdi(one.peer.as_deref().unwrap_or_default())).into();
-                p { b { (locale.say("wishes-watched", [("market", one.market.as_str().into()), ("peer", peer)])) } }
+                @let peer = marked(bdi(one.peer.as_deref().unwrap_or_default()));
+                p { b { (locale.say(msg!("wishes-watched", market = &one.market, peer))) } }
             }
             @if !offer.asks.is_empty() { p { (locale.about("wishes-page-may-remember", from)) } }
-            p { (locale.word("wishes-page-choice-closes")) }
+            p { (locale.say("wishes-page-choice-closes")) }
         }
         form.part #choose method="post" action=(context.to(path(&id).word("choose").as_str())) {
             @for name in ["offer", "terms"] { input type="hidden" name=(name) value=(wanted.one(name)); }
@@ -106,19 +99,19 @@ pub async fn question(context: PageContext, id: String, wanted: Sent) -> Shown {
                     input type="hidden" name="only" value=(path);
                 }
             }
-            p { (locale.word("wishes-waits")) }
-            p { (locale.word("wishes-page-outside")) }
+            p { (locale.say("wishes-waits")) }
+            p { (locale.say("wishes-page-outside")) }
             div.actions {
                 @if preview.missing.is_empty() { button { span { (locale.about("wishes-page-choose-yes", from)) } } }
-                a.button.second href=(home.as_str()) { (locale.word("wishes-page-back")) }
+                a.button.second href=(home.as_str()) { (locale.say("wishes-page-back")) }
             }
         }
     };
-    Ok(context.question(Tab::Buy, &locale.text("wishes-page-choose-title", [("peer", from.into())]), &content))
+    Ok(context.question(Tab::Buy, &locale.text(msg!("wishes-page-choose-title", peer = from)), &content))
 }
 
 fn what_for(locale: &Locale, preview: &ChoicePreviewJson) -> Markup {
-    html! { p { (locale.say("page-ask-purpose", [("purpose", purpose(locale, &preview.offer.purpose).into())])) } }
+    html! { p { (locale.say(msg!("page-ask-purpose", purpose = purpose(locale, &preview.offer.purpose)))) } }
 }
 
 /// The values that would be lent.
@@ -128,14 +121,14 @@ fn lent(locale: &Locale, preview: &ChoicePreviewJson) -> Markup {
         of_fields(locale, &preview.values).into_iter().partition(Thing::is_delicate);
     html! {
         section.part {
-            h2 { (locale.say("wishes-page-goes", [("peer", from.into()), ("day", locale.day(&preview.until).into())])) }
+            h2 { (locale.say(msg!("wishes-page-goes", peer = from, day = preview.until))) }
             (what_for(locale, preview))
             @if !usual.is_empty() { dl.record { @for thing in &usual { (lent_row(&thing.label, &thing.value)) } } }
             @if !delicate.is_empty() {
                 div.asked { @for (place, thing) in delicate.iter().enumerate() { (to_tick(locale, place, thing)) } }
             }
             p {
-                @for id in wording::later_changes(&preview.values) { (locale.say(id, [("from", from.into())])) " " }
+                @for id in wording::later_changes(&preview.values) { (locale.say(msg!(id, from))) " " }
                 (locale.about("wishes-page-take-back", from))
             }
         }
@@ -152,7 +145,7 @@ fn to_tick(locale: &Locale, place: usize, thing: &Thing) -> Markup {
             input type="checkbox" id={ "only" (place) } form="choose" name="only" value=(paths.join(" ")) required;
             label for={ "only" (place) } {
                 span.what { (bdi(&thing.label)) } " " span.value { (marked(&thing.value)) } " "
-                span { (locale.say(why, [("things", mention_own(locale, &paths).into())])) }
+                span { (locale.say(msg!(why, things = mention_own(locale, &paths)))) }
             }
         }
     }
@@ -166,19 +159,19 @@ fn learned(locale: &Locale, preview: &ChoicePreviewJson) -> Markup {
     }
     html! {
         section.part {
-            @if offer.asks.is_empty() { p { (locale.say("wishes-lends-nothing", [("from", from.into())])) } }
+            @if offer.asks.is_empty() { p { (locale.say(msg!("wishes-lends-nothing", from))) } }
             @if let Some(name) = &preview.introduced_as {
-                p { (locale.say("wishes-introduced", [("from", from.into()), ("name", marked(bdi(name)).into())])) }
+                p { (locale.say(msg!("wishes-introduced", from, name = marked(bdi(name))))) }
             }
             @if !offer.requires.is_empty() {
-                p { (locale.say("wishes-learns-met", [("from", from.into())])) }
+                p { (locale.say(msg!("wishes-learns-met", from))) }
                 ul.tight { @for one in &offer.requires { li { (marked(criterion(locale, offer, one))) } } }
             }
             @for (place, one) in preview.reveals.iter().enumerate() {
-                @let parts = [("from", from.into()), ("criterion", criterion(locale, offer, one).into())];
+                @let criterion = criterion(locale, offer, one);
                 div.choice {
                     input type="checkbox" id={ "reveals" (place) } form="choose" required;
-                    label for={ "reveals" (place) } { (locale.say("wishes-page-reveals", parts)) }
+                    label for={ "reveals" (place) } { (locale.say(msg!("wishes-page-reveals", from, criterion))) }
                 }
             }
         }
@@ -189,28 +182,27 @@ fn learned(locale: &Locale, preview: &ChoicePreviewJson) -> Markup {
 fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Markup {
     let (locale, all) = (&context.locale, texts(&preview.missing));
     let (computed, typed): (Vec<&str>, Vec<&str>) = all.iter().partition(|path| ComputedAnswer::parse(path).is_some());
-    let things = |paths| [("things", mention_own(locale, paths).into())];
     html! {
         section.part {
             @if preview.values.is_empty() {
-                @let parts = [("peer", seller(&preview.offer).into()), ("things", mention_own(locale, &all).into())];
-                h2 { (locale.say("wishes-page-asks", parts)) }
+                @let things = mention_own(locale, &all);
+                h2 { (locale.say(msg!("wishes-page-asks", peer = seller(&preview.offer), things))) }
                 (what_for(locale, preview))
             } @else {
-                h2 { (locale.say("wishes-page-missing", things(&all))) }
+                h2 { (locale.say(msg!("wishes-page-missing", things = mention_own(locale, &all)))) }
             }
             @if !computed.is_empty() {
                 p {
-                    (locale.say("answers-ask-missing", things(&computed))) " "
-                    a href="/answers" { (locale.word("answers-ask-see")) }
+                    (locale.say(msg!("answers-ask-missing", things = mention_own(locale, &computed)))) " "
+                    (locale.link("/answers", "answers-ask-see"))
                 }
             }
             @if !typed.is_empty() {
                 @let action = Url::new("/set/again").with("then", here.as_str());
                 form.part method="post" action=(context.to(action.as_str())) {
-                    p { (locale.word("wishes-page-missing-how")) }
+                    p { (locale.say("wishes-page-missing-how")) }
                     @for path in typed { (Field::text(path, bdi(&selector_label(locale, path)), "")) }
-                    div.actions { button { (locale.word("page-save")) } }
+                    (locale.submit("page-save"))
                 }
             }
         }
@@ -219,10 +211,10 @@ fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Ma
 
 pub async fn choose(context: PageContext, id: String, sent: Sent) -> Shown {
     let mut body = request(&id, &sent);
-    body["digest"] = sent.one("digest").into();
-    let only = Vec::from_iter(sent.all("only").into_iter().flat_map(str::split_whitespace));
-    body["only"] = json!(Some(only).filter(|only| !only.is_empty()));
-    let chosen = context.try_post_for::<ChoiceJson>(&route(&sent, "accept"), body).await;
+    body.digest = Some(sent.one("digest").to_owned());
+    let only = Vec::from_iter(sent.all("only").into_iter().flat_map(str::split_whitespace).map(str::to_owned));
+    body.only = Some(only).filter(|only| !only.is_empty());
+    let chosen = context.try_call(ChooseOffer::new(sent.one("offer"), body)).await;
     chosen.map_err(|error| refused(&context, &id, error))?;
     Ok(go(path(&id).as_str()))
 }

@@ -1,15 +1,13 @@
-//! The chart of what two offers would have cost her, month by month.
+//! The chart of what two offers would have cost the user, month by month.
 
+use allod_api::{ComparedJson, ComparisonJson};
 use maud::{Markup, html};
 
 use super::parts::{path, title};
 use crate::{
-    features::{
-        insights::{
-            chart::{Chart, Column},
-            figures::{day, money, month, month_name, number},
-        },
-        wishes::json::{ComparedJson, ComparisonJson},
+    features::insights::{
+        chart::{Chart, Column},
+        figures::{day, month, month_name},
     },
     page::{PageContext, bdi},
 };
@@ -27,22 +25,22 @@ pub fn section(context: &PageContext, comparison: &ComparisonJson, shown: &[Comp
         let long = month(locale, first);
         Column {
             short: month_name(locale, "insights-months", first),
-            long: if is_partial { locale.text("wishes-page-part-of", [("month", long.into())]) } else { long },
-            values: pair.iter().map(|offer| offer.months.get(place).map(|month| number(&month.cost))).collect(),
+            long: if is_partial { locale.text(msg!("wishes-page-part-of", month = long)) } else { long },
+            values: pair.iter().map(|offer| offer.months.get(place).map(|month| month.cost.0)).collect(),
         }
     };
     let names = Vec::from_iter(pair.iter().map(|offer| title(offer)));
-    let mut notes = vec![locale.text("wishes-page-chart-note", [])];
+    let mut notes = vec![locale.text("wishes-page-chart-note")];
     if base.months.iter().any(|month| month.partial) {
-        notes.push(locale.text("wishes-page-chart-partial", []));
+        notes.push(locale.text("wishes-page-chart-partial"));
     }
     let chart = Chart {
-        caption: locale.text("wishes-page-chart", []),
-        titles: [locale.text("insights-column-month", [])].into_iter().chain(names.clone()).collect(),
+        caption: locale.text("wishes-page-chart"),
+        titles: [locale.text("insights-column-month")].into_iter().chain(names.clone()).collect(),
         columns: (0..base.months.len()).map(column).collect(),
         average: None,
         note: Some(notes.join(" ")),
-        written: &|amount| money(locale, amount, &base.tariff.currency),
+        written: &|amount| locale.money(amount, &base.tariff.currency),
     };
     let link = |offer: &ComparedJson| {
         let url = path(&comparison.wish.intent).with("chart", &offer.offer);
@@ -50,9 +48,9 @@ pub fn section(context: &PageContext, comparison: &ComparisonJson, shown: &[Comp
     };
     Some(html! {
         section.part #months {
-            h2 { (locale.word("wishes-page-chart")) }
+            h2 { (locale.say("wishes-page-chart")) }
             @if others.len() > 1 {
-                nav.local aria-label=(locale.text("wishes-page-chart-which", [])) {
+                nav.local aria-label=(locale.text("wishes-page-chart-which")) {
                     @for offer in &others {
                         @let is_shown = other.is_some_and(|other| other.offer == offer.offer);
                         a href=(link(offer)) aria-current=[is_shown.then_some("true")] { (bdi(&title(offer))) }
@@ -61,7 +59,7 @@ pub fn section(context: &PageContext, comparison: &ComparisonJson, shown: &[Comp
             }
             @match &names[..] {
                 [left, right] => p {
-                    (locale.say("wishes-page-chart-sides", [("left", left.into()), ("right", right.into())]))
+                    (locale.say(msg!("wishes-page-chart-sides", left, right)))
                 },
                 _ => p { (bdi(&names[0])) },
             }

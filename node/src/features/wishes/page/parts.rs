@@ -1,18 +1,12 @@
-//! What the screens for buying share: their addresses, amounts in words, and forms that come back with a mistake.
+//! What the screens for buying share: their addresses, the names of sellers, and forms with their errors.
 
+use allod_api::{ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OfferSource, Url, WishJson};
 use allod_formats::text::registered_domain;
 use allod_protocol::model::value::{Decimal, Type};
 use maud::{Markup, Render, html};
 
 use crate::{
-    client::Url,
-    features::{
-        insights::figures::{money, number},
-        wishes::{
-            json::{ComparedJson, ComparisonJson, MarketUseJson, WishJson},
-            wording::is_cancelled,
-        },
-    },
+    client::ClientError,
     messages::plain,
     page::{Field, Locale, PageContext, Sent, Trouble, bdi, indexed, late, texts},
     typed,
@@ -23,42 +17,9 @@ pub fn path(id: &str) -> Url {
     Url::new("/buy").part(id)
 }
 
-/// A wish in the control API.
-pub fn route(id: &str) -> Url {
-    Url::new("/v1/wishes").part(id)
-}
-
-pub async fn wish(context: &PageContext, id: &str) -> Result<WishJson, Trouble> {
-    context.get(&route(id)).await
-}
-
-/// The route of the offers that are here already. It contacts no market.
-pub fn offline(id: &str) -> Url {
-    route(id).word("offers").with("offline", "true")
-}
-
+/// The offers that are here already. It contacts no market.
 pub async fn offers_here(context: &PageContext, id: &str) -> Result<ComparisonJson, Trouble> {
-    indexed(context, &offline(id)).await
-}
-
-/// Whether a choice is made, and nothing is lent for it yet.
-pub fn is_waiting(wish: &WishJson) -> bool {
-    wish.choice.as_ref().is_some_and(|choice| choice.state == "queued") && wish.state != "closed"
-}
-
-/// Whether she can still ask for offers, and choose one.
-pub fn is_open(wish: &WishJson) -> bool {
-    !["chosen", "closed"].contains(&wish.state.as_str()) && !is_waiting(wish)
-}
-
-/// Whether this is the offer that she chose, in a choice that waits or is complete.
-pub fn is_chosen(wish: &WishJson, offer: &ComparedJson) -> bool {
-    wish.choice.as_ref().is_some_and(|choice| choice.offer == offer.offer && choice.state != "failed")
-}
-
-/// Whether an offer asks for something, and does not take her terms for it.
-pub fn is_against_terms(offer: &ComparedJson) -> bool {
-    offer.takes_terms == Some(false) && !offer.asks.is_empty()
+    indexed(context, CompareOffers::new(id).offline(true)).await
 }
 
 /// An id that an offer shares with those that say the same.
@@ -68,29 +29,29 @@ pub fn card_id(offer: &ComparedJson) -> String {
 
 /// Says who has the wish, or how it ended.
 pub fn standing(locale: &Locale, wish: &WishJson) -> Markup {
-    let markets = || [("markets", markets(locale, &wish.markets).into())];
+    let markets = facts!(markets = markets(locale, &wish.markets));
     html! {
         @if let Some(choice) = &wish.choice {
-            @let parts = || [("from", (&choice.from).into()), ("name", (&choice.name).into())];
-            @if !is_cancelled(choice) {
-                @let state = locale.say(&format!("wishes-chose-{}", choice.state), parts());
-                span.late[choice.state == "failed"] { (state) } " "
+            @let parts = facts!(from = &choice.from, name = &choice.name);
+            @if !choice.is_cancelled() {
+                @let state = locale.say(msg!(format!("wishes-chose-{}", choice.state), ..parts));
+                span.late[choice.state == ChoiceState::Failed] { (state) } " "
             }
-            @if let Some(why) = &choice.because { (locale.say(&format!("wishes-choice-{why}"), parts())) " " }
+            @if let Some(why) = &choice.because { (locale.say(msg!(format!("wishes-choice-{why}"), ..parts))) " " }
         }
-        @if !is_open(wish) && wish.choice.as_ref().is_none_or(|choice| choice.state == "failed") {
-            (locale.word("wishes-closed")) " "
+        @if !wish.is_open() && wish.chosen().is_none() {
+            (locale.say("wishes-closed")) " "
         }
-        @if !is_open(wish) {
-            @if !wish.markets.is_empty() && !is_waiting(wish) { (locale.say("wishes-closing", markets())) }
+        @if !wish.is_open() {
+            @if !wish.markets.is_empty() && !wish.is_waiting() { (locale.say(msg!("wishes-closing", ..markets))) }
         } @else {
             @if !wish.sent_to.is_empty() { (locale.about_all("wishes-page-asked", &texts(&wish.sent_to))) " " }
             @if !wish.markets.is_empty() {
-                (locale.say("wishes-page-public", markets()))
+                (locale.say(msg!("wishes-page-public", ..markets)))
             } @else if !wish.waits_for.is_empty() {
-                (locale.word("wishes-queued"))
+                (locale.say("wishes-queued"))
             } @else if wish.sent_to.is_empty() && wish.choice.is_none() {
-                (locale.word("wishes-page-private"))
+                (locale.say("wishes-page-private"))
             }
         }
     }
@@ -106,8 +67,8 @@ pub fn problems(locale: &Locale, all: &[MarketUseJson]) -> Markup {
         @for one in all {
             @if let Some(problem) = &one.problem {
                 @let peer = one.peer.as_deref().unwrap_or_default();
-                @let parts = [("market", markets(locale, [&one.market]).into()), ("peer", peer.into())];
-                p { (locale.say(&format!("wishes-market-{}", problem.replace('_', "-")), parts)) }
+                @let parts = facts!(market = markets(locale, [&one.market]), peer);
+                p { (locale.say(msg!(format!("wishes-market-{}", problem.replace('_', "-")), ..parts))) }
             }
         }
     }
@@ -118,7 +79,7 @@ pub fn problems(locale: &Locale, all: &[MarketUseJson]) -> Markup {
 pub fn seller(offer: &ComparedJson) -> &str {
     match &offer.peer {
         Some(peer) => peer,
-        None if offer.via == "market" => registered_domain(&offer.from).unwrap_or(&offer.from),
+        None if offer.via == OfferSource::Market => registered_domain(&offer.from).unwrap_or(&offer.from),
         None => &offer.from,
     }
 }
@@ -131,12 +92,6 @@ pub fn title(offer: &ComparedJson) -> String {
     } else {
         format!("{from}, {}", offer.name)
     })
-}
-
-/// An amount of the API, such as `620.00 EUR`, as people read it.
-pub fn amount(locale: &Locale, written: &str) -> String {
-    let (digits, currency) = written.split_once(' ').unwrap_or((written, ""));
-    money(locale, number(digits), currency)
 }
 
 /// Reads a price that was typed with a comma or a point. `1,200` is never read with three decimals where two are the
@@ -176,12 +131,12 @@ pub struct Mistake {
 
 impl Mistake {
     pub fn of(locale: &Locale, name: &'static str, id: &str) -> Self {
-        Self { name, said: locale.word(id) }
+        Self { name, said: locale.say(id) }
     }
 
-    /// Why the node refused the form.
-    pub fn refused(why: &str) -> Self {
-        Self { name: "", said: bdi(why) }
+    /// Why the node refused the form. Any other error gets a screen of its own.
+    pub fn refused(context: &PageContext, error: &ClientError) -> Result<Self, Trouble> {
+        Ok(Self { name: "", said: bdi(&context.refusal(error)?) })
     }
 }
 
@@ -203,7 +158,7 @@ impl<'f> Form<'f> {
     /// The message `id` with its hint, if it has one.
     pub fn label(&self, id: &str) -> Markup {
         let hint = format!("{id}-hint");
-        html! { (self.locale.word(id)) @if self.locale.has(&hint) { " " span.hint { (self.locale.word(&hint)) } } }
+        html! { (self.locale.say(id)) @if self.locale.has(&hint) { " " span.hint { (self.locale.say(&hint)) } } }
     }
 
     pub fn text(&self, name: &str, id: &str) -> Markup {

@@ -1,47 +1,48 @@
-//! The form in which she types in what she pays now, or an offer that she found elsewhere.
+//! The form for what the user pays now, or for an offer that they found elsewhere.
 
+use allod_api::{
+    ComparedJson, OfferNumber, RemoveTypedOffer, SetFields, SetItemJson, ShowWish, TariffRateJson, TypeOffer,
+};
 use allod_formats::{offer::HourRange, time_text};
+use allod_protocol::model::market::Category;
 use jiff::tz::TimeZone;
 use maud::{Markup, html};
 use serde_json::{Value, json};
 
-use super::parts::{self, Form, Mistake, offers_here, path, route, typed_currency, typed_price, usual_currency};
+use super::parts::{Form, Mistake, offers_here, path, typed_currency, typed_price, usual_currency};
 use crate::{
-    client::Url,
-    features::wishes::json::{ComparedJson, OfferIdJson},
-    messages::Lang,
+    features::wishes::wording,
     page::{Choice, Field, Locale, PageContext, Sent, Shown, Tab, back, bdi, late},
 };
 
 const OFF_PEAK: &str = "preference/energy/off_peak";
-const METER: &str = "meter";
 
 /// Whether the form can show all of an offer's price and criteria. One from a file may hold more.
 pub fn fits_the_form(offer: &ComparedJson) -> bool {
     let rates = &offer.tariff.rates;
     let has_one_price = rates.iter().all(|rate| rate.days.is_empty() && rate.kwh == rates[0].kwh);
-    has_one_price && offer.requires.is_empty() && (rates.len() < 2 || rates.iter().all(|rate| rate.hours != METER))
+    has_one_price && offer.requires.is_empty() && (rates.len() < 2 || rates.iter().all(|rate| !rate.is_by_meter()))
 }
 
 pub async fn form(context: PageContext, id: String, wanted: Sent) -> Shown {
     let comparison = offers_here(&context, &id).await?;
     let system = TimeZone::system();
     let zone = system.iana_name().unwrap_or_default();
-    let point = if context.locale.lang() == Lang::French { "," } else { "." };
-    let shown = |number: &str| if number == "0" { String::new() } else { number.replace('.', point) };
+    let figure = |number| wording::figure(context.locale.lang(), number);
+    let shown = |number: OfferNumber| if number.is_zero() { String::new() } else { figure(number) };
     let typed = match comparison.items.iter().find(|offer| offer.offer == wanted.one("offer")) {
         Some(ComparedJson { offer, from, name, current, tariff, .. }) => {
-            let hours = tariff.rates.iter().map(|rate| rate.hours.as_str()).filter(|hours| *hours != METER);
+            let hours = tariff.rates.iter().filter(|rate| !rate.is_by_meter()).map(|rate| rate.hours.as_str());
             Sent::of(&[
                 ("offer", offer),
                 ("from", from),
                 ("name", if name == from { "" } else { name }),
                 ("current", if *current { "yes" } else { "" }),
                 ("currency", &tariff.currency),
-                ("once", &shown(&tariff.once)),
-                ("monthly", &shown(&tariff.monthly)),
-                ("kwh", &tariff.kwh.as_deref().unwrap_or_default().replace('.', point)),
-                ("off_peak", &tariff.rates.first().map_or("", |rate| &rate.kwh).replace('.', point)),
+                ("once", &shown(tariff.once)),
+                ("monthly", &shown(tariff.monthly)),
+                ("kwh", &tariff.kwh.map(figure).unwrap_or_default()),
+                ("off_peak", &tariff.rates.first().map(|rate| figure(rate.kwh)).unwrap_or_default()),
                 ("hours", &Vec::from_iter(hours).join(", ")),
                 ("zone", tariff.zone.as_deref().unwrap_or(zone)),
             ])
@@ -57,24 +58,24 @@ pub async fn form(context: PageContext, id: String, wanted: Sent) -> Shown {
 }
 
 async fn screen(mut context: PageContext, id: &str, typed: &Sent, mistake: Option<Mistake>) -> Shown {
-    let wish = parts::wish(&context, id).await?;
+    let wish = context.call(ShowWish::new(id)).await?;
     let (context, form) = Form::new(&mut context, typed, mistake);
     let (locale, home, is_current) = (&context.locale, path(id), typed.some("current").is_some());
     let title = if is_current { "wishes-page-current-title" } else { "wishes-page-type-title" };
     let has_off_peak = typed.some("off_peak").or(typed.some("hours")).is_some();
     let content = html! {
         (back(home.as_str(), bdi(&wish.text)))
-        div.top { h1 { (locale.word(title)) } p.lead { (locale.word("wishes-page-type-lead")) } }
+        (locale.heading(title, "wishes-page-type-lead"))
         form.stack method="post" action=(context.to(path(id).word("tariff").as_str())) {
             (form.hidden(&["offer"]))
             div.part {
                 (form.text("from", "wishes-page-from"))
                 (form.text("name", "wishes-page-name"))
                 (form.text("monthly", "wishes-page-monthly"))
-                @if wish.category == "energy" || typed.some("kwh").is_some() {
+                @if wish.category == Category::Energy || typed.some("kwh").is_some() {
                     (form.text("kwh", "wishes-page-kwh"))
                     details open[has_off_peak] {
-                        summary { (locale.word("wishes-page-has-off-peak")) }
+                        summary { (locale.say("wishes-page-has-off-peak")) }
                         div.opened {
                             (form.text("off_peak", "wishes-page-off-peak"))
                             (form.text("hours", "wishes-page-hours"))
@@ -88,13 +89,10 @@ async fn screen(mut context: PageContext, id: &str, typed: &Sent, mistake: Optio
                     .checked(is_current)
                     .label(form.label("wishes-page-is-current")))
             }
-            div.actions {
-                button { (locale.word("wishes-page-compare")) }
-                a href=(home.as_str()) { (locale.word("page-not-now")) }
-            }
+            (locale.submit_or("wishes-page-compare", home.as_str(), "page-not-now"))
         }
     };
-    Ok(context.question(Tab::Buy, &locale.text(title, []), &content))
+    Ok(context.question(Tab::Buy, &locale.text(title), &content))
 }
 
 /// The form as an offer's file.
@@ -119,7 +117,7 @@ fn file(locale: &Locale, sent: &Sent) -> Result<Value, Mistake> {
         (Some(_), _) if time_text::zone(sent.one("zone")).is_none() => {
             return Err(wrong("zone", "wishes-page-zone-wrong"));
         }
-        (Some(_), None) => vec![json!({ "hours": METER, "kwh": off_peak })],
+        (Some(_), None) => vec![json!({ "hours": TariffRateJson::METER, "kwh": off_peak })],
         (Some(_), Some(hours)) => {
             let ranges = HourRange::parse_all(hours).ok_or_else(|| wrong("hours", "wishes-page-hours-wrong"))?;
             ranges.iter().map(rate).collect()
@@ -147,49 +145,43 @@ pub async fn keep(context: PageContext, id: String, sent: Sent) -> Shown {
     if let Some(before) = &before {
         (file["facts"], file["asks"]) = (json!(before.facts), json!(before.asks));
     }
-    let body = json!({ "from": sent.one("from"), "file": file.to_string(), "current": sent.some("current").is_some() });
-    let kept: OfferIdJson = match context.try_post_for(&route(&id).word("offers"), body).await {
+    let request = TypeOffer::new(&id, sent.one("from")).file(file.to_string()).current(sent.some("current").is_some());
+    let kept = match context.try_call(request).await {
         Ok(kept) => kept,
         Err(error) => {
-            let why = context.refusal(&error)?;
-            return screen(context, &id, &sent, Some(Mistake::refused(&why))).await;
+            let mistake = Mistake::refused(&context, &error)?;
+            return screen(context, &id, &sent, Some(mistake)).await;
         }
     };
     if let Some(before) = before.filter(|before| before.offer != kept.offer)
         && offers_here(&context, &id).await?.items.iter().any(|offer| offer.offer == before.offer)
     {
-        context.post(&removal(&before.offer), json!({})).await?;
+        context.call(RemoveTypedOffer::new(&before.offer)).await?;
     }
-    Ok(context.done(path(&id).as_str(), context.locale.word("page-saved")))
-}
-
-fn removal(offer: &str) -> Url {
-    Url::new("/v1/compared").part(offer).word("remove")
+    Ok(context.done(path(&id).as_str(), context.locale.say("page-saved")))
 }
 
 pub async fn remove(context: PageContext, id: String, sent: Sent) -> Shown {
-    context.post(&removal(sent.one("offer")), json!({})).await?;
-    Ok(context.done(path(&id).as_str(), context.locale.word("wishes-removed")))
+    context.call(RemoveTypedOffer::new(sent.one("offer"))).await?;
+    Ok(context.done(path(&id).as_str(), context.locale.say("wishes-removed")))
 }
 
 /// The form for the off-peak hours of her meter. It is open while an offer has no price without them.
 pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool) -> Markup {
     let locale = &context.locale;
-    let label = html! {
-        (locale.word("wishes-page-meter-hours")) " " span.hint { (locale.word("wishes-page-meter-hours-hint")) }
-    };
+    let label = locale.hinted("wishes-page-meter-hours", "wishes-page-meter-hours-hint");
     html! {
         details open[is_needed] {
             summary {
                 @if is_needed {
-                    (locale.word("wishes-page-meter-needed"))
+                    (locale.say("wishes-page-meter-needed"))
                 } @else {
-                    span { (locale.say("wishes-page-meter-known", [("hours", hours.into())])) }
+                    span { (locale.say(msg!("wishes-page-meter-known", hours))) }
                 }
             }
             form.opened method="post" action=(context.to(path(id).word("hours").as_str())) {
                 (Field::text("hours", label, hours))
-                div.actions { button.second { (locale.word("page-save")) } }
+                div.actions { button.second { (locale.say("page-save")) } }
             }
         }
     }
@@ -202,9 +194,9 @@ pub async fn hours(context: &PageContext) -> Result<String, crate::page::Trouble
 
 pub async fn keep_hours(context: PageContext, id: String, sent: Sent) -> Shown {
     let Some(ranges) = HourRange::parse_all(sent.one("hours")) else {
-        return Ok(context.tell(path(&id).as_str(), late(context.locale.word("wishes-page-hours-wrong"))));
+        return Ok(context.tell(path(&id).as_str(), late(context.locale.say("wishes-page-hours-wrong"))));
     };
     let text = Vec::from_iter(ranges.iter().map(HourRange::to_string)).join(", ");
-    context.post(&Url::new("/v1/set"), json!({ "items": [{ "path": OFF_PEAK, "text": text }] })).await?;
-    Ok(context.done(path(&id).as_str(), context.locale.word("page-saved")))
+    context.call(SetFields::new(vec![SetItemJson::new(OFF_PEAK, text)])).await?;
+    Ok(context.done(path(&id).as_str(), context.locale.say("page-saved")))
 }

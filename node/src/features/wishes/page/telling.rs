@@ -1,25 +1,21 @@
-//! Lets a wish leave: to one company in her name, or with `public` to her markets.
+//! The screens that send a wish to one company in the user's name, or with `public` to markets.
 //!
 //! She first picks what goes along, and then sees all that would leave. Only the last button sends it.
 
-use allod_protocol::model::limits::WISH_ANSWERS_MAX;
+use allod_api::{
+    AddCompany, CompanyJson, ComputedAnswerJson, IntoField, ListCompanies, ListComputedAnswers, PreviewWish,
+    PublishWish, SendWish, ShowCompany, TellRequest, WishChannel, WishPreviewJson, company_letter_stem,
+};
+use allod_protocol::{model::limits::WISH_ANSWERS_MAX, step::command::Delivery};
 use axum::response::Response;
 use maud::{Markup, html};
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use super::parts::{self, Form, Mistake, offers_here, path, problems, route};
+use super::parts::{self, Form, Mistake, offers_here, path, problems};
 use crate::{
-    client::{ClientError, Url},
-    features::{
-        answers::routes::ComputedAnswerJson,
-        companies::{page as register, recipient::Who},
-        insights::figures::day,
-        terms::page::numbered,
-        wishes::{
-            json::{WishJson, WishPreviewJson, WishSentJson},
-            letter, wording,
-        },
-    },
+    client::ClientError,
+    features::{companies::page as register, insights::figures::day, terms::page::numbered, wishes::wording},
+    letter,
     page::{Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, lent_row, marked},
 };
 
@@ -34,23 +30,20 @@ pub async fn form(context: PageContext, id: String, wanted: Sent) -> Shown {
 
 async fn first_step(mut context: PageContext, id: &str, typed: &Sent, mistake: Option<Mistake>) -> Shown {
     let (comparison, is_public) = (offers_here(&context, id).await?, typed.some("public").is_some());
-    let mut answers: Vec<ComputedAnswerJson> = context.items(&Url::new("/v1/answers")).await?;
+    let mut answers = context.items(ListComputedAnswers::new()).await?;
     answers.retain(|answer| answer.value.is_some() && !answer.delicate);
-    let companies: Vec<Who> = if is_public { Vec::new() } else { context.items(&Url::new("/v1/companies")).await? };
+    let companies = if is_public { Vec::new() } else { context.items(ListCompanies::new()).await? };
     let (context, form) = Form::new(&mut context, typed, mistake);
     let (locale, home) = (&context.locale, path(id));
     let title = if is_public { "wishes-page-publish-title" } else { "wishes-page-ask-title" };
     let content = html! {
         (back(home.as_str(), bdi(&comparison.wish.text)))
-        div.top {
-            h1 { (locale.word(title)) }
-            p.lead { (locale.say(&format!("{title}-lead"), [("area", (&comparison.wish.area).into())])) }
-        }
+        (locale.heading(title, msg!(format!("{title}-lead"), area = &comparison.wish.area)))
         @if is_public && comparison.markets.iter().all(|market| market.problem.is_some()) {
             div.part {
                 (problems(locale, &comparison.markets))
-                p { b { (locale.word("wishes-page-no-market")) } " " (locale.word("wishes-page-market-how")) }
-                div.actions { a.button href="/settings/markets" { (locale.word("wishes-page-market-add")) } }
+                p { b { (locale.say("wishes-page-no-market")) } " " (locale.say("wishes-page-market-how")) }
+                div.actions { a.button href="/settings/markets" { (locale.say("wishes-page-market-add")) } }
             }
         } @else {
             form.stack method="post" action=(context.to(path(id).word("tell").as_str())) {
@@ -59,22 +52,22 @@ async fn first_step(mut context: PageContext, id: &str, typed: &Sent, mistake: O
                 (what(locale, &form, &answers))
                 (form.text("say", "wishes-page-say"))
                 div.actions {
-                    button name="step" value="look" { (locale.word("wishes-page-look")) }
-                    a href=(home.as_str()) { (locale.word("page-not-now")) }
+                    button name="step" value="look" { (locale.say("wishes-page-look")) }
+                    (locale.link(home.as_str(), "page-not-now"))
                 }
             }
         }
     };
-    Ok(context.question(Tab::Buy, &locale.text(title, []), &content))
+    Ok(context.question(Tab::Buy, &locale.text(title), &content))
 }
 
-fn whom(locale: &Locale, form: &Form<'_>, companies: &[Who]) -> Markup {
-    let mut companies = Vec::from_iter(companies);
+fn whom(locale: &Locale, form: &Form<'_>, companies: &[CompanyJson]) -> Markup {
+    let mut companies = Vec::from_iter(companies.iter().map(|company| &company.who));
     companies.sort_by_key(|company| company.peer.is_none());
-    let mut options = vec![("", locale.text("wishes-page-who-none", []))];
+    let mut options = vec![("", locale.text("wishes-page-who-none"))];
     options.extend(companies.iter().map(|company| {
         let id = if company.peer.is_some() { "wishes-page-who-connected" } else { "wishes-page-who-letter" };
-        (company.handle.as_str(), locale.text(id, [("peer", crate::messages::plain(&company.company).into())]))
+        (company.handle.as_str(), locale.text(msg!(id, peer = crate::messages::plain(&company.company))))
     }));
     html! {
         div.part {
@@ -87,11 +80,11 @@ fn whom(locale: &Locale, form: &Form<'_>, companies: &[Who]) -> Markup {
 fn what(locale: &Locale, form: &Form<'_>, answers: &[ComputedAnswerJson]) -> Markup {
     html! {
         fieldset.part {
-            legend { (locale.word("wishes-page-tell")) }
+            legend { (locale.say("wishes-page-tell")) }
             @if answers.is_empty() {
-                p { (locale.word("wishes-page-tell-none")) }
+                p { (locale.say("wishes-page-tell-none")) }
             } @else {
-                p { (locale.say("wishes-page-tell-how", [("count", WISH_ANSWERS_MAX.into())])) }
+                p { (locale.say(msg!("wishes-page-tell-how", count = WISH_ANSWERS_MAX))) }
                 div.asked {
                     @for (place, ComputedAnswerJson { path, value, .. }) in answers.iter().enumerate() {
                         @let value = value.as_ref().unwrap_or(&Value::Null);
@@ -101,7 +94,7 @@ fn what(locale: &Locale, form: &Form<'_>, answers: &[ComputedAnswerJson]) -> Mar
                                 checked[form.typed.all("tell").contains(&path.as_str())];
                             label for={ "tell" (place) } {
                                 span.what { (label) } " " span.value { (marked(value)) } " "
-                                span.stays { (locale.word("page-ask-stays")) }
+                                span.stays { (locale.say("page-ask-stays")) }
                             }
                         }
                     }
@@ -123,12 +116,11 @@ pub async fn step(context: PageContext, id: String, sent: Sent) -> Shown {
             if let Some(name) = sent.some("other").filter(|_| !is_public) {
                 add_if_unknown(&context, &id, name).await?;
             }
-            let body = json!({
-                "tell": sent.all("tell"), "say": sent.some("say"), "who": who, "lang": locale.lang().as_str(),
-                "digest": sent.some("digest"),
-            });
+            let [say, who, lang, digest] = [sent.some("say"), who, Some(locale.lang().as_str()), sent.some("digest")]
+                .map(|text| text.map(str::to_owned));
+            let body = TellRequest { tell: sent.all("tell").into_field(), say, who, lang, digest };
             let refused = match step {
-                "look" => match context.try_post_for(&route(&id).word("preview"), body).await {
+                "look" => match context.try_call(PreviewWish::new(&id, body)).await {
                     Ok(preview) => return second_step(context, &id, &sent, &preview).await,
                     Err(error) => error,
                 },
@@ -137,7 +129,7 @@ pub async fn step(context: PageContext, id: String, sent: Sent) -> Shown {
                     Err(error) => error,
                 },
             };
-            Some(Mistake::refused(&context.refusal(&refused)?))
+            Some(Mistake::refused(&context, &refused)?)
         }
     };
     first_step(context, &id, &sent, mistake).await
@@ -145,29 +137,28 @@ pub async fn step(context: PageContext, id: String, sent: Sent) -> Shown {
 
 /// A letter goes only to a company of her list.
 async fn add_if_unknown(context: &PageContext, id: &str, name: &str) -> Result<(), Trouble> {
-    let companies = Url::new("/v1/companies");
-    if let Ok(None) = context.try_get_or_none::<Who>(&companies.clone().part(name)).await {
-        let added = context.try_post(&companies, json!({ "name": name })).await;
+    if let Ok(None) = context.try_call_or_none(ShowCompany::new(name)).await {
+        let added = context.try_call(AddCompany::new(name)).await;
         added.map_err(|error| context.refused(path(id).word("tell").as_str(), &error))?;
     }
     Ok(())
 }
 
 /// Sends the wish, or gives her its letter in the format that `step` names.
-async fn send(context: &PageContext, id: &str, body: Value, step: &str) -> Result<Response, ClientError> {
+async fn send(context: &PageContext, id: &str, body: TellRequest, step: &str) -> Result<Response, ClientError> {
     let (locale, home) = (&context.locale, path(id));
-    let Some(who) = body["who"].as_str().map(str::to_owned) else {
-        let wish: WishJson = context.try_post_for(&route(id).word("publish"), body).await?;
-        let markets = [("markets", parts::markets(locale, &wish.markets).into())];
+    let Some(who) = body.who.clone() else {
+        let wish = context.try_call(PublishWish::new(id, body)).await?;
+        let markets = parts::markets(locale, &wish.markets);
         return Ok(match wish.markets.is_empty() {
-            true => context.tell(home.as_str(), locale.word("wishes-queued")),
-            false => context.done(home.as_str(), locale.say("wishes-published", markets)),
+            true => context.tell(home.as_str(), locale.say("wishes-queued")),
+            false => context.done(home.as_str(), locale.say(msg!("wishes-published", markets))),
         });
     };
-    let sent: WishSentJson = context.try_post_for(&route(id).word("send"), body).await?;
+    let sent = context.try_call(SendWish::new(id, body)).await?;
     Ok(match (sent.letter, sent.told.first()) {
-        (Some(written), _) => written.download(&letter::stem(&who), step, &[]),
-        (None, Some(told)) if told.state == "delivered" => {
+        (Some(written), _) => letter::download(&written, &company_letter_stem("wish", &who), step, &[]),
+        (None, Some(told)) if told.state == Delivery::Delivered => {
             context.done(home.as_str(), locale.about("wishes-page-sent", &told.peer))
         }
         (None, told) => {
@@ -186,11 +177,11 @@ async fn second_step(mut context: PageContext, id: &str, sent: &Sent, preview: &
         html! { button.second[is_second] name="step" value=(step) { (locale.about(id, to)) } }
     };
     let content = html! {
-        (back(path(id).as_str(), locale.word("wishes-page-back")))
+        (back(path(id).as_str(), locale.say("wishes-page-back")))
         div.top { h1 { (locale.about(&title, to)) } }
         @if let Some(letter) = &preview.letter {
-            p.lead { (locale.word("wishes-page-letter-lead")) }
-            (letter.markup())
+            p.lead { (locale.say("wishes-page-letter-lead")) }
+            (letter::markup(letter))
             @if is_guessed { p.note { (locale.about("letter-guessed", to)) } }
         } @else {
             (leaving(locale, preview))
@@ -198,30 +189,30 @@ async fn second_step(mut context: PageContext, id: &str, sent: &Sent, preview: &
         form.actions method="post" action=(context.to(path(id).word("tell").as_str())) {
             (form.hidden(&PASSED_ON))
             input type="hidden" name="digest" value=(preview.digest);
-            @match preview.via.as_str() {
-                "letter" => {
+            @match preview.via.known() {
+                Some(WishChannel::Letter) => {
                     (button("eml", "terms-page-letter-mail", false)) (button("pdf", "terms-page-letter-print", true))
                 },
-                "market" => (button("send", "wishes-page-publish", false)),
+                Some(WishChannel::Market) => (button("send", "wishes-page-publish", false)),
                 _ => (button("send", "wishes-page-send", false)),
             }
             (button("change", "wishes-page-change", true))
-            a href=(path(id).as_str()) { (locale.word("wishes-page-back")) }
+            (locale.link(path(id).as_str(), "wishes-page-back"))
         }
     };
-    Ok(context.question(Tab::Buy, &locale.text(&title, [("peer", to.into())]), &content))
+    Ok(context.question(Tab::Buy, &locale.text(msg!(title, peer = to)), &content))
 }
 
 /// All that leaves, where it goes, and what stays.
 fn leaving(locale: &Locale, preview: &WishPreviewJson) -> Markup {
-    let row = |id: &str, value: &str| lent_row(&locale.text(id, []), value);
+    let row = |id: &str, value: &str| lent_row(&locale.text(id), value);
     let usable = preview.markets.iter().filter(|one| one.problem.is_none()).map(|one| &one.market);
     html! {
         section.part {
             @match &preview.to {
                 Some(peer) => p.lead { (locale.about("wishes-leaves-peer", peer)) },
                 None => p.lead {
-                    (locale.say("wishes-leaves-market", [("markets", parts::markets(locale, usable).into())]))
+                    (locale.say(msg!("wishes-leaves-market", markets = parts::markets(locale, usable))))
                 },
             }
             dl.record {
@@ -234,20 +225,20 @@ fn leaving(locale: &Locale, preview: &WishPreviewJson) -> Markup {
                 }
                 @if let Some(says) = &preview.says { (row("wishes-sentence", says)) }
             }
-            p { (locale.word(if preview.to.is_some() { "wishes-stays-peer" } else { "wishes-stays-market" })) }
+            p { (locale.say(if preview.to.is_some() { "wishes-stays-peer" } else { "wishes-stays-market" })) }
             (problems(locale, &preview.markets))
         }
         @if !preview.clauses.is_empty() {
-            section.part { h2 { (locale.word("wishes-page-row-terms")) } (numbered(locale, &preview.clauses)) }
+            section.part { h2 { (locale.say("wishes-page-row-terms")) } (numbered(locale, &preview.clauses)) }
         }
         section.note {
-            h2 { (locale.word("page-ask-cannot-undo")) }
-            @if preview.to.is_none() { p { (locale.word("wishes-market-sees")) } }
+            h2 { (locale.say("page-ask-cannot-undo")) }
+            @if preview.to.is_none() { p { (locale.say("wishes-market-sees")) } }
             @if let Some(to) = preview.to.as_deref().filter(|_| !preview.published_at.is_empty()) {
-                @let markets = preview.published_at.join(", ");
-                p { (locale.say("wishes-also-published", [("peer", to.into()), ("markets", markets.as_str().into())])) }
+                @let markets = &preview.published_at.join(", ");
+                p { (locale.say(msg!("wishes-also-published", peer = to, markets))) }
             }
-            p { (locale.word("wishes-page-stays-read")) }
+            p { (locale.say("wishes-page-stays-read")) }
         }
     }
 }

@@ -1,14 +1,13 @@
-//! What she saw at her last visit to each wish. It lives in memory, and is dropped when Allod is locked.
+//! What the user saw at the last visit to each wish. It lives in memory, and is dropped when Allod is locked.
 
 use std::{
     collections::{HashMap, HashSet},
     sync::Mutex,
 };
 
-use crate::{
-    features::wishes::json::{ComparedJson, ComparisonJson, MarketUseJson, WishJson},
-    page::{Page, locked},
-};
+use allod_api::{ComparedJson, ComparisonJson, MarketUseJson, WishJson};
+
+use crate::page::{Page, locked};
 
 #[derive(Default)]
 struct Visit {
@@ -38,6 +37,6 @@ pub fn markets_at_last_visit(page: &Page, wish: &WishJson) -> Vec<MarketUseJson>
 /// The offers of companies that were not there at her last visit.
 pub fn unseen<'c>(page: &Page, ComparisonJson { wish, items, .. }: &'c ComparisonJson) -> Vec<&'c ComparedJson> {
     with_visit(page, wish, |visit| {
-        items.iter().filter(|offer| offer.via != "typed" && !visit.offers.contains(&offer.offer)).collect()
+        items.iter().filter(|offer| !offer.is_typed() && !visit.offers.contains(&offer.offer)).collect()
     })
 }

@@ -2,26 +2,26 @@
 //!
 //! The request goes over Allod if possible, and otherwise becomes a letter.
 
-use allod_protocol::exchanges::rights::Right;
+use allod_api::{
+    AddCompany, AddLetterStep, FieldJson, Law, ListCompanies, RequestJson, RequestRight, RequestState, RightWord,
+    SentRequestJson, SetFields, SetItemJson, ShowCompany, ShowRight, StepKind, Url, Who, WriteLetter,
+};
 use clap::ValueEnum;
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::{hinted, load, notice};
 use crate::{
-    api::json::{FieldJson, Text},
-    client::{ClientError, Url},
+    api::json::Text,
+    client::ClientError,
     features::{
         companies::{
             page as register,
             page::choices::{self, confirm},
-            who::Who,
         },
         domain::page::identity,
         rights::{
-            json::RequestJson,
-            letters::{answer::steps_url, law::Law},
-            shown::{correct_path, path},
+            letters::law,
+            shown::{chosen, correct_path, path},
         },
     },
     page::{Choice, Field, PageContext, Sent, Shown, Tab, back, bdi, company_path, go, late, own_details, texts},
@@ -40,7 +40,7 @@ pub async fn new(context: PageContext, chosen: Sent) -> Shown {
             None => &contract.number,
         };
         let pairs = [
-            ("right", Right::from(draft.right).word()),
+            ("right", draft.right.word()),
             ("law", draft.law.word()),
             ("draft", &draft.request),
             ("who", &who),
@@ -59,26 +59,26 @@ pub async fn new(context: PageContext, chosen: Sent) -> Shown {
     if !chosen.one("who").is_empty() {
         return form(&context, &chosen).await;
     }
-    let (locale, companies) = (&context.locale, context.items::<Who>(&Url::new("/v1/companies")).await?);
+    let (locale, companies) = (&context.locale, context.items(ListCompanies::new()).await?);
     let content = html! {
-        (back("/requests", locale.word("page-requests")))
-        div.top { h1 { (locale.word("page-request-who")) } }
+        (back("/requests", locale.say("page-requests")))
+        div.top { h1 { (locale.say("page-request-who")) } }
         form.part action="/requests/new" {
             (Field::text("who", hinted(&context, "letter-company"), ""))
-            div.actions { button { (locale.word("page-go-on")) } }
+            (locale.submit("page-go-on"))
         }
         ul.ledger {
             @for company in context.paged(&companies) {
                 li {
-                    a href=(Url::new("/requests/new").with("who", &company.handle).as_str()) {
-                        (bdi(&register::told_apart(locale, company)))
+                    a href=(Url::new("/requests/new").with("who", &company.who.handle).as_str()) {
+                        (bdi(&register::told_apart(locale, &company.who)))
                     }
                 }
             }
         }
         (context.pager(companies.len()))
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-request-new", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-request-new"), &content))
 }
 
 /// A form with a law or a path is for a letter, since only a letter has a law or announces a move.
@@ -91,8 +91,8 @@ async fn form(context: &PageContext, chosen: &Sent) -> Shown {
         return notice::form(context, chosen).await;
     }
     let (locale, card) = (&context.locale, own_details(context).await?);
-    let company: Option<Who> = match context.try_get_or_none(&Url::new("/v1/companies").part(chosen.one("who"))).await {
-        Ok(company) => company,
+    let company = match context.try_call_or_none(ShowCompany::new(chosen.one("who"))).await {
+        Ok(company) => company.map(|company| company.who),
         Err(error) => {
             let again = Url::new("/requests/new").with_some("right", chosen.some("right"));
             return choices::which(context, &error, |id| again.clone().with("who", id).as_str().to_owned()).await;
@@ -110,27 +110,26 @@ async fn form(context: &PageContext, chosen: &Sent) -> Shown {
                 @for right in rights {
                     @let choice = Choice::new("radio", "right", right, right)
                         .checked(*right == chosen.some("right").unwrap_or("access"));
-                    (choice
-                        .titled(locale.word(&format!("right-{right}")), locale.word(&format!("letter-hint-{right}"))))
+                    (choice.titled(locale.say(format!("right-{right}")), locale.say(format!("letter-hint-{right}"))))
                 }
             }
         }
     };
     let content = html! {
-        (back("/requests", locale.word("page-requests")))
+        (back("/requests", locale.say("page-requests")))
         form.stack method="post" action=(context.to("/requests")) data-still {
             input type="hidden" name="who" value=(addressee);
-            @for name in ["draft", "path", "on"] { input type="hidden" name=(name) value=(chosen.one(name)); }
+            (notice::hidden(chosen, &["draft", "path", "on"]))
             fieldset.part {
                 legend { h1 { (locale.about("page-request-what", who)) } }
-                @if chosen.one("right") != "undo" { p { (locale.word("page-request-law")) } }
+                @if chosen.one("right") != "undo" { p { (locale.say("page-request-law")) } }
                 (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
             }
             fieldset.part {
-                legend { (locale.word("letter-or-contract")) }
+                legend { (locale.say("letter-or-contract")) }
                 p {
                     a href=(Url::new("/requests/new").with("who", addressee).with("right", "cancel").as_str()) {
-                        (locale.word("right-cancel"))
+                        (locale.say("right-cancel"))
                     }
                 }
                 (choices(&["undo"]))
@@ -147,19 +146,18 @@ async fn form(context: &PageContext, chosen: &Sent) -> Shown {
             }
             @else { (letter_fields(context, chosen, &company.clone().unwrap_or_default(), &card)) }
             div.actions {
-                button { (locale.word(if peer.is_some() { "page-request-send" } else { "letter-show" })) }
-                a href="/requests/new" { (locale.word("page-request-other")) }
+                button { (locale.say(if peer.is_some() { "page-request-send" } else { "letter-show" })) }
+                (locale.link("/requests/new", "page-request-other"))
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-request-new", []), &content))
+    Ok(context.question(Tab::Companies, &locale.text("page-request-new"), &content))
 }
 
 fn letter_fields(context: &PageContext, chosen: &Sent, company: &Who, card: &[FieldJson]) -> Markup {
     let locale = &context.locale;
-    let field = |name| card.iter().find(|field| field.path == format!("contact/me/{name}"));
-    let own = |name| field(name).map_or("", |field| field.value.as_text());
-    let law = chosen.some("law").unwrap_or(Law::of(own("country"), own("postcode"), locale.lang()).word());
+    let own = |name| notice::own(card, name);
+    let law = chosen.some("law").unwrap_or(law::proposed(own("country"), own("postcode"), locale.lang()).word());
     let known = company.clone();
     let known = if chosen.one("right") == "undo" { known.for_a_contract() } else { known };
     // A guess is not filled in, because submitting the form would confirm it.
@@ -168,12 +166,12 @@ fn letter_fields(context: &PageContext, chosen: &Sent, company: &Who, card: &[Fi
     let address = typed("address", &company.address).unwrap_or_default();
     html! {
         fieldset.part {
-            legend { (locale.word("letter-where")) }
+            legend { (locale.say("letter-where")) }
             (choices::guesses(locale, &known))
             @if known.needs_country {
                 p {
-                    (locale.word("page-register-country-why")) " "
-                    a href=(company_path(&known.handle)) { (locale.word("page-register-country-link")) }
+                    (locale.say("page-register-country-why")) " "
+                    (locale.link(company_path(&known.handle), "page-register-country-link"))
                 }
             }
             (Field {
@@ -184,25 +182,17 @@ fn letter_fields(context: &PageContext, chosen: &Sent, company: &Who, card: &[Fi
                 value: email,
             })
             div.field {
-                label for="address" { (locale.word("letter-their-address")) }
+                label for="address" { (locale.say("letter-their-address")) }
                 textarea #address name="address" { (address) }
             }
             (return_address(context, chosen, card))
-            @if own("name").is_empty() {
-                (Field {
-                    name: "name",
-                    label: locale.word("letter-your-name"),
-                    kind: "text",
-                    complete: "name",
-                    value: chosen.one("name"),
-                })
-            }
+            (notice::own_name(context, chosen, card))
             div.field {
-                label for="law" { (locale.word("letter-where-you-live")) }
+                label for="law" { (locale.say("letter-where-you-live")) }
                 select #law name="law" {
                     @for each in Law::value_variants() {
                         option value=(each.word()) selected[each.word() == law] {
-                            (locale.word(&format!("letter-law-{}", each.word())))
+                            (locale.say(format!("letter-law-{}", each.word())))
                         }
                     }
                 }
@@ -216,7 +206,7 @@ pub fn language(context: &PageContext, chosen: &Sent) -> Markup {
     let locale = &context.locale;
     html! {
         div.field {
-            label for="lang" { (locale.word("letter-language")) }
+            label for="lang" { (locale.say("letter-language")) }
             select #lang name="lang" {
                 @for (tag, name) in [("en", "English"), ("fr", "Français")] {
                     option value=(tag) lang=(tag)
@@ -239,26 +229,32 @@ pub fn return_address(context: &PageContext, chosen: &Sent, card: &[FieldJson]) 
                 .checked(is_wanted)
                 .label(hinted(context, "letter-return")))
         } @else if is_wanted {
-            p { (locale.word("letter-no-address")) " " a href="/data/contact/me" { (locale.word("page-place-data")) } }
+            p { (locale.say("letter-no-address")) " " (locale.link("/data/contact/me", "page-place-data")) }
         }
     }
 }
 
+/// A letter with what the form says about its language and its return address.
+pub fn new_letter(context: &PageContext, who: &str, right: RightWord, sent: &Sent) -> WriteLetter {
+    let lang = sent.some("lang").unwrap_or(context.locale.lang().as_str());
+    WriteLetter::new(who, right).lang(lang).return_address(sent.some("return").is_some())
+}
+
 /// Closes the draft that a new letter replaces. A letter that went out meanwhile stays.
 pub async fn drop_draft(context: &PageContext, draft: &str) -> Result<(), ClientError> {
-    if former(context, draft).await?.is_some_and(|former| former.state == "draft") {
-        context.try_post(&steps_url(draft), json!({ "what": "withdrawn" })).await?;
+    if former(context, draft).await?.is_some_and(|former| former.state == RequestState::Draft) {
+        context.try_call(AddLetterStep::new(draft, StepKind::Withdrawn)).await?;
     }
     Ok(())
 }
 
 async fn former(context: &PageContext, draft: &str) -> Result<Option<RequestJson>, ClientError> {
-    if draft.is_empty() { Ok(None) } else { context.try_get_or_none(&Url::new("/v1/rights").part(draft)).await }
+    if draft.is_empty() { Ok(None) } else { context.try_call_or_none(ShowRight::new(draft)).await }
 }
 
 pub async fn send(mut context: PageContext, sent: Sent) -> Shown {
     match request(&context, &sent).await {
-        Ok(made) => Ok(go(&path(&made.request))),
+        Ok(made) => Ok(go(&path(&made.request.request))),
         Err(error) => {
             context.said = Some(late(context.refusal(&error)?));
             form(&context, &sent).await
@@ -266,17 +262,14 @@ pub async fn send(mut context: PageContext, sent: Sent) -> Shown {
     }
 }
 
-async fn request(context: &PageContext, sent: &Sent) -> Result<RequestJson, ClientError> {
+async fn request(context: &PageContext, sent: &Sent) -> Result<SentRequestJson, ClientError> {
     let who = sent.one("who");
-    let company: Option<Who> = context.try_get_or_none(&Url::new("/v1/companies").part(who)).await?;
+    let company = context.try_call_or_none(ShowCompany::new(who)).await?.map(|company| company.who);
     let name = company.as_ref().map_or(who, |known| &known.company);
     let addressee = company.as_ref().and_then(|known| known.relationship.as_deref()).unwrap_or(who);
-    let (right, text) = (sent.one("right"), sent.one("text"));
+    let (right, text) = (chosen::<RightWord>(sent.one("right"))?, sent.one("text"));
     if company.as_ref().is_some_and(|known| goes_over_allod(known, sent)) {
-        match context
-            .try_post_for(&Url::new("/v1/rights"), json!({ "who": addressee, "right": right, "text": text }))
-            .await
-        {
+        match context.try_call(RequestRight::new(addressee, right).text(text)).await {
             Err(ClientError::Answered(error)) if error.id == "peer-too-old" => {
                 context.say_next(context.locale.about("letter-too-old", name));
             }
@@ -294,25 +287,20 @@ async fn request(context: &PageContext, sent: &Sent) -> Result<RequestJson, Clie
         confirm(context, &known.id, sent).await?;
         addressee.to_owned()
     } else {
-        let name = company.as_ref().map_or(who, |known| &known.id).to_owned();
-        let entry = json!({ "name": name, "email": email, "address": address });
-        context.try_post_for::<Who>(&Url::new("/v1/companies"), entry).await?.id
+        let name = company.as_ref().map_or(who, |known| &known.id);
+        context.try_call(AddCompany::new(name).email(email).address(address)).await?.who.id
     };
     if !sent.one("name").is_empty() {
-        let items = json!({ "items": [{ "path": "contact/me/name", "value": sent.one("name") }] });
-        context.try_post(&Url::new("/v1/set"), items).await?;
+        context.try_call(SetFields::new(vec![SetItemJson::new("contact/me/name", sent.one("name"))])).await?;
     }
     let former = former(context, sent.one("draft")).await?;
     let paths = match &former {
-        Some(former) if Right::from(former.right).word() == right => texts(&former.paths),
-        _ => Vec::from_iter(sent.some("path").filter(|_| right == "rectify")),
+        Some(former) if former.right == right => texts(&former.paths),
+        _ => Vec::from_iter(sent.some("path").filter(|_| right == RightWord::Rectify)),
     };
-    let (lang, law) = (sent.some("lang").unwrap_or(context.locale.lang().as_str()), sent.some("law"));
-    let new = json!({
-        "who": addressee, "right": right, "text": text, "paths": paths, "lang": lang, "law": law,
-        "on": sent.one("on"), "return_address": sent.some("return").is_some(),
-    });
-    let made = context.try_post_for(&Url::new("/v1/letters"), new).await?;
+    let law: Option<Law> = sent.some("law").map(chosen).transpose()?;
+    let new = new_letter(context, &addressee, right, sent).text(text).paths(paths).law(law).on(sent.one("on"));
+    let made = context.try_call(new).await?;
     drop_draft(context, sent.one("draft")).await?;
     Ok(made)
 }

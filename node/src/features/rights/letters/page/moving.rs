@@ -2,29 +2,20 @@
 
 use std::sync::Mutex;
 
+use allod_api::{
+    AddCompany, CompanyJson, Day, ListCompanies, ListRights, MoveRole, RequestDirection, RequestJson, RequestState,
+    RightWord, ShowCompany, Time, Url, WriteLetter, addressee,
+};
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::hinted;
 use crate::{
-    api::json::Text,
-    client::{ClientError, Url},
+    api::json::{MaybeTime, Text},
+    client::ClientError,
     features::{
-        companies::{
-            page as register,
-            page::told_apart,
-            who::{CompanyJson, addressee},
-        },
+        companies::{page as register, page::told_apart},
         records::sender::ADDRESS,
-        rights::{
-            json::RequestJson,
-            letters::{
-                calendar::Day,
-                moving::{Group, Role},
-            },
-            right::RightWord,
-            shown::path,
-        },
+        rights::{letters::moving::Group, shown::path},
     },
     page::{Choice, Field, PageContext, Sent, Trouble, bdi, company_path, locked},
 };
@@ -45,11 +36,11 @@ pub fn day(context: &PageContext, sent: &Sent) -> Markup {
 /// Renders whom to tell, the most urgent first. Those in `following` get the address over Allod and need no letter.
 /// `sent` is the form, if it came back.
 pub async fn choices(context: &PageContext, following: &[&str], country: &str, sent: &Sent) -> Result<Markup, Trouble> {
-    let mut companies: Vec<CompanyJson> = context.items(&Url::new("/v1/companies").with("has", ADDRESS)).await?;
+    let mut companies = context.items(ListCompanies::new().has(ADDRESS)).await?;
     companies.retain(|company| !following.contains(&company.who.peer.as_text()));
     let locale = &context.locale;
     Ok(html! {
-        div.part { h2 { (locale.word("letter-move-who")) } p { (locale.word("letter-move-how")) } }
+        div.part { h2 { (locale.say("letter-move-who")) } p { (locale.say("letter-move-how")) } }
         @for group in Group::all(companies, country, locale.lang()) {
             @let [title, needs] = group.texts(locale.lang());
             @let boxes = html! {
@@ -58,7 +49,7 @@ pub async fn choices(context: &PageContext, following: &[&str], country: &str, s
                 }
             };
             @let has_ticks = group.companies.iter().any(|company| is_ticked(company, group.role, sent));
-            @if group.role == Role::Other && !has_ticks {
+            @if group.role == MoveRole::Other && !has_ticks {
                 details {
                     summary { (title) " (" (group.companies.len()) ")" }
                     div.opened { p { (needs) } div.choices { (boxes) } }
@@ -68,7 +59,7 @@ pub async fn choices(context: &PageContext, following: &[&str], country: &str, s
                     legend { (title) }
                     p { (needs) }
                     @if !group.companies.is_empty() { div.choices { (boxes) } }
-                    @else if group.bodies.is_empty() { p.soft { (locale.word("letter-move-nobody")) } }
+                    @else if group.bodies.is_empty() { p.soft { (locale.say("letter-move-nobody")) } }
                     (bodies(&group))
                 }
             }
@@ -84,29 +75,29 @@ fn bodies(group: &Group) -> Markup {
     }
 }
 
-fn is_ticked(company: &CompanyJson, role: Role, sent: &Sent) -> bool {
+fn is_ticked(company: &CompanyJson, role: MoveRole, sent: &Sent) -> bool {
     if ["street", "postcode", "city"].iter().any(|name| sent.some(name).is_some()) {
         return sent.all("letter").contains(&company.who.handle.as_str());
     }
     // A connected company that does not follow the address was left out by the person's own choice.
-    company.who.peer.is_none() && (role < Role::Public || company.holds.iter().any(|hold| hold.sure))
+    company.who.peer.is_none() && (role < MoveRole::Public || company.holds.iter().any(|hold| hold.sure))
 }
 
-fn choice(context: &PageContext, company: &CompanyJson, role: Role, id: &str, sent: &Sent) -> Markup {
+fn choice(context: &PageContext, company: &CompanyJson, role: MoveRole, id: &str, sent: &Sent) -> Markup {
     let (locale, who) = (&context.locale, &company.who);
     let is_confirmed =
-        if role == Role::Other { who.is_confirmed() } else { who.clone().for_a_contract().is_confirmed() };
+        if role == MoveRole::Other { who.is_confirmed() } else { who.clone().for_a_contract().is_confirmed() };
     let is_sure = company.holds.iter().any(|hold| hold.sure);
     let hint = html! {
-        (locale.word(if is_sure { "letter-move-has" } else { "letter-move-may-have" }))
-        @if !is_confirmed { " " (locale.word("letter-move-ask-where")) }
+        (locale.say(if is_sure { "letter-move-has" } else { "letter-move-may-have" }))
+        @if !is_confirmed { " " (locale.say("letter-move-ask-where")) }
     };
     let (name, number) = (format!("number-{}", who.handle), format!("{id}-number"));
     html! {
         (Choice::new("checkbox", "letter", id, &who.handle)
             .checked(is_ticked(company, role, sent))
             .titled(bdi(&told_apart(locale, who)), hint))
-        @if role != Role::Other {
+        @if role != MoveRole::Other {
             div.field.if-ticked {
                 label for=(number) { (locale.about("letter-move-number", &who.company)) }
                 input type="text" id=(number) name=(name) autocomplete="off" maxlength="200"
@@ -121,9 +112,10 @@ pub async fn lacks_day(context: &PageContext, sent: &Sent) -> Result<bool, Troub
     if let Some(day) = sent.some("on") {
         return Ok(Day::parse(day).is_none());
     }
-    let (ticked, companies) = (sent.all("letter"), Url::new("/v1/companies").with("has", ADDRESS));
-    let needs_it = |one: &CompanyJson| Role::of(one) != Role::Other && ticked.contains(&one.who.handle.as_str());
-    Ok(!ticked.is_empty() && context.items(&companies).await?.iter().any(needs_it))
+    let (ticked, companies) = (sent.all("letter"), ListCompanies::new().has(ADDRESS));
+    let needs_it =
+        |one: &CompanyJson| MoveRole::of(one) != MoveRole::Other && ticked.contains(&one.who.handle.as_str());
+    Ok(!ticked.is_empty() && context.items(companies).await?.iter().any(needs_it))
 }
 
 /// Writes a draft for each ticked company. The person reads and sends them one by one.
@@ -132,10 +124,9 @@ pub async fn write(context: &PageContext, sent: &Sent) -> Result<(), Trouble> {
     for who in sent.all("letter") {
         let id = register::read(context, who).await?.who.id;
         if let Some(number) = sent.some(&format!("number-{who}")) {
-            context.post(&Url::new("/v1/companies"), json!({ "name": id, "number": number })).await?;
+            context.call(AddCompany::new(&id).number(number)).await?;
         }
-        let new = json!({ "who": who, "right": "rectify", "paths": [ADDRESS], "on": on, "lang": lang });
-        match context.try_post(&Url::new("/v1/letters"), new).await {
+        match context.try_call(WriteLetter::new(who, RightWord::Rectify).paths([ADDRESS]).on(on).lang(lang)).await {
             Err(ClientError::Answered(error)) if error.id == "letter-unconfirmed" => unaddressed.push(id),
             written => drop(written.map_err(|error| context.refused("/move/sent", &error))?),
         }
@@ -148,57 +139,45 @@ pub async fn write(context: &PageContext, sent: &Sent) -> Result<(), Trouble> {
 pub fn public_bodies(context: &PageContext, country: &str) -> Markup {
     let groups = Group::all(Vec::new(), country, context.locale.lang());
     html! {
-        section.part { h2 { (context.locale.word("letter-move-yourself")) } @for group in &groups { (bodies(group)) } }
+        section.part { h2 { (context.locale.say("letter-move-yourself")) } @for group in &groups { (bodies(group)) } }
     }
 }
 
 /// Returns the rows for letters written since the address changed, and the rows for those that lack a recipient.
-pub async fn rows(context: &PageContext, changed: &str) -> Result<(Vec<Markup>, Vec<Markup>), Trouble> {
-    let mut letters: Vec<RequestJson> =
-        context.all(&Url::new("/v1/rights").with("direction", "out"), LISTED_MAX).await?;
-    letters.retain(|one| one.right == RightWord::Rectify && one.state != "withdrawn");
+pub async fn rows(context: &PageContext, changed: Time) -> Result<(Vec<Markup>, Vec<Markup>), Trouble> {
+    let mut letters = context.at_least(LISTED_MAX, ListRights::new().direction(RequestDirection::Out)).await?;
+    letters.retain(|one| one.right == RightWord::Rectify && one.state != RequestState::Withdrawn);
     letters.retain(|one| one.paths.first().is_some_and(|path| path == ADDRESS));
-    letters.retain(|one| one.letter.as_ref().map_or("", |letter| &letter.proceeding.written) >= changed);
+    letters.retain(|one| {
+        one.letter.as_ref().and_then(|letter| letter.proceeding.written.timestamp()).unwrap_or_default() >= changed.0
+    });
     let id =
         |one: &RequestJson| addressee(one.letter.as_ref().map_or("", |letter| &letter.proceeding.company), &one.who);
     let ((on, mut unaddressed), mut waiting) = (locked(&context.page.kept::<Unaddressed>().0).clone(), Vec::new());
     unaddressed.retain(|company| letters.iter().all(|letter| id(letter) != *company));
     for id in unaddressed {
-        let company: Option<CompanyJson> = context.get_or_none(&Url::new("/v1/companies").part(&id)).await?;
-        let Some(company) = company else { continue };
-        let (name, is_notice) = (&company.who.company, Role::of(&company) != Role::Other);
+        let Some(company) = context.call_or_none(ShowCompany::new(&id)).await? else { continue };
+        let (name, is_notice) = (&company.who.company, MoveRole::of(&company) != MoveRole::Other);
         let form = Url::new("/requests/new").with("who", &id).with("right", "rectify").with("path", ADDRESS);
         let form = form.with("on", &on).with_some("notice", is_notice.then_some("yes"));
-        waiting.push(html! {
-            li {
-                div.row {
-                    h2.name { a href=(company_path(&id)) { (bdi(name)) } }
-                    p.end {
-                        a href=(form.as_str()) {
-                            (context.locale.word("letter-move-say-where")) span.unseen { " " (name) }
-                        }
-                    }
-                }
-                p { (context.locale.word("letter-move-unaddressed")) }
-            }
-        });
+        waiting.push(row(context, &id, name, form.as_str(), ["letter-move-say-where", "letter-move-unaddressed"]));
     }
     let rows = letters.iter().map(|one| {
-        let (who, is_draft) = (&one.who, one.state == "draft");
-        html! {
-            li {
-                div.row {
-                    h2.name { a href=(company_path(&id(one))) { (bdi(who)) } }
-                    p.end {
-                        a href=(path(&one.request)) {
-                            (context.locale.word(if is_draft { "letter-read" } else { "letter-back" }))
-                            span.unseen { " " (who) }
-                        }
-                    }
-                }
-                p { (context.locale.word(if is_draft { "letter-move-ready" } else { "letter-move-sent" })) }
-            }
-        }
+        let is_draft = one.state == RequestState::Draft;
+        let words = if is_draft { ["letter-read", "letter-move-ready"] } else { ["letter-back", "letter-move-sent"] };
+        row(context, &id(one), &one.who, &path(&one.request), words)
     });
     Ok((rows.collect(), waiting))
+}
+
+fn row(context: &PageContext, company: &str, name: &str, link: &str, [action, state]: [&str; 2]) -> Markup {
+    html! {
+        li {
+            div.row {
+                h2.name { a href=(company_path(company)) { (bdi(name)) } }
+                p.end { a href=(link) { (context.locale.say(action)) span.unseen { " " (name) } } }
+            }
+            p { (context.locale.say(state)) }
+        }
+    }
 }

@@ -3,49 +3,47 @@
 //! A cancellation takes two questions. The first asks for the kind of contract. The second gives its rule and the ways
 //! that need no letter, and asks for the number.
 
+use allod_api::{
+    AddCompany, CancellingJson, ContractKind, ContractNotice, FieldJson, Medium, NoticeRequest, RequestRight,
+    RightWord, SentRequestJson, SetFields, SetItemJson, ShowCancelling, ShowCompany, Url, Who,
+};
+use allod_protocol::model::refusal::Code;
 use axum::response::Response;
 use clap::ValueEnum;
 use maud::{Markup, html};
-use serde_json::json;
 
 use super::{choosing, hinted};
 use crate::{
-    api::json::{FieldJson, Text},
-    client::{ClientError, Url},
+    api::json::Text,
+    client::ClientError,
     features::{
-        companies::{page::choices, who::Who},
+        companies::page::choices,
         domain::page::identity,
-        rights::{
-            json::RequestJson,
-            letters::{
-                cancelling::{CancellingJson, NoticeRequest},
-                contracts::{Kind, Medium, Notice},
-            },
-            shown::path,
-        },
+        rights::{letters::contracts, shown::path},
     },
+    letter::long_date,
     page::{Choice, Field, PageContext, Sent, Shown, Tab, back, go, late, own_details},
 };
 
 pub const PATH: &str = "/requests/notice";
 
-fn kind_of(sent: &Sent) -> Option<Kind> {
-    Kind::from_str(sent.one("kind"), false).ok()
+fn kind_of(sent: &Sent) -> Option<ContractKind> {
+    ContractKind::from_str(sent.one("kind"), false).ok()
 }
 
 fn is_move(sent: &Sent) -> bool {
     sent.one("right") == "rectify"
 }
 
-fn own<'c>(card: &'c [FieldJson], name: &str) -> &'c str {
+pub fn own<'c>(card: &'c [FieldJson], name: &str) -> &'c str {
     card.iter().find(|field| field.path == format!("contact/me/{name}")).map_or("", |field| field.value.as_text())
 }
 
 /// The next question, by what `chosen` holds.
 pub async fn form(context: &PageContext, chosen: &Sent) -> Shown {
-    let known: CancellingJson = match context.try_get(&Url::new("/v1/cancelling").part(chosen.one("who"))).await {
+    let known = match context.try_call(ShowCancelling::new(chosen.one("who"))).await {
         Ok(known) => known,
-        Err(ClientError::Answered(error)) if error.code == "not_found" => CancellingJson {
+        Err(ClientError::Answered(error)) if error.code == Code::NotFound => CancellingJson {
             company: Who { company: chosen.one("who").to_owned(), ..Who::default() },
             ..CancellingJson::default()
         },
@@ -62,17 +60,27 @@ pub async fn form(context: &PageContext, chosen: &Sent) -> Shown {
     }
 }
 
-fn hidden(chosen: &Sent, names: &[&str]) -> Markup {
+/// Asks for the person's name, unless it is known.
+pub fn own_name(context: &PageContext, chosen: &Sent, card: &[FieldJson]) -> Markup {
+    html! {
+        @if own(card, "name").is_empty() {
+            @let label = context.locale.say("letter-your-name");
+            (Field { name: "name", label, kind: "text", complete: "name", value: chosen.one("name") })
+        }
+    }
+}
+
+pub fn hidden(chosen: &Sent, names: &[&str]) -> Markup {
     html! { @for name in names { input type="hidden" name=(name) value=(chosen.one(name)); } }
 }
 
 fn which_kind(context: &PageContext, chosen: &Sent, known: &CancellingJson, card: &[FieldJson]) -> Response {
     let (locale, name) = (&context.locale, &known.company.company);
-    let mut kinds = Kind::value_variants().to_vec();
+    let mut kinds = ContractKind::value_variants().to_vec();
     kinds.sort_by_key(|kind| Some(*kind) != known.guess);
     let is_named = known.contracts.iter().any(|contract| contract.price == chosen.one("price"));
     let content = html! {
-        (back("/requests", locale.word("page-requests")))
+        (back("/requests", locale.say("page-requests")))
         form.stack method="post" action=(context.to(PATH)) data-still {
             (hidden(chosen, &["who", "draft", "number"]))
             fieldset.part {
@@ -81,8 +89,8 @@ fn which_kind(context: &PageContext, chosen: &Sent, known: &CancellingJson, card
                     @for kind in kinds {
                         @let (word, is_guess) = (kind.word(), Some(kind) == known.guess);
                         @let choice = Choice::new("radio", "kind", &word, &word).checked(is_guess).required(true);
-                        @let title = locale.word(&format!("letter-kind-{word}"));
-                        @if is_guess { (choice.titled(title, locale.word("letter-kind-guessed"))) }
+                        @let title = locale.say(format!("letter-kind-{word}"));
+                        @if is_guess { (choice.titled(title, locale.say("letter-kind-guessed"))) }
                         @else { (choice.label(title)) }
                     }
                 }
@@ -103,32 +111,38 @@ fn which_kind(context: &PageContext, chosen: &Sent, known: &CancellingJson, card
                 @let label = hinted(context, "letter-country");
                 (Field { name: "country", label, kind: "text", complete: "country-name", value: "" })
             }
-            div.actions { button name="do" value="ask" { (locale.word("page-go-on")) } }
+            div.actions { button name="do" value="ask" { (locale.say("page-go-on")) } }
         }
     };
-    context.question(Tab::Companies, &locale.text("letter-cancel-title", [("peer", name.into())]), &content)
+    context.question(Tab::Companies, &locale.text(msg!("letter-cancel-title", peer = name)), &content)
 }
 
-async fn cancel(context: &PageContext, chosen: &Sent, kind: Kind, known: &CancellingJson, card: &[FieldJson]) -> Shown {
+async fn cancel(
+    context: &PageContext,
+    chosen: &Sent,
+    kind: ContractKind,
+    known: &CancellingJson,
+    card: &[FieldJson],
+) -> Shown {
     let (locale, lang, company) = (&context.locale, context.locale.lang(), &known.company);
     let contract = known.contracts.iter().find(|one| known.contracts.len() == 1 || one.price == chosen.one("price"));
     let (country, renews) = (known.country.clone(), contract.and_then(|contract| contract.renews));
-    let notice = Notice { kind, country, renews, ..Notice::default() };
-    let is_paper = notice.paper_ways().is_some();
+    let notice = ContractNotice { kind, country, renews, ..ContractNotice::default() };
+    let is_paper = contracts::paper_ways(&notice).is_some();
     let peer = match company.peer.as_deref().filter(|_| !is_paper) {
         Some(peer) => Some(context.peer(peer).await?).filter(|peer| !peer.needs_letters),
         None => None,
     };
     let ends = |by| {
-        let day = notice.last_day(known.today, Some(by))?;
-        Some(locale.say("letter-ends-if-today", [("day", day.long(lang).into())]))
+        let day = contracts::last_day(&notice, known.today, Some(by))?;
+        Some(locale.say(msg!("letter-ends-if-today", day = long_date(day.0, lang))))
     };
     let kept = hidden(chosen, &["who", "draft", "kind", "price"]);
     let done = |by: Medium| {
         html! {
             form.actions method="post" action=(context.to(PATH)) {
                 (kept)
-                button.second name="by" value=(by.word()) { (locale.word(&format!("letter-done-{}", by.word()))) }
+                button.second name="by" value=(by.word()) { (locale.say(format!("letter-done-{}", by.word()))) }
             }
         }
     };
@@ -140,64 +154,64 @@ async fn cancel(context: &PageContext, chosen: &Sent, kind: Kind, known: &Cancel
     };
     let again = Url::new("/requests/new").with("who", chosen.one("who")).with("right", "cancel");
     let again = again.with_some("price", chosen.some("price")).with_some("draft", chosen.some("draft"));
-    let title = locale.text("letter-cancel-title", [("peer", (&company.company).into())]);
+    let title = locale.text(msg!("letter-cancel-title", peer = &company.company));
     let content = html! {
-        (back(again.as_str(), locale.word("letter-other-kind")))
-        div.top data-still { h1 { (title) } p.lead { (locale.word(&format!("letter-kind-{}", kind.word()))) } }
-        @for by in notice.instead() {
+        (back(again.as_str(), locale.say("letter-other-kind")))
+        div.top data-still { h1 { (title) } p.lead { (locale.say(format!("letter-kind-{}", kind.word()))) } }
+        @for by in contracts::instead(&notice) {
             section.part {
-                h2 { (locale.word(&format!("letter-instead-title-{}", by.word()))) }
+                h2 { (locale.say(format!("letter-instead-title-{}", by.word()))) }
                 p { (locale.about(&format!("letter-instead-{}", by.word()), &company.company)) }
                 @if let Some(ends) = ends(*by) { p { (ends) } }
                 (done(*by))
             }
         }
         section.part {
-            h2 { (locale.word("letter-rule")) }
-            p { (notice.rule_note(lang)) }
+            h2 { (locale.say("letter-rule")) }
+            p { (contracts::rule_note(&notice, lang)) }
             @if let Some(ends) = ends(Medium::Post) { p { b { (ends) } } }
             p.small.soft {
-                (notice.source_note(lang))
-                @if let Some(rule) = notice.rule() {
-                    " " a href=(rule.source) target="_blank" rel="noreferrer" { (locale.word("letter-rule-read")) }
+                (contracts::source_note(&notice, lang))
+                @if let Some(rule) = contracts::rule(&notice) {
+                    " " a href=(rule.source) target="_blank" rel="noreferrer" { (locale.say("letter-rule-read")) }
                 }
             }
         }
         form.part method="post" action=(context.to(PATH)) {
-            h2 { (locale.word(if notice.instead().is_empty() { "letter-write" } else { "letter-or-write" })) }
+            h2 { (locale.say(if contracts::instead(&notice).is_empty() { "letter-write" } else { "letter-or-write" })) }
             (kept)
             (Field::text("number", hinted(context, label), chosen.some("number").or(number).unwrap_or_default()))
-            @if notice.rule().is_some_and(|rule| rule.shorter.is_some()) {
+            @if contracts::rule(&notice).is_some_and(|rule| rule.shorter.is_some()) {
                 (Field::text("reason", hinted(context, "letter-reason"), chosen.one("reason")))
             }
             @if let Some(peer) = &peer {
                 p { (identity(locale, peer)) }
                 p { (locale.about("letter-direct-notice", &peer.peer)) }
-                div.actions { button name="do" value="send" { (locale.word("page-request-send")) } }
+                div.actions { button name="do" value="send" { (locale.say("page-request-send")) } }
             } @else {
                 (recipient(context, chosen, company, card, is_paper))
-                div.actions { button { (locale.word("letter-show")) } }
+                (locale.submit("letter-show"))
             }
         }
-        @if !is_paper && !notice.instead().contains(&Medium::Button) { (done(Medium::Button)) }
+        @if !is_paper && !contracts::instead(&notice).contains(&Medium::Button) { (done(Medium::Button)) }
     };
     Ok(context.question(Tab::Companies, &title, &content))
 }
 
 fn moved(context: &PageContext, chosen: &Sent, known: &CancellingJson, card: &[FieldJson]) -> Response {
     let (locale, company) = (&context.locale, &known.company);
-    let title = locale.text("letter-move-tell", [("peer", (&company.company).into())]);
+    let title = locale.text(msg!("letter-move-tell", peer = &company.company));
     let number = chosen.some("number").or(company.number.as_deref()).unwrap_or_default();
     let content = html! {
-        (back("/move/sent", locale.word("page-move-title")))
+        (back("/move/sent", locale.say("page-move-title")))
         form.part method="post" action=(context.to(PATH)) data-still {
             h1 { (title) }
             (hidden(chosen, &["who", "draft", "right"]))
-            @let label = locale.word("letter-move-day");
+            @let label = locale.say("letter-move-day");
             (Field { name: "on", label, kind: "date", complete: "off", value: chosen.one("on") })
             (Field::text("number", hinted(context, "letter-number"), number))
             (recipient(context, chosen, company, card, false))
-            div.actions { button { (locale.word("letter-show")) } }
+            (locale.submit("letter-show"))
         }
     };
     context.question(Tab::Companies, &title, &content)
@@ -226,13 +240,10 @@ fn recipient(context: &PageContext, chosen: &Sent, company: &Who, card: &[FieldJ
     };
     let to = if email.is_empty() { address } else { email };
     html! {
-        @if own(card, "name").is_empty() {
-            @let label = locale.word("letter-your-name");
-            (Field { name: "name", label, kind: "text", complete: "name", value: chosen.one("name") })
-        }
+        (own_name(context, chosen, card))
         @if to.is_empty() { (fields) } @else {
             details open[context.said.is_some() || chosen.some("draft").is_some()] {
-                summary { span { (locale.say("letter-goes-to", [("to", to.replace('\n', ", ").as_str().into())])) } }
+                summary { span { (locale.say(msg!("letter-goes-to", to = to.replace('\n', ", ").as_str()))) } }
                 div.opened { (fields) }
             }
         }
@@ -242,7 +253,7 @@ fn recipient(context: &PageContext, chosen: &Sent, company: &Who, card: &[FieldJ
 pub async fn send(mut context: PageContext, sent: Sent) -> Shown {
     let details = ["country", "name"].map(|name| Some((format!("contact/me/{name}"), sent.some(name)?)));
     for (path, value) in details.into_iter().flatten() {
-        context.post(&Url::new("/v1/set"), json!({ "items": [{ "path": path, "value": value }] })).await?;
+        context.call(SetFields::new(vec![SetItemJson::new(path, value)])).await?;
     }
     if sent.one("do") == "ask" {
         let kept = ["who", "kind", "price", "draft", "number"].into_iter();
@@ -251,7 +262,7 @@ pub async fn send(mut context: PageContext, sent: Sent) -> Shown {
         return Ok(go(next.as_str()));
     }
     match write(&context, &sent).await {
-        Ok(made) => Ok(go(&path(&made.request))),
+        Ok(made) => Ok(go(&path(&made.request.request))),
         Err(error) => {
             context.said = Some(late(context.refusal(&error)?));
             form(&context, &sent).await
@@ -260,38 +271,31 @@ pub async fn send(mut context: PageContext, sent: Sent) -> Shown {
 }
 
 /// Notes the number and the recipient with the company, and then makes the request.
-async fn write(context: &PageContext, sent: &Sent) -> Result<RequestJson, ClientError> {
+async fn write(context: &PageContext, sent: &Sent) -> Result<SentRequestJson, ClientError> {
     let (who, number, kind) = (sent.one("who"), sent.one("number"), kind_of(sent).unwrap_or_default());
-    let known: Option<Who> = context.try_get_or_none(&Url::new("/v1/companies").part(who)).await?;
+    let known = context.try_call_or_none(ShowCompany::new(who)).await?.map(|company| company.who);
     let (guessed_email, guessed_address) = sent.exact("guess").split_once(' ').unwrap_or_default();
     let [email, address] = [("email", guessed_email), ("address", guessed_address)]
         .map(|(name, guess)| sent.some(name).unwrap_or(guess).replace('\r', ""));
-    let mut noted = json!({ "name": known.as_ref().map_or(who, |known| &known.id) });
+    let mut noted = AddCompany::new(known.as_ref().map_or(who, |known| &known.id));
     if !email.is_empty() || !address.is_empty() {
-        noted["contract_address"] = address.into();
+        noted.contract_address = Some(address);
         // The form for a tenancy has no field for it.
-        noted["contract_email"] = json!((!email.is_empty() || !kind.is_tenancy()).then_some(email));
+        noted.contract_email = (!email.is_empty() || !kind.is_tenancy()).then_some(email);
     }
-    noted["number"] = json!(sent.some("number").filter(|_| !kind.is_tenancy()));
-    let company: Who = context.try_post_for(&Url::new("/v1/companies"), noted).await?;
+    let company = context.try_call(noted.number(sent.some("number").filter(|_| !kind.is_tenancy()))).await?.who;
     if let Some(peer) = known.and_then(|known| known.relationship).filter(|_| sent.one("do") == "send") {
-        let request = json!({ "who": peer, "right": "cancel", "text": number });
-        return context.try_post_for(&Url::new("/v1/rights"), request).await;
+        return context.try_call(RequestRight::new(peer, RightWord::Cancel).text(number)).await;
     }
-    let mut new = json!({
-        "who": company.id,
-        "number": number,
-        "lang": sent.some("lang").unwrap_or(context.locale.lang().as_str()),
-        "return_address": sent.some("return").is_some(),
-    });
-    if is_move(sent) {
-        (new["right"], new["paths"], new["on"]) = ("rectify".into(), json!(["address"]), sent.one("on").into());
+    let letter = |right| choosing::new_letter(context, &company.id, right, sent).number(number);
+    let new = if is_move(sent) {
+        letter(RightWord::Rectify).paths(["address"]).on(sent.one("on"))
     } else {
         let [reason, price] = ["reason", "price"].map(|name| sent.one(name).to_owned());
         let by = Medium::from_str(sent.one("by"), false).ok();
-        (new["right"], new["contract"]) = ("cancel".into(), json!(NoticeRequest { kind, reason, price, by }));
-    }
-    let made = context.try_post_for(&Url::new("/v1/letters"), new).await?;
+        letter(RightWord::Cancel).contract(NoticeRequest { kind, reason, price, by })
+    };
+    let made = context.try_call(new).await?;
     choosing::drop_draft(context, sent.one("draft")).await?;
     Ok(made)
 }

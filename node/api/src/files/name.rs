@@ -1,4 +1,4 @@
-//! Makes the name that a stranger gave a file fit for a disk and for a header.
+//! Sanitises an untrusted file name, for use on a disk and in a header.
 
 /// The longest name without its ending. File systems allow 255 bytes.
 const STEM_MAX_BYTES: usize = 120;
@@ -18,7 +18,8 @@ pub fn safe_name(name: &str) -> String {
 }
 
 /// Like [`safe_name`], but a PDF always ends as one, and XML does unless its name is harmless.
-pub(super) fn name_for(name: &str, bytes: &[u8]) -> String {
+#[must_use]
+pub fn safe_name_for(name: &str, bytes: &[u8]) -> String {
     match split(name) {
         (stem, _) if bytes.starts_with(b"%PDF") => format!("{stem}.pdf"),
         (stem, None) if bytes.starts_with(b"<?xml") => format!("{stem}.xml"),
@@ -60,7 +61,7 @@ mod tests {
             ("COM1.a.csv", "", "_COM1.a.csv"),
             ("..", "", "file.bin"),
         ] {
-            assert_eq!(name_for(given, bytes.as_bytes()), safe);
+            assert_eq!(safe_name_for(given, bytes.as_bytes()), safe);
             assert_eq!(safe_name(safe), safe);
         }
         assert_eq!(safe_name(&"é".repeat(500)).len(), STEM_MAX_BYTES + ".bin".len());

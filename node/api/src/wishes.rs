@@ -1,58 +1,129 @@
-//! What the routes for buying take and answer.
+//! Buying: wishes, the offers that are compared for them, and the choice of one.
 //!
-//! | route | takes | answers |
-//! |---|---|---|
-//! | `GET /v1/wishes` | | `Items<`[`WishJson`]`>`, newest first |
-//! | `POST /v1/wishes` | [`WishRequest`] | [`WishJson`] |
-//! | `GET /v1/wishes/{id}` | | [`WishJson`] |
-//! | `POST /v1/wishes/{id}/close` | | [`WishJson`] |
-//! | `POST /v1/wishes/{id}/cancel` | | [`WishJson`]; ends a choice that waits, and keeps the wish |
-//! | `POST /v1/wishes/{id}/preview` | [`TellRequest`] | [`WishPreviewJson`]; nothing leaves |
-//! | `POST /v1/wishes/{id}/publish` | [`TellRequest`] | [`WishJson`] |
-//! | `POST /v1/wishes/{id}/send` | [`TellRequest`] with `who` | [`WishSentJson`] |
-//! | `GET /v1/wishes/{id}/offers?offline=` | | [`ComparisonJson`]; `offline=true` contacts no market |
-//! | `POST /v1/wishes/{id}/offers` | [`TypedOfferRequest`] | [`OfferIdJson`] |
-//! | `POST /v1/compared/{offer}/remove` | | [`OfferIdJson`]; only for an offer that she typed in |
-//! | `POST /v1/compared/{offer}/preview` | [`ChoiceRequest`] | [`ChoicePreviewJson`]; nothing leaves |
-//! | `POST /v1/compared/{offer}/accept` | [`ChoiceRequest`] | [`ChoiceJson`] |
-//! | `GET /v1/blocked` | | `Items<`[`BlockedJson`]`>` |
-//! | `POST /v1/blocked`, `POST /v1/blocked/remove` | [`BlockRequest`] | [`BlockedJson`] |
-//! | `GET /v1/followed` | | `Items<`[`FollowedJson`]`>` |
-//! | `POST /v1/peers/{name}/follow` | [`FollowRequest`] | [`FollowedJson`] |
-//! | `POST /v1/peers/{name}/unfollow` | | [`FollowedJson`] |
-//!
-//! An amount is a text such as `620.00 EUR`. Every text of an offer is a stranger's, unless its `via` is `typed`.
-//! Such a text has lost its quotation marks, its direction marks and its runs of white space.
+//! Every text of an offer is a stranger's, unless it was typed in. Such a text has lost its quotation marks, its
+//! direction marks and its runs of white space.
+
+mod amount;
 
 use std::collections::BTreeMap;
 
+use allod_protocol::{
+    exchanges::wishes::{FollowView, WishState},
+    model::market::{Category, MarketUrl},
+};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::{
-    api::{
-        ToldJson,
-        json::{ClauseJson, FieldJson},
-    },
-    letter::Letter,
-};
+pub use self::amount::*;
+use crate::{ClauseJson, FieldJson, Items, Letter, Listing, Time, ToldJson, Word};
 
-/// A new wish. It stays at home.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct WishRequest {
-    /// Her own words, which never leave.
-    pub text: String,
-    pub category: String,
-    /// `FR` or `FR-69`. Without it, the country of `contact/me/country`.
-    pub area: Option<String>,
-    /// The most that she wants to pay in the first year, as an amount. It never leaves.
-    pub max: Option<String>,
-    /// Without it, the wish lasts as long as it may: 30 days.
-    pub until: Option<String>,
-    /// A set of terms. Without it, her usual terms.
-    pub terms: Option<String>,
+operations! {
+    /// Our wishes, newest first. One that has ended is kept for 90 days.
+    GET "/v1/wishes" ListWishes -> Items<WishJson>;
+
+    /// Keeps a new wish at home.
+    POST "/v1/wishes" AddWish(
+        /// Her own words, which never leave.
+        text: String,
+        category: String,
+    ) {
+        /// `FR` or `FR-69`. Without it, the country of `contact/me/country`.
+        area: Option<String>,
+        /// The most that she wants to pay in the first year, as an amount. It never leaves.
+        max: Option<String>,
+        /// Without it, the wish lasts as long as it may: 30 days.
+        until: Option<String>,
+        /// A set of terms. Without it, her usual terms.
+        terms: Option<String>,
+    } -> WishJson;
+
+    /// One wish.
+    GET "/v1/wishes/{id}" ShowWish[id] -> WishJson;
+
+    /// Ends a wish everywhere, and cancels a choice that still waits. `markets` are those that may still have it.
+    POST "/v1/wishes/{id}/close" CloseWish[id] -> WishJson;
+
+    /// Cancels a choice that still waits. The wish stays, with its offers.
+    POST "/v1/wishes/{id}/cancel" CancelChoice[id] -> WishJson;
+
+    /// Shows all that would leave with a wish. Nothing leaves.
+    #[serde(transparent)]
+    POST "/v1/wishes/{id}/preview" PreviewWish[id](body: TellRequest) -> WishPreviewJson;
+
+    /// Posts a wish at our markets, and waits for them for at most five seconds.
+    #[serde(transparent)]
+    POST "/v1/wishes/{id}/publish" PublishWish[id](body: TellRequest) -> WishJson;
+
+    /// Sends a wish to a connected company, or writes it as a letter.
+    #[serde(transparent)]
+    POST "/v1/wishes/{id}/send" SendWish[id](body: TellRequest) -> WishSentJson;
+
+    /// The offers for a wish, judged at home. It asks our markets first, which learn the category and the country.
+    GET "/v1/wishes/{id}/offers" CompareOffers[id] {
+        /// Contacts no market.
+        offline: bool,
+    } -> ComparisonJson;
+
+    /// Types an offer in. It needs either `price` or `file`.
+    POST "/v1/wishes/{id}/offers" TypeOffer[id](
+        /// The company's name.
+        from: String,
+    ) {
+        /// An amount that is paid once.
+        price: Option<String>,
+        /// The text of an offer's file.
+        file: Option<String>,
+        /// It is what she has now. It takes the place of the offer that was.
+        current: bool,
+    } -> OfferIdJson;
+
+    /// Removes an offer that was typed in.
+    POST "/v1/compared/{offer}/remove" RemoveTypedOffer[offer] -> OfferIdJson;
+
+    /// Shows all that would leave if an offer were chosen. The seller is not contacted.
+    #[serde(transparent)]
+    POST "/v1/compared/{offer}/preview" PreviewChoice[offer](body: ChoiceRequest) -> ChoicePreviewJson;
+
+    /// Chooses an offer, and waits at most five seconds for the loan.
+    #[serde(transparent)]
+    POST "/v1/compared/{offer}/accept" ChooseOffer[offer](body: ChoiceRequest) -> ChoiceJson;
+
+    /// The domains whose offers are not shown.
+    GET "/v1/blocked" ListBlocked -> Items<BlockedJson>;
+
+    /// Hides the offers of a domain, and of every name under it. A choice that waits for it is cancelled.
+    POST "/v1/blocked" BlockDomain(domain: String) -> BlockedJson;
+
+    /// Takes a domain off that list.
+    POST "/v1/blocked/remove" UnblockDomain(domain: String) -> BlockedJson;
+
+    /// The companies whose standing offers we asked to see.
+    GET "/v1/followed" ListFollowed -> Items<FollowedJson>;
+
+    /// Asks a connected company for its standing offers. The categories replace those that were asked for before.
+    /// The company learns them.
+    POST "/v1/peers/{name}/follow" FollowOffers[name] {
+        /// Without any, all categories.
+        categories: Vec<String>,
+    } -> FollowedJson;
+
+    /// Stops following a company's offers.
+    POST "/v1/peers/{name}/unfollow" UnfollowOffers[name] -> FollowedJson;
+}
+
+states! {
+    /// How a wish reaches companies.
+    pub enum WishChannel { Market = "market", Allod = "allod", Letter = "letter" }
+
+    /// Where an offer came from.
+    pub enum OfferSource { Typed = "typed", Peer = "peer", Market = "market" }
+
+    /// Who checked that a domain is the seller's.
+    pub enum CheckedBy { Market = "market", Me = "me" }
+
+    /// How far a choice has come.
+    pub enum ChoiceState { Lent = "lent", Queued = "queued", Failed = "failed" }
 }
 
 /// One wish of ours.
@@ -60,12 +131,15 @@ pub struct WishRequest {
 pub struct WishJson {
     pub intent: String,
     pub text: String,
-    pub category: String,
+    #[schema(value_type = String)]
+    pub category: Word<Category>,
     pub area: String,
-    pub until: String,
+    pub until: Time,
     /// `private`, `queued`, `published`, `chosen` or `closed`. A wish whose time is over is closed.
-    pub state: String,
-    pub max: Option<String>,
+    #[schema(value_type = String)]
+    pub state: Word<WishState>,
+    #[schema(value_type = Option<String>)]
+    pub max: Option<OfferAmount>,
     /// The code or name of the terms that it goes under.
     pub terms: Option<String>,
     /// The markets that have it. Once it has ended, those that could not be told yet.
@@ -80,8 +154,39 @@ pub struct WishJson {
     pub choice: Option<ChoiceJson>,
 }
 
+impl WishJson {
+    /// Whether it is chosen or closed.
+    #[must_use]
+    pub fn has_ended(&self) -> bool {
+        self.state == WishState::Chosen || self.state == WishState::Closed
+    }
+
+    /// Whether a choice is made, and nothing is lent for it yet.
+    #[must_use]
+    pub fn is_waiting(&self) -> bool {
+        self.chosen().is_some_and(|choice| choice.state == ChoiceState::Queued) && self.state != WishState::Closed
+    }
+
+    /// Whether the user can still ask for offers, and choose one.
+    #[must_use]
+    pub fn is_open(&self) -> bool {
+        !self.has_ended() && !self.is_waiting()
+    }
+
+    /// The choice, unless it has failed.
+    #[must_use]
+    pub fn chosen(&self) -> Option<&ChoiceJson> {
+        self.choice.as_ref().filter(|choice| choice.state != ChoiceState::Failed)
+    }
+
+    #[must_use]
+    pub fn has_chosen(&self, offer: &ComparedJson) -> bool {
+        self.chosen().is_some_and(|choice| choice.offer == offer.offer)
+    }
+}
+
 /// What goes along with a wish. Nothing does unless it is named here.
-#[derive(Default, Deserialize, ToSchema)]
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct TellRequest {
     /// The paths of at most three computed answers. Income is never told.
@@ -98,10 +203,11 @@ pub struct TellRequest {
 }
 
 /// All that would leave with a wish, and where it would go.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 pub struct WishPreviewJson {
     /// `market`, `allod` or `letter`.
-    pub via: String,
+    #[schema(value_type = String)]
+    pub via: Word<WishChannel>,
     pub category: String,
     pub area: String,
     /// The last day, in UTC, as `2027-01-13`.
@@ -138,31 +244,24 @@ pub struct MarketUseJson {
     pub peer: Option<String>,
 }
 
+impl MarketUseJson {
+    #[must_use]
+    pub fn new(market: &MarketUrl, problem: Option<&str>) -> Self {
+        Self { market: market.to_string(), problem: problem.map(str::to_owned), peer: None }
+    }
+}
+
 /// How a wish went to one company.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct WishSentJson {
     /// `allod` or `letter`.
-    pub via: String,
+    #[schema(value_type = String)]
+    pub via: Word<WishChannel>,
     /// The files of a letter. The command line writes them, so the route leaves this empty.
     pub files: Vec<String>,
     pub told: Vec<ToldJson>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub letter: Option<Letter>,
-}
-
-/// An offer that she types in. It needs either `price` or `file`.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct TypedOfferRequest {
-    /// The company's name.
-    pub from: String,
-    /// An amount that is paid once.
-    pub price: Option<String>,
-    /// The text of an offer's file.
-    pub file: Option<String>,
-    /// It is what she has now. It takes the place of the offer that was.
-    #[serde(default)]
-    pub current: bool,
 }
 
 /// An offer's id.
@@ -188,6 +287,10 @@ pub struct ComparisonJson {
     pub blocked: u64,
 }
 
+impl Listing for ComparisonJson {
+    type Item = ComparedJson;
+}
+
 /// The readings behind prices by kWh.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct UsageJson {
@@ -197,7 +300,7 @@ pub struct UsageJson {
     /// How many days have readings, at most 365.
     pub days: u64,
     /// Their sum, as a decimal.
-    pub kwh: String,
+    pub kwh: OfferNumber,
 }
 
 /// One offer, judged at home.
@@ -212,21 +315,25 @@ pub struct ComparedJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub peer: Option<String>,
     /// `typed`, `peer` or `market`.
-    pub via: String,
+    #[schema(value_type = String)]
+    pub via: Word<OfferSource>,
     /// It was made for this wish, and is no standing offer.
     pub quote: bool,
     /// It is what she has now.
     pub current: bool,
     /// `market` or `me`: who checked that the domain is the seller's. Null if nobody did.
-    pub checked_by: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub checked_by: Option<Word<CheckedBy>>,
     /// The cost of the first year, with taxes. Null if it can't be computed.
-    pub price: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub price: Option<OfferAmount>,
     /// `no_readings`, `no_off_peak`, `unknown_zone`, `two_clocks` or `out_of_range`: why there is no price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unpriced_because: Option<String>,
     /// What it costs less than her present offer, which is negative if it costs more. Both have one currency.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub saves: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub saves: Option<OfferAmount>,
     pub estimated: bool,
     /// Why it is: `few_days` were scaled up to a year, or `coarse_readings` were spread evenly over their hours.
     pub estimated_because: Vec<String>,
@@ -257,16 +364,29 @@ pub struct ComparedJson {
     /// The codes of the terms that the seller accepts.
     pub terms: Vec<String>,
     /// When it ends. Null for a typed offer, which lasts as long as its wish.
-    pub valid: Option<String>,
+    pub valid: Option<Time>,
+}
+
+impl ComparedJson {
+    #[must_use]
+    pub fn is_typed(&self) -> bool {
+        self.via == OfferSource::Typed
+    }
+
+    /// Whether it asks for something, and does not accept the user's terms for it.
+    #[must_use]
+    pub fn is_against_terms(&self) -> bool {
+        self.takes_terms == Some(false) && !self.asks.is_empty()
+    }
 }
 
 /// A price as its seller states it. All numbers are decimals in `currency`.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct TariffJson {
     pub currency: String,
-    pub once: String,
-    pub monthly: String,
-    pub kwh: Option<String>,
+    pub once: OfferNumber,
+    pub monthly: OfferNumber,
+    pub kwh: Option<OfferNumber>,
     pub rates: Vec<TariffRateJson>,
     /// The time zone of the rates' hours, if its clock differs from hers. It is a stranger's text.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -280,7 +400,16 @@ pub struct TariffRateJson {
     pub hours: String,
     /// 1 is Monday. It is empty for every day.
     pub days: Vec<u8>,
-    pub kwh: String,
+    pub kwh: OfferNumber,
+}
+
+impl TariffRateJson {
+    pub const METER: &str = "meter";
+
+    #[must_use]
+    pub fn is_by_meter(&self) -> bool {
+        self.hours == Self::METER
+    }
 }
 
 /// The cost of one month.
@@ -289,7 +418,7 @@ pub struct MonthCostJson {
     /// As `2026-01`.
     pub month: String,
     /// A decimal in the offer's currency.
-    pub cost: String,
+    pub cost: OfferNumber,
     /// The readings cover only a part of the month.
     pub partial: bool,
 }
@@ -301,9 +430,9 @@ pub struct RequirementJson {
     pub answer: String,
     pub met: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub min: Option<String>,
+    pub min: Option<OfferNumber>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub max: Option<String>,
+    pub max: Option<OfferNumber>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub is: Option<Value>,
     /// Her own answer, which stays at home.
@@ -315,7 +444,7 @@ pub struct RequirementJson {
 }
 
 /// How an offer is chosen.
-#[derive(Clone, Default, Deserialize, ToSchema)]
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ChoiceRequest {
     /// The wish, which is needed only if the offer fits several open ones.
@@ -347,7 +476,7 @@ pub struct ChoicePreviewJson {
     #[serde(default)]
     pub reveals: Vec<RequirementJson>,
     /// When the loan would end.
-    pub until: String,
+    pub until: Time,
     /// The code or name of the terms that it goes under, and their clauses.
     pub terms: Option<String>,
     pub clauses: Vec<ClauseJson>,
@@ -365,7 +494,8 @@ pub struct ChoicePreviewJson {
 pub struct ChoiceJson {
     pub offer: String,
     /// `lent`, `queued` or `failed`. Choosing itself never answers the last.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: Word<ChoiceState>,
     pub name: String,
     pub from: String,
     /// The seller, once it is connected.
@@ -378,26 +508,20 @@ pub struct ChoiceJson {
     pub because: Option<String>,
 }
 
-/// A domain to block or to unblock.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct BlockRequest {
-    pub domain: String,
+impl ChoiceJson {
+    pub const CANCELLED: &str = "cancelled";
+
+    /// Whether the user called it off, which is not shown as a failure.
+    #[must_use]
+    pub fn is_cancelled(&self) -> bool {
+        self.because.as_deref() == Some(Self::CANCELLED)
+    }
 }
 
 /// A domain whose offers are not shown, nor those of any name under it.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct BlockedJson {
     pub domain: String,
-}
-
-/// Which standing offers a company is asked for. The company learns this.
-#[derive(Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct FollowRequest {
-    /// Without any, all categories.
-    #[serde(default)]
-    pub categories: Vec<String>,
 }
 
 /// A connected company whose standing offers she asked to see.
@@ -410,4 +534,11 @@ pub struct FollowedJson {
     pub offers: u64,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub told: Vec<ToldJson>,
+}
+
+impl From<FollowView> for FollowedJson {
+    fn from(FollowView { peer, categories, offers }: FollowView) -> Self {
+        let categories = categories.iter().map(|category| category.as_str().to_owned()).collect();
+        Self { peer, categories, offers: offers.len() as u64, told: Vec::new() }
+    }
 }

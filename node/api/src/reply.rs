@@ -1,15 +1,10 @@
 //! The JSON types that many answers share, such as pages of a listing and delivery statuses.
 
-pub(crate) use allod_formats::time_text::{known_time, time};
-use allod_protocol::step::command::{DeliveryStatus, Hindrance, Listing};
-use axum::Json;
+use allod_protocol::step::command::{self, Delivery, DeliveryStatus, Hindrance};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::ApiError;
-
-/// The result of a handler.
-pub type Reply<T> = Result<Json<T>, ApiError>;
+use crate::Word;
 
 /// A page of a listing.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -20,9 +15,18 @@ pub struct Items<T> {
     pub next: Option<String>,
 }
 
+/// An answer with `items`, and with `next` unless it is the last page.
+pub trait Listing {
+    type Item;
+}
+
+impl<T> Listing for Items<T> {
+    type Item = T;
+}
+
 impl<T> Items<T> {
     /// A page of the engine's listing.
-    pub fn of<U>(listing: Listing<U>) -> Self
+    pub fn of<U>(listing: command::Listing<U>) -> Self
     where
         T: From<U>,
     {
@@ -43,53 +47,33 @@ impl<T> Items<T> {
 pub struct ToldJson {
     pub peer: String,
     /// `delivered`, `queued` or `kept`: a market says that it has it for the peer, who has not received it yet.
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: Word<Delivery>,
     /// Why it is queued: `offline`, `unanswered`, `suspended`, `paused`, `contested`, `older_copy` or `forked`. The
     /// last three never go out.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub because: Option<String>,
+    #[schema(value_type = Option<String>)]
+    pub because: Option<Word<Hindrance>>,
 }
 
 impl From<DeliveryStatus> for ToldJson {
     fn from(told: DeliveryStatus) -> Self {
-        Self {
-            peer: told.peer,
-            state: told.state.as_str().into(),
-            because: told.because.map(Hindrance::as_str).map(Into::into),
-        }
+        Self { peer: told.peer, state: told.state.into(), because: told.because.map(Into::into) }
     }
 }
 
-pub(crate) fn told(told: Vec<DeliveryStatus>) -> Vec<ToldJson> {
+pub fn told(told: Vec<DeliveryStatus>) -> Vec<ToldJson> {
     told.into_iter().map(ToldJson::from).collect()
 }
 
 /// A command that has nothing to say.
-#[derive(Debug, Serialize, ToSchema)]
+#[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct DoneJson {
     done: bool,
 }
 
 impl DoneJson {
-    pub(crate) const fn done() -> Self {
+    pub const fn done() -> Self {
         Self { done: true }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use allod_protocol::model::time::Timestamp;
-
-    use super::*;
-
-    #[test]
-    fn times_sort_as_texts() {
-        let times: Vec<String> =
-            [1_795_507_200_000, 1_795_507_200_820, 1_795_507_200_822, 1_795_507_201_000, 1_795_507_260_001]
-                .map(|millis| time(Timestamp::from_millis(millis)).unwrap())
-                .to_vec();
-        assert_eq!(times[1], "2026-11-24T08:00:00.820Z");
-        assert!(times.is_sorted(), "{times:?}");
-        assert_eq!(time(Timestamp::NEVER), None);
     }
 }

@@ -1,25 +1,77 @@
-//! What the routes for selling take and answer, on the control socket and at the gateway.
+//! A company's side of buying: the wishes that it can answer, and its offers and quotes.
 
 use std::collections::BTreeMap;
 
-use allod_protocol::{model::value::Value as Stored, wire::post::Need};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::{IntoParams, ToSchema};
+use utoipa::ToSchema;
 
-use crate::{
-    api::{json::ClauseJson, known_time},
-    features::customers::json::CustomerNameJson,
-    messages::quotable,
-};
+use crate::{ClauseJson, CustomerNameJson, Items, Listing, Time, Word};
+
+operations! {
+    /// The open wishes of customers and markets, oldest first. The first page asks the markets, for at most five
+    /// seconds.
+    GET "/v1/intents" ListIntents {
+        category: Option<String>,
+        /// Only wishes that overlap this area, such as `FR` or `FR-69`.
+        area: Option<String>,
+        /// `customers` or `markets`.
+        from: Option<String>,
+        limit: Option<usize>,
+        after: Option<String>,
+        /// Lists the newest first
+        newest: bool,
+        /// Asks no market, and lists what was read before
+        offline: bool,
+    } -> IntentsJson;
+
+    /// One open wish.
+    GET "/v1/intents/{id}" ShowIntent[id] -> IntentJson;
+
+    /// Answers a wish with a quote, of which a company may make three. It waits for markets for at most five seconds.
+    #[serde(transparent)]
+    POST "/v1/intents/{id}/offers" MakeQuote[id](body: QuoteRequest) -> OwnOfferJson;
+
+    /// Our standing offers and quotes, newest first. One that has ended stays for a week, or a year if it was chosen.
+    GET "/v1/offers" ListOwnOffers { limit: Option<usize>, after: Option<String> } -> Items<OwnOfferJson>;
+
+    /// Publishes a standing offer, which replaces the one with the same name. The body is the offer's file.
+    #[serde(transparent)]
+    POST "/v1/offers" PublishOffer(body: Value) -> OwnOfferJson;
+
+    /// One offer or quote.
+    GET "/v1/offers/{id}" ShowOwnOffer[id] -> OwnOfferJson;
+
+    /// Withdraws an offer or a quote. Those who chose it stay customers.
+    POST "/v1/offers/{id}/withdraw" WithdrawOffer[id] -> OwnOfferJson;
+
+    /// The standing offers, whom they can reach, and how many wishes are open. No market is asked.
+    GET "/v1/selling" ShowSelling -> SellingJson;
+}
+
+states! {
+    /// Whether an offer, or its withdrawal, has reached those that it is for.
+    pub enum OfferDelivery {
+        Sent = "sent",
+        Queued = "queued",
+        Unsent = "unsent",
+    }
+
+    /// Why an offer has ended.
+    pub enum OfferEnding {
+        Expired = "expired",
+        Withdrawn = "withdrawn",
+        Replaced = "replaced",
+    }
+}
 
 /// An open wish. A stranger's has only what she posted.
-#[derive(Serialize, Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 pub struct IntentJson {
     pub intent: String,
     pub category: String,
     pub area: String,
-    pub until: String,
+    pub until: Time,
     /// The computed answers that she tells, by path. None is proven.
     #[schema(value_type = Object)]
     pub tells: BTreeMap<String, Value>,
@@ -48,41 +100,6 @@ pub struct IntentJson {
     pub quotes_left: Option<usize>,
 }
 
-impl IntentJson {
-    pub(super) fn of(intent: String, need: &Need) -> Self {
-        let told = need.tells.iter().map(|(answer, value)| {
-            (answer.as_str().to_owned(), allod_formats::json::to_json(&Stored::Scalar(value.clone())))
-        });
-        Self {
-            intent,
-            category: need.category.as_str().to_owned(),
-            area: need.area.to_string(),
-            until: known_time(need.until()),
-            tells: told.collect(),
-            says: Some(quotable(&need.says)).filter(|says| !says.is_empty()),
-            peer: None,
-            who: None,
-            terms: None,
-            clauses: Vec::new(),
-            accepts_terms: None,
-            quotes: Vec::new(),
-            quotes_left: None,
-        }
-    }
-}
-
-/// Documents what narrows a listing of wishes.
-#[derive(IntoParams)]
-#[into_params(parameter_in = Query)]
-#[allow(dead_code, reason = "only the OpenAPI document reads it")]
-pub struct IntentFilter {
-    pub category: Option<String>,
-    /// Only wishes that overlap this area, such as `FR` or `FR-69`.
-    pub area: Option<String>,
-    /// `customers` or `markets`.
-    pub from: Option<String>,
-}
-
 /// A page of the open wishes, in the order in which they came.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 pub struct IntentsJson {
@@ -103,8 +120,12 @@ pub struct IntentsJson {
     pub cut: bool,
 }
 
+impl Listing for IntentsJson {
+    type Item = IntentJson;
+}
+
 /// A quote for one wish. It needs either `price` or `file`.
-#[derive(Deserialize, ToSchema)]
+#[derive(Default, Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct QuoteRequest {
     /// One payment, such as `620.00 EUR`.
@@ -129,11 +150,13 @@ pub struct OwnOfferJson {
     pub offer: String,
     pub name: String,
     /// `sent`, `queued` or `unsent`
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: Word<OfferDelivery>,
     /// `expired`, `withdrawn` or `replaced`
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub ended: Option<String>,
-    pub until: String,
+    #[schema(value_type = Option<String>)]
+    pub ended: Option<Word<OfferEnding>>,
+    pub until: Time,
     /// When it was made, in milliseconds since 1970. It is present if the company's store is in PostgreSQL.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub issued_ms: Option<u64>,
@@ -161,12 +184,21 @@ pub struct OwnOfferJson {
     pub file: Value,
 }
 
+impl OwnOfferJson {
+    /// Whether the company has ended it before its time.
+    #[must_use]
+    pub fn is_taken_down(&self) -> bool {
+        self.ended.as_ref().is_some_and(|why| *why != OfferEnding::Expired)
+    }
+}
+
 /// One market that an offer is for.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OfferPlaceJson {
     pub market: String,
     /// `sent` or `queued`
-    pub state: String,
+    #[schema(value_type = String)]
+    pub state: Word<OfferDelivery>,
     /// The id of the error that the last attempt met, such as `node-markets-unreachable`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,
@@ -176,7 +208,7 @@ pub struct OfferPlaceJson {
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
 pub struct OwnChoiceJson {
     pub who: CustomerNameJson,
-    pub at: String,
+    pub at: Time,
 }
 
 /// How selling stands.

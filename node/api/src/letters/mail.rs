@@ -7,95 +7,11 @@ use allod_formats::time_text::parse_rfc3339;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use super::{
-    calendar::Day,
-    contracts::Medium,
-    proceeding::{Proceeding, Step, What},
-};
+use crate::{Day, LetterStep, Medium, Proceeding, StepKind};
 
 /// A bounce that comes later changes nothing. Mail servers give up within five days, and a company that got the letter
 /// must not be able to reset its deadline with a bounce of its own making.
 const BOUNCE_WITHIN_DAYS: i64 = 7;
-
-/// One attempt to send a letter through the person's mailbox.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-#[schema(as = LetterMailing)]
-pub struct Mailing {
-    /// With its angle brackets.
-    pub message_id: String,
-    pub from: String,
-    pub to: String,
-    pub at: String,
-    /// The index of the letter among the steps.
-    #[serde(deserialize_with = "allod_formats::json::integer")]
-    pub letter: u64,
-    pub outcome: Outcome,
-}
-
-/// What became of a mailing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[schema(as = LetterMailingOutcome)]
-pub enum Outcome {
-    #[default]
-    Unknown,
-    Sent,
-    /// It surely did not leave.
-    Refused,
-    Bounced,
-}
-
-/// A mail about a request. Its sender chose `from`, `subject`, `text` and `files`.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-#[schema(as = LetterReply)]
-pub struct Reply {
-    pub reply: String,
-    /// When it arrived in the mailbox.
-    pub at: String,
-    pub from: String,
-    pub kind: Kind,
-    pub matched_by: Match,
-    /// The person's provider confirmed that it comes from the recipient's domain.
-    pub sure: bool,
-    /// It is a mail server's notice that the letter is still on its way.
-    pub delayed: bool,
-    /// For a bounce, the address that the letter did not reach.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub undelivered_to: String,
-    pub subject: String,
-    pub text: String,
-    /// The names of the files that are kept.
-    pub files: Vec<String>,
-    /// The record of each of these files.
-    pub kept: Vec<String>,
-    /// Some of it is only in the mailbox.
-    pub cut: bool,
-    /// The person said that it is no answer.
-    pub aside: bool,
-}
-
-/// Who wrote a reply: a person, a program, or a mail server that gave up.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[schema(as = LetterReplyKind)]
-pub enum Kind {
-    #[default]
-    Reply,
-    Automatic,
-    Bounce,
-}
-
-/// What a reply names: the Message-ID of a letter, or the reference of its request.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[schema(as = LetterReplyMatch)]
-pub enum Match {
-    Thread,
-    #[default]
-    Reference,
-}
 
 /// Replies that share a limit, so that one sort can't crowd out another.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -124,33 +40,108 @@ fn day(at: &str) -> Day {
     parse_rfc3339(at).map(Day::of).unwrap_or_default()
 }
 
+/// What became of a mailing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum MailingOutcome {
+    #[default]
+    Unknown,
+    Sent,
+    /// It surely did not leave.
+    Refused,
+    Bounced,
+}
+
+/// One attempt to send a letter through the person's mailbox.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct Mailing {
+    /// With its angle brackets.
+    pub message_id: String,
+    pub from: String,
+    pub to: String,
+    pub at: String,
+    /// The index of the letter among the steps.
+    #[serde(deserialize_with = "allod_formats::json::integer")]
+    pub letter: u64,
+    pub outcome: MailingOutcome,
+}
+
 impl Mailing {
     pub fn day(&self) -> Day {
         day(&self.at)
     }
 }
 
-impl Reply {
+/// Who wrote a reply: a person, a program, or a mail server that gave up.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum ReplyKind {
+    #[default]
+    Reply,
+    Automatic,
+    Bounce,
+}
+
+/// What a reply names: the Message-ID of a letter, or the reference of its request.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum ReplyMatch {
+    Thread,
+    #[default]
+    Reference,
+}
+
+/// A mail about a request. Its sender chose `from`, `subject`, `text` and `files`.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct LetterReply {
+    pub reply: String,
+    /// When it arrived in the mailbox.
+    pub at: String,
+    pub from: String,
+    pub kind: ReplyKind,
+    pub matched_by: ReplyMatch,
+    /// The person's provider confirmed that it comes from the recipient's domain.
+    pub sure: bool,
+    /// It is a mail server's notice that the letter is still on its way.
+    pub delayed: bool,
+    /// For a bounce, the address that the letter did not reach.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub undelivered_to: String,
+    pub subject: String,
+    pub text: String,
+    /// The names of the files that are kept.
+    pub files: Vec<String>,
+    /// The record of each of these files.
+    pub kept: Vec<String>,
+    /// Some of it is only in the mailbox.
+    pub cut: bool,
+    /// The person said that it is no answer.
+    pub aside: bool,
+}
+
+impl LetterReply {
     pub fn day(&self) -> Day {
         day(&self.at)
     }
 
     /// Whether anybody who saw the letter's subject could have written it.
     pub fn is_doubtful(&self) -> bool {
-        !self.sure && self.matched_by == Match::Reference
+        !self.sure && self.matched_by == ReplyMatch::Reference
     }
 
     /// Whether the company may have written it. A mail server's report is no answer.
     pub fn may_answer(&self) -> bool {
-        self.kind != Kind::Bounce && !self.delayed
+        self.kind != ReplyKind::Bounce && !self.delayed
     }
 
     fn share(&self) -> Share {
         match self.kind {
-            Kind::Bounce => Share::Bounces,
+            ReplyKind::Bounce => Share::Bounces,
             _ if self.is_doubtful() => Share::Doubtful,
-            Kind::Automatic => Share::Automatic,
-            Kind::Reply => Share::Replies,
+            ReplyKind::Automatic => Share::Automatic,
+            ReplyKind::Reply => Share::Replies,
         }
     }
 }
@@ -158,13 +149,13 @@ impl Reply {
 impl Proceeding {
     /// Whether the newest letter waits to be sent.
     pub fn is_unsent(&self) -> bool {
-        self.steps.last().is_some_and(|step| step.what.is_letter() || step.what == What::Bounced)
+        self.steps.last().is_some_and(|step| step.what.is_letter() || step.what == StepKind::Bounced)
     }
 
     /// The last attempt to send the newest letter, of those that may have left.
     pub fn mailing(&self) -> Option<&Mailing> {
         let newest = self.newest() as u64;
-        self.mailings.iter().rfind(|mailing| mailing.letter == newest && mailing.outcome != Outcome::Refused)
+        self.mailings.iter().rfind(|mailing| mailing.letter == newest && mailing.outcome != MailingOutcome::Refused)
     }
 
     /// That attempt, if the letter still waits because it bounced or its outcome is unknown.
@@ -174,14 +165,14 @@ impl Proceeding {
 
     /// Whether the newest letter may have left, although it does not count as sent.
     pub fn is_in_doubt(&self) -> bool {
-        self.mishap().is_some_and(|mailing| mailing.outcome == Outcome::Unknown)
+        self.mishap().is_some_and(|mailing| mailing.outcome == MailingOutcome::Unknown)
     }
 
     /// Whether a bounce of this mailing takes back that the letter was sent. It does not if the letter also went
     /// another way, or if the company has shown that it got it.
     pub fn is_undone_by(&self, mailing: &Mailing, bounced_on: Day) -> bool {
-        let is_mailed = |step: &Step| step.what == What::Sent && step.by.is_none_or(|by| by == Medium::Email);
-        let is_proof = |reply: &Reply| reply.sure && reply.kind == Kind::Reply && reply.at >= mailing.at;
+        let is_mailed = |step: &LetterStep| step.what == StepKind::Sent && step.by.is_none_or(|by| by == Medium::Email);
+        let is_proof = |reply: &LetterReply| reply.sure && reply.kind == ReplyKind::Reply && reply.at >= mailing.at;
         self.mailing().is_some_and(|last| last.message_id == mailing.message_id)
             && self.steps.last().is_some_and(is_mailed)
             && bounced_on.since(mailing.day()) <= BOUNCE_WITHIN_DAYS
@@ -189,52 +180,53 @@ impl Proceeding {
     }
 
     /// The replies in the order of their arrival.
-    pub fn arrived(&self) -> Vec<&Reply> {
+    pub fn arrived(&self) -> Vec<&LetterReply> {
         let mut replies = Vec::from_iter(&self.replies);
         replies.sort_by_key(|reply| &reply.at);
         replies
     }
 
-    pub fn reply(&self, id: &str) -> Option<&Reply> {
+    pub fn reply(&self, id: &str) -> Option<&LetterReply> {
         self.replies.iter().find(|reply| reply.reply == id)
     }
 
-    pub fn has_filed(&self, reply: &Reply) -> bool {
+    pub fn has_filed(&self, reply: &LetterReply) -> bool {
         self.steps.iter().any(|step| step.reply == reply.reply)
     }
 
     /// Whether Allod offers to file a reply. An answer settles the mail that came before it.
-    pub fn offers(&self, reply: &Reply) -> bool {
-        let is_later = |answer: &Step| match self.reply(&answer.reply) {
+    pub fn offers(&self, reply: &LetterReply) -> bool {
+        let is_later = |answer: &LetterStep| match self.reply(&answer.reply) {
             Some(filed) => reply.at > filed.at,
             None => reply.day() > answer.on,
         };
-        reply.kind == Kind::Reply
+        reply.kind == ReplyKind::Reply
             && !self.has_filed(reply)
-            && self.last(What::Withdrawn).is_none()
+            && self.last(StepKind::Withdrawn).is_none()
             && self.answer().is_none_or(is_later)
     }
 
     /// Whether the person has yet to say what a reply is.
-    pub fn is_open(&self, reply: &Reply) -> bool {
+    pub fn is_open(&self, reply: &LetterReply) -> bool {
         self.offers(reply) && !reply.aside
     }
 
     /// What became of the last mail to this address.
-    pub fn outcome_at(&self, to: &str) -> Option<Outcome> {
+    pub fn outcome_at(&self, to: &str) -> Option<MailingOutcome> {
         self.mailings.iter().rfind(|mailing| mailing.to.eq_ignore_ascii_case(to)).map(|mailing| mailing.outcome)
     }
 
     /// The mailing that went out after this bounce, if there is one.
-    pub fn resent(&self, bounce: &Reply) -> Option<&Mailing> {
-        let is_it = |mailing: &Mailing| mailing.outcome == Outcome::Bounced && mailing.to == bounce.undelivered_to;
+    pub fn resent(&self, bounce: &LetterReply) -> Option<&Mailing> {
+        let is_it =
+            |mailing: &Mailing| mailing.outcome == MailingOutcome::Bounced && mailing.to == bounce.undelivered_to;
         let place = self.mailings.iter().rposition(is_it)?;
         let letter = self.mailings[place].letter;
-        self.mailings[place..].iter().find(|later| later.letter == letter && later.outcome == Outcome::Sent)
+        self.mailings[place..].iter().find(|later| later.letter == letter && later.outcome == MailingOutcome::Sent)
     }
 
     /// Whether one more reply of this sort is kept.
-    pub fn has_room_for(&self, reply: &Reply) -> bool {
+    pub fn has_room_for(&self, reply: &LetterReply) -> bool {
         self.replies.iter().filter(|kept| kept.share() == reply.share()).count() < reply.share().most()
     }
 }

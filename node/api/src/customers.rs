@@ -1,14 +1,76 @@
-//! The JSON types of the routes about customers and downloads.
+//! A company's table of customers, its downloads, and the shards that hold the customers.
 
 use allod_protocol::{
-    model::path::{RecordPath, Selector},
+    model::{
+        path::{RecordPath, Selector},
+        value::Type,
+    },
     sharing::feed::{Activity, Deed},
-    step::command::LoanView,
+    step::command::{LoanView, PeerState},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::api::{known_time, time};
+use crate::{DoneJson, Items, Listing, Time, Word};
+
+operations! {
+    /// Makes a CSV file of the customers that fit. It is recorded durably before the answer, and each customer whose
+    /// values it holds is told. If it leaves a shard out, the name that it gets by default says so.
+    #[serde(transparent)]
+    POST "/v1/downloads" DownloadCustomers(body: DownloadRequest) -> CustomerFileJson;
+
+    /// Records this shard's part of a file that another shard's node makes, and returns its rows.
+    #[serde(transparent)]
+    POST "/v1/downloads/{id}/rows" DownloadRows[id](body: DownloadRequest) -> Items<ListedCustomerJson>;
+
+    /// The downloads that are not yet deleted: first those that have to be, and then the newest.
+    GET "/v1/downloads" ListDownloads -> Items<DownloadJson>;
+
+    /// Declares that a downloaded file and all its copies were deleted. It is then listed no more, except by a shard
+    /// that is missing now.
+    POST "/v1/downloads/{id}/gone" ForgetDownload[id] -> DoneJson;
+
+    /// The customers, those who did something last first. With a purpose, only those who lend for it are listed, with
+    /// their values and five of each column. Each of these counts as a use.
+    GET "/v1/customers" ListCustomers {
+        purpose: Option<String>,
+        limit: Option<usize>,
+        after: Option<String>,
+        /// Parts of a name or a customer number. With a purpose, also whole words of lent values.
+        search: Option<String>,
+    } -> CustomerTableJson;
+
+    /// The order of this shard's table, by which a node merges the tables of all shards. It counts no use.
+    GET "/v1/customers/order" ShowCustomerOrder {
+        purpose: Option<String>,
+        search: Option<String>,
+        after: Option<usize>,
+        /// How many rows are wanted. None by default.
+        first: Option<usize>,
+    } -> CustomerOrderJson;
+
+    /// What customers did last, and what waits for the company. It holds no lent value, and counts no use.
+    GET "/v1/customers/news" ShowCustomerNews -> CustomerNewsJson;
+
+    /// This node's shard, and all of the company's. Without PostgreSQL there is only shard 0.
+    GET "/v1/shards" ListShards -> ShardsJson;
+
+    /// The shard of a relationship, request, ask, grant, proposal or agreement, by its id or a beginning of it. It is
+    /// `unreachable` while a shard that may have it does not answer.
+    GET "/v1/shards/{id}" FindShard[id] -> WhereJson;
+}
+
+states! {
+    /// What a customer can do.
+    pub enum CustomerDeed {
+        Joined = "joined",
+        Lent = "lent",
+        Changed = "changed",
+        Removed = "removed",
+        TookBack = "took_back",
+        Left = "left",
+    }
+}
 
 /// Who a customer is.
 #[derive(Clone, Serialize, Deserialize, ToSchema)]
@@ -27,8 +89,9 @@ pub struct CustomerNameJson {
 pub struct ListedCustomerJson {
     pub who: CustomerNameJson,
     /// `paired`, `frozen`, `closed` or `restored`.
-    pub state: String,
-    pub since: String,
+    #[schema(value_type = String)]
+    pub state: Word<PeerState>,
+    pub since: Time,
     /// What may be read now. With a purpose, only what is lent for it.
     pub lent: Vec<ListedLoanJson>,
     /// What the customer did last.
@@ -42,23 +105,15 @@ pub struct ListedLoanJson {
     pub selectors: Vec<String>,
     /// When it was made, if its values do not follow changes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub as_of: Option<String>,
-    pub ends: Option<String>,
+    pub as_of: Option<Time>,
+    pub ends: Option<Time>,
     /// Empty unless a purpose was named.
     pub values: Vec<LentValueJson>,
 }
 
-/// One lent value.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct LentValueJson {
-    /// The field, or the column that it is part of.
-    pub selector: String,
-    pub r#type: String,
-    pub value: serde_json::Value,
-}
-
 impl ListedLoanJson {
     /// A loan with at most so many values of each column.
+    #[must_use]
     pub fn of(loan: &LoanView, column_max: usize) -> Self {
         let mut values = Vec::new();
         for selector in &loan.selectors {
@@ -70,7 +125,7 @@ impl ListedLoanJson {
             let fields = records.flat_map(|(_, fields)| fields).filter(|(name, _)| name == selector.field());
             values.extend(fields.take(column_max).map(|(_, value)| LentValueJson {
                 selector: selector.text(),
-                r#type: value.kind_of().as_str().to_owned(),
+                r#type: value.kind_of().into(),
                 value: allod_formats::json::to_json(value),
             }));
         }
@@ -78,11 +133,21 @@ impl ListedLoanJson {
         Self {
             purpose: loan.purpose.to_string(),
             selectors,
-            as_of: loan.as_of.and_then(time),
-            ends: loan.ends.and_then(time),
+            as_of: loan.as_of.and_then(Time::unless_never),
+            ends: loan.ends.and_then(Time::unless_never),
             values,
         }
     }
+}
+
+/// One lent value.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct LentValueJson {
+    /// The field, or the column that it is part of.
+    pub selector: String,
+    #[schema(value_type = String)]
+    pub r#type: Word<Type>,
+    pub value: serde_json::Value,
 }
 
 /// A page of the table of customers.
@@ -96,6 +161,10 @@ pub struct CustomerTableJson {
     pub found: usize,
     /// All purposes that any customer lends for.
     pub purposes: Vec<String>,
+}
+
+impl Listing for CustomerTableJson {
+    type Item = ListedCustomerJson;
 }
 
 /// The order of one shard's table.
@@ -113,23 +182,24 @@ pub struct CustomerOrderJson {
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct DeedJson {
     /// `joined`, `lent`, `changed`, `removed`, `took_back` or `left`.
-    pub deed: String,
+    #[schema(value_type = String)]
+    pub deed: Word<CustomerDeed>,
     pub selectors: Vec<String>,
-    pub at: String,
+    pub at: Time,
 }
 
 impl From<&Activity> for DeedJson {
     fn from(activity: &Activity) -> Self {
         let deed = match activity.deed {
-            Deed::Joined => "joined",
-            Deed::Lent => "lent",
-            Deed::Changed => "changed",
-            Deed::Removed => "removed",
-            Deed::TookBack => "took_back",
-            Deed::Left => "left",
+            Deed::Joined => CustomerDeed::Joined,
+            Deed::Lent => CustomerDeed::Lent,
+            Deed::Changed => CustomerDeed::Changed,
+            Deed::Removed => CustomerDeed::Removed,
+            Deed::TookBack => CustomerDeed::TookBack,
+            Deed::Left => CustomerDeed::Left,
         };
         let selectors = activity.selectors.iter().map(Selector::text).collect();
-        Self { deed: deed.to_owned(), selectors, at: known_time(activity.at) }
+        Self { deed: deed.into(), selectors, at: Time(activity.at) }
     }
 }
 
@@ -170,7 +240,7 @@ pub struct CustomerNewsJson {
 pub struct DueRequestJson {
     pub request: String,
     pub who: CustomerNameJson,
-    pub due: String,
+    pub due: Time,
     /// Its shard, if that is another than this node's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub shard: Option<u8>,
@@ -181,13 +251,13 @@ pub struct DueRequestJson {
 pub struct HeldPurgesJson {
     pub people: usize,
     /// Since when the first has waited.
-    pub since: String,
+    pub since: Time,
     /// The systems that the first hundred of them wait for.
     pub systems: Vec<String>,
 }
 
-/// What `POST /v1/downloads` takes.
-#[derive(Deserialize, ToSchema)]
+/// Which customers go into a file.
+#[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub struct DownloadRequest {
     /// As in `GET /v1/customers`.
@@ -220,11 +290,26 @@ pub struct CustomerFileJson {
 pub struct DownloadJson {
     pub download: String,
     pub file: String,
-    pub at: String,
+    pub at: Time,
     pub purpose: Option<String>,
     pub rows: u64,
     /// Up to twenty customers for whose sake it has to be deleted. It may stay while there is none.
     pub delete_for: Vec<CustomerNameJson>,
     /// Whether there are more of them.
     pub more: bool,
+}
+
+/// A company's shards.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ShardsJson {
+    /// That of the node which answers.
+    pub shard: u8,
+    pub shards: Vec<u8>,
+}
+
+/// Where an id belongs.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct WhereJson {
+    /// It is `null` if no shard has the id.
+    pub shard: Option<u8>,
 }

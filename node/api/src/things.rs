@@ -18,6 +18,7 @@ pub fn known() -> impl Iterator<Item = &'static str> {
 }
 
 /// The known thing that these words or this path stand for, or else the text itself.
+#[must_use]
 pub fn thing(what: &str) -> &str {
     let has = |list: &str, word: &str| list.split(' ').any(|known| known == word);
     let found = match what.split('/').collect::<Vec<_>>()[..] {
@@ -33,11 +34,13 @@ pub fn thing(what: &str) -> &str {
     found.map_or(what, |known| known.0)
 }
 
+#[must_use]
 pub fn is_path(what: &str) -> bool {
     what.parse::<allod_protocol::model::path::Selector>().is_ok()
 }
 
 /// Whether a company that has `held` belongs in the answer to "who has `wanted`?".
+#[must_use]
 pub fn answers(held: &str, wanted: &str) -> bool {
     if is_path(held) && is_path(wanted) {
         return held.split('/').zip(wanted.split('/')).all(|(held, wanted)| held == wanted || held == "*");

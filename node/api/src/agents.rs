@@ -1,0 +1,53 @@
+//! The user's own assistants.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{DoneJson, Items, Time};
+
+/// `runs_at` of an assistant whose model runs on this computer.
+pub const RUNS_HERE: &str = "this machine";
+
+operations! {
+    /// The connected assistants.
+    GET "/v1/agents" ListAgents -> Items<AgentJson>;
+
+    /// Connects an assistant. From then on, other requests need the header `allod-passphrase` too.
+    POST "/v1/agents" AddAgent(
+        name: String,
+        /// The words "this machine", or the company that runs its model.
+        runs_at: String,
+    ) -> AgentJson, headers = &[("allod-passphrase", true, "The passphrase, as Base64 of its UTF-8")];
+
+    /// Ends all that an assistant has, and disconnects it. The list of what it read stays.
+    POST "/v1/agents/{name}/remove" RemoveAgent[name] -> DoneJson;
+}
+
+/// What an ask has in addition if an assistant made it.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AgentAskJson {
+    pub runs_at: String,
+    /// For how long it asked. It gets 60 at most, unless the answer names an end.
+    pub minutes: u64,
+}
+
+/// A connected assistant.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AgentJson {
+    /// Its name as a peer.
+    pub agent: String,
+    /// The id of its relationship.
+    pub id: String,
+    pub runs_at: String,
+    pub since: Time,
+    /// Whether its program has called since the node started.
+    pub seen: bool,
+    /// The id of the message that says why it can't call now.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cut_off: Option<String>,
+    /// What its program starts, with `args`.
+    pub command: String,
+    pub args: Vec<String>,
+    /// All that a sandbox needs of the home.
+    pub socket: String,
+}

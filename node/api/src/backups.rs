@@ -1,0 +1,72 @@
+//! Downloading a backup, and the daily backups to a folder.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{Raw, Time};
+
+pub const BACKUP_RECORDS_HEADER: &str = "allod-records";
+pub const BACKUP_TIME_HEADER: &str = "allod-at";
+/// The days that a backup is kept by default.
+pub const BACKUP_KEEP_DAYS: u8 = 7;
+pub const BACKUP_KEEP_DAYS_MAX: u8 = 90;
+/// A backup counts as recent for this many days.
+pub const BACKUP_RECENT_DAYS: u32 = 7;
+
+operations! {
+    /// A backup of this moment, which the recovery phrase opens. One is made or fetched at a time.
+    GET "/v1/backup" DownloadBackup -> Raw,
+        media_type = "application/octet-stream",
+        answer_headers = &[
+            (BACKUP_RECORDS_HEADER, "integer", "How many records are in it"),
+            (BACKUP_TIME_HEADER, "string", "The moment that it shows, RFC 3339"),
+        ];
+
+    /// Where the daily backups go, and those that are there.
+    GET "/v1/backups" ShowBackups -> BackupsJson;
+
+    /// Saves a backup to this folder now, and one each day from now on. If this one fails, nothing changes.
+    POST "/v1/backups" ScheduleBackups(
+        /// The absolute path of a folder that exists.
+        folder: String,
+    ) {
+        /// The days that a backup is kept, from 1 to 90. The default is 7.
+        #[serde(deserialize_with = "allod_formats::json::integer")]
+        keep: Option<u8>,
+    } -> BackupsJson;
+
+    /// Makes no more daily backups. Those in the folder stay until the person removes them.
+    POST "/v1/backups/stop" StopBackups -> BackupsJson;
+}
+
+/// The daily backups.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct BackupsJson {
+    /// Absent if none are made.
+    pub folder: Option<String>,
+    /// The days that a backup is kept, which is also the most backups.
+    pub keep: Option<u8>,
+    /// The backups in the folder, newest first.
+    pub files: Vec<BackupFileJson>,
+    /// The time of the last backup, also of one that was made by hand.
+    pub last: Option<Time>,
+    /// Until when a backup in the folder may hold what is removed now.
+    pub holds_until: Option<Time>,
+    /// Why the last attempt failed: `missing`, `full`, `forbidden` or `failed`.
+    pub problem: Option<String>,
+    /// Whether the folder is on the same disk as the home, and would be lost with it.
+    pub same_disk: bool,
+    /// Whether this is a company's home, whose backups keep what customers lent also after they took it back.
+    pub holds_lent: bool,
+    /// The folder that was used until this home was restored. No backups are made until one is chosen again.
+    pub before_restore: Option<String>,
+}
+
+/// One backup in the folder.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct BackupFileJson {
+    pub file: String,
+    pub at: Time,
+    /// It is removed from then on, once there is a newer one.
+    pub until: Time,
+}

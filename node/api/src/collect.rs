@@ -1,0 +1,89 @@
+//! Folders whose files the node imports as they appear.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{Items, Time};
+
+operations! {
+    /// The collected folders.
+    GET "/v1/collect" ListFolders -> Items<CollectedJson>;
+
+    /// Reads the files of a folder from now on, beginning with those that are there.
+    POST "/v1/collect" AddFolder(
+        /// An absolute path.
+        folder: String,
+    ) -> Items<CollectedJson>;
+
+    /// Stops reading a folder. What it brought stays.
+    POST "/v1/collect/remove" RemoveFolder(
+        /// An absolute path.
+        folder: String,
+    ) -> Items<CollectedJson>;
+
+    /// Reads a file once more that was given up. The answer comes before it is read.
+    POST "/v1/collect/retry" RetryFile(
+        /// The absolute path of a file that was given up.
+        file: String,
+    ) -> Items<CollectedJson>;
+}
+
+/// Why a file waits.
+///
+/// It would change or add to what is `lent`, or it leaves a `question` open, such as the order of day and month. Or it
+/// was given up: it needed too much `memory` or `time`, it became too much `output`, its reader `crashed`, or the node
+/// itself stopped, which left it `interrupted`.
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum CollectWhy {
+    Lent,
+    Question,
+    Memory,
+    Time,
+    Output,
+    Crashed,
+    Interrupted,
+}
+
+impl CollectWhy {
+    #[must_use]
+    pub const fn is_given_up(self) -> bool {
+        !matches!(self, Self::Lent | Self::Question)
+    }
+
+    #[must_use]
+    pub const fn message(self) -> &'static str {
+        match self {
+            Self::Lent => "collect-why-lent",
+            Self::Question => "collect-why-question",
+            Self::Memory => "collect-why-memory",
+            Self::Time => "collect-why-time",
+            Self::Output => "collect-why-output",
+            Self::Crashed => "collect-why-crashed",
+            Self::Interrupted => "collect-why-interrupted",
+        }
+    }
+}
+
+/// A collected folder.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct CollectedJson {
+    pub folder: String,
+    /// When a file last brought something.
+    pub last: Option<Time>,
+    /// How many new records its files brought.
+    pub records: u64,
+    /// Whether the folder can be opened now.
+    pub readable: bool,
+    pub waiting: Vec<CollectWaitingJson>,
+}
+
+/// A file that waits until the person imports it, has it tried again, or takes it out of the folder.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct CollectWaitingJson {
+    pub file: String,
+    pub why: CollectWhy,
+    /// The name of the file inside it that is meant, if it is an archive.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inside: Option<String>,
+}

@@ -1,0 +1,433 @@
+//! The register of companies that hold the person's data, the public lists, and newsletters.
+
+use std::collections::BTreeSet;
+
+use allod_formats::{
+    import::mail::{Sender, key},
+    payee::means::Means,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{CorrectionJson, ImportedJson, Items, Time, Word};
+
+/// The prefix of a company's id, unless the company is only a peer. A petname cannot contain `/`.
+pub const ID_PREFIX: &str = "company/";
+/// What names the CNIL's list in place of an address.
+pub const CNIL: &str = "cnil";
+/// A mailbox whose name contains one of these handles privacy requests, and cannot end a contract.
+const PRIVACY_MAILBOXES: [&str; 10] =
+    ["privacy", "dpo", "dpd", "rgpd", "gdpr", "cnil", "datenschutz", "dataprotection", "donnees", "vieprivee"];
+
+operations! {
+    /// Adds what the headers of a mail archive show to the register. Repeating it changes nothing.
+    POST "/v1/senders" ImportSenders(
+        /// The name of the archive.
+        name: String,
+        senders: Vec<Sender>,
+    ) {
+        /// The whole id of an import that they belong to.
+        import: Option<String>,
+        dry_run: bool,
+    } -> ImportedJson;
+
+    /// Who has something of the person: contracts first and shops last, each by name.
+    GET "/v1/companies" ListCompanies {
+        /// Only those that have or may have this: a word like `address`, or a path
+        has: Option<String>,
+        /// Only those that are not connected, without the public list
+        brief: bool,
+    } -> Items<CompanyJson>;
+
+    /// One company, by its name, its domain or its id. A name that fits a peer and another company is refused.
+    GET "/v1/companies/{who}" ShowCompany[who] {
+        /// Also finds what was taken off the list, and those who got no spending
+        all: bool,
+    } -> CompanyJson;
+
+    /// Adds a company, or says where the letters to a known one go, which confirms that recipient. A peer is meant only
+    /// by its `c-` id, or after a merge.
+    /// What is left out stays as it is, and an empty text clears it.
+    POST "/v1/companies" AddCompany(name: String) {
+        email: Option<String>,
+        address: Option<String>,
+        web: Option<String>,
+        contract_email: Option<String>,
+        contract_address: Option<String>,
+        number: Option<String>,
+    } -> CompanyJson;
+
+    /// Notes what a company has, or does not have.
+    POST "/v1/companies/{who}/note" NoteCompany[who](what: Vec<String>) {
+        /// The company does not have these. This ends a note or a guess, but not what is proven.
+        not: bool,
+        /// Since when it has them, RFC 3339; now unless given.
+        since: Option<String>,
+    } -> CompanyJson;
+
+    /// The companies that mail and payments show, and which of them are new since the last time that this was asked.
+    POST "/v1/discover" DiscoverCompanies -> Items<CompanyJson>;
+
+    /// Searches the public list on this computer.
+    GET "/v1/directory" SearchDirectory { q: Option<String> } -> DirectoryJson;
+
+    /// Fetches the public list, or reads it or the CNIL's from a file.
+    POST "/v1/directory" UpdateDirectory {
+        /// A URL, an absolute path or `cnil`; the list of datenanfragen.de unless given.
+        from: Option<String>,
+    } -> DirectoryJson;
+
+    /// Which public lists are here, and which were here before a restore.
+    GET "/v1/directory/lists" ShowDirectoryLists -> DirectoryListsJson;
+
+    /// Calls each agreed site at which a sender of this company offers to unsubscribe. If one fails, the others are
+    /// still called.
+    POST "/v1/companies/{who}/unsubscribe" Unsubscribe[who] {
+        /// The sites that the person agreed to call. A mail that came since the question may name another one.
+        hosts: Vec<String>,
+        /// Only says which sites would be called.
+        dry_run: bool,
+    } -> UnsubscribeJson;
+
+    /// The senders whose newsletters the person left, and whether they go on.
+    GET "/v1/unsubscribed" ListUnsubscribed -> Items<UnsubscribedJson>;
+}
+
+/// A company of a public list.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ListedCompanyJson {
+    pub company: String,
+    pub email: Option<String>,
+    pub address: Option<String>,
+    /// Its form for requests, or else its site.
+    pub web: Option<String>,
+    pub domain: Option<String>,
+    /// Other services for which it answers.
+    pub runs: Vec<String>,
+    /// Where it answers for them: country codes, or `all`.
+    pub countries: Vec<String>,
+    /// What to type for it in the person's register, if it is there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub known_as: Option<String>,
+}
+
+/// The state of the two lists: that of datenanfragen.de, and the CNIL's.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DirectoryListsJson {
+    pub here: Vec<bool>,
+    /// It was here once. A backup does not hold it, so a restore loses it.
+    pub lost: Vec<bool>,
+}
+
+/// The payments between the person and one company.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct PaidJson {
+    /// What it is called in the sums.
+    pub name: String,
+    /// The person's payments to it.
+    pub payments: u64,
+    /// Its salaries to the person.
+    pub salaries: u64,
+    pub first: String,
+    pub last: String,
+    #[schema(value_type = Vec<Means>)]
+    pub means: BTreeSet<Means>,
+    /// The first direct debit or salary, which proves that it has the person's bank account.
+    pub account_since: Option<String>,
+    /// Whether the person said that it is a contract, or else whether a rhythm, a direct debit, a salary or the rent
+    /// suggests one.
+    pub contract: bool,
+}
+
+impl PaidJson {
+    /// Adds the payments under another spelling of the name.
+    pub fn add(&mut self, more: Self) {
+        if more.payments > self.payments {
+            self.name = more.name;
+        }
+        self.payments += more.payments;
+        self.salaries += more.salaries;
+        self.means.extend(more.means);
+        self.account_since = self.account_since.take().into_iter().chain(more.account_since).min();
+        self.contract |= more.contract;
+        self.widen(more.first, more.last);
+    }
+
+    pub fn widen(&mut self, first: String, last: String) {
+        self.first = first.min(self.first.clone());
+        self.last = last.max(self.last.clone());
+    }
+
+    /// Whether it was only ever paid by card at a till, which tells it nothing about the person.
+    #[must_use]
+    pub fn is_at_a_till(&self) -> bool {
+        !self.contract && self.means.iter().all(|means| *means == Means::Card)
+    }
+
+    /// Whether any payment may have shown it the person's account.
+    #[must_use]
+    pub fn may_show_account(&self) -> bool {
+        self.means.iter().any(|means| !matches!(means, Means::Card | Means::Online))
+    }
+}
+
+/// What Allod guessed about the payments to a company, or what the person said instead.
+#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
+pub struct PayeeGuessJson {
+    /// That of most of its payments; `own` for the person's own account. Absent if the person never paid it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub category: Option<String>,
+    #[serde(default)]
+    pub category_guessed: bool,
+    /// The price of each regular payment that counts as a contract.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub contracts: Vec<ContractPriceJson>,
+    /// The currencies in which it was paid.
+    #[serde(skip)]
+    pub currencies: BTreeSet<String>,
+}
+
+/// An amount of money.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ContractPriceJson {
+    pub amount: String,
+    pub currency: String,
+}
+
+/// A company, and how to reach it.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct Who {
+    pub company: String,
+    /// It names this company alone: `company/…`, or the `c-` id of a peer that was merged with nothing.
+    #[serde(default)]
+    pub id: String,
+    /// What to type as WHO: its name, or its id where the name fits another company too.
+    #[serde(default, rename = "who")]
+    pub handle: String,
+    /// The peer that gets its requests.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub peer: Option<String>,
+    /// The `c-` id of that peer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub relationship: Option<String>,
+    /// Its name in the public list.
+    pub legal_name: Option<String>,
+    pub email: Option<String>,
+    /// A postal address, which may have several lines.
+    pub address: Option<String>,
+    pub web: Option<String>,
+    /// Where notices about a contract go, if the person said so. The addresses above are for questions about data.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contract_email: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contract_address: Option<String>,
+    /// The person's customer or contract number there.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub number: Option<String>,
+    /// Whether `email`, `address` and `web` come from the public list or from its mail, and are not confirmed.
+    pub guessed: bool,
+    /// Where several domains write under its name, none is guessed, and all are here.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub claims: Vec<SenderClaimJson>,
+    /// The public list has an address for some countries, and `contact/me/country` is empty.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_country: bool,
+}
+
+impl Who {
+    /// Returns it with the addresses for a contract. Without those, the others serve unless they are for privacy
+    /// requests, as all of the public list are. That holds even if the person confirmed them, which was for data.
+    #[must_use]
+    pub fn for_a_contract(mut self) -> Self {
+        if self.contract_email.is_some() || self.contract_address.is_some() {
+            let (email, address) = (self.contract_email.clone(), self.contract_address.clone());
+            self = Self { legal_name: None, email, address, web: None, guessed: false, claims: Vec::new(), ..self };
+        } else if self.legal_name.is_some() {
+            self = Self { legal_name: None, email: None, address: None, web: None, guessed: false, ..self };
+        } else if self.email.take_if(|email| is_privacy_mailbox(email)).is_some() {
+            self.guessed = false;
+        }
+        for claim in &mut self.claims {
+            claim.email.take_if(|email| is_privacy_mailbox(email));
+        }
+        Self { needs_country: false, ..self }
+    }
+
+    /// Whether any way to send it a letter is known or guessed.
+    #[must_use]
+    pub fn is_reachable(&self) -> bool {
+        self.email.is_some() || self.address.is_some() || self.web.is_some()
+    }
+
+    /// Whether the person said where its letters go.
+    #[must_use]
+    pub fn is_confirmed(&self) -> bool {
+        self.is_reachable() && !self.guessed
+    }
+
+    /// Returns the argument for `companies add`, which accepts a peer only by its id.
+    #[must_use]
+    pub fn letter_handle(&self) -> &str {
+        if self.id.starts_with(ID_PREFIX) { &self.handle } else { &self.id }
+    }
+
+    /// Lists the senders that use its name, separated by commas.
+    #[must_use]
+    pub fn claimed_by(&self) -> String {
+        let each = self.claims.iter().map(|claim| claim.email.as_deref().unwrap_or(&claim.sender));
+        each.collect::<Vec<_>>().join(", ")
+    }
+}
+
+#[must_use]
+pub fn is_privacy_mailbox(email: &str) -> bool {
+    let name = key(email.split('@').next().unwrap_or_default());
+    PRIVACY_MAILBOXES.iter().any(|word| name.contains(word))
+}
+
+/// The id of the company to which a letter went. Older letters have only its name.
+#[must_use]
+pub fn addressee(id: &str, name: &str) -> String {
+    if id.is_empty() { format!("{ID_PREFIX}{}", key(name)) } else { id.to_owned() }
+}
+
+/// One of several domains that write under a company's name.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct SenderClaimJson {
+    pub sender: String,
+    /// The address that seems to take replies.
+    pub email: Option<String>,
+}
+
+/// The public list, and what was found in it.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DirectoryJson {
+    /// How many it has; 0 until it is fetched.
+    pub companies: usize,
+    pub date: Option<String>,
+    /// How many fit. The closest 200 are listed.
+    pub found: usize,
+    pub items: Vec<ListedCompanyJson>,
+}
+
+#[derive(Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum UnsubscribeState {
+    /// The answer to a dry run, or to a request that named none of the sites.
+    Offered,
+    Unsubscribed,
+    NotOffered,
+}
+
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct UnsubscribeJson {
+    pub company: String,
+    pub id: String,
+    pub state: UnsubscribeState,
+    pub lists: Vec<MailingListJson>,
+}
+
+/// A sender, and the site at which its newsletters are left.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MailingListJson {
+    pub sender: String,
+    pub host: String,
+}
+
+/// A sender whose newsletters the person left.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct UnsubscribedJson {
+    pub company: String,
+    pub id: String,
+    pub sender: String,
+    pub at: Time,
+    /// When its last newsletter arrived, if that was more than two days later.
+    pub goes_on: Option<Time>,
+    /// Whether the person has written an objection to the company.
+    pub objected: bool,
+}
+
+/// A company of the register.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct CompanyJson {
+    #[serde(flatten)]
+    pub who: Who,
+    /// Any of `mail`, `bank`, `typed` and `peer`.
+    #[schema(value_type = Vec<String>)]
+    pub known_by: Vec<Word<KnownBy>>,
+    pub first: Option<String>,
+    pub last: Option<String>,
+    pub holds: Vec<HoldJson>,
+    /// How many requests the person made to it.
+    pub requests: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub agreement: Option<String>,
+    pub mail: Vec<Sender>,
+    pub bank: Option<PaidJson>,
+    #[serde(flatten)]
+    pub guess: PayeeGuessJson,
+    /// It is a payee or a peer that is not on the list of companies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub unlisted: bool,
+    /// What the person corrected, the newest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub corrections: Vec<CorrectionJson>,
+    /// It was only paid by card at a till, so nothing shows that it knows the person.
+    #[serde(default)]
+    pub shop: bool,
+    /// Every id that names it.
+    #[serde(default)]
+    pub ids: Vec<String>,
+    /// The petnames of all of its peers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub peers: Vec<String>,
+    /// The names of the entries that the person merged into this one.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub merged: Vec<String>,
+    /// The ids of other entries that its name fits.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub namesakes: Vec<String>,
+    /// In the answer of `discover`: no earlier one has listed it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub new: Option<bool>,
+}
+
+impl CompanyJson {
+    /// Contracts come first and shops last, each by name.
+    #[must_use]
+    pub fn rank(&self) -> (bool, bool, String) {
+        (self.shop, !self.bank.as_ref().is_some_and(|paid| paid.contract), key(&self.who.company))
+    }
+
+    /// Returns the message id and count for its mails, payments and salaries. Counts of zero are left out.
+    #[must_use]
+    pub fn counts(&self) -> Vec<(&'static str, u64)> {
+        let (payments, salaries) = self.bank.as_ref().map_or((0, 0), |paid| (paid.payments, paid.salaries));
+        let all =
+            [("companies-by-mail", self.mails()), ("companies-by-bank", payments), ("companies-by-salary", salaries)];
+        all.into_iter().filter(|(_, count)| *count > 0).collect()
+    }
+
+    #[must_use]
+    pub fn mails(&self) -> u64 {
+        self.mail.iter().map(|sender| u64::from(sender.mails)).sum()
+    }
+}
+
+states! {
+    /// The evidence that a company knows the person.
+    pub enum KnownBy { Mail = "mail", Bank = "bank", Typed = "typed", Peer = "peer" }
+}
+
+/// Something that a company has, or may have.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct HoldJson {
+    /// One of `name email phone address birthday bank_account`, a selector, or the person's own words.
+    pub what: String,
+    pub since: Option<String>,
+    pub sure: bool,
+    pub lent: bool,
+    /// `mail`, `bank`, `typed` or `peer`.
+    #[schema(value_type = String)]
+    pub by: Word<KnownBy>,
+}

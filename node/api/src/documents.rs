@@ -1,0 +1,253 @@
+//! Bills and other documents, and what the person says about them.
+
+use std::collections::BTreeMap;
+
+use allod_protocol::model::value::Type;
+use jiff::civil::Date;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::Items;
+
+pub const DOCUMENT_KIND: &str = "document";
+/// The kind under which a mail's document waits while documents are lent. A loan of documents does not cover it.
+pub const WAITING_DOCUMENT_KIND: &str = "waiting_document";
+/// The fields that the person can correct.
+pub const DOCUMENT_FIELDS: [(&str, Type); 11] = [
+    ("amount", Type::Decimal),
+    ("payable", Type::Decimal),
+    ("currency", Type::Text),
+    ("date", Type::Date),
+    ("due", Type::Date),
+    ("company", Type::Text),
+    ("author", Type::Text),
+    ("reference", Type::Text),
+    ("iban", Type::Text),
+    ("category", Type::Text),
+    ("direct_debit", Type::Boolean),
+];
+pub const DOCUMENT_CATEGORIES: [&str; 3] = ["bill", "credit_note", "other"];
+/// What stands between two accounts of one document.
+pub const ACCOUNT_SEPARATOR: &str = ", ";
+/// A document is new for this many days after it came.
+pub const DOCUMENT_NEW_DAYS: i64 = 7;
+
+operations! {
+    /// The documents, newest first.
+    GET "/v1/documents" ListDocuments {
+        /// A company of the register, or a printed seller
+        company: Option<String>,
+        /// Words that all stand in the document
+        q: Option<String>,
+        /// Only the bills that are due
+        due: bool,
+        /// Only what is due, waits, or came within a week
+        current: bool,
+    } -> Items<DocumentJson>;
+
+    /// One document, by its id or by the first letters of it.
+    GET "/v1/documents/{id}" ShowDocument[id] -> DocumentJson;
+
+    /// Corrects what was read. The corrected values are no longer guesses, and no later mail changes them.
+    POST "/v1/documents/{id}/correct" CorrectDocument[id] {
+        /// New values of `amount`, `payable`, `currency`, `date`, `due`, `company`, `author`, `reference`, `iban`,
+        /// `category` and `direct_debit`. An empty one is removed.
+        values: BTreeMap<String, String>,
+        /// The other guesses are right.
+        rest_is_right: bool,
+    } -> DocumentJson;
+
+    /// Marks a bill as paid, or as not paid.
+    POST "/v1/documents/{id}/paid" PayDocument[id] {
+        /// The `transaction` record that paid it.
+        payment: Option<String>,
+        /// It is not paid, and the payment that was shown is not its own.
+        undo: bool,
+    } -> DocumentJson;
+
+    /// Confirms a bill's sender and the bank account on it. For an unconfirmed mail, this holds for that bill alone.
+    POST "/v1/documents/{id}/confirm" ConfirmDocument[id] {
+        /// Takes back all that was confirmed about this sender.
+        undo: bool,
+    } -> DocumentJson;
+
+    /// Adds waiting documents to the others. Whoever borrows all documents then gets them too.
+    POST "/v1/waiting-documents/accept" AcceptDocuments(
+        /// The ids of those that the person saw, so that none that came since leaves unseen.
+        documents: Vec<String>,
+    ) -> AcceptedDocumentsJson;
+}
+
+/// What `documents save` wrote.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct SavedFileJson {
+    pub file: String,
+    pub bytes: u64,
+}
+
+/// Where a bill stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum BillState {
+    /// Its due day lies ahead or is at most 60 days ago, and nothing shows for sure that it is paid.
+    Due,
+    Paid,
+    /// Allod can't tell: it is old, it names no due day, or its mail was not confirmed.
+    Open,
+    /// It is no bill.
+    None,
+}
+
+/// A bill or another paper.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DocumentJson {
+    pub document: String,
+    pub title: String,
+    /// `bill`, `credit_note` or `other`, unless the person typed something else.
+    pub category: String,
+    /// The register's name of its sender. For a file, that of the printed seller if the register has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub company: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub company_id: Option<String>,
+    /// The printed seller.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub author: Option<String>,
+    /// The domain or address that the mail provider confirmed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sender: Option<String>,
+    /// The whole host that the mail came from, where that is below `sender`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub sender_host: Option<String>,
+    /// When its mail arrived.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub received: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub date: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub due: Option<String>,
+    /// It names a due day, but neither the provider nor the person confirmed its sender. So `due` is absent.
+    pub due_withheld: bool,
+    /// With tax, and negative for a credit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub amount: Option<String>,
+    /// What the bill itself says is left to pay.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub payable: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub currency: Option<String>,
+    /// Show these wherever the amount is shown.
+    pub warnings: Vec<BillWarning>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reference: Option<String>,
+    /// The account to pay.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub iban: Option<String>,
+    /// The seller says that it collects the money itself.
+    pub direct_debit: bool,
+    /// The members that are guesses.
+    pub guessed: Vec<String>,
+    pub state: BillState,
+    /// The `transaction` record that settled it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paid_by: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub payment: Option<SettlingPaymentJson>,
+    /// The person said that it is paid.
+    pub marked_paid: bool,
+    /// The person confirmed its sender.
+    pub confirmed: bool,
+    /// It came while documents were lent, and nobody gets it until the person accepts it.
+    pub waiting: bool,
+    pub bytes: u64,
+    /// The fingerprint under which `/v1/files` has its file.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub original: Option<String>,
+}
+
+impl DocumentJson {
+    pub fn id(&self) -> &str {
+        self.document.rsplit('/').next().unwrap_or_default()
+    }
+
+    /// Its company, or else its printed seller, or else its title.
+    pub fn name(&self) -> &str {
+        self.company.as_deref().or(self.author.as_deref()).unwrap_or(&self.title)
+    }
+
+    /// The confirmed sender with its whole host.
+    pub fn sent_from(&self) -> Option<&String> {
+        self.sender_host.as_ref().or(self.sender.as_ref())
+    }
+
+    pub fn is_guessed(&self, name: &str) -> bool {
+        self.guessed.iter().any(|guessed| guessed == name)
+    }
+
+    pub fn is_bill_or_credit(&self) -> bool {
+        DOCUMENT_CATEGORIES[..2].contains(&self.category.as_str())
+    }
+
+    pub fn due_day(&self) -> Option<Date> {
+        self.due.as_ref()?.parse().ok()
+    }
+
+    pub fn is_settled(&self) -> bool {
+        self.payment.is_some() && !self.is_guessed("paid_by")
+    }
+
+    /// The value of a field that can be corrected, as the API takes it.
+    pub fn value(&self, name: &str) -> Option<&str> {
+        match name {
+            "amount" => self.amount.as_deref(),
+            "payable" => self.payable.as_deref(),
+            "currency" => self.currency.as_deref(),
+            "date" => self.date.as_deref(),
+            "due" => self.due.as_deref(),
+            "company" => self.company.as_deref(),
+            "author" => self.author.as_deref(),
+            "reference" => self.reference.as_deref(),
+            "iban" => self.iban.as_deref(),
+            "direct_debit" => Some(if self.direct_debit { "true" } else { "false" }),
+            _ => Some(&self.category),
+        }
+    }
+}
+
+/// The payment that `paid_by` names.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct SettlingPaymentJson {
+    pub date: String,
+    /// Empty if the bank's text names nobody.
+    pub payee: String,
+}
+
+/// How many waiting documents were accepted.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AcceptedDocumentsJson {
+    pub accepted: u64,
+}
+
+/// A reason to look twice before paying.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum BillWarning {
+    /// The mail provider did not confirm who sent it.
+    UnconfirmedSender,
+    /// The person never paid or confirmed this company.
+    NeverPaid,
+    /// The person pays a company of this name, but nothing shows that this sender is that company.
+    UnknownSender,
+    /// A bank account differs from those that this company had, or the bill no longer names one.
+    AccountChanged,
+    /// Its name begins like that of a company which the person pays, or whose bills come from another sender.
+    LookAlike,
+    /// It asks for money to an account that the person never paid or confirmed. No sender vouches for an account, since
+    /// many relay what their users write.
+    UnknownAccount,
+}
+
+/// Whether a sender writes through a mailing service, at which anybody can choose the same name.
+pub fn is_shared_sender(sender: &str) -> bool {
+    sender.contains(" via @") || allod_formats::import::mail::is_mailer(sender)
+}

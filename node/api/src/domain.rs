@@ -1,0 +1,99 @@
+//! Domain proofs, which a company publishes and a person's node checks.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{DoneJson, Items, PeerJson, Time, Word};
+
+operations! {
+    /// Names our domain to all peers from now on, and looks whether its file is in place.
+    POST "/v1/domain" ProveDomain(domain: String) -> OwnDomainJson;
+
+    /// Our domain, and whether its file is in place.
+    GET "/v1/domain" ShowDomain {
+        /// Answers at once, without looking at the web site
+        unchecked: bool,
+    } -> OwnDomainJson;
+
+    /// Drops our domain and its key.
+    POST "/v1/domain/remove" RemoveDomain -> DoneJson;
+
+    /// The peers that proved a domain and no longer do.
+    GET "/v1/domain/lost" ListLostDomains -> Items<LostDomainJson>;
+
+    /// Checks a peer's domain now.
+    POST "/v1/peers/{name}/check" CheckDomain[name] -> PeerJson;
+}
+
+states! {
+    /// What the check of a domain has found.
+    pub enum DomainState {
+        Checking = "checking",
+        Unchecked = "unchecked",
+        Denied = "denied",
+        Proven = "proven",
+        Stale = "stale",
+        Gone = "gone",
+    }
+}
+
+/// The domain that a peer names.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DomainJson {
+    /// In ASCII, so that letters of other scripts show as punycode.
+    pub name: String,
+    pub key: String,
+    /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it was
+    /// proven before).
+    #[schema(value_type = String)]
+    pub state: Word<DomainState>,
+    /// When the domain last named the key.
+    pub checked: Option<Time>,
+}
+
+impl DomainJson {
+    /// Formats the name with the registered domain first, so that `bank.example.thief.example` does not read as the
+    /// bank's.
+    pub fn site(&self) -> String {
+        match allod_formats::text::registered_domain(&self.name).filter(|registered| *registered != self.name) {
+            Some(registered) => format!("{registered} ({})", self.name),
+            None => self.name.clone(),
+        }
+    }
+
+    /// Returns the message id for its state. An unchecked domain has none, since showing it would make it look
+    /// credible.
+    pub fn message(&self, is_today: bool) -> Option<&'static str> {
+        match self.state.known()? {
+            DomainState::Proven if is_today => Some("domain-today"),
+            DomainState::Proven => Some("domain-proven"),
+            DomainState::Stale => Some("domain-stale"),
+            DomainState::Denied => Some("domain-denied"),
+            DomainState::Gone => Some("domain-gone"),
+            DomainState::Checking | DomainState::Unchecked => None,
+        }
+    }
+}
+
+/// Our own domain.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct OwnDomainJson {
+    pub domain: String,
+    pub key: String,
+    /// Where the file has to be.
+    pub url: String,
+    /// The text of the file.
+    pub file: String,
+    /// What this node found there just now: `proven`, `denied`, or `unchecked` if there was no answer.
+    #[schema(value_type = String)]
+    pub state: Word<DomainState>,
+    /// The file that is published names the key, but lists other addresses than `file` does, or none.
+    pub is_outdated: bool,
+}
+
+/// A peer whose proof is gone.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct LostDomainJson {
+    pub peer: String,
+    pub domain: DomainJson,
+}

@@ -1,0 +1,89 @@
+//! The fields of requests: which values fill them, and when they are left out.
+
+use std::collections::BTreeMap;
+
+use allod_protocol::model::time::Timestamp;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use zeroize::{Zeroize, Zeroizing};
+
+use crate::time::Time;
+
+/// A value that can fill a field of type `T`. Texts may be borrowed, and `Some` need not be written.
+#[diagnostic::on_unimplemented(message = "a field of type `{T}` can't be filled with `{Self}`")]
+pub trait IntoField<T> {
+    fn into_field(self) -> T;
+}
+
+macro_rules! into_field {
+    ($([$($generics:tt)*] |$value:ident: $from:ty| -> $to:ty $body:block)+) => {$(
+        impl<$($generics)*> IntoField<$to> for $from {
+            fn into_field(self) -> $to {
+                let $value = self;
+                $body
+            }
+        }
+    )+};
+}
+
+into_field! {
+    [T] |value: T| -> T { value }
+    [T] |value: T| -> Option<T> { Some(value) }
+    [S: AsRef<str> + ?Sized] |text: &S| -> String { text.as_ref().to_owned() }
+    [S: AsRef<str> + ?Sized] |text: &S| -> Option<String> { Some(text.into_field()) }
+    [S: AsRef<str> + ?Sized] |text: Option<&S>| -> Option<String> { text.map(IntoField::into_field) }
+    [S: AsRef<str>] |texts: &[S]| -> Vec<String> { texts.iter().map(IntoField::into_field).collect() }
+    [S: AsRef<str>] |texts: &Vec<S>| -> Vec<String> { texts.as_slice().into_field() }
+    [S: AsRef<str> + ?Sized] |texts: Vec<&S>| -> Vec<String> { texts.as_slice().into_field() }
+    [S: AsRef<str>, const N: usize] |texts: [S; N]| -> Vec<String> { texts.as_slice().into_field() }
+    [] |time: Timestamp| -> Option<String> { Some(Time(time).to_string()) }
+}
+
+/// A field that is not sent while it has its default, so that an older node takes the request.
+#[diagnostic::on_unimplemented(note = "make this optional field an `Option`")]
+pub(crate) trait Optional {
+    fn is_absent(&self) -> bool;
+}
+
+macro_rules! optional {
+    ($([$($generics:tt)*] |$field:ident: $type:ty| $is_absent:expr;)+) => {$(
+        impl<$($generics)*> Optional for $type {
+            fn is_absent(&self) -> bool {
+                let $field = self;
+                $is_absent
+            }
+        }
+    )+};
+}
+
+optional! {
+    [T] |option: Option<T>| option.is_none();
+    [T] |list: Vec<T>| list.is_empty();
+    [T] |map: BTreeMap<String, T>| map.is_empty();
+    [] |map: Map<String, Value>| map.is_empty();
+    [] |text: String| text.is_empty();
+    [] |flag: bool| !flag;
+}
+
+/// A text that is wiped when it is dropped.
+#[derive(Serialize, Deserialize)]
+#[serde(transparent)]
+pub struct Secret(String);
+
+impl Secret {
+    #[must_use]
+    pub fn new(text: &str) -> Self {
+        Self(text.to_owned())
+    }
+
+    #[must_use]
+    pub fn wiped(mut self) -> Zeroizing<String> {
+        Zeroizing::new(std::mem::take(&mut self.0))
+    }
+}
+
+impl Drop for Secret {
+    fn drop(&mut self) {
+        self.0.zeroize();
+    }
+}

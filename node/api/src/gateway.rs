@@ -1,0 +1,279 @@
+//! What a company's own programs call at its gateway.
+
+use allod_protocol::step::command::PeerState;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use utoipa::ToSchema;
+
+use crate::{
+    AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items, OpenRightJson, OwnOfferJson, PairingJson,
+    PairingState, QuoteRequest, Raw, RightPartRequest, Time, WaitingForJson, Word,
+};
+
+operations! {
+    /// Opens an invitation for one customer. It works once, and 10,000 may be open on each shard. The emptiest
+    /// shard makes it.
+    POST "/v1/invitations" GatewayInvite(
+        /// The company's own number for the customer, which is never sent: 128 bytes at most.
+        customer: String,
+    ) {
+        /// The label of the customer's account, which they see before they confirm.
+        account: Option<String>,
+        /// What is asked of them once both sides are paired.
+        ask: Option<PlannedAskJson>,
+        /// How long it is good, in seconds; 120 unless given.
+        #[serde(deserialize_with = "allod_formats::json::integer")]
+        expires_s: Option<u64>,
+        /// Whether the answer has the QR code.
+        svg: bool,
+    } -> CustomerInvitedJson;
+
+    /// How far a pairing is. With `seen` it waits until the pairing has gone past that stage, or for 25 seconds.
+    GET "/v1/pairings/{id}" GatewayPairing[id] {
+        /// The `stage` of the last answer
+        seen: Option<PairingState>,
+    } -> PairingJson;
+
+    /// Says whether the words are the same on both screens. Before there are words, `false` cancels the invitation.
+    #[serde(transparent)]
+    POST "/v1/pairings/{id}/confirm" GatewayConfirm[id](body: ConfirmRequest) -> PairingJson;
+
+    /// Asks a customer to lend.
+    #[serde(transparent)]
+    POST "/v1/people/{person}/asks" GatewayAsk[person](body: PlannedAskJson) -> AskedJson;
+
+    /// The customers in the order of their ids, also those who left. A search for a number that finds nobody while a
+    /// shard is down gets 503.
+    GET "/v1/people" GatewayListPeople {
+        /// Only those who have this number
+        customer: Option<String>,
+        limit: Option<usize>,
+        after: Option<String>,
+    } -> MergedItems<ListedPersonJson>;
+
+    /// Who changed after the cursor, never what. Without a cursor it lists everybody. Read on until `items` is empty.
+    GET "/v1/feed" GatewayReadFeed {
+        /// The `cursor` of the last answer
+        after: Option<String>,
+        /// 1,000 unless given
+        limit: Option<usize>,
+        /// Seconds to wait if nobody changed
+        #[schema(maximum = 60)]
+        wait: Option<u64>,
+    } -> FeedJson;
+
+    /// Confirms that the key's system has made its copies equal, for everybody up to the cursor. Those who took
+    /// something back are told that it was dropped once all systems have said so.
+    POST "/v1/feed/done" GatewayDone(cursor: String) -> FeedConfirmedJson;
+
+    /// Counts in the format of OpenMetrics. They name no person, field or system.
+    GET "/metrics" GatewayMetrics -> Raw, media_type = "application/openmetrics-text";
+
+    /// All that a person lends for the key's purposes. Each field counts as used, unless the key belongs to a system.
+    /// The person then reads that the company keeps it in its own database.
+    GET "/v1/people/{person}" GatewayReadPerson[person] {
+        /// A few words that the person reads with the use
+        reason: Option<String>,
+    } -> PersonJson;
+
+    /// Gives a person the company's own customer number. They never see it.
+    PUT "/v1/people/{person}" GatewaySetCustomer[person](
+        /// The company's own number for this person, of 128 bytes at most. `null` removes it.
+        #[serde(deserialize_with = "Option::deserialize")]
+        #[schema(required = true)]
+        customer: Option<String>,
+    ) -> ChangedPersonJson;
+
+    /// Tells a person that a copy of these fields was used once. All must be lent for this purpose, which must be one
+    /// of the key's.
+    POST "/v1/people/{person}/used" GatewayUsed[person](
+        /// Fields, such as `contact/me/city`.
+        paths: Vec<String>,
+        purpose: String,
+    ) {
+        /// A few words that the person reads.
+        reason: String,
+    } -> GivenJson;
+
+    /// Writes a record about a person, and gives it for good. Repeating it changes nothing, and tells nobody. With
+    /// `everybody` as the person it writes a record such as a price list. That makes no new gift, but each
+    /// customer with a standing gift of that kind gets it.
+    PUT "/v1/people/{person}/records/{kind}/{id}" GatewayGiveRecord[person, kind, id](
+        /// Values by field name. A field that is left out stays as it is.
+        #[schema(value_type = Object)]
+        fields: Map<String, Value>,
+    ) -> GivenJson;
+
+    /// The open requests by due date, each with the systems whose part it waits for. One whose asker is in doubt is
+    /// left out.
+    GET "/v1/rights" GatewayListRights { limit: Option<usize>, after: Option<String> } -> MergedItems<OpenRightJson>;
+
+    /// Gives the part of the answer that the key's system owes. It replaces the earlier one.
+    #[serde(transparent)]
+    PUT "/v1/people/{person}/rights/{request}" GatewayPutPart[person, request](body: RightPartRequest)
+        -> WaitingForJson;
+
+    /// The open wishes of customers and markets, in the order in which they came. Markets are read in the background.
+    GET "/v1/intents" GatewayListIntents {
+        category: Option<String>,
+        /// Only wishes that overlap this area, such as `FR` or `FR-69`.
+        area: Option<String>,
+        /// `customers` or `markets`.
+        from: Option<String>,
+        limit: Option<usize>,
+        after: Option<String>,
+        /// Seconds to wait if no wish fits
+        #[schema(maximum = 60)]
+        wait: Option<u64>,
+    } -> IntentsJson;
+
+    /// Answers a wish with a quote, of which a company may make three. Each call that succeeds makes another.
+    #[serde(transparent)]
+    POST "/v1/intents/{id}/offers" GatewayMakeQuote[id](body: QuoteRequest) -> OwnOfferJson;
+
+    /// The company's standing offers and quotes, newest first.
+    GET "/v1/offers" GatewayListOffers { limit: Option<usize>, after: Option<String> } -> Items<OwnOfferJson>;
+
+    /// Publishes a standing offer, which replaces the one with the same name. The body is the offer's file.
+    #[serde(transparent)]
+    POST "/v1/offers" GatewayPublishOffer(body: Value) -> OwnOfferJson;
+
+    /// One offer or quote.
+    GET "/v1/offers/{id}" GatewayShowOffer[id] -> OwnOfferJson;
+
+    /// Withdraws an offer or a quote. Repeating it changes nothing.
+    DELETE "/v1/offers/{id}" GatewayWithdrawOffer[id] -> OwnOfferJson;
+}
+
+/// An invitation for one customer.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(as = Invited)]
+pub struct CustomerInvitedJson {
+    #[serde(flatten)]
+    pub invited: InvitedJson,
+    /// The QR code as an `<svg>` element, if it was asked for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub svg: Option<String>,
+}
+
+/// A page of a listing of the whole company.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(as = Page)]
+pub struct MergedItems<T> {
+    pub items: Vec<T>,
+    /// Give it as `after` to read on; absent on the last page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next: Option<String>,
+    /// Present if shards did not answer. This page lacks what is theirs, and later pages don't make up for it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<u32>, required = false)]
+    pub missing: Vec<u8>,
+}
+
+/// One customer.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(as = ListedPerson)]
+pub struct ListedPersonJson {
+    pub person: String,
+    /// The company's own number for this customer. Several people may share one.
+    pub customer: Option<String>,
+    /// `paired`, `frozen`, `restored` or `closed`.
+    #[schema(value_type = String)]
+    pub state: Word<PeerState>,
+}
+
+/// Somebody whose loans, values, requests or state changed.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(as = ChangedPerson)]
+pub struct ChangedPersonJson {
+    pub person: String,
+    pub customer: Option<String>,
+}
+
+/// A page of the feed.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(as = Feed)]
+pub struct FeedJson {
+    pub items: Vec<ChangedPersonJson>,
+    /// Give it as `after` to read on, and to `done` once these people's copies are equal.
+    pub cursor: String,
+    /// Present if `after` was from before a restore, so that this page is the feed's beginning. Drop the copies of
+    /// everybody who is not listed again before a page is empty. With shards all begin again, and the call gets 503 in
+    /// the place of that empty page while one of them is down that has not listed its people.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub restarted: bool,
+    /// Present if shards did not answer. The cursor keeps their places, so their news come when they are back.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<u32>)]
+    pub missing: Vec<u8>,
+}
+
+/// The system that has confirmed.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(as = Confirmed)]
+pub struct FeedConfirmedJson {
+    pub system: String,
+    /// Present if shards did not answer. Their customers go on waiting until a later call confirms this cursor or a
+    /// newer one, so call `done` after an empty page too.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<u32>)]
+    pub missing: Vec<u8>,
+}
+
+/// One customer, with all that they lend for the key's purposes.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(as = Person)]
+pub struct PersonJson {
+    pub person: String,
+    pub customer: Option<String>,
+    /// `paired`, `frozen`, `restored` or `closed`.
+    #[schema(value_type = String)]
+    pub state: Word<PeerState>,
+    /// A copy must hold nothing else.
+    pub lent: Vec<LentRecordJson>,
+    /// Present if values were left out, because the person lends more than 16 MiB.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub cut: bool,
+}
+
+/// What one grant lends of one record. For each purpose a field appears once, and an address comes from one grant.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(as = Lent)]
+pub struct LentRecordJson {
+    pub grant: String,
+    pub purpose: String,
+    pub record: String,
+    /// Decimals and integers beyond 2^53 are strings, and bytes are Base64.
+    #[schema(value_type = Object)]
+    pub fields: Map<String, Value>,
+    /// When these values were lent. Present only if they do not follow changes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub as_of: Option<Time>,
+    /// When the loan ends as agreed.
+    pub ends: Option<Time>,
+    /// A copy must not be read after this, unless a later answer extends it.
+    pub readable_until: Option<Time>,
+}
+
+/// An ask for whoever pairs by an invitation or a counter code.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct PlannedAskJson {
+    /// What is required.
+    pub selectors: Vec<String>,
+    /// What is welcome.
+    #[serde(default)]
+    pub optional: Vec<String>,
+    pub purpose: String,
+    pub reason: Option<String>,
+    pub benefit: Option<String>,
+    /// RFC 3339. Whoever pairs after that is not asked.
+    pub until: Option<String>,
+    /// How long the loan is to last from the moment of asking, in seconds. With `until`, the earlier end counts.
+    #[serde(default, deserialize_with = "allod_formats::json::integer")]
+    pub lasts_s: Option<u64>,
+    /// `follow` unless given, `once` or `reference`.
+    pub mode: Option<String>,
+    /// The name of the company's own terms.
+    pub terms: Option<String>,
+}

@@ -1,0 +1,64 @@
+//! Records that a peer gives unasked, and the decision to accept them.
+
+use allod_protocol::{model::path::Kind, sharing::gift::acceptance::Decision};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{Items, ToldJson};
+
+operations! {
+    /// Each giver and kind that has records or a decision, by name and kind.
+    GET "/v1/gifts" ListGifts -> Items<GiftJson>;
+
+    /// What one giver gives of one kind, also where nothing has come yet.
+    GET "/v1/gifts/{name}" ShowGift[name](kind: String) -> GiftJson;
+
+    /// Lets what this giver gave and will give of this kind count as our own. A company takes such gifts only from
+    /// then on.
+    POST "/v1/gifts/{name}/accept" AcceptGift[name, kind] -> GiftJson;
+
+    /// Keeps what this giver gave of this kind apart, and gives back the running gifts that are then unwanted. It
+    /// removes nothing.
+    POST "/v1/gifts/{name}/refuse" RefuseGift[name, kind] -> GiftJson;
+}
+
+/// What one giver gives of one kind.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct GiftJson {
+    pub peer: String,
+    /// The relationship to which the decision belongs. It is taken wherever a peer is named.
+    pub id: String,
+    pub kind: String,
+    /// Records that came unasked. Those that only answer a request of ours are not among them.
+    pub records: u64,
+    /// Whether they count in sums, the register and queries.
+    pub accepted: bool,
+    /// Whether we said no. If neither is true, the gift waits for a decision.
+    pub refused: bool,
+    /// The newest five records; only where one gift is asked for.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub newest: Vec<String>,
+    /// After a no: who was told, if it ended a running gift.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub told: Vec<ToldJson>,
+}
+
+impl GiftJson {
+    #[must_use]
+    pub fn of(Decision { giver, peer, kind, accepted }: Decision, records: u64) -> Self {
+        let (accepted, refused) = (accepted == Some(true), accepted == Some(false));
+        Self { peer, id: giver.long(), kind: kind.to_string(), records, accepted, refused, ..Self::default() }
+    }
+
+    /// Whether the person can be asked about it, and has not answered.
+    #[must_use]
+    pub fn waits(&self) -> bool {
+        !self.accepted && !self.refused && !self.is_reserved()
+    }
+
+    /// Whether an earlier version stored it under a kind that can't be accepted.
+    #[must_use]
+    pub fn is_reserved(&self) -> bool {
+        Kind::parse(&self.kind).is_ok_and(|kind| kind.is_reserved())
+    }
+}

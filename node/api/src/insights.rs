@@ -1,0 +1,208 @@
+//! SQL queries, contracts, and sums of what the person spent and used.
+//!
+//! Amounts are decimal strings, and days are dates.
+
+use std::num::NonZeroUsize;
+
+use rust_decimal::Decimal;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::Items;
+
+/// The value of `of` for payments that are not spending.
+pub const LEFT_OUT: &str = "left-out";
+/// The values of `of` whose figure for a period is the mean of its days.
+pub const AVERAGED: [&str; 3] = ["sleep", "weight", "pulse"];
+/// The group of the nights of which only the time in bed is known.
+pub const IN_BED: &str = "in_bed";
+
+operations! {
+    /// One `SELECT` over all own records: a table a kind, a column a field.
+    POST "/v1/query" RunQuery(sql: String) {
+        #[schema(value_type = Option<usize>, minimum = 1)]
+        #[serde(deserialize_with = "allod_formats::json::integer")]
+        limit: Option<NonZeroUsize>,
+        after: Option<String>,
+    } -> Items<QueryRowJson>;
+
+    /// What was spent, earned or used, oldest first.
+    GET "/v1/insights" ListSums {
+        /// `spend` (the default), `income`, `energy`, `steps`, a company's name, `sleep`, `weight` or `pulse` for the
+        /// mean of a period's days, or `left-out` for what is guessed to be no spending, in the groups `refunds`,
+        /// `own`, `repaid` and `future`
+        of: Option<String>,
+        /// A company's name, in place of `of`. It is never read as one of the words above
+        payee: Option<String>,
+        by: Option<SumPeriod>,
+        group: Option<SumGroup>,
+        /// Only so many groups of each period and unit, the largest first
+        largest: Option<usize>,
+        /// The first day
+        since: Option<String>,
+        /// The last day
+        until: Option<String>,
+    } -> Items<SumJson>;
+
+    /// The contracts that the payments show, the next to renew first.
+    GET "/v1/insights/contracts" ListContracts -> Items<ContractJson>;
+
+    /// The last week of spending, the contracts, and each meter against the year before.
+    GET "/v1/insights/overview" ShowInsights -> InsightsJson;
+}
+
+/// `day`, `month` (the default), `year`, or `whole` for one period.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+#[serde(rename_all = "lowercase")]
+pub enum SumPeriod {
+    Day,
+    Month,
+    Year,
+    #[cfg_attr(feature = "clap", value(skip))]
+    Whole,
+}
+
+impl SumPeriod {
+    #[must_use]
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Day => "day",
+            Self::Month => "month",
+            Self::Year => "year",
+            Self::Whole => "whole",
+        }
+    }
+}
+
+/// For money: `category`, `payee` or `none`. The default is `payee` for income and for a company, else `category`.
+#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum SumGroup {
+    Category,
+    Payee,
+    None,
+}
+
+/// A cancellation that went out, and that was neither refused nor taken back.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct CancelledJson {
+    pub request: String,
+    pub company: String,
+    /// The day on which it went out.
+    pub sent: String,
+    pub last_day: Option<String>,
+    /// The person said that day. Otherwise it is counted from the rule.
+    pub sure: bool,
+    /// The newest payment after the last day, or after `sent` if that is not known.
+    pub debit: Option<LateDebitJson>,
+}
+
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct LateDebitJson {
+    pub date: String,
+    pub amount: String,
+    pub currency: String,
+}
+
+/// A row: its values by column.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[schema(value_type = Object)]
+pub struct QueryRowJson(pub serde_json::Value);
+
+/// The sum of one period, unit and group.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct SumJson {
+    /// The first day.
+    pub from: String,
+    /// The last day.
+    pub to: String,
+    /// Of spending: what was paid less what came back, which may be less than zero.
+    pub value: String,
+    /// A currency or a measure; empty where the file names none.
+    pub unit: String,
+    /// The category, the company, or what was measured.
+    pub group: String,
+    /// Payments, not counting refunds, or days with a reading.
+    pub count: u64,
+}
+
+/// Payments that will probably come again.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ContractJson {
+    /// The day of the last payment.
+    pub from: String,
+    /// The day on which the next one is expected.
+    pub to: String,
+    /// The last payment.
+    pub value: String,
+    pub unit: String,
+    /// The company.
+    pub group: String,
+    /// Such as `energy` or `other`, guessed from the payments' labels.
+    pub category: String,
+    /// Months between two payments, or 0 if it is paid by the week.
+    pub months: u8,
+    /// Weeks between two payments, or 0 if it is paid by the month.
+    pub weeks: u8,
+    /// The payments in a year, such as 13 for four weeks, or 11 if one month is always left out.
+    pub per_year: u8,
+    /// The price before, if it went up when it last changed.
+    pub before: Option<String>,
+    /// The first day of the higher price.
+    pub since: Option<String>,
+    /// The id of its last payment, which `/v1/payments` takes as `contract`.
+    pub record: String,
+    /// The number of its payments in the last three years.
+    pub count: u64,
+    /// The bank's text of its last payment, if the company has several contracts.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub label: Option<String>,
+    /// The cancellation that ends it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cancelled: Option<CancelledJson>,
+}
+
+impl ContractJson {
+    /// Converts an amount per billing period into an amount per year.
+    #[must_use]
+    pub fn yearly(&self, amount: &str) -> Decimal {
+        amount.parse::<Decimal>().unwrap_or_default() * Decimal::from(self.per_year)
+    }
+}
+
+/// The latest figures.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct InsightsJson {
+    /// The seven days up to the last payment or refund, for each currency. The group is who got most, if known.
+    pub week: Vec<SumJson>,
+    /// The refunds that were taken off in these days, for each currency.
+    pub refunded: Vec<SumJson>,
+    /// Records that are in no sum because there were too many meters, units or currencies.
+    pub skipped: u64,
+    pub contracts: Vec<ContractJson>,
+    /// All cancellations, also of contracts whose payments have stopped.
+    pub cancelled: Vec<CancelledJson>,
+    pub meters: Vec<MeterJson>,
+}
+
+/// One thing that is measured, in its latest year against the year before. Only days that both years have are compared.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MeterJson {
+    pub group: String,
+    pub unit: String,
+    /// The day of the last reading.
+    pub last: String,
+    pub days: u64,
+    pub value: String,
+    pub before: String,
+    pub sources: Vec<MeterSourceJson>,
+}
+
+/// A file or a company that readings came from.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MeterSourceJson {
+    pub source: String,
+    pub from: String,
+    pub to: String,
+}

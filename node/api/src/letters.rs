@@ -1,0 +1,209 @@
+//! Requests that go to a company as letters.
+
+mod day;
+mod mail;
+mod notice;
+mod proceeding;
+
+use std::time::Duration;
+
+use allod_formats::text::plain;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+pub use self::{day::*, mail::*, notice::*, proceeding::*};
+use crate::{NextStep, RequestJson, RequestState, RightWord, SentRequestJson, Word};
+
+/// How long a caller waits for [`SendLetter`]. Each step with the two mail servers may run into its own limit.
+pub const SEND_DEADLINE: Duration = Duration::from_secs(600);
+
+operations! {
+    /// The kind, contracts and addresses with which a cancellation to this company would begin.
+    GET "/v1/cancelling/{who}" ShowCancelling[who] -> CancellingJson;
+
+    /// Notes that a reply is no answer, so that it is no longer news. It can still be filed.
+    POST "/v1/letters/{id}/aside" SetReplyAside[id](reply: String) -> RequestJson;
+
+    /// Writes a request as a letter. It stays a draft until the person says that they sent it.
+    POST "/v1/letters" WriteLetter(who: String, right: RightWord) {
+        /// Paths or plain words. For `rectify`, the letter gives the present value of each path, and `address` tells of
+        /// a move.
+        paths: Vec<String>,
+        text: String,
+        /// For `cancel`: which contract. Without it, the kind is `other`.
+        contract: Option<NoticeRequest>,
+        /// For `cancel` and a move: the contract's or customer's number; else the one that is noted for the company.
+        /// For a tenancy it is the address of the home.
+        number: String,
+        /// The day of a move, or of a cancellation without a letter.
+        on: String,
+        /// The letter gives the person's postal address even to a company that is not known to have it.
+        return_address: bool,
+        /// Without it, the person's country decides.
+        law: Option<Law>,
+        /// `en` or `fr`.
+        lang: String,
+        /// Shows the letter and stores nothing.
+        dry_run: bool,
+        /// The id that a dry run gave, so that the letter keeps the reference that the person saw.
+        request: Option<String>,
+    } -> SentRequestJson;
+
+    /// Notes that a letter was sent or answered, stops or restarts its clock, or writes the next letter.
+    POST "/v1/letters/{id}/steps" AddLetterStep[id](
+        /// A `complaint` goes to the company first where the law says so.
+        #[serde(default)]
+        what: StepKind,
+    ) {
+        /// A day; today if empty.
+        on: String,
+        received: String,
+        /// The last day of a cancelled contract.
+        ends: String,
+        by: Option<Medium>,
+        ground: String,
+        text: String,
+        told: Vec<String>,
+        found: AnswerContents,
+        /// The reply that this answer is. Its day is the default for `on`.
+        reply: String,
+        /// The authority may tell the company who complains.
+        named: bool,
+        /// The language in which the days are typed.
+        lang: String,
+        dry_run: bool,
+    } -> SentRequestJson;
+
+    /// Sends the letter that waits, starts its clock, and leaves a copy in the mailbox's Sent folder.
+    POST "/v1/letters/{id}/send" SendLetter[id] {
+        /// The mailbox that sends. It may be left out if there is only one.
+        from: Option<String>,
+        /// `letter.outgoing.fingerprint` of the answer that the person was shown.
+        fingerprint: String,
+        /// Sends the letter even though it may have left before.
+        again: bool,
+        /// Shows the mail and sends nothing.
+        dry_run: bool,
+    } -> MailedRequestJson;
+}
+
+/// The law of the place where the person lives.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+pub enum Law {
+    Eu,
+    Fr,
+    Uk,
+    California,
+}
+
+impl Law {
+    pub fn word(self) -> &'static str {
+        ["eu", "fr", "uk", "california"][self as usize]
+    }
+}
+
+/// Where a request stands today.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct LetterStanding {
+    pub today: Day,
+    #[schema(value_type = String)]
+    pub state: Word<RequestState>,
+    /// The day after which the clock runs. For a draft it is today.
+    pub start: Day,
+    /// `received`, `sent`, or `post` (sending, plus the days that the post takes).
+    pub counted_from: String,
+    pub due: Day,
+    /// Whether the law sets `due`, or only the letter asks for it.
+    pub by_law: bool,
+    pub confirm_by: Option<Day>,
+    /// Until when the company could still extend.
+    pub extendable_to: Option<Day>,
+    /// `send`, `remind`, `complain`, `resume` or `inquire`; empty once the request has ended.
+    #[schema(value_type = String)]
+    pub next: Word<NextStep>,
+    pub next_to: String,
+    pub next_on: Day,
+    /// What was asked and has not been found in an answer.
+    pub missing: Vec<String>,
+}
+
+/// The letters and clocks of a request.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct LetterJson {
+    pub proceeding: Proceeding,
+    pub standing: LetterStanding,
+    /// The request itself went over Allod. A reminder or a complaint about it is written, but not stored.
+    pub over_allod: bool,
+    /// Where one request is shown: the mail that Allod can send, if a letter waits and has an email address.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub outgoing: Option<OutgoingMail>,
+}
+
+impl LetterJson {
+    /// Whether the day of the next step has passed.
+    pub fn is_time(&self) -> bool {
+        self.standing.today > self.standing.next_on
+    }
+
+    /// Whether some further replies would not be kept.
+    pub fn is_full(&self) -> bool {
+        self.proceeding.replies.iter().any(|reply| !self.proceeding.has_room_for(reply))
+    }
+}
+
+/// A mail that waits for the person's yes.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct OutgoingMail {
+    /// The mailboxes that can send it.
+    pub from: Vec<String>,
+    pub to: String,
+    /// A hash of its text, its recipient and the earlier attempts.
+    pub fingerprint: String,
+}
+
+/// A request whose letter was just sent.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MailedRequestJson {
+    #[serde(flatten)]
+    pub request: RequestJson,
+    /// Whether the mailbox's Sent folder has a copy.
+    pub in_sent_folder: bool,
+}
+
+/// The whole text of a letter, and its recipient.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct Letter {
+    /// `en` or `fr`.
+    pub lang: String,
+    /// The lines of the sender.
+    pub from: Vec<String>,
+    /// The lines of the recipient.
+    pub to: Vec<String>,
+    /// The recipient's mail address; empty if it is not known.
+    pub email: String,
+    pub dated: String,
+    pub subject: String,
+    /// Paragraphs, from the greeting to the closing.
+    pub body: Vec<String>,
+    /// Who signs.
+    pub name: String,
+}
+
+impl Letter {
+    /// The letter as plain text, without anything that could move a terminal's cursor.
+    pub fn text(&self) -> String {
+        let block = |lines: &[String]| lines.iter().map(|line| plain(line)).collect::<Vec<_>>().join("\n");
+        let mut blocks = vec![block(&self.from), block(&self.to), plain(&self.dated), plain(&self.subject)];
+        blocks.extend(self.paragraphs().map(block));
+        blocks.push(plain(&self.name));
+        blocks.join("\n\n") + "\n"
+    }
+
+    /// Each paragraph, together with the list items that follow it.
+    pub fn paragraphs(&self) -> impl Iterator<Item = &[String]> {
+        self.body.chunk_by(|_, next| next.starts_with("– "))
+    }
+}

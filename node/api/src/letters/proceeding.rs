@@ -1,0 +1,258 @@
+//! One request by letter: what was asked, and each step since. Steps are only ever added.
+
+use allod_formats::import::record_name;
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{
+    ContractNotice, Day, Law, Letter, LetterMove, LetterReply, Mailing, Medium, MoveRole, RightWord, addressee,
+    field::Optional,
+};
+
+/// A request by letter, as it is stored.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct Proceeding {
+    pub request: String,
+    pub who: String,
+    /// The id of that company in the register. Older letters have none.
+    #[serde(default)]
+    pub company: String,
+    pub right: RightWord,
+    pub law: Law,
+    /// The language of its letters.
+    pub lang: String,
+    /// Who hears a complaint.
+    pub authority: String,
+    /// When the first letter was written.
+    pub written: String,
+    #[serde(default)]
+    pub paths: Vec<String>,
+    #[serde(default)]
+    pub text: String,
+    /// The contract that a cancellation ends. Older letters have none.
+    #[serde(default)]
+    pub notice: Option<ContractNotice>,
+    /// The move that a rectification tells of.
+    #[serde(default)]
+    pub moving: Option<LetterMove>,
+    pub steps: Vec<LetterStep>,
+    /// The attempts to send its letters through the person's mailbox.
+    #[serde(default)]
+    pub mailings: Vec<Mailing>,
+    /// The mails that came about it, in the order in which Allod found them.
+    #[serde(default)]
+    pub replies: Vec<LetterReply>,
+}
+
+impl Proceeding {
+    /// The short id, which its letters carry.
+    pub fn reference(&self) -> String {
+        self.request.chars().take("r-".len() + allod_protocol::model::id::SHOWN_LETTERS).collect()
+    }
+
+    /// The id of the company to which its letters go.
+    pub fn addressee(&self) -> String {
+        addressee(&self.company, &self.who)
+    }
+
+    /// The move, if the letter is a notice to a supplier and not a correction of data.
+    pub fn move_notice(&self) -> Option<&LetterMove> {
+        self.moving.as_ref().filter(|moving| moving.role != MoveRole::Other)
+    }
+
+    /// The right whose clock and authority apply. A notice of a move is about a contract, as a cancellation is.
+    pub fn governed_by(&self) -> RightWord {
+        if self.move_notice().is_some() { RightWord::Cancel } else { self.right }
+    }
+
+    /// Whether it is about `data` or about a `contract`.
+    pub fn family(&self) -> &'static str {
+        self.governed_by().family()
+    }
+
+    /// The table of its texts.
+    pub fn topic(&self) -> &'static str {
+        if self.move_notice().is_some() { "move" } else { self.right.word() }
+    }
+
+    pub fn said_end(&self) -> Option<Day> {
+        self.steps.iter().rev().find_map(|step| step.ends)
+    }
+
+    /// Whether a letter to the company reveals more than the person's name and email address. Later letters quote and
+    /// enclose the earlier ones, and the company's answers.
+    pub fn has_values(&self) -> bool {
+        let is_told = |step: &LetterStep| {
+            let has_address =
+                step.what != StepKind::Complaint && step.letter.iter().any(|letter| letter.from.len() > 2);
+            has_address || !step.text.is_empty() || !step.ground.is_empty()
+        };
+        self.right == RightWord::Rectify
+            || self.notice.is_some()
+            || !self.text.is_empty()
+            || self.steps.iter().any(is_told)
+    }
+
+    /// The letters that went out. A second `Sent` for the same letter corrects the first.
+    pub fn posted(&self) -> Vec<PostedLetter<'_>> {
+        let letters = self.steps.iter().enumerate().filter(|(_, step)| step.what.is_letter());
+        letters.filter_map(|(place, written)| Some(PostedLetter { place, written, sent: self.sent(place)? })).collect()
+    }
+
+    /// The step that says how the letter at this index went out, unless it came back since.
+    pub fn sent(&self, place: usize) -> Option<&LetterStep> {
+        let after = self.steps[place + 1..].iter().take_while(|step| !step.what.is_letter());
+        let last = after.filter(|step| matches!(step.what, StepKind::Sent | StepKind::Bounced)).last();
+        last.filter(|step| step.what == StepKind::Sent)
+    }
+
+    pub fn last_posted(&self, what: StepKind) -> Option<PostedLetter<'_>> {
+        self.posted().into_iter().rfind(|posted| posted.written.what == what)
+    }
+
+    /// The copies that are enclosed with the letter at this index.
+    pub fn enclosed(&self, place: usize) -> Vec<Letter> {
+        let earlier =
+            self.posted().into_iter().filter(|one| one.place < place && one.written.what != StepKind::Complaint);
+        earlier.filter_map(|one| one.written.letter.clone()).collect()
+    }
+
+    /// The index of the newest letter.
+    pub fn newest(&self) -> usize {
+        self.steps.iter().rposition(|step| step.what.is_letter()).unwrap_or_default()
+    }
+
+    /// The name of a letter's files, without the extension: the company, the day, and what it is.
+    pub fn stem(&self, place: usize) -> String {
+        let step = &self.steps[place];
+        let what = if step.what == StepKind::Request { self.topic().to_owned() } else { step.what.word() };
+        format!("{}-{}-{what}", record_name(&self.who), String::from(step.on))
+    }
+
+    pub fn last(&self, what: StepKind) -> Option<&LetterStep> {
+        self.steps.iter().rfind(|step| step.what == what)
+    }
+
+    pub fn answer(&self) -> Option<&LetterStep> {
+        self.steps.iter().rfind(|step| step.what.is_answer())
+    }
+}
+
+/// A letter that went out.
+#[derive(Clone, Copy)]
+pub struct PostedLetter<'p> {
+    /// The index of `written` among the steps.
+    pub place: usize,
+    pub written: &'p LetterStep,
+    pub sent: &'p LetterStep,
+}
+
+/// What happened. The first four are letters that were written; an `escalation` is a complaint to the company itself.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum StepKind {
+    #[default]
+    Request,
+    Reminder,
+    Escalation,
+    Complaint,
+    Sent,
+    Paused,
+    Resumed,
+    Extended,
+    Answered,
+    Partly,
+    Refused,
+    /// The person said which questions the answers cover, or when a cancelled contract ends.
+    Checked,
+    Withdrawn,
+    /// The mail with the newest letter came back, so that letter is not sent after all.
+    Bounced,
+}
+
+impl StepKind {
+    pub fn word(self) -> String {
+        format!("{self:?}").to_lowercase()
+    }
+
+    pub fn is_letter(self) -> bool {
+        matches!(self, Self::Request | Self::Reminder | Self::Escalation | Self::Complaint)
+    }
+
+    pub fn is_answer(self) -> bool {
+        matches!(self, Self::Answered | Self::Partly | Self::Refused)
+    }
+}
+
+/// One step. Members that do not apply to it are empty.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct LetterStep {
+    pub what: StepKind,
+    pub on: Day,
+    /// The exact text. Listings leave it out.
+    pub letter: Option<Letter>,
+    /// The recipient's postal address and web site, and whether Allod only guessed the recipient.
+    pub address: String,
+    pub web: String,
+    pub guessed: bool,
+    /// The person lives in a country whose law Allod does not know.
+    pub foreign: bool,
+    pub by: Option<Medium>,
+    pub received: Option<Day>,
+    /// The last day of a cancelled contract, as the person said it.
+    pub ends: Option<Day>,
+    pub ground: String,
+    pub text: String,
+    pub told: Vec<String>,
+    pub found: AnswerContents,
+    /// The reply that the person filed as this answer.
+    pub reply: String,
+}
+
+/// What an answer brought.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct AnswerContents {
+    pub files: Vec<AnswerFile>,
+    #[serde(default, deserialize_with = "allod_formats::json::integer")]
+    pub records: u64,
+    /// The names of the fields of those records.
+    pub things: Vec<String>,
+    /// The questions and paths of the request that it deals with.
+    pub covers: Vec<String>,
+}
+
+impl Optional for AnswerContents {
+    fn is_absent(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+/// A file that came as an answer.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(default)]
+pub struct AnswerFile {
+    pub name: String,
+    /// The record that holds its bytes; empty if it is too large to keep.
+    pub kept: String,
+    #[serde(default, deserialize_with = "allod_formats::json::integer")]
+    pub records: u64,
+    /// Records of it were left out, since a loan would have passed them on.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub would_leave: bool,
+    /// Why it, or a file inside it, was given up: `memory`, `time`, `output`, `crashed` or `not-started`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stopped: Option<StopCause>,
+}
+
+/// Why the sandbox stopped reading a file.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "kebab-case")]
+pub enum StopCause {
+    Memory,
+    Time,
+    Output,
+    Crashed,
+    NotStarted,
+}

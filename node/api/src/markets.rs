@@ -1,0 +1,43 @@
+//! The markets that this node uses.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::Items;
+
+operations! {
+    /// Our markets. Each is asked first, for at most five seconds.
+    GET "/v1/markets" ListMarkets -> Items<MarketJson>;
+
+    /// Adds a market, or replaces the settings of one. This request is the consent to contact it.
+    /// A new market must answer.
+    POST "/v1/markets" AddMarket(
+        /// `https://HOST[:PORT]`, or the host alone.
+        market: String,
+    ) {
+        /// The categories whose wishes a company reads there. It needs `areas` and a proven domain.
+        sells: Vec<String>,
+        /// Where it sells, such as `FR` or `FR-69`.
+        areas: Vec<String>,
+        /// An `http://`, `https://`, `socks5://` or `socks5h://` proxy for every call to this market.
+        proxy: Option<String>,
+    } -> Items<MarketJson>;
+
+    /// Stops using a market.
+    POST "/v1/markets/remove" RemoveMarket(market: String) -> Items<MarketJson>;
+}
+
+/// One of our markets.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MarketJson {
+    pub market: String,
+    /// Whether it answered just now.
+    pub online: bool,
+    /// How often it releases new wishes, in seconds. It is null while the market does not answer.
+    pub round_s: Option<u64>,
+    pub sells: Vec<String>,
+    pub areas: Vec<String>,
+    /// The proxy, without its user name and password.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proxy: Option<String>,
+}

@@ -1,0 +1,80 @@
+//! The mirror, which keeps what customers lend in a company's PostgreSQL database.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::Word;
+
+operations! {
+    /// How the mirror is doing on all shards. It looks at the database first, for up to five seconds.
+    GET "/v1/mirror" ShowMirror -> MirrorJson;
+
+    /// Creates the schema `allod` in a database and fills it from now on. A former database is emptied first.
+    POST "/v1/mirror" SetMirror(
+        /// A libpq URL, which may name several hosts.
+        url: String,
+    ) {
+        /// Declares that the copies in the former database are gone, if it can't be emptied.
+        copies_are_gone: bool,
+    } -> MirrorJson;
+
+    /// Removes the mirror, and has each shard empty the database of its rows. The schema stays.
+    POST "/v1/mirror/remove" RemoveMirror {
+        /// Declares that the copies in the database are gone, if it can't be emptied.
+        copies_are_gone: bool,
+    } -> MirrorRemovedJson;
+}
+
+states! {
+    /// The mirror's states, from the best to the worst.
+    pub enum MirrorState {
+        Current = "current",
+        Behind = "behind",
+        Filling = "filling",
+        Down = "down",
+    }
+}
+
+/// How the mirror is doing.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MirrorJson {
+    /// `filling`, `current`, `behind` or `down`.
+    #[schema(value_type = String)]
+    pub state: Word<MirrorState>,
+    /// The people whose rows may be out of date. Counting stops at 100,000.
+    pub due: u64,
+    /// Those of them whose rows the database would not change, mostly because of a lock. They are tried again.
+    pub locked: u64,
+    /// How long ago the person changed who has waited longest.
+    pub lag_s: u64,
+    /// Hosts, ports and name of the database.
+    pub database: String,
+    /// One word for why it is down.
+    pub fault: Option<String>,
+    /// The server's error code, if it gave one.
+    pub sqlstate: Option<String>,
+    /// Only after setting: the former database could not be emptied, and its copies were declared gone.
+    pub left_copies: Option<bool>,
+}
+
+impl MirrorJson {
+    /// Adds another shard's part. The worse state counts.
+    #[must_use]
+    pub fn and(self, other: Self) -> Self {
+        let (due, locked) = (self.due.saturating_add(other.due), self.locked.saturating_add(other.locked));
+        let rank = |part: &Self| part.state.known().map(|state| state as u8);
+        let (lag_s, database) = (self.lag_s.max(other.lag_s), self.database.clone());
+        Self { due, locked, lag_s, database, ..if rank(&other) > rank(&self) { other } else { self } }
+    }
+}
+
+/// A mirror that was removed.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MirrorRemovedJson {
+    pub removed: bool,
+    /// The database could not be emptied, and its copies were declared gone.
+    pub left_copies: bool,
+    /// The other shards that may still have rows there. Each confirms no further purge until it has removed them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub waiting: Vec<u8>,
+}

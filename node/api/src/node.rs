@@ -1,0 +1,266 @@
+//! Operations on the node itself: its status, its events, its vault and its health.
+
+use allod_protocol::model::limit::Limit;
+use allod_protocol::step::command::NodeKind;
+use serde::{Deserialize, Serialize};
+use serde_json::{Map, Value};
+use utoipa::ToSchema;
+
+use crate::{Items, ProblemJson, Raw, Secret, Time, Word};
+
+operations! {
+    /// This document.
+    GET "/v1/openapi.json" ShowOpenApi -> Value;
+
+    /// Events as they happen, from now on, or after the one whose id stands in `Last-Event-ID`.
+    GET "/v1/watch" Watch {
+        /// A large import may send `missed` instead of an event for each field, and is then faster
+        coarse: bool,
+    } -> Raw,
+        media_type = "text/event-stream",
+        answer = "`id:`, `event:` and `data:`. The data is a JSON object: `event`, `at`, and `peer`, \
+            `grant`, `ask`, `id`, `selectors` and `path` where they say something. The event `missed` has a \
+            `count` of those that are no longer kept, if that is known",
+        headers = &[("Last-Event-ID", false, "The id of the last event that was seen")];
+
+    /// The limits that others have made this node, or another shard, reach since it started.
+    GET "/v1/limits" ListLimits -> Items<LimitJson>;
+
+    /// Is it up, where, with whom, how much is in it.
+    GET "/v1/status" ShowStatus {
+        /// Leaves out the counts, which read all relationships
+        brief: bool,
+    } -> StatusJson;
+
+    /// Lets others reach this node from their machines, at once and from now on. What is lent stays as it is.
+    POST "/v1/reachable" LetOthersReach -> ListeningJson;
+
+    /// Stops the node cleanly; answers when its store is closed.
+    POST "/v1/stop" Stop -> StoppedJson;
+
+    /// Wipes all keys from memory, until `unlock`. Links are closed, and commands are refused.
+    POST "/v1/lock" Lock -> VaultJson;
+
+    /// Opens the vault again, with the passphrase or the 24 words. A home without a passphrase needs neither.
+    POST "/v1/unlock" Unlock {
+        #[schema(value_type = Option<String>)]
+        passphrase: Option<Secret>,
+        /// The 24 words.
+        #[schema(value_type = Option<String>)]
+        phrase: Option<Secret>,
+    } -> VaultJson;
+
+    /// Changes the passphrase, or takes it away.
+    POST "/v1/passphrase" ChangePassphrase {
+        /// The present one.
+        #[schema(value_type = Option<String>)]
+        old: Option<Secret>,
+        /// Or the 24 words, where the present one is forgotten.
+        #[schema(value_type = Option<String>)]
+        phrase: Option<Secret>,
+        /// The next one; `null` for none.
+        #[schema(value_type = Option<String>)]
+        #[serde(rename = "new")]
+        next: Option<Secret>,
+    } -> ProtectionJson;
+
+    /// Makes a link to the page: whoever follows it within a minute is let in.
+    POST "/v1/open" OpenPage -> OpenedJson;
+
+    /// Looks at home, vault, store, logs, clock and network. It reads the whole store, which can take a while.
+    GET "/v1/doctor" RunDoctor -> DoctorJson;
+}
+
+states! {
+    /// How a node can be called from another network.
+    pub enum NodeReach { Direct = "direct", Market = "market", None = "none" }
+
+    /// Whether the keys are in memory.
+    pub enum VaultState { Open = "open", Sealed = "sealed" }
+
+    /// Whether a node writes its store, or waits to take it over.
+    pub enum NodeRole { Writer = "writer", Standby = "standby" }
+}
+
+/// A limit of this node that was reached lately.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct LimitJson {
+    /// `peer-budget`, `peer-log`, `market-share`, `counter`, `sessions`, `market`, `mail` or `search`.
+    pub limit: String,
+    /// The peer that reached it, or the market that has it. Empty for the others.
+    pub name: String,
+}
+
+impl LimitJson {
+    /// The id of the message that explains it.
+    #[must_use]
+    pub fn message(&self) -> &'static str {
+        match Limit::parse(&self.limit) {
+            Some(Limit::PeerBudget) => "limit-peer-budget",
+            Some(Limit::PeerLog) => "limit-peer-log",
+            Some(Limit::MarketShare) => "limit-market-share",
+            Some(Limit::Counter) => "limit-counter",
+            Some(Limit::Sessions) => "limit-sessions",
+            None if self.limit == "market" => "limit-market",
+            None if self.limit == "mail" => "limit-mail",
+            None => "limit-search",
+        }
+    }
+}
+
+/// How the node is.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct StatusJson {
+    pub name: String,
+    #[schema(value_type = String)]
+    pub kind: Word<NodeKind>,
+    pub version: String,
+    pub uptime_s: u64,
+    pub listen: Vec<String>,
+    /// The addresses that others are told in place of those.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub announce: Vec<String>,
+    /// Whether others are told an address beyond this machine. The address may be a private one: `doctor` tells.
+    pub reachable: bool,
+    /// `direct`, `market` or `none`: how it can be called from another network. The first needs a public address, which
+    /// nobody has tried, and the second a market that answered within half a minute.
+    #[schema(value_type = String)]
+    pub reach: Word<NodeReach>,
+    /// Absent while the vault is sealed, as all counts are.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub peers: Option<PeerCounts>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub records: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub fields: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub grants: Option<GrantCounts>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub due: Option<u64>,
+    /// Peers that know more of this home than it does itself: it is an older copy, and nothing more is exchanged with
+    /// them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub older_than: Vec<String>,
+    /// `open`: the keys are in memory. `sealed`: the node is locked, or is a standby.
+    #[schema(value_type = String)]
+    pub vault: Word<VaultState>,
+    pub store: StoreJson,
+    pub rss_bytes: u64,
+    /// The part of that memory which the search index takes; absent while it is being filled or used.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub index_bytes: Option<u64>,
+    pub process: u32,
+    /// `writer`: this node writes its store. `standby`: it waits to take over its shard, and gives no counts.
+    #[schema(value_type = String)]
+    pub role: Word<NodeRole>,
+    /// The number of its shard, which is 0 on a local store.
+    pub shard: u8,
+    /// When PostgreSQL last answered, if that is five seconds ago or more. Until it is back there are no counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub database_awaited_since: Option<Time>,
+    /// The URL at which a company's programs call, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub gateway: Option<String>,
+    /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked for
+    /// where there are few.
+    pub last_problem: Option<ProblemJson>,
+}
+
+impl StatusJson {
+    /// Whether a new invitation would work from some other computer.
+    #[must_use]
+    pub fn is_reached(&self) -> bool {
+        self.reachable || self.reach == NodeReach::Market
+    }
+}
+
+/// How many peers.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct PeerCounts {
+    pub paired: u64,
+    pub online: u64,
+}
+
+/// How many grants that are not over.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct GrantCounts {
+    pub given: u64,
+    pub held: u64,
+}
+
+/// The store.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct StoreJson {
+    pub engine: String,
+    /// In PostgreSQL, those of all shards together, or 0 if this node does not serve now.
+    pub bytes: u64,
+}
+
+/// Where the node listens.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ListeningJson {
+    pub listen: Vec<String>,
+    /// Whether others can reach it from their machines; not where this one has no network.
+    pub reachable: bool,
+}
+
+/// The node has stopped.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct StoppedJson {
+    pub stopped: bool,
+}
+
+/// Whether the keys are in memory.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct VaultJson {
+    /// `open` or `sealed`.
+    #[schema(value_type = String)]
+    pub vault: Word<VaultState>,
+}
+
+/// How the vault is protected.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ProtectionJson {
+    /// `passphrase` or `none`.
+    pub protection: String,
+}
+
+/// A link to the page of this node.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct OpenedJson {
+    /// Good once, for a minute.
+    pub url: String,
+}
+
+/// What was looked at, and what to do about it.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DoctorJson {
+    pub checks: Vec<CheckJson>,
+}
+
+/// One thing that was looked at.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct CheckJson {
+    pub name: String,
+    pub ok: bool,
+    /// In English.
+    pub detail: String,
+    /// In English; absent where nothing needs to be done.
+    pub r#try: Option<String>,
+    /// The key of these two lines in the message catalogues.
+    pub id: String,
+    #[schema(value_type = Object)]
+    pub facts: Map<String, Value>,
+}
+
+impl CheckJson {
+    /// Whether it names a defence that this system lacks. That passes, since nobody can mend it, but is not well.
+    pub fn is_gap(&self) -> bool {
+        self.id.starts_with("doctor-gap-")
+    }
+
+    /// Whether there is something to do. A home that was set up today passes without a backup, but needs one.
+    pub fn needs_action(&self) -> bool {
+        !self.ok || self.id == "doctor-backup-none"
+    }
+}

@@ -1,0 +1,224 @@
+//! Invitations, and the pairing of two nodes.
+
+use std::time::Duration;
+
+use allod_protocol::{
+    model::limits::ACCEPT_WITHIN,
+    peer::pairing::invitation::Scanned,
+    step::command::{Asking, EmojiView, InvitationView, PairingStage},
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{ErrorBody, Items, PlannedAskJson, Time, ToldJson, Word};
+
+/// The id of the refusal that asks for consent to a code's markets.
+pub const MARKETS_NOT_AGREED: &str = "node-markets-not-agreed";
+/// How long a client waits for a call that reads a code and reaches its node.
+pub const PAIRING_DEADLINE: Duration = ACCEPT_WITHIN.saturating_add(Duration::from_secs(10));
+
+operations! {
+    /// Opens an invitation.
+    POST "/v1/invitations" Invite {
+        /// How long it is good, in seconds; 120 unless given.
+        #[serde(deserialize_with = "allod_formats::json::integer")]
+        expires_s: Option<u64>,
+        /// The label of the customer's account, which they see before they confirm: 128 bytes at most.
+        account: Option<String>,
+        /// A company's own number for the customer, which is never sent: 128 bytes at most.
+        customer: Option<String>,
+        /// What is asked of them once both sides are paired.
+        ask: Option<PlannedAskJson>,
+    } -> InvitedJson;
+
+    /// Recent invitations, without their secrets.
+    GET "/v1/invitations" ListInvitations -> Items<InvitationJson>;
+
+    /// Cancels all that are open.
+    DELETE "/v1/invitations" CancelInvitations -> Items<InvitationJson>;
+
+    /// Accepts someone's invitation; answers once there are words to compare.
+    POST "/v1/accept" AcceptInvitation(
+        /// The invitation or counter code, `ALLOD:…`, or a link or a message that holds it.
+        text: String,
+    ) {
+        /// What the peer is to be called here.
+        name: Option<String>,
+        /// The markets that may be contacted for it. If it names one that is neither here nor ours, the request is
+        /// refused with the id `node-markets-not-agreed`, whose fact `markets` lists them, and nobody is contacted.
+        markets: Vec<String>,
+    } -> PairingJson;
+
+    /// Looks for a peer at an invitation's addresses. Nothing changes unless it proves itself there.
+    POST "/v1/peers/{name}/moved" ReportMove[name](
+        /// An invitation that is said to be this peer's. It may be used or expired.
+        text: String,
+    ) {
+        /// The markets that may be contacted for it, as for `POST /v1/accept`.
+        markets: Vec<String>,
+    } -> MovedJson;
+
+    /// Waits until a pairing has gone past the stage that was seen last, or for 25 seconds.
+    GET "/v1/pairings/{id}" ShowPairing[id] {
+        /// `open` unless given, `comparing` or `waiting`
+        seen: Option<PairingState>,
+    } -> PairingJson;
+
+    /// Says whether the words are the same on both screens.
+    #[serde(transparent)]
+    POST "/v1/pairings/{id}/confirm" ConfirmPairing[id](body: ConfirmRequest) -> PairingJson;
+}
+
+states! {
+    /// The progress of a pairing.
+    #[derive(Serialize, Deserialize, ToSchema)]
+    #[serde(rename_all = "snake_case")]
+    pub enum PairingState {
+        Open = "open",
+        Comparing = "comparing",
+        Waiting = "waiting",
+        Paired = "paired",
+        Ended = "ended",
+    }
+}
+
+impl From<PairingStage> for PairingState {
+    fn from(stage: PairingStage) -> Self {
+        match stage {
+            PairingStage::Open => Self::Open,
+            PairingStage::Comparing => Self::Comparing,
+            PairingStage::Waiting => Self::Waiting,
+            PairingStage::Paired => Self::Paired,
+            PairingStage::Ended => Self::Ended,
+        }
+    }
+}
+
+impl From<PairingState> for PairingStage {
+    fn from(state: PairingState) -> Self {
+        match state {
+            PairingState::Open => Self::Open,
+            PairingState::Comparing => Self::Comparing,
+            PairingState::Waiting => Self::Waiting,
+            PairingState::Paired => Self::Paired,
+            PairingState::Ended => Self::Ended,
+        }
+    }
+}
+
+impl From<Asking> for PlannedAskJson {
+    fn from(ask: Asking) -> Self {
+        let texts = |selectors: Vec<_>| selectors.iter().map(ToString::to_string).collect();
+        Self {
+            selectors: texts(ask.required),
+            optional: texts(ask.optional),
+            purpose: ask.purpose.as_str().to_owned(),
+            reason: ask.reason,
+            benefit: ask.benefit,
+            until: ask.until.and_then(allod_formats::time_text::time),
+            lasts_s: ask.lasts.map(|lasts| lasts.as_secs()),
+            mode: Some(ask.mode.as_str().to_owned()),
+            terms: ask.terms,
+        }
+    }
+}
+
+/// An invitation to show.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct InvitedJson {
+    /// Its pairing's id.
+    pub id: String,
+    /// The text, which is also what the QR code holds. Whoever has it can try to pair, once.
+    pub invitation: String,
+    pub expires: Time,
+}
+
+/// An invitation without its secret.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct InvitationJson {
+    pub id: String,
+    pub expires: Time,
+    /// `open`, `used`, `expired` or `cancelled`.
+    pub state: String,
+}
+
+impl From<InvitationView> for InvitationJson {
+    fn from(invitation: InvitationView) -> Self {
+        Self { id: invitation.id.long(), expires: Time(invitation.expires), state: invitation.state.into() }
+    }
+}
+
+/// What `POST /v1/pairings/{id}/confirm` takes.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ConfirmRequest {
+    /// Whether both screens show the same words.
+    pub same: bool,
+}
+
+/// How far a pairing is.
+#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
+pub struct PairingJson {
+    pub id: String,
+    /// `open`, `comparing`, `waiting` (for the other side's person), `paired` or `ended`.
+    #[schema(value_type = String)]
+    pub stage: Word<PairingState>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub peer: Option<String>,
+    /// Six words, once they are known.
+    pub words: Vec<String>,
+    /// Seven emoji that say the same.
+    pub emoji: Vec<EmojiJson>,
+    /// Whether our side's person said that they are the same.
+    pub confirmed: bool,
+    /// How many others tried the same invitation.
+    pub others_tried: u64,
+    /// The account that the inviter says this is for.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub account: Option<String>,
+    /// The relationship's id, once there are words, and unless the pairing ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub person: Option<String>,
+    /// The customer number that our invitation carried, or else its account.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer: Option<String>,
+    /// It began with a counter code: nobody compares the words now, and `same` only says whether to connect.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_code: bool,
+    /// Why it ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<ErrorBody>)]
+    pub error: Option<serde_json::Value>,
+}
+
+/// One emoji and its name.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct EmojiJson {
+    pub emoji: String,
+    /// In English.
+    pub name: String,
+    pub name_fr: String,
+}
+
+impl From<EmojiView> for EmojiJson {
+    fn from(emoji: EmojiView) -> Self {
+        Self { emoji: emoji.emoji, name: emoji.name_en, name_fr: emoji.name_fr }
+    }
+}
+
+/// A peer that was found again.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct MovedJson {
+    pub peer: String,
+    /// The invitation's addresses, at one of which it has proved itself.
+    pub addresses: Vec<String>,
+    /// Whether it now has what was waiting for it; left out if nothing was.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub told: Vec<ToldJson>,
+}
+
+/// The markets that a code names, as requests and sentences write them.
+#[must_use]
+pub fn invitation_markets(scanned: &Scanned) -> Vec<String> {
+    scanned.markets().iter().map(ToString::to_string).collect()
+}

@@ -1,0 +1,83 @@
+//! The payments behind a figure.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::Listing;
+
+/// What the path of each payment's record begins with.
+pub const PAYMENT_PREFIX: &str = "transaction/";
+/// Stands in an address for the currency of payments whose file names none. Real currencies are in capitals.
+pub const NO_CURRENCY: &str = "none";
+
+operations! {
+    /// The payments behind a figure, newest first. Without a category, these are all spending and its refunds.
+    GET "/v1/payments" ListPayments {
+        /// A company of the register, or else as `payee`
+        company: Option<String>,
+        /// A payee's name, or words of it
+        payee: Option<String>,
+        /// Only the contract that has the payment with this id
+        contract: Option<String>,
+        /// A category of spending, or `income`, `refunds`, `own`, `repaid` or `future`
+        category: Option<String>,
+        /// Such as `EUR`, or `none` where the file names none
+        currency: Option<String>,
+        /// The first day
+        since: Option<String>,
+        /// The last day
+        until: Option<String>,
+        /// Only these records, whatever they count as
+        record: Vec<String>,
+        limit: Option<usize>,
+        after: Option<usize>,
+    } -> PaymentsJson;
+}
+
+/// One payment, refund or credit.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct PaymentJson {
+    pub record: String,
+    pub date: String,
+    /// What it adds to the figure. Among spending, a payment is positive and a refund is negative.
+    pub amount: String,
+    /// Empty where the file names none.
+    pub currency: String,
+    /// Who got or sent the money. Cash and cheques have none.
+    pub payee: Option<String>,
+    pub category: String,
+    /// False once the person has set the category.
+    pub guessed: bool,
+    /// The money came in.
+    pub credit: bool,
+    /// The bank's own text.
+    pub label: String,
+}
+
+/// The sum of all pages in one currency.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct PaymentsTotalJson {
+    pub amount: String,
+    pub currency: String,
+    /// The lines that were added.
+    pub count: u64,
+    /// The lines that were taken off.
+    pub refunds: u64,
+}
+
+/// A page of payments.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct PaymentsJson {
+    pub items: Vec<PaymentJson>,
+    /// Give it as `after` to read on; absent on the last page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next: Option<String>,
+    /// One for each currency, the most used first. There are none with `record`.
+    pub totals: Vec<PaymentsTotalJson>,
+    /// The names that `company` or `payee` stood for.
+    pub payees: Vec<String>,
+}
+
+impl Listing for PaymentsJson {
+    type Item = PaymentJson;
+}

@@ -1,0 +1,315 @@
+//! Paired peers: their state, their names, and ending or resuming a relationship.
+
+use allod_formats::time_text;
+use allod_protocol::{
+    model::value::Type,
+    step::command::{DoubtView, PeerState, Untold, Via},
+    wire::body::NodeKind,
+};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{
+    AskJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, ProposalJson, RequestJson, RevokedJson,
+    Time, ToldJson, Word,
+};
+
+operations! {
+    /// All peers.
+    GET "/v1/peers" ListPeers -> Items<PeerJson>;
+
+    /// The peers that have not heard that something was taken back.
+    GET "/v1/untold" ListUntold -> Items<UntoldPeerJson>;
+
+    /// The peers whose name, state, grants, asks or logs changed after a revision.
+    GET "/v1/changes" ListChanges { after: Option<u64> } -> ChangesJson;
+
+    /// One peer.
+    GET "/v1/peers/{name}" ShowPeer[name] -> PeerJson;
+
+    /// Gives a peer another name, which only we see.
+    POST "/v1/peers/{name}/rename" RenamePeer[name](to: String) -> DoneJson;
+
+    /// On a company's node: sets or removes the account of a customer. Records stay about whom they are.
+    POST "/v1/peers/{name}/account" SetPeerAccount[name] {
+        /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no account.
+        account: Option<String>,
+    } -> PeerJson;
+
+    /// On a company's node: links a customer to one of its customer numbers, or takes the number away. Records stay
+    /// about whom they are.
+    POST "/v1/peers/{name}/customer" SetPeerCustomer[name] {
+        /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no customer number.
+        customer: Option<String>,
+    } -> PeerJson;
+
+    /// Tries to reach a peer, or all of them, at once. Answers with how it stands then.
+    POST "/v1/sync" SyncPeers {
+        /// All peers unless given.
+        peer: Option<String>,
+    } -> Items<PeerJson>;
+
+    /// The asks, requests, terms and records of one peer. No other peer's rows are read.
+    GET "/v1/peers/{name}/dealings" ShowDealings[name] -> DealingsJson;
+
+    /// On a company's node: all that a customer lends for one purpose. It counts as one use of each field.
+    POST "/v1/peers/{name}/read" ReadLent[name](purpose: String) {
+        /// A few words for the lender, 128 bytes at most.
+        reason: String,
+    } -> ReadLentJson;
+
+    /// Closes the relationship: revokes everything, both ways.
+    POST "/v1/peers/{name}/forget" ForgetPeer[name] -> ForgottenJson;
+
+    /// Resumes the grants to a peer that a restore suspended.
+    POST "/v1/peers/{name}/resume" ResumePeer[name] -> ResumedJson;
+
+    /// Lets in the restored backup of a peer that waits for a yes (`doubt-backup-waits`). What is lent goes to it
+    /// when it next connects.
+    POST "/v1/peers/{name}/accept-backup" AcceptBackup[name] -> ResumedJson;
+
+    /// Takes back what is lent to a peer, all of it or some selectors, durably, before it answers.
+    POST "/v1/peers/{name}/revoke" RevokePeer[name] {
+        /// All that is lent to the peer where none is named.
+        selectors: Vec<String>,
+    } -> RevokedJson;
+}
+
+/// One relationship.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct PeerJson {
+    /// Never changes; it is taken wherever a peer is named.
+    pub id: String,
+    /// Our own name for it.
+    pub peer: String,
+    /// `person` or `vendor`, as it says itself.
+    #[schema(value_type = Option<String>)]
+    pub kind: Option<Word<NodeKind>>,
+    /// Its own name for itself, which nothing proves.
+    pub calls_itself: String,
+    /// The account that our invitation named, or that was set here since.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub account: Option<String>,
+    /// On a company's node: its own number for this customer, who never sees it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub customer: Option<String>,
+    /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub self_named: bool,
+    /// It began with a counter code or a chosen offer, so nobody compared the words then.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub by_code: bool,
+    /// With `by_code`: the six words that both sides keep, to compare before the company links an account.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub words: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub domain: Option<DomainJson>,
+    pub since: Time,
+    pub online: bool,
+    /// `direct` or `market`: the way that its connection takes. It is null while there is none.
+    #[schema(value_type = Option<String>)]
+    pub via: Option<Word<Via>>,
+    /// The markets at which both sides have a box.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub markets: Vec<String>,
+    /// Its other markets, which this node does not contact.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub other_markets: Vec<String>,
+    /// It is offline, and has neither a public address nor a market in common with this node.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_market: bool,
+    /// It has many customers, and asked this node to come back by then. It is not connected, but news goes to it at
+    /// once.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub next_visit: Option<Time>,
+    pub last_seen: Option<Time>,
+    /// Until when what it lends may be read without hearing from it.
+    pub lease_until: Option<Time>,
+    pub theirs: PositionJson,
+    pub mine: PositionJson,
+    /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a backup, and what it lends
+    /// is suspended.
+    #[schema(value_type = String)]
+    pub state: Word<PeerState>,
+    /// It is frozen since this home is an older copy than the peer knows.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub knows_newer: bool,
+    /// It is a company that has not said that it reads requests.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub needs_letters: bool,
+    /// Doubts about who one of the two sides is, after somebody restored a backup.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub doubts: Vec<DoubtJson>,
+    /// Entries of ours that it has not acknowledged.
+    pub queued: u64,
+    /// Fields whose newest version it does not have yet.
+    pub due: u64,
+    pub addresses: Vec<String>,
+    /// Why it was not reached last.
+    pub last_problem: Option<ProblemJson>,
+    /// Problems that do not stop the relationship.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub concerns: Vec<ConcernJson>,
+    /// What was taken back, if it has not heard of that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub untold: Option<UntoldJson>,
+}
+
+impl PeerJson {
+    /// Whether news goes to it at once: it is connected, or hung up only because it has many customers.
+    #[must_use]
+    pub fn is_within_reach(&self) -> bool {
+        self.online || self.next_visit.is_some()
+    }
+
+    /// Whether it is a company that the node tried and failed to reach.
+    #[must_use]
+    pub fn is_missed(&self) -> bool {
+        self.kind.is(NodeKind::Vendor) && !self.online && self.last_problem.is_some()
+    }
+}
+
+/// One thing that is wrong with a peer.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ConcernJson {
+    /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`: its
+    /// key in the message catalogues.
+    pub id: String,
+    /// The minutes by which its clock differs, or the age of the keys in days; else 0.
+    pub count: u64,
+}
+
+/// Where a log stands.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct PositionJson {
+    pub seq: u64,
+}
+
+/// Something that went wrong, and when.
+#[derive(Clone, Serialize, Deserialize, ToSchema)]
+pub struct ProblemJson {
+    /// Its key in the message catalogues.
+    pub id: String,
+    /// In English.
+    pub message: String,
+    pub at: Time,
+    /// With whom, where that is not said beside it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub peer: Option<String>,
+}
+
+/// One doubt.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct DoubtJson {
+    /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`, `doubt-rival-let-in`,
+    /// `doubt-contested`. The peer's about us begin with `doubt-we-`.
+    pub id: String,
+    /// The end of the pause, the date of the backup, or when the second computer was seen.
+    pub at: Option<String>,
+}
+
+impl DoubtJson {
+    /// The peer gets no values for now. `resume` ends that.
+    pub const PAUSED: &str = "doubt-paused";
+    /// A restored backup of the peer needs approval, which `resume --backup` gives.
+    pub const BACKUP_WAITS: &str = "doubt-backup-waits";
+}
+
+impl From<DoubtView> for DoubtJson {
+    fn from(doubt: DoubtView) -> Self {
+        Self { id: doubt.id.to_owned(), at: doubt.at.map(time_text::rfc3339) }
+    }
+}
+
+/// What was taken back from a peer that has not heard of it.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct UntoldJson {
+    pub selectors: Vec<String>,
+    /// When the peer was last heard.
+    pub since: Time,
+    /// Until when its node lets it read them, which may have passed; `null` if it can until it hears.
+    pub readable_until: Option<Time>,
+}
+
+impl From<Untold> for UntoldJson {
+    fn from(untold: Untold) -> Self {
+        Self {
+            selectors: untold.selectors.iter().map(ToString::to_string).collect(),
+            since: Time(untold.since),
+            readable_until: Time::unless_never(untold.readable_until),
+        }
+    }
+}
+
+/// What changed.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ChangesJson {
+    /// The `after` of the next request. It counts from the start of this process.
+    pub revision: u64,
+    /// Their ids; `null` if any of them may have changed.
+    pub peers: Option<Vec<String>>,
+    /// Changes whenever the list of open asks may have.
+    pub asks: u64,
+}
+
+/// A peer that has not heard that something was taken back.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct UntoldPeerJson {
+    pub peer: String,
+    pub untold: UntoldJson,
+}
+
+/// What goes on with one peer besides grants. Each list has at most 50 items: the open ones, and then the newest.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct DealingsJson {
+    pub asks: Vec<AskJson>,
+    pub requests: Vec<RequestJson>,
+    pub proposals: Vec<ProposalJson>,
+    /// On a company's node: the fields of each of the 20 records about this customer that changed last.
+    pub records: Vec<Vec<FieldJson>>,
+    /// How many records are about this customer. Counting stops at 1,000.
+    pub record_count: u64,
+    /// The systems for which the confirmation of a purge waits.
+    pub waits_for: Vec<String>,
+    /// How many other customers have this one's customer number.
+    pub sharing_number: u64,
+}
+
+/// What a customer lends for one purpose.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ReadLentJson {
+    pub values: Vec<ReadValueJson>,
+    /// What is lent without a copy, so that only `/v1/fields` reads it.
+    pub live: Vec<String>,
+    /// Whether values were left out, because there are more than one answer holds.
+    pub is_cut: bool,
+}
+
+/// One lent value.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ReadValueJson {
+    pub path: String,
+    #[schema(value_type = String)]
+    pub r#type: Word<Type>,
+    pub value: serde_json::Value,
+    /// When it was lent, if it does not follow changes.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub as_of: Option<Time>,
+}
+
+/// A relationship that is closed.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ForgottenJson {
+    pub peer: String,
+    /// The grants that ended with it.
+    pub revoked: Vec<String>,
+    pub told: Vec<ToldJson>,
+}
+
+/// The result of resuming after a restore.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ResumedJson {
+    pub peer: String,
+    /// The grants that were resumed.
+    pub resumed: Vec<GrantJson>,
+}

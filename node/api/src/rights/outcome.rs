@@ -1,0 +1,306 @@
+//! What the answer to a rights request did, or would do.
+
+use allod_formats::time_text::known_time;
+use allod_protocol::{
+    exchanges::rights::{
+        self, COMPANY_LOG, CONCLUDED, FORMER_VALUE, LENT_COPY, Outcome, Right, SystemOutcome, Tally, Transfer,
+    },
+    model::path::Kind,
+};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use utoipa::ToSchema;
+
+use crate::{FieldJson, Time, Word};
+
+/// What an answer did. All of it is absent where the answer is only words.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct RightOutcomeJson {
+    /// How many records the answer gives.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub records: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub given: Option<Vec<RightTallyJson>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub erased: Option<Vec<RightTallyJson>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub corrected: Option<Vec<RightTallyJson>>,
+    /// What the request covers and the company left as it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kept: Option<Vec<RightTallyJson>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kept_until: Option<Time>,
+    /// The company's other systems that the answer covers.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub systems: Vec<SystemPartJson>,
+    /// An erasure was answered, and the company has not yet confirmed that all its lent copies are gone.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub copies_remain: bool,
+    /// The lent copies that the erasure gave back. Once they are confirmed to be gone, they are among `erased`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub given_back: Option<Vec<RightTallyJson>>,
+    /// How far the values have come: `under_way`, `held`, `complete` or `lost`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub transfer: Option<Word<TransferState>>,
+    /// Until when request and answer stay as proof.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub proof_until: Option<Time>,
+}
+
+impl RightOutcomeJson {
+    pub fn of(request: &rights::Request, transfer: Option<Transfer>, copies_remain: bool) -> Self {
+        let transfer = transfer.map(|transfer| match transfer {
+            Transfer::UnderWay => TransferState::UnderWay,
+            Transfer::Held => TransferState::Held,
+            Transfer::Complete => TransferState::Complete,
+            Transfer::Lost => TransferState::Lost,
+        });
+        let proof_until = request.proof_until().map(Time);
+        let covered = request.covered.clone().unwrap_or_default();
+        let (transfer, systems) = (transfer.map(Word::Known), covered.systems.iter().map(Into::into).collect());
+        let plain = Self { transfer, proof_until, systems, copies_remain, ..Self::default() };
+        let Some(Outcome { done, kept, until, .. }) = &request.outcome else { return plain };
+        let right = request.body.right;
+        let (awaited, dropped): (Vec<_>, Vec<_>) = covered.given_back.into_iter().partition(|_| copies_remain);
+        Self {
+            records: right.brings_records().then(|| done.iter().map(|tally| u64::from(tally.records)).sum()),
+            given: right.brings_records().then(|| right_tallies(done)),
+            erased: (right == Right::Erase).then(|| right_tallies(&[&done[..], &dropped[..]].concat())),
+            given_back: (!awaited.is_empty()).then(|| right_tallies(&awaited)),
+            corrected: (right == Right::Rectify).then(|| right_tallies(done)),
+            kept: Some(right_tallies(kept)),
+            kept_until: until.map(Time),
+            ..plain
+        }
+    }
+
+    /// Returns the lists that are present, each with the message id of its heading.
+    pub fn lists(&self) -> Vec<(&'static str, &[RightTallyJson])> {
+        let kept = match (&self.given, &self.corrected) {
+            (Some(_), _) => "rights-list-withheld",
+            (_, Some(_)) => "rights-list-unchanged",
+            _ => "rights-list-kept",
+        };
+        let all = [
+            ("rights-list-given", self.given.as_deref()),
+            ("rights-list-gone", self.erased.as_deref()),
+            ("rights-list-given-back", self.given_back.as_deref()),
+            ("rights-list-corrected", self.corrected.as_deref()),
+            (kept, self.kept.as_deref().filter(|kept| !kept.is_empty())),
+        ];
+        all.into_iter().filter_map(|(id, list)| Some((id, list?))).collect()
+    }
+
+    /// Whether an erasure keeps something without giving an end date.
+    pub fn keeps_without_end(&self) -> bool {
+        self.erased.is_some() && self.kept_until.is_none() && self.kept.as_ref().is_some_and(|kept| !kept.is_empty())
+    }
+}
+
+states! {
+    /// How far the values of a request or an answer have come.
+    pub enum TransferState {
+        UnderWay = "under_way",
+        Held = "held",
+        Complete = "complete",
+        Lost = "lost",
+    }
+}
+
+/// Some records of one kind.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RightTallyJson {
+    pub kind: String,
+    /// They are copies of what the person lent.
+    pub lent: bool,
+    pub records: u64,
+    pub fields: Vec<String>,
+}
+
+pub fn right_tallies(list: &[Tally]) -> Vec<RightTallyJson> {
+    let one = |tally: &Tally| RightTallyJson {
+        kind: tally.kind.to_string(),
+        lent: tally.lent,
+        records: tally.records.into(),
+        fields: tally.fields.iter().map(ToString::to_string).collect(),
+    };
+    list.iter().map(one).collect()
+}
+
+/// One system's part of an answer, without values.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct SystemPartJson {
+    pub system: String,
+    pub given: Vec<KindCountJson>,
+    pub erased: Vec<KindCountJson>,
+    pub kept: Vec<KindKeptJson>,
+}
+
+impl SystemPartJson {
+    /// Each kind that it gave or removed, with the id of its sentence.
+    pub fn done(&self) -> impl Iterator<Item = (&'static str, &KindCountJson)> {
+        let given = self.given.iter().map(|one| ("rights-system-given", one));
+        given.chain(self.erased.iter().map(|one| ("rights-system-gone", one)))
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.done().next().is_none() && self.kept.is_empty()
+    }
+}
+
+impl From<&SystemOutcome> for SystemPartJson {
+    fn from(system: &SystemOutcome) -> Self {
+        let counts = |list: &[(Kind, u32)]| {
+            list.iter().map(|(kind, records)| KindCountJson { kind: kind.to_string(), records: *records }).collect()
+        };
+        let kept = system.kept.iter().map(|one| KindKeptJson {
+            kind: one.kind.to_string(),
+            records: one.records,
+            until: one.until.map(known_time),
+            ground: one.ground.clone(),
+        });
+        let (given, erased) = (counts(&system.given), counts(&system.erased));
+        Self { system: system.name.clone(), given, erased, kept: kept.collect() }
+    }
+}
+
+/// How many records of a kind.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct KindCountJson {
+    pub kind: String,
+    pub records: u32,
+}
+
+/// Records of a kind that a system leaves as they are.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct KindKeptJson {
+    pub kind: String,
+    pub records: u32,
+    /// RFC 3339.
+    pub until: Option<String>,
+    /// Why, in words for the person.
+    #[schema(min_length = 1, max_length = 256)]
+    pub ground: String,
+}
+
+impl KindKeptJson {
+    /// The id of its sentence.
+    pub const fn message(&self) -> &'static str {
+        if self.until.is_some() { "rights-system-keeps" } else { "rights-system-keeps-no-end" }
+    }
+}
+
+/// What the answer `done` would do now.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct RightPreviewJson {
+    /// What it would give, erase or correct; none if the answer is only words.
+    pub touches: Option<Vec<RightTallyJson>>,
+    pub corrections: Vec<RightCorrectionJson>,
+    /// The company's systems that have given their part.
+    #[serde(default)]
+    pub systems: Vec<SystemPartJson>,
+    /// Those that have not. Until they have, `done` and `partly` are refused.
+    #[serde(default)]
+    pub waiting_for: Vec<String>,
+    /// The asker's customer number, or else their account.
+    pub customer: Option<String>,
+    /// The company gave the asker no number, account or name, so it has only their word for who they are.
+    #[serde(default)]
+    pub unidentified: bool,
+    /// Only for `access`, `port` and `erase`. None of these is included unless the answer names it.
+    pub unlinked: Option<GuessesJson>,
+}
+
+impl RightPreviewJson {
+    /// Whether a system keeps something, which makes the answer partial.
+    pub fn is_partial(&self) -> bool {
+        self.systems.iter().any(|system| !system.kept.is_empty())
+    }
+}
+
+/// One value that a person wants corrected.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RightCorrectionJson {
+    pub path: String,
+    /// None if no single field is meant. Then the answer writes nothing.
+    pub old: Option<Value>,
+    pub new: Value,
+}
+
+/// What a record has in common with the asker, strongest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum SameWord {
+    Number,
+    Email,
+    Phone,
+    NameAndPostcode,
+    Name,
+    PartOfName,
+}
+
+/// One reason to think that a record is about the asker.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
+pub struct EvidenceJson {
+    /// Only the asker says so, by their name, a loan, a correction or their message. An impostor can say the same.
+    pub own_word: bool,
+    pub same: SameWord,
+}
+
+impl EvidenceJson {
+    /// The ids of its two sentences: what is the same, and on whose word.
+    pub const fn messages(self) -> [&'static str; 2] {
+        let same = match self.same {
+            SameWord::Number => "rights-same-number",
+            SameWord::Email => "rights-same-email",
+            SameWord::Phone => "rights-same-phone",
+            SameWord::NameAndPostcode => "rights-same-name-and-postcode",
+            SameWord::Name => "rights-same-name",
+            SameWord::PartOfName => "rights-same-part-of-name",
+        };
+        [same, if self.own_word { "rights-by-own-word" } else { "rights-by-our-records" }]
+    }
+}
+
+/// A record that is linked to no customer.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct UnlinkedJson {
+    pub record: String,
+    /// `value` and `type` by field name, without files.
+    #[schema(value_type = Object)]
+    pub fields: Value,
+    /// Strongest first.
+    pub evidence: Vec<EvidenceJson>,
+}
+
+/// The unlinked records that a company should look at before it answers.
+#[derive(Default, Serialize, Deserialize, ToSchema)]
+pub struct GuessesJson {
+    /// Those that may be about the asker, likeliest first. These are guesses.
+    pub probable: Vec<UnlinkedJson>,
+    /// At least so many more are not listed.
+    pub more: u64,
+    /// Those that were searched for or named, unless they are among the probable ones.
+    pub found: Vec<UnlinkedJson>,
+}
+
+/// Whether records of this kind only describe what a company keeps.
+pub fn is_annex(kind: &str) -> bool {
+    [LENT_COPY, FORMER_VALUE, COMPANY_LOG].contains(&kind)
+}
+
+/// Keeps the values of an answer that may be lent to another company. This drops the first company's conclusions, and
+/// its ids, by which two companies could match a person.
+pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
+    let concluded: std::collections::BTreeSet<String> =
+        values.iter().filter_map(|one| one.path.strip_suffix(CONCLUDED)).map(str::to_owned).collect();
+    values.retain(|one| {
+        let mut parts = one.path.splitn(3, '/');
+        let (kind, field) = (parts.next().unwrap_or_default(), parts.nth(1).unwrap_or_default());
+        !is_annex(kind) && field != "their_id" && !concluded.contains(one.path.trim_end_matches(CONCLUDED))
+    });
+    values
+}

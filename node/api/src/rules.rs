@@ -1,0 +1,101 @@
+//! Rules that answer asks for the user, and the loans that they made.
+
+use allod_protocol::{exchanges::rules::Flags, model::path::Selector};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::{AskFlagJson, DoneJson, Items, Time};
+
+operations! {
+    /// Adds a rule. It answers the asks that arrive from now on.
+    /// A rule that lends needs `who`, and one that refuses needs any of the three conditions.
+    POST "/v1/rules" AddRule(action: RuleAction) {
+        who: Option<String>,
+        purposes: Vec<String>,
+        /// Kinds, records or selectors. `contact/*` stands for other people.
+        what: Vec<String>,
+    } -> RuleJson;
+
+    /// All rules, those that refuse first.
+    GET "/v1/rules" ListRules -> Items<RuleJson>;
+
+    /// Ends a rule. What it lent stays lent.
+    POST "/v1/rules/{id}/remove" RemoveRule[id] -> DoneJson;
+
+    /// The companies to which a rule could lend.
+    GET "/v1/rules/candidates" ListRuleCandidates -> Items<RuleCandidateJson>;
+
+    /// What rules lent and the person has not yet looked at, newest first.
+    GET "/v1/rules/loans" ListRuleLoans -> Items<RuleLoanJson>;
+
+    /// Notes that the person has seen a loan by a rule, and keeps it.
+    POST "/v1/grants/{id}/keep" KeepRuleLoan[id] -> DoneJson;
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+pub enum RuleAction {
+    Refuse,
+    Lend,
+}
+
+/// One rule.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RuleJson {
+    pub rule: String,
+    pub action: RuleAction,
+    /// The id of the relationship that it is bound to; none for anybody.
+    pub relationship: Option<String>,
+    /// The present name of that peer; none if this home does not have the relationship.
+    pub who: Option<String>,
+    pub purposes: Vec<String>,
+    pub what: Vec<String>,
+    /// What it would lend now.
+    pub selectors: Vec<String>,
+    /// How many asks it has answered.
+    pub answered: u64,
+    pub last: Option<Time>,
+    pub last_peer: Option<String>,
+    /// The open asks that came before the rule, and that it would have refused.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub waiting: Vec<RuleWaitingJson>,
+}
+
+/// An open ask that a rule would have refused.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RuleWaitingJson {
+    pub ask: String,
+    pub peer: String,
+}
+
+/// A company to which a rule could lend.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RuleCandidateJson {
+    pub who: String,
+    pub selectors: Vec<String>,
+}
+
+/// A loan by a rule that the person has neither kept nor taken back.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct RuleLoanJson {
+    pub grant: String,
+    pub peer: String,
+    pub selectors: Vec<String>,
+    pub purpose: String,
+    pub at: Time,
+    pub until: Option<Time>,
+    pub active: bool,
+}
+
+impl AskFlagJson {
+    #[must_use]
+    pub fn of(flags: Flags) -> Vec<Self> {
+        let both = [("purpose", flags.beyond_purpose), ("before", flags.beyond_before)].into_iter();
+        let flag = |(beyond, selectors): (&str, Vec<_>)| Self {
+            beyond: beyond.to_owned(),
+            selectors: selectors.iter().map(Selector::text).collect(),
+        };
+        both.filter(|(_, selectors)| !selectors.is_empty()).map(flag).collect()
+    }
+}

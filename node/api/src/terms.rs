@@ -1,0 +1,399 @@
+//! The user's terms, the proposals and agreements that follow from them, and receipts.
+
+use std::collections::BTreeMap;
+
+use allod_formats::{lang::Lang, text::plain};
+use allod_protocol::{
+    sharing::{
+        grant::hex,
+        terms::{
+            AgreementId, State, Verb, View,
+            choice::{Choice, Standing},
+            clauses::{self, KeptBy, Ready},
+            sets::Listed,
+        },
+    },
+    wire::extras::Clause,
+};
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
+use utoipa::ToSchema;
+
+use crate::{AskWay, Items, Letter, Time, ToldJson, Word};
+
+operations! {
+    /// The ready sets of terms, and our own.
+    GET "/v1/terms" ListTerms -> Items<TermsJson>;
+
+    /// Writes a set of our own.
+    POST "/v1/terms" AddTerms(
+        name: String,
+        /// Ready sets, words of ready clauses, sentences, or `WORD=SENTENCE`.
+        clauses: Vec<String>,
+    ) { replace: bool } -> TermsJson;
+
+    /// One set.
+    GET "/v1/terms/{name}" ShowTerms[name] -> TermsJson;
+
+    /// From now on a company has to sign this set before it is lent anything.
+    POST "/v1/terms/{name}/default" SetDefaultTerms[name] {
+        /// A purpose, or one of `everyday`, `tailoring`, `promotion` and `studies`; all purposes unless given.
+        #[serde(rename = "for")]
+        scope: Option<String>,
+    } -> TermsJson;
+
+    /// A letter that proposes a set to a company without Allod. Nothing is sent or stored.
+    GET "/v1/terms/{name}/letter" WriteTermsLetter[name, who] {
+        /// `en` or `fr`
+        lang: Option<String>,
+    } -> Letter;
+
+    /// From now on this company signs these sets, and no others, without being asked.
+    POST "/v1/accepted-terms" AcceptTerms(terms: Vec<String>) -> Items<TermsJson>;
+
+    /// Signs a set of terms and sends it to a company.
+    POST "/v1/proposals" ProposeTerms(who: String, terms: String) {
+        /// RFC 3339. No loan begins under the agreement after it.
+        until: Option<String>,
+    } -> ProposalJson;
+
+    /// Proposals, oldest first, of all shards.
+    GET "/v1/proposals" ListProposals {
+        who: Option<String>,
+        state: Option<OpenProposalState>,
+        limit: Option<usize>,
+        after: Option<String>,
+    } -> Items<ProposalJson>;
+
+    /// One proposal, by its own id or that of its agreement.
+    GET "/v1/proposals/{id}" ShowProposal[id] -> ProposalJson;
+
+    /// Answers a proposal or a counter-offer. With an ask's id it answers that ask's terms, and `decline` proposes the
+    /// person's own.
+    POST "/v1/proposals/{id}/answer" AnswerProposal[id](answer: TermsAnswerWord) {
+        /// The set to offer instead; with `counter` only.
+        terms: Option<String>,
+    } -> ProposalJson;
+
+    /// The terms that a loan to this peer would go under, if it did not ask for it. Nothing is proposed.
+    GET "/v1/peers/{name}/terms" ShowLoanTerms[name](purpose: String) -> TermsChoiceJson;
+
+    /// What both sides signed, oldest first.
+    GET "/v1/agreements" ListAgreements {
+        who: Option<String>,
+        limit: Option<usize>,
+        after: Option<String>,
+    } -> Items<AgreementJson>;
+
+    /// The receipt of a grant after ISO/IEC TS 27560, as JSON-LD with its context inside.
+    GET "/v1/grants/{id}/receipt" ShowReceipt[id] -> Value;
+}
+
+states! {
+    /// An answer to a proposal.
+    #[derive(Serialize, Deserialize, ToSchema)]
+    #[serde(rename_all = "lowercase")]
+    #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+    pub enum TermsAnswerWord { Accept = "accept", Decline = "decline", Counter = "counter" }
+
+    /// What enforces a clause.
+    pub enum Enforcement { Software = "software", Check = "check", Promise = "promise" }
+
+    /// How far terms are from being signed. A proposal is in one of the first four states.
+    pub enum TermsState {
+        Proposed = "proposed",
+        Countered = "countered",
+        Accepted = "accepted",
+        Declined = "declined",
+        BuiltIn = "built_in",
+        Unsent = "unsent",
+        Announced = "announced",
+        Differs = "differs",
+        CannotSign = "cannot_sign",
+    }
+}
+
+/// A state in which a proposal waits for an answer.
+#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum OpenProposalState {
+    Proposed,
+    Countered,
+}
+
+/// A set of terms.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct TermsJson {
+    /// What `--terms` takes.
+    pub terms: String,
+    pub name: String,
+    pub clauses: Vec<ClauseJson>,
+    /// The purposes and classes that it is the default for, or `all`.
+    pub default_for: Vec<String>,
+    /// This company signs it without being asked.
+    pub accepted: bool,
+}
+
+impl TermsJson {
+    #[must_use]
+    pub fn new(name: String, Listed { set, default_for, is_accepted }: Listed) -> Self {
+        Self { terms: set.name, name, clauses: each(&set.clauses), default_for, accepted: is_accepted }
+    }
+}
+
+/// One proposal.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ProposalJson {
+    pub proposal: String,
+    pub who: String,
+    /// `in` or `out`.
+    #[schema(value_type = String)]
+    pub direction: Word<AskWay>,
+    /// `proposed`, `countered`, `accepted` or `declined`. After a refused counter-offer the first text is `proposed`
+    /// again.
+    #[schema(value_type = String)]
+    pub state: Word<TermsState>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub agreement: Option<String>,
+    /// Hex of the agreement's hash, which grants name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hash: Option<String>,
+    /// What our side can answer now: some of `accept`, `decline` and `counter`.
+    #[schema(value_type = Vec<String>)]
+    pub answers: Vec<Word<TermsAnswerWord>>,
+    /// The text that is open or accepted.
+    pub clauses: Vec<ClauseJson>,
+    /// How that text differs from the person's first one.
+    pub changes: Vec<TermsChangeJson>,
+    /// The time of the last step.
+    pub at: Time,
+    pub until: Option<Time>,
+    /// Its time is over or the relationship is closed.
+    pub ended: bool,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub told: Vec<ToldJson>,
+}
+
+impl ProposalJson {
+    /// The message id for its state.
+    #[must_use]
+    pub fn standing(&self) -> String {
+        match self.state.known() {
+            Some(TermsState::Proposed | TermsState::Countered) if self.ended => "terms-is-lapsed".to_owned(),
+            Some(TermsState::Accepted) => if self.ended { "terms-is-ended" } else { "terms-is-accepted" }.to_owned(),
+            _ => format!("terms-is-{}-{}", self.state, self.direction),
+        }
+    }
+}
+
+impl From<View> for ProposalJson {
+    fn from(View { proposal, peer, has_ended, .. }: View) -> Self {
+        let body = &proposal.body;
+        let answers = body.next_verbs().iter().filter(|_| proposal.is_our_turn() && !has_ended);
+        Self {
+            proposal: proposal.shown.long(),
+            who: peer,
+            direction: if proposal.is_ours { AskWay::Out } else { AskWay::In }.into(),
+            state: state_word(body.state()),
+            agreement: proposal.agreement.map(|hash| AgreementId::of(&hash).long()),
+            hash: proposal.agreement.map(|hash| hex(&hash)),
+            answers: answers.copied().filter_map(answer_word).collect(),
+            clauses: each(&body.text().clauses),
+            changes: changes(&body.first.clauses, &body.text().clauses),
+            at: body.steps.last().map(|step| Time(step.at)).unwrap_or_default(),
+            until: body.until.map(Time),
+            ended: has_ended,
+            told: Vec::new(),
+        }
+    }
+}
+
+/// Terms that both sides signed.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AgreementJson {
+    pub agreement: String,
+    pub who: String,
+    /// Our set with this text, or else the proposal's id. `terms show` takes either.
+    pub terms: String,
+    /// Hex. Every value that is lent under the agreement is sealed with it.
+    pub hash: String,
+    pub since: Time,
+    pub until: Option<Time>,
+    /// It is only kept as proof.
+    pub ended: bool,
+    pub signed: AgreementSignaturesJson,
+}
+
+impl From<View> for AgreementJson {
+    fn from(view: View) -> Self {
+        let steps = &view.proposal.body.steps;
+        let persons = &steps[if steps.len() == 3 { 2 } else { 0 }];
+        let companys = &steps[if steps.len() == 4 { 3 } else { 1 }];
+        let both = if view.proposal.is_ours { [persons, companys] } else { [companys, persons] };
+        let [mine, theirs] = both.map(|step| data_encoding::BASE64.encode(&step.signature));
+        let name = view.name.clone();
+        let ProposalJson { proposal, who, agreement, hash, at, until, ended, .. } = view.into();
+        Self {
+            agreement: agreement.unwrap_or_default(),
+            who,
+            terms: name.unwrap_or(proposal),
+            hash: hash.unwrap_or_default(),
+            since: at,
+            until,
+            ended,
+            signed: AgreementSignaturesJson { mine, theirs },
+        }
+    }
+}
+
+/// The two Ed25519 signatures that make an agreement, in Base64.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct AgreementSignaturesJson {
+    pub mine: String,
+    pub theirs: String,
+}
+
+/// The terms that the answer to an ask would go under.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct TermsChoiceJson {
+    /// `built_in`, `unsent`, `announced`, `differs`, `cannot_sign`, or the state of the proposal.
+    #[schema(value_type = String)]
+    pub state: Word<TermsState>,
+    pub proposal: Option<String>,
+    pub clauses: Vec<ClauseJson>,
+    /// How the company's terms differ from the person's, while that waits for an answer.
+    pub changes: Vec<TermsChangeJson>,
+}
+
+impl TermsChoiceJson {
+    /// Whether the user has to answer the company's terms first.
+    #[must_use]
+    pub fn needs_answer(&self) -> bool {
+        self.state == TermsState::Differs || self.state == TermsState::Countered
+    }
+
+    /// The message id for its state.
+    #[must_use]
+    pub fn standing(&self) -> String {
+        format!("terms-under-{}", self.state.as_str().replace('_', "-"))
+    }
+}
+
+impl From<Choice> for TermsChoiceJson {
+    fn from(Choice { mine, theirs, standing }: Choice) -> Self {
+        let state = match standing {
+            Standing::Proposed(one) => {
+                let (state, text) = (one.body.state(), &one.body.text().clauses);
+                let mine = if state == State::Countered { &one.body.first.clauses } else { text };
+                let proposal = Some(one.shown.long());
+                return Self { state: state_word(state), proposal, clauses: each(mine), changes: changes(mine, text) };
+            }
+            Standing::BuiltIn => TermsState::BuiltIn,
+            Standing::Unsent { is_announced: false } => TermsState::Unsent,
+            Standing::Unsent { is_announced: true } => TermsState::Announced,
+            Standing::Differs => TermsState::Differs,
+            Standing::CannotSign => TermsState::CannotSign,
+        };
+        let changes = theirs.map(|theirs| changes(&mine.clauses, &theirs)).unwrap_or_default();
+        Self { state: state.into(), proposal: None, clauses: each(&mine.clauses), changes }
+    }
+}
+
+/// One point on which two texts differ. A side that says nothing on it has none.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct TermsChangeJson {
+    pub person: Option<ClauseJson>,
+    pub company: Option<ClauseJson>,
+}
+
+/// One clause.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct ClauseJson {
+    /// The word of a ready clause, or `own`.
+    pub clause: String,
+    pub text: String,
+    /// `software`, `check` or `promise`.
+    #[schema(value_type = String)]
+    pub kept_by: Word<Enforcement>,
+    /// Its line in W3C DPV 2.3, which is compared and shown but never evaluated.
+    pub machine: String,
+    /// The signed sentence in each language.
+    pub sentences: BTreeMap<String, String>,
+}
+
+impl ClauseJson {
+    const OWN: &str = "own";
+
+    /// Whether it is in somebody's own words.
+    #[must_use]
+    pub fn is_own(&self) -> bool {
+        self.clause == Self::OWN
+    }
+
+    /// Returns its sentence for a reader. A custom clause is shown in all its languages, since all are signed and they
+    /// may differ.
+    #[must_use]
+    pub fn said(&self, lang: Lang) -> String {
+        let others = self.sentences.iter().filter(|(tag, _)| self.is_own() && *tag != lang.as_str());
+        let all = self.sentences.get(lang.as_str()).into_iter().chain(others.map(|(_, sentence)| sentence));
+        all.map(|sentence| plain(sentence)).collect::<Vec<_>>().join(" / ")
+    }
+}
+
+impl From<&Clause> for ClauseJson {
+    fn from(clause: &Clause) -> Self {
+        let ready = Ready::of(clause);
+        let kept_by = match ready.map(|ready| ready.kept_by) {
+            Some(KeptBy::Software) => Enforcement::Software,
+            Some(KeptBy::Check) => Enforcement::Check,
+            Some(KeptBy::Promise) | None => Enforcement::Promise,
+        };
+        let json = Self {
+            clause: ready.map_or(Self::OWN, |ready| ready.word).to_owned(),
+            text: String::new(),
+            kept_by: kept_by.into(),
+            machine: clause.machine.clone(),
+            sentences: clause.sentences.iter().cloned().collect(),
+        };
+        Self { text: json.said(Lang::English), ..json }
+    }
+}
+
+/// Whether the refusal with this id means that a company can only be written to.
+#[must_use]
+pub fn needs_letter(refusal: &str) -> bool {
+    ["no-peer", "peer-closed", "peer-too-old"].contains(&refusal)
+}
+
+/// The name of the files of a letter to a company, such as `terms-acme`.
+#[must_use]
+pub fn company_letter_stem(subject: &str, who: &str) -> String {
+    format!("{subject}-{}", who.to_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-"))
+}
+
+fn each(clauses: &[Clause]) -> Vec<ClauseJson> {
+    clauses.iter().map(Into::into).collect()
+}
+
+fn changes(persons: &[Clause], companys: &[Clause]) -> Vec<TermsChangeJson> {
+    let pairs = clauses::difference(persons, companys).into_iter();
+    pairs.map(|pair| TermsChangeJson { person: pair.0.map(Into::into), company: pair.1.map(Into::into) }).collect()
+}
+
+const fn state_word(state: State) -> Word<TermsState> {
+    Word::Known(match state {
+        State::Proposed => TermsState::Proposed,
+        State::Countered => TermsState::Countered,
+        State::Accepted => TermsState::Accepted,
+        State::Declined => TermsState::Declined,
+    })
+}
+
+fn answer_word(verb: Verb) -> Option<Word<TermsAnswerWord>> {
+    Some(Word::Known(match verb {
+        Verb::Proffer => return None,
+        Verb::Accept => TermsAnswerWord::Accept,
+        Verb::Decline => TermsAnswerWord::Decline,
+        Verb::Counter => TermsAnswerWord::Counter,
+    }))
+}

@@ -1,0 +1,132 @@
+//! A state in an answer.
+
+use std::fmt;
+
+use allod_protocol::{
+    exchanges::wishes::WishState,
+    model::{market::Category, refusal::Code, value::Type},
+    step::command::{AskState, Delivery, GrantState, Hindrance, Mode, PeerState, Purge, Unconfirmed, Via},
+    wire::body::NodeKind,
+};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+/// One case of an enum, which JSON has as its word.
+///
+/// A command or a shard may be older than the node that answers, so it can meet a word that it does not know. Its
+/// field takes `#[schema(value_type = String)]`.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Word<T> {
+    Known(T),
+    Unknown(String),
+}
+
+/// An enum whose cases each have a word.
+pub trait Words: Copy + PartialEq {
+    fn word(self) -> &'static str;
+    fn of_word(word: &str) -> Option<Self>;
+}
+
+/// Declares enums for [`Word`], or names some that the engine has declared.
+macro_rules! states {
+    ($($name:ident),+) => {$(
+        impl $crate::word::Words for $name {
+            fn word(self) -> &'static str {
+                self.as_str()
+            }
+
+            fn of_word(word: &str) -> Option<Self> {
+                Self::parse(word)
+            }
+        }
+    )+};
+    ($($(#[$about:meta])* pub enum $name:ident { $($(#[$doc:meta])* $case:ident = $word:literal),+ $(,)? })+) => {$(
+        allod_protocol::words! {
+            $(#[$about])*
+            #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+            pub enum $name { $($(#[$doc])* $case = $word,)+ }
+        }
+        states!($name);
+    )+};
+}
+
+states!(AskState, Category, Code, Delivery, GrantState, Hindrance, Mode, NodeKind, PeerState, Purge, Type);
+states!(Unconfirmed, Via, WishState);
+
+impl<T: Words> Word<T> {
+    #[must_use]
+    pub fn parse(word: &str) -> Self {
+        T::of_word(word).map_or_else(|| Self::Unknown(word.to_owned()), Self::Known)
+    }
+
+    #[must_use]
+    pub fn known(&self) -> Option<T> {
+        if let Self::Known(case) = self { Some(*case) } else { None }
+    }
+
+    #[must_use]
+    pub fn as_str(&self) -> &str {
+        match self {
+            Self::Known(case) => case.word(),
+            Self::Unknown(word) => word,
+        }
+    }
+}
+
+/// Compares a word that may be absent.
+pub trait OptionalWord<T> {
+    fn is(&self, case: T) -> bool;
+}
+
+impl<T: Words> OptionalWord<T> for Option<Word<T>> {
+    fn is(&self, case: T) -> bool {
+        *self == Some(Word::Known(case))
+    }
+}
+
+impl<T> Default for Word<T> {
+    fn default() -> Self {
+        Self::Unknown(String::new())
+    }
+}
+
+impl<T> From<T> for Word<T> {
+    fn from(case: T) -> Self {
+        Self::Known(case)
+    }
+}
+
+impl<T: Words> PartialEq<T> for Word<T> {
+    fn eq(&self, case: &T) -> bool {
+        self.known() == Some(*case)
+    }
+}
+
+impl<T: Words> fmt::Display for Word<T> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.as_str())
+    }
+}
+
+impl<T: Words> Serialize for Word<T> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.as_str())
+    }
+}
+
+impl<'de, T: Words> Deserialize<'de> for Word<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Ok(Self::parse(&String::deserialize(deserializer)?))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_word_of_a_newer_node_equals_no_case_and_is_passed_on() {
+        let words: Vec<Word<GrantState>> = serde_json::from_str(r#"["active","dormant"]"#).unwrap();
+        assert_eq!(Vec::from_iter(words.iter().map(Word::known)), [Some(GrantState::Active), None]);
+        assert_eq!(serde_json::to_string(&words).unwrap(), r#"["active","dormant"]"#);
+    }
+}
