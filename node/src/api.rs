@@ -6,7 +6,7 @@
 
 use std::{
     convert::Infallible,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
 use allod_core::{
@@ -31,7 +31,6 @@ pub mod document;
 pub mod errors;
 pub mod gate;
 pub mod input;
-pub mod json;
 pub mod lease;
 mod routes;
 pub(crate) mod rows;
@@ -39,7 +38,7 @@ mod rules;
 pub mod server;
 
 pub use self::{
-    errors::{ApiError, error_json},
+    errors::ApiError,
     input::Parameters,
     routes::{Answers, Reply, Routes},
 };
@@ -100,7 +99,7 @@ impl Api {
 
     /// Returns a feature's in-memory state, which is looked up by its type and lasts between requests.
     pub(crate) fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
-        Arc::clone(self.0.kept.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert_default::<Arc<T>>())
+        Arc::clone(locked(&self.0.kept).get_or_insert_default::<Arc<T>>())
     }
 
     pub(crate) fn watchers(&self) -> Arc<Semaphore> {
@@ -135,6 +134,11 @@ impl FromRequestParts<Self> for Api {
 
 pub(crate) fn shown(uri: &Uri) -> String {
     uri.path().chars().take(128).collect()
+}
+
+/// Locks state that stays valid even if its holder panicked.
+pub(crate) fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
+    state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 #[cfg(test)]

@@ -3,6 +3,9 @@
 //! Each request gets its own connection, so that none waits on one that the node has closed meanwhile. Every request
 //! has a timeout. A stream (`/v1/watch`) times out only if the node's keep-alives stop.
 
+pub mod failure;
+pub mod first_visit;
+pub mod lease;
 pub mod shards;
 
 use std::{
@@ -13,14 +16,18 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{Call, ErrorBody, ErrorJson, Raw, Request as _, Url, Watch};
+use allod_api::{
+    Call, ErrorBody, ErrorJson, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw, Request as _, Url,
+    Watch,
+};
 use allod_core::daemon::{SOCKET, limits::LONG_POLL};
 use allod_gateway::shards::Shards;
 use allod_platform::local_socket;
+use allod_protocol::model::refusal::Code;
 use futures::future::BoxFuture;
 use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
 use hyper::{
-    Request, Response,
+    Request, Response, StatusCode,
     body::{Bytes, Incoming},
     client::conn::http1,
     header::{ACCEPT, CONTENT_LANGUAGE, CONTENT_TYPE, HOST},
@@ -36,10 +43,8 @@ use tokio::{
 };
 use zeroize::Zeroizing;
 
-use crate::{
-    api::{error_json, gate},
-    messages::Lang,
-};
+use self::failure::error_json;
+use crate::messages::Lang;
 
 /// Connecting on one machine is immediate, unless the node hangs.
 const CONNECT_DEADLINE: Duration = Duration::from_secs(5);
@@ -89,7 +94,7 @@ impl ClientError {
     /// Whether the node refused only because an assistant is connected.
     #[must_use]
     pub fn wants_passphrase(&self) -> bool {
-        matches!(self, Self::Answered(error) if error.id == gate::NEEDED)
+        matches!(self, Self::Answered(error) if error.id == PASSPHRASE_NEEDED)
     }
 }
 
@@ -282,10 +287,10 @@ impl Client {
     async fn send(&self, builder: Builder, url: &Url, body: Body) -> Result<Response<Incoming>, ClientError> {
         let mut builder = self.scope.name_in(builder).uri(url.as_str()).header(HOST, "allod");
         if let Some(passphrase) = self.passphrase.get() {
-            builder = builder.header(gate::PASSPHRASE, passphrase.as_str());
+            builder = builder.header(PASSPHRASE_HEADER, passphrase.as_str());
         }
         if self.from_file {
-            builder = builder.header(gate::FROM_FILE, "true");
+            builder = builder.header(PASSPHRASE_FILE_HEADER, "true");
         }
         let body = match body {
             Body::None => Full::default().map_err(|never| match never {}).boxed_unsync(),
@@ -431,6 +436,22 @@ impl Lines {
             }
         }
         Ok(())
+    }
+}
+
+/// The HTTP status that goes with a code.
+pub const fn status(code: Code) -> StatusCode {
+    match code {
+        Code::Usage | Code::Invalid => StatusCode::BAD_REQUEST,
+        Code::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
+        Code::NoGrant | Code::Revoked | Code::Expired | Code::LeaseOver | Code::Declined => StatusCode::FORBIDDEN,
+        Code::Unauthorized => StatusCode::UNAUTHORIZED,
+        Code::Forbidden | Code::LoginRefused | Code::NeedsOauth | Code::Rejected => StatusCode::FORBIDDEN,
+        Code::NotFound => StatusCode::NOT_FOUND,
+        Code::Conflict | Code::AlreadyExists => StatusCode::CONFLICT,
+        Code::Locked => StatusCode::LOCKED,
+        Code::Failed | Code::Damaged | Code::Forked | Code::NotRunning => StatusCode::INTERNAL_SERVER_ERROR,
+        Code::Unreachable | Code::Untrusted => StatusCode::GATEWAY_TIMEOUT,
     }
 }
 

@@ -12,8 +12,12 @@ use serde_json::Value;
 
 use crate::{
     api::{Api, Reply, Routes, document, routes, shown},
-    features::{self, records::search},
-    page::Page,
+    features::{
+        self,
+        agents::preferences::{self, Preferences},
+        records::search,
+    },
+    page::{Locale, Page},
 };
 
 const DESCRIPTION: &str = "\
@@ -40,6 +44,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let (Routes { router, entries }, api) = (all_routes(), Api::new(node));
     let router = document::enforced(features::offers::shards::around(router, &api), &entries);
     api.shards().into_iter().for_each(|shards| page.belongs_to(shards));
+    preferences::supply(&api, Arc::new(ChosenOn(page.clone())));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
     tokio::spawn(features::domain::check::keep_checking(api.clone()));
@@ -51,8 +56,8 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(features::wishes::errands::keep_running(api.clone()));
     tokio::spawn(features::mirror::routes::start(api.clone()));
     tokio::spawn(features::customers::roster::follow(api.clone()));
-    tokio::spawn(features::offers::keep_selling(api.clone()));
-    tokio::spawn(features::markets::keep_up(api.clone()));
+    tokio::spawn(features::offers::selling::keep_selling(api.clone()));
+    tokio::spawn(features::markets::ours::keep_up(api.clone()));
     tokio::spawn(allod_core::daemon::ways::keep_announcing(Arc::clone(api.node())));
     tokio::spawn(features::agents::summary::sweep(api.clone()));
     features::agents::sockets::start(api.clone());
@@ -338,5 +343,18 @@ mod contract {
             let name = reference.split('"').next().unwrap();
             assert!(schemas.contains_key(name), "{name}");
         }
+    }
+}
+
+/// The preferences that a page keeps.
+struct ChosenOn(Page);
+
+impl Preferences for ChosenOn {
+    fn locale(&self) -> Locale {
+        self.0.locale()
+    }
+
+    fn uses_keyring(&self) -> bool {
+        self.0.uses_keyring()
     }
 }

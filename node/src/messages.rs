@@ -284,7 +284,7 @@ mod tests {
         Refusal::CASES
             .iter()
             .chain(NodeRefusal::CASES)
-            .chain(crate::features::rights::letters::LetterRefusal::CASES)
+            .chain(crate::features::rights::letters::refusal::LetterRefusal::CASES)
             .copied()
     }
 

@@ -25,6 +25,7 @@ pub(crate) mod overview;
 pub(crate) mod paging;
 mod parts;
 pub(crate) mod places;
+pub(crate) mod record_text;
 pub(crate) mod records;
 mod route;
 mod sent;
@@ -75,23 +76,23 @@ use tokio::{
 use zeroize::Zeroizing;
 
 use self::auth::Auth;
-use crate::{api::Api, client::Client, messages::Lang};
+use crate::{client::Client, messages::Lang};
 
 pub use self::first_visit::FirstVisit;
 pub(crate) use self::{
     auth::PageContext,
     form::{Choice, Field, search_form},
     frame::{
-        Shown, Tab, Trouble, back, charges_path, company, company_path, go, is_refusal, late, lent_row, nothing_there,
-        tally,
+        Shown, Tab, Trouble, back, charges_path, company, company_path, go, is_refusal, lent_row, nothing_there, tally,
     },
     happened::{mention, mention_own, mention_theirs},
     lent::{Holding, Lent, covers},
-    locale::{Locale, bdi, marked, time},
+    locale::{Locale, bdi, late, marked, time},
     news::{Item, NEAR, Rank, Reader},
     paging::LINES,
     places::{company_places, customer_path, data_places, record_path, take_back_path},
-    records::{beside, indexed, own_details},
+    record_text::beside,
+    records::{indexed, own_details},
     route::{get, get_post, post},
     sent::Sent,
     shards::on_shard,
@@ -187,11 +188,6 @@ impl Page {
             overview: overview::Cache::default(),
             shards: OnceLock::new(),
         }))
-    }
-
-    /// The page of the node that serves this API.
-    pub(crate) fn beside(api: &Api) -> Self {
-        api.kept::<OnceLock<Self>>().get().cloned().expect("`control::router` sets it before any route runs")
     }
 
     /// Connects the page with its node, once that has started.

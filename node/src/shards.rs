@@ -9,7 +9,7 @@ use std::{
     sync::Arc,
 };
 
-use allod_api::{Call, Items, Url};
+use allod_api::{Call, Items, ProposalJson, RequestJson, Url};
 use allod_core::failure::Failure;
 use allod_gateway::shards::{Away, Shards};
 use allod_protocol::step::command::Page;
@@ -249,5 +249,21 @@ impl Positions {
 
     pub fn written(&self) -> String {
         Vec::from_iter(self.0.iter().map(|(shard, at)| format!("{shard}:{at}"))).join(",")
+    }
+}
+
+impl Listed for ProposalJson {
+    fn id(&self) -> &str {
+        &self.proposal
+    }
+}
+
+impl Listed for RequestJson {
+    fn id(&self) -> &str {
+        &self.request
+    }
+
+    fn lies_on(&mut self, shard: u8) {
+        self.shard = Some(shard);
     }
 }

@@ -7,6 +7,12 @@ use crate::{DoneJson, Items, Time};
 
 /// `runs_at` of an assistant whose model runs on this computer.
 pub const RUNS_HERE: &str = "this machine";
+/// The header with the passphrase, in Base64.
+pub const PASSPHRASE_HEADER: &str = "allod-passphrase";
+/// A client sets this header when it took a passphrase from a file.
+pub const PASSPHRASE_FILE_HEADER: &str = "allod-passphrase-file";
+/// The id of the refusal that asks for the passphrase.
+pub const PASSPHRASE_NEEDED: &str = "node-agent-gate";
 
 operations! {
     /// The connected assistants.

@@ -16,6 +16,8 @@ pub const ZIP_FORMAT: &str = "zip";
 /// After an import of more records than this, index and sums are made only when somebody asks for them. Together they
 /// take more memory than the import.
 pub const SUMMED_RECORDS_MAX: u64 = 200_000;
+/// The refusal of a file that was given up. It names the file itself.
+pub const FILE_STOPPED: &str = "node-file-stopped";
 
 operations! {
     /// Reads a file into records. The body is the file as it is.

@@ -16,6 +16,8 @@ use crate::{NextStep, RequestJson, RequestState, RightWord, SentRequestJson, Wor
 
 /// How long a caller waits for [`SendLetter`]. Each step with the two mail servers may run into its own limit.
 pub const SEND_DEADLINE: Duration = Duration::from_secs(600);
+/// The path that makes a rectification a notice of moving house.
+pub const ADDRESS_PATH: &str = "address";
 
 operations! {
     /// The kind, contracts and addresses with which a cancellation to this company would begin.

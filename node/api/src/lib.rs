@@ -55,6 +55,7 @@ mod rights;
 mod route;
 mod rules;
 mod terms;
+mod text;
 pub mod things;
 mod time;
 mod url;
@@ -67,5 +68,5 @@ pub use self::{
     customer_list::*, customers::*, documents::*, domain::*, error::*, field::*, files::*, gateway::*, gifts::*,
     grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*, mirror::*, node::*,
     offers::*, operation::*, pairing::*, payments::*, peers::*, records::*, reply::*, review::*, rights::*, route::*,
-    rules::*, terms::*, time::*, url::*, watching::*, wishes::*, word::*,
+    rules::*, terms::*, text::*, time::*, url::*, watching::*, wishes::*, word::*,
 };

@@ -6,7 +6,8 @@
 use std::sync::{Arc, atomic::Ordering};
 
 use allod_api::{
-    ChangePassphrase, DeclineAsk, Lock, OpenPage, Operation, RevokeGrant, RevokePeer, Route, ShowStatus, Stop, Unlock,
+    ChangePassphrase, DeclineAsk, Lock, OpenPage, Operation, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER, RevokeGrant,
+    RevokePeer, Route, ShowStatus, Stop, Unlock,
 };
 use allod_core::{
     daemon::Node,
@@ -23,13 +24,6 @@ use axum::{
 use data_encoding::BASE64;
 use futures::StreamExt;
 use zeroize::Zeroizing;
-
-/// The header with the passphrase, in Base64.
-pub const PASSPHRASE: &str = "allod-passphrase";
-/// A client sets this header when it took a passphrase from a file.
-pub const FROM_FILE: &str = "allod-passphrase-file";
-/// The id of the refusal that asks for the passphrase.
-pub const NEEDED: &str = "node-agent-gate";
 
 const OPEN: [Route; 9] = [
     ShowStatus::ROUTE,
@@ -62,12 +56,12 @@ async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) 
     let route = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
     if OPEN.iter().any(|open| open.is(request.method().as_str(), route)) {
         let has_passphrase = [Unlock::ROUTE.path, ChangePassphrase::ROUTE.path].contains(&route);
-        let from_file = has_passphrase && request.headers().contains_key(FROM_FILE);
+        let from_file = has_passphrase && request.headers().contains_key(PASSPHRASE_FILE_HEADER);
         let response = next.run(request).await;
         node.gate.from_file.fetch_or(from_file && response.status().is_success(), Ordering::Relaxed);
         return Ok(response);
     }
-    if let Some(header) = request.headers_mut().remove(PASSPHRASE) {
+    if let Some(header) = request.headers_mut().remove(PASSPHRASE_HEADER) {
         let typed = BASE64.decode(header.as_bytes()).ok().and_then(|bytes| String::from_utf8(bytes).ok());
         let typed = Zeroizing::new(typed.ok_or(NodeRefusal::WrongPassphrase {})?);
         node.to_its_end(|node| async move { node.check_passphrase(typed).await }).await?;

@@ -3,7 +3,12 @@
 //! The server reads the whole body, within its size and time limits, before a handler runs. The body is wiped
 //! afterwards, since it may hold a passphrase or a value.
 
-use std::{str::FromStr, sync::Arc};
+use std::{
+    any::TypeId,
+    collections::BTreeMap,
+    str::FromStr,
+    sync::{Arc, Mutex},
+};
 
 use allod_api::Operation;
 use allod_core::{
@@ -29,7 +34,7 @@ use zeroize::Zeroizing;
 use super::{
     ApiError,
     document::{Entry, QueryField},
-    shown,
+    locked, shown,
 };
 
 /// The complete body of a request.
@@ -63,7 +68,10 @@ pub(super) fn operation<O: Operation>(request: &mut Parts, entry: &Entry) -> Res
 
 /// Reads an operation for a layer in front of its handler.
 pub(crate) fn peek<O: Operation>(request: &Parts) -> Result<O, Failure> {
-    operation(&mut request.clone(), &Entry::of::<O>("", ""))
+    // An entry is made from the operation's schema, which is too slow to build for each request.
+    static ENTRIES: Mutex<BTreeMap<TypeId, Arc<Entry>>> = Mutex::new(BTreeMap::new());
+    let entry = Arc::clone(locked(&ENTRIES).entry(TypeId::of::<O>()).or_insert_with(|| Entry::of::<O>("", "").into()));
+    operation(&mut request.clone(), &entry)
 }
 
 /// Reads a cursor that is the number of rows to skip.

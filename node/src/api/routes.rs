@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use allod_api::{Operation, Raw};
+use allod_api::{Items, MergedItems, Operation, Raw};
 use axum::{
     Json, Router,
     extract::FromRequestParts,
@@ -112,5 +112,12 @@ impl<A: Serialize> Answers<A> for A {
 impl Answers<Raw> for Response {
     fn respond(self) -> Response {
         self
+    }
+}
+
+/// One shard's page is a whole company's page from which no shard is missing.
+impl<T: Serialize> Answers<MergedItems<T>> for Items<T> {
+    fn respond(self) -> Response {
+        Json(self).into_response()
     }
 }

@@ -42,6 +42,7 @@ use tower::ServiceExt;
 use zeroize::Zeroizing;
 
 use super::input::Whole;
+use crate::client::failure::error_json;
 
 /// The limits on a client's time, on connections and on uploads. Tests lower them.
 #[derive(Clone, Copy, Debug)]
@@ -163,7 +164,7 @@ pub fn serve_inside(router: Router, stopping: watch::Receiver<bool>) -> mpsc::Se
 }
 
 async fn turn_away(mut stream: local_socket::Stream, pace: Pace) {
-    let error = super::error_json(&NodeRefusal::OtherUser {}.into());
+    let error = error_json(&NodeRefusal::OtherUser {}.into());
     let body = serde_json::to_string(&error).expect("an error's JSON has string keys only");
     let head = "HTTP/1.1 403 Forbidden\r\ncontent-type: application/json\r\nconnection: close\r\n";
     let whole = format!("{head}content-length: {}\r\n\r\n{body}", body.len());

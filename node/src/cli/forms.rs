@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_api::{FieldJson, ToldJson, Word};
+use allod_api::{FieldJson, MaybeTime, Text, ToldJson, Word};
 use allod_formats::time_text::{self, Meaning, now};
 use allod_protocol::{
     model::{
@@ -26,12 +26,11 @@ use super::{
     screen::Screen,
 };
 use crate::{
-    api::json::{MaybeTime, Text},
     messages::{Lang, Message, answers as wording, plain},
     typed,
 };
 
-pub use crate::api::json::value_text as value;
+pub use allod_api::value_text as value;
 
 /// The words of `--mode`.
 pub const MODES: [&str; 4] = ["follow", "once", "reference", "give"];

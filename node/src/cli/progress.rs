@@ -4,12 +4,8 @@
 //! `{"progress":…}` with `--json`.
 
 use std::{
-    fs::File,
-    io::{self, IsTerminal, Read, Seek, SeekFrom},
-    sync::{
-        Arc,
-        atomic::{AtomicU64, Ordering},
-    },
+    io::{self, IsTerminal},
+    sync::atomic::{AtomicU64, Ordering},
     time::Duration,
 };
 
@@ -69,21 +65,4 @@ pub async fn with_progress<T>(
         bar.finish_and_clear();
     }
     answer
-}
-
-/// A file that counts the bytes read from it.
-pub struct Counted(pub File, pub Arc<AtomicU64>);
-
-impl Read for Counted {
-    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let read = self.0.read(buffer)?;
-        self.1.fetch_add(read as u64, Ordering::Relaxed);
-        Ok(read)
-    }
-}
-
-impl Seek for Counted {
-    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
-        self.0.seek(to)
-    }
 }

@@ -12,6 +12,7 @@ use std::{
     sync::atomic::{AtomicBool, Ordering},
 };
 
+use allod_api::MaybeTime;
 use allod_formats::time_text;
 use allod_platform::terminal;
 use allod_protocol::model::{id::abridged, purpose::Purpose, time::Timestamp};
@@ -24,10 +25,7 @@ use super::{
     answers::{Answer, read},
     error::{CliError, Done},
 };
-use crate::{
-    api::json::MaybeTime,
-    messages::{Lang, Message, Messages, plain},
-};
+use crate::messages::{Lang, Message, Messages, plain};
 
 /// Blanks between two columns.
 const GAP: u16 = 2;

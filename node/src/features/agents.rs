@@ -5,14 +5,18 @@
 //! ```
 
 pub mod commands;
+pub mod denied;
+pub mod folders;
 pub mod mcp;
 pub mod page;
+pub mod preferences;
 pub mod question;
 pub mod routes;
 mod setup;
 pub mod shown;
 pub mod sockets;
 pub mod summary;
+pub mod text;
 pub mod tools;
 
 use allod_api::AgentJson;

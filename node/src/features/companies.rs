@@ -6,6 +6,7 @@ mod correct;
 mod correction;
 pub mod directory;
 pub mod mail;
+pub mod mailing_list;
 pub mod page;
 mod paid;
 pub mod recipient;

@@ -2,15 +2,16 @@
 //!
 //! Their routes and screens are in `companies`, since a correction names a company of the register.
 
-use allod_api::{CorrectionJson, CorrectionKind, ListUnknownPayees, OWN, UnknownPayeesJson, Url, Who};
+pub mod wording;
+
+use allod_api::{ListUnknownPayees, OWN, UnknownPayeesJson, Url};
 use allod_core::finance::sums::{INCOME, REFUNDS};
 use allod_formats::payee::category::{ALL, OTHER, TRANSFERS};
 use maud::{Markup, html};
 
+use self::wording::category_name;
 use crate::{
-    api::json::Text,
     client::ClientError,
-    messages::Message,
     page::{Item, Locale, PageContext, Rank, Reader, Trouble, bdi},
 };
 
@@ -66,12 +67,6 @@ pub fn form(forms: &impl Forms, payee: &str, back: &str, controls: Markup) -> Ma
             (controls)
         }
     }
-}
-
-/// The name of a category as a person chooses it.
-pub fn category_name(locale: &Locale, category: &str) -> String {
-    let id = if category == OWN { "corrections-own".to_owned() } else { format!("insights-group-{category}") };
-    locale.text(if locale.has(&id) { &id } else { "corrections-choose" })
 }
 
 /// Renders an `option` for each category that a person can choose, the topics by their names.
@@ -188,31 +183,4 @@ fn unknown_line(locale: &Locale, unknown: &UnknownPayeesJson) -> Markup {
     let names: Vec<Markup> = unknown.items.iter().map(|one| bdi(&one.payee)).collect();
     let share = locale.say(msg!("corrections-unknown-share", share = unknown.share, count = names.len()));
     html! { (locale.some_of(&names)) ". " (share) }
-}
-
-/// Says what a correction does.
-pub fn sentence(locale: &Locale, correction: &CorrectionJson) -> Message {
-    let (name, value) = (&correction.company, correction.value.as_text());
-    let value = match correction.what.known() {
-        Some(CorrectionKind::Category | CorrectionKind::Payment) => category_name(locale, value),
-        Some(CorrectionKind::NoContractAt) => {
-            locale.money(value.parse().unwrap_or_default(), correction.currency.as_text())
-        }
-        _ => value.to_owned(),
-    };
-    msg!(format!("corrections-did-{}", correction.what), name, named = u64::from(!name.is_empty()), value = &value)
-}
-
-/// Returns the effects of a merge. `who` is from the answer to a dry run.
-pub fn consequences(who: &Who) -> Vec<Message> {
-    let name = &who.company;
-    let mut all = vec![msg!("companies-merge-counts", name)];
-    match (&who.peer, who.email.as_ref().or(who.address.as_ref()).or(who.web.as_ref())) {
-        (Some(peer), _) => all.push(msg!("companies-merge-requests", name, peer)),
-        (None, Some(to)) if !who.guessed => {
-            all.push(msg!("companies-merge-letters", name, to = to.replace('\n', ", ")))
-        }
-        (None, _) => {}
-    }
-    all
 }

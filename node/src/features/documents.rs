@@ -20,7 +20,6 @@ mod wording;
 
 use allod_api::{AcceptedDocumentsJson, DocumentJson, SavedFileJson};
 
-pub use self::keeping::{Attachment, Kept, keep};
 use crate::cli::notes::Notes;
 
 super::commands! {

@@ -8,6 +8,7 @@ pub mod health;
 mod how;
 pub mod mailed;
 pub mod questions;
+pub mod queue;
 pub mod routes;
 pub mod survey;
 mod table_map;

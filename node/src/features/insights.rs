@@ -7,6 +7,7 @@ pub mod contracts;
 pub mod figures;
 pub mod found;
 pub mod health;
+pub mod json;
 pub mod news;
 pub mod page;
 pub mod period;
@@ -18,7 +19,7 @@ use super::imports::batch::ImportArgs;
 use crate::cli::notes::Notes;
 
 super::commands! {
-    Import(ImportArgs) => found::import,
+    Import(ImportArgs) => commands::import,
         Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
     Search(commands::SearchArgs) => commands::search, Notes::items::<FoundJson>().example("allod search lyon");
     Query(commands::QueryArgs) => commands::query,

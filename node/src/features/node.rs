@@ -1,6 +1,7 @@
 //! Creating, running, locking and checking the node itself.
 
 pub mod commands;
+pub mod doctor;
 mod open;
 pub mod routes;
 

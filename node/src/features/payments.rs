@@ -1,5 +1,6 @@
 //! The payments behind each figure.
 
+pub mod categories;
 pub mod commands;
 pub mod page;
 pub mod routes;

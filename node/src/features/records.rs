@@ -25,6 +25,3 @@ super::commands! {
     Remove(remove::RemoveArgs) => remove::remove,
         Notes::json::<RemovedJson>().example("allod remove contact/me/phone").reminding();
 }
-
-/// Record ids that people use for their own card in place of `me`.
-pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];

@@ -1,6 +1,7 @@
 //! A person's own terms, the agreements that both sides signed, and receipts.
 
 pub mod commands;
+pub mod lending;
 pub mod letter;
 pub mod page;
 mod receipt;

@@ -10,6 +10,7 @@ mod gathering;
 mod intent_commands;
 mod judging;
 pub mod letter;
+mod lines;
 mod offer_commands;
 pub mod page;
 pub mod routes;

@@ -236,7 +236,7 @@ async fn while_leased(page: &Page, request: Request, next: Next) -> Response {
     let lease = page.0.auth.lease.get().filter(|lease| lease.is_of_shard() && is_personal);
     let Some(lease) = lease else { return until_guarded(page, request, next).await };
     let method = request.method().clone();
-    let answer = crate::api::lease::under(lease, &method, until_guarded(page, request, next)).await;
+    let answer = crate::client::lease::under(lease, &method, until_guarded(page, request, next)).await;
     answer.unwrap_or_else(|failure| not_serving(page, &failure, &method))
 }
 

@@ -61,7 +61,7 @@ pub fn not_serving(page: &Page, failure: &Failure, method: &Method) -> Response 
         "node-database-awaited" => "page-database-awaited",
         _ => "page-shard-left",
     };
-    let next = if crate::api::lease::is_of_lease(failure) { "page-trouble-safe" } else { "page-trouble-unsure" };
+    let next = if crate::client::lease::is_of_lease(failure) { "page-trouble-safe" } else { "page-trouble-unsure" };
     let content = html! {
         (locale.heading(id, format!("{id}-lead")))
         @if !method.is_safe() { p { (locale.say(next)) } }

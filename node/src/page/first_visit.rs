@@ -1,26 +1,14 @@
-//! State of the first visit, and the socket by which `allod open` finds one that another process serves.
+//! State of the first visit, and the links that lead back to it.
 
-use std::{
-    path::Path,
-    sync::{Arc, Mutex, MutexGuard},
-    time::Duration,
-};
+use std::sync::{Arc, Mutex, MutexGuard};
 
 use allod_core::daemon::{Initialised, init::Unfinished};
-use allod_platform::{
-    home::own_user,
-    local_socket::{self, Listener},
-};
-use tokio::{
-    io::{AsyncReadExt, AsyncWriteExt},
-    sync::oneshot,
-};
+use allod_platform::local_socket::Listener;
+use tokio::{io::AsyncWriteExt, sync::oneshot};
 use zeroize::Zeroizing;
 
 use super::{Page, locked};
-
-/// How long the node may take to start after its home is made.
-pub const START_WITHIN: Duration = Duration::from_secs(60);
+use crate::client::first_visit::{is_own, socket};
 
 /// Receives the new home's passphrase once the home is made.
 pub type Made = oneshot::Receiver<Option<Zeroizing<String>>>;
@@ -76,28 +64,9 @@ impl FirstVisit {
         })
     }
 
-    /// A link to the visit that another process serves for this home, if there is one.
-    pub async fn link_to(home: &Path) -> Option<String> {
-        let stream = local_socket::connect_named(&socket(home)).await.ok().filter(is_own)?;
-        let mut link = String::new();
-        tokio::time::timeout(START_WITHIN, stream.take(1_024).read_to_string(&mut link)).await.ok()?.ok()?;
-        Some(link).filter(|link| !link.is_empty())
-    }
-
     /// Whether there is no home yet.
     #[must_use]
     pub fn is_under_way(&self) -> bool {
         !matches!(*self.stage(), Stage::Over)
     }
-}
-
-/// An abstract socket, since there is no home yet to put one in. Every user can reach it, so both ends check who the
-/// other is.
-fn socket(home: &Path) -> String {
-    let home = std::path::absolute(home).unwrap_or_else(|_| home.to_owned());
-    format!("allod-{}", data_encoding::HEXLOWER.encode(&allod_crypto::sha256(&[home.as_os_str().as_encoded_bytes()])))
-}
-
-fn is_own(stream: &local_socket::Stream) -> bool {
-    local_socket::peer_user(stream) == Some(own_user())
 }

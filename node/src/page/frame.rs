@@ -14,6 +14,7 @@ use maud::{Markup, PreEscaped, Render, html};
 use super::{
     auth::{IDLE_MAX, PageContext},
     document::{LOGO, document},
+    late,
     locale::{Locale, bdi},
     shards::{AWAY, leading_to},
 };
@@ -163,7 +164,7 @@ impl PageContext {
                     _ => "page-trouble-refused",
                 };
                 // The title is enough for something that is gone. The terminal's sentence would only add ids.
-                (id, crate::api::errors::status(code), (code != Code::NotFound).then(|| self.reason(error)))
+                (id, crate::client::status(code), (code != Code::NotFound).then(|| self.reason(error)))
             }
             ClientError::NotRunning if self.page.0.first.is_under_way() => {
                 return go("/first").into();
@@ -244,11 +245,6 @@ fn may_have_changed(error: &ErrorBody) -> bool {
 /// Redirects to a screen.
 pub fn go(path: &str) -> Response {
     IntoResponse::into_response(Redirect::to(path))
-}
-
-/// A sentence that says what failed.
-pub fn late(said: impl Render) -> Markup {
-    html! { span.late { (said) } }
 }
 
 /// Renders the link back to the previous screen.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_api::{EntryJson, ListUses, Time, UsedJson};
+use allod_api::{EntryJson, ListUses, Text, Time, UsedJson};
 use allod_protocol::model::market::ComputedAnswer;
 use axum::Router;
 use maud::{Markup, Render, html};
@@ -20,7 +20,6 @@ use super::{
     things::{self, texts},
     usual,
 };
-use crate::api::json::Text;
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/happened", get(all))

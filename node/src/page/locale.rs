@@ -3,6 +3,7 @@
 //! A message may contain `<b>` and `<mark>`, since it is built in. Its arguments are escaped first. Names from
 //! elsewhere are also isolated, so that a right-to-left name cannot reorder the text around it.
 
+use allod_api::MaybeTime;
 use allod_formats::time_text;
 use allod_protocol::model::time::Timestamp;
 use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
@@ -10,7 +11,6 @@ use maud::{Markup, PreEscaped, Render, html};
 use rust_decimal::Decimal;
 
 use crate::{
-    api::json::MaybeTime,
     letter::{long_date, month_name},
     messages::{Argument, Lang, Message, Messages, plain},
 };
@@ -289,6 +289,11 @@ pub fn time(text: &(impl MaybeTime + ?Sized)) -> Option<Timestamp> {
 #[must_use]
 pub fn bdi(name: &str) -> Markup {
     html! { bdi { (plain(name)) } }
+}
+
+/// A sentence that says what failed.
+pub fn late(said: impl Render) -> Markup {
+    html! { span.late { (said) } }
 }
 
 /// Highlights something that a company has or would get.

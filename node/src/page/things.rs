@@ -2,7 +2,7 @@
 //!
 //! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for `1991-04-17`.
 
-use allod_api::FieldJson;
+use allod_api::{FieldJson, Text};
 use allod_protocol::{
     model::{
         market::ComputedAnswer,
@@ -17,13 +17,14 @@ use serde_json::Value;
 
 use super::locale::{Locale, bdi, time};
 use crate::{
-    api::json::Text,
     letter::long_date,
     messages::{Lang, answers, plain},
 };
 
 /// The record of the person's own details.
 pub const ME: &str = "contact/me";
+/// Record ids that people use for their own card in place of `me`.
+pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];
 /// The fields of an address, in the order in which they are written.
 const ADDRESS: [&str; 7] = ["street", "address_extra", "post_office_box", "postcode", "city", "region", "country"];
 

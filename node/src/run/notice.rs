@@ -5,12 +5,10 @@ use std::{
     sync::Arc,
 };
 
+use allod_api::Text;
 use allod_core::daemon::event_buffer::{EventBuffer, EventJson};
 
-use crate::{
-    api::json::Text,
-    messages::{Messages, plain},
-};
+use crate::messages::{Messages, plain};
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.
 pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, locked: bool) {

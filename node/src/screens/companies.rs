@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use allod_api::{
     AskJson, FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, ListUses, OptionalWord, PeerJson,
-    ReadFields, RenamePeer, ResumePeer, ShowPeer, Time, Url, UsedJson,
+    ReadFields, RenamePeer, ResumePeer, ShowPeer, Text, Time, Url, UsedJson,
 };
 use allod_formats::import::mail::key;
 use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed};
@@ -12,7 +12,6 @@ use axum::Router;
 use maud::{Markup, html};
 
 use crate::{
-    api::json::Text,
     features::{
         agents::page as assistants,
         asks::page::{needs, things as asked_things},

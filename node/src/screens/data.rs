@@ -2,24 +2,25 @@
 
 use std::collections::BTreeSet;
 
-use allod_api::{FieldJson, FoundJson, ListKinds, ListOfKind, ReadFields, ReadHistory, Search, SortedRecordJson, Url};
+use allod_api::{
+    FieldJson, FoundJson, ListKinds, ListOfKind, ReadFields, ReadHistory, Search, SortedRecordJson, Text, Url,
+};
 use allod_protocol::model::value::Type;
 use axum::Router;
 use futures::future::try_join_all;
 use maud::{Markup, html};
 
 use crate::{
-    api::json::Text,
     features::{
         companies::{page as register, page::Holders},
         customer_list,
-        insights::health::day_title,
+        insights::figures::day_title,
         payments::{self, table::ROWS},
     },
     page::{
         Field, LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, beside, company,
         data_places, get, go, indexed, marked, own_details, record_path,
-        records::text_in,
+        record_text::text_in,
         search_form, take_back_path, tally,
         things::{self, ME, field_label, kind_label, of_fields, parts},
     },

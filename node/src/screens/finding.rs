@@ -2,7 +2,7 @@
 
 use allod_api::{
     AddCompany, CNIL, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory, SetFields, SetItemJson,
-    ShowDirectoryLists, UpdateDirectory, Url,
+    ShowDirectoryLists, Text, UpdateDirectory, Url,
 };
 use allod_protocol::model::refusal::Code;
 use axum::{
@@ -14,7 +14,6 @@ use maud::{Markup, html};
 
 use super::{bring::Brought, data::hits};
 use crate::{
-    api::json::Text,
     client::ClientError,
     features::{companies::page as register, imports::survey::send_survey},
     page::{

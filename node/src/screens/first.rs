@@ -27,13 +27,12 @@ use tokio::sync::oneshot;
 use zeroize::Zeroizing;
 
 use crate::{
+    client::first_visit::START_WITHIN,
     features::backups,
     messages::{Facts, Lang, Messages},
     page::{
-        Field, Locale, Page, PageContext, Sent, Shown, back,
-        document::bare,
-        first_visit::{START_WITHIN, Stage},
-        get, get_post, go, late, post,
+        Field, Locale, Page, PageContext, Sent, Shown, back, document::bare, first_visit::Stage, get, get_post, go,
+        late, post,
     },
 };
 

@@ -1,12 +1,11 @@
 //! Screens that change the person's address, and show which companies have received it.
 
-use allod_api::{FieldJson, ReadFields};
+use allod_api::{FieldJson, ReadFields, Text};
 use axum::Router;
 use maud::{Markup, html};
 
 use super::{editing::write, today::address_fields};
 use crate::{
-    api::json::Text,
     features::rights::{letters::page::moving as letters, shown::correct_path},
     page::{
         Holding, Lent, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company, covers, get, get_post, go,

@@ -10,7 +10,7 @@ use std::{
 };
 
 use allod_api::{
-    AskDetailJson, AskWay, GrantDirection, ListDownloads, ListGrants, ShowAsk, ShowStatus, Url, VaultState,
+    AskDetailJson, AskWay, GrantDirection, ListDownloads, ListGrants, ShowAsk, ShowStatus, Text, Url, VaultState,
 };
 use allod_core::daemon::event_buffer::EventJson;
 use allod_formats::time_text;
@@ -22,7 +22,6 @@ use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 
 use super::news::sources;
 use crate::{
-    api::json::Text,
     client::ClientError,
     page::{Item, Locale, NEAR, Page, Rank, Reader, company_path, time},
 };

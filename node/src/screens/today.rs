@@ -1,13 +1,12 @@
 //! The Today screen, which shows what needs the person, what happened, and who holds what.
 
-use allod_api::{ListMailboxes, ShowStatus};
+use allod_api::{ListMailboxes, ShowStatus, Text};
 use axum::{Router, response::Response, routing};
 use futures::future::join_all;
 use maud::{Markup, html};
 
 use super::{companies::things_until, news::sources};
 use crate::{
-    api::json::Text,
     features::asks::page::{NEEDS_SHOWN, all_asks, ask_items},
     page::{
         Field, Item, Lent, Locale, Page, PageContext, Reader, Shown, Tab, Trouble, bdi, company, frame, get, happened,

@@ -1,13 +1,12 @@
 //! The `agent` command, and the passphrase prompt that precedes other commands while an assistant is connected.
 
-use allod_api::{AddAgent, AgentJson, Items, ListAgents, RUNS_HERE, RemoveAgent, Request};
+use allod_api::{AddAgent, AgentJson, Items, ListAgents, PASSPHRASE_NEEDED, RUNS_HERE, RemoveAgent, Request};
 use allod_platform::{process, terminal};
 use allod_protocol::model::refusal::{Code, Refusal};
 use clap::{Args, Subcommand};
 use serde_json::json;
 
 use crate::{
-    api::gate::NEEDED,
     cli::{
         CliError, Done, Screen, Session,
         asking::{self, passphrase_question},
@@ -47,7 +46,7 @@ enum Action {
 /// Asks for the passphrase if the node will require it for this command. This is only a convenience, since the node
 /// checks each request itself.
 pub async fn before(session: &Session, verb: &str) -> Done {
-    if UNASKED.contains(&verb) || super::sockets::folders(&session.home).next().is_none() {
+    if UNASKED.contains(&verb) || super::folders::folders(&session.home).next().is_none() {
         return Ok(());
     }
     if session.client.call(ListAgents::new()).await.is_err_and(|error| error.wants_passphrase()) {
@@ -60,7 +59,7 @@ pub async fn before(session: &Session, verb: &str) -> Done {
 async fn type_passphrase(session: &Session) -> Done {
     // The question goes to the terminal itself, so the output may be redirected.
     if !terminal::is_present() || !asking::is_attended() {
-        return Err(CliError::failed(Code::Locked, NEEDED));
+        return Err(CliError::failed(Code::Locked, PASSPHRASE_NEEDED));
     }
     process::keep_out_others().map_err(CliError::internal)?;
     session.client.prove(&asking::hidden(passphrase_question(session)).await?);

@@ -26,7 +26,11 @@ use rmcp::{
 use serde_json::{Value, json};
 use tokio::io::{AsyncRead, AsyncWrite};
 
-use super::tools::{FIELDS_MAX, NOT_RUNNING, REASON_MAX_CHARS};
+use super::{
+    denied::NOT_RUNNING,
+    folders::socket_path,
+    text::{FIELDS_MAX, REASON_MAX_CHARS},
+};
 use crate::{
     cli::{CliError, Done, Session},
     client::{ANSWER_DEADLINE, Body, Client, ClientError},
@@ -66,7 +70,7 @@ struct Server {
 }
 
 pub async fn mcp(session: &Session, args: McpArgs) -> Done {
-    let socket = args.socket.unwrap_or_else(|| super::sockets::path(&session.home, AgentId::of(&args.name)));
+    let socket = args.socket.unwrap_or_else(|| socket_path(&session.home, AgentId::of(&args.name)));
     if !socket.exists() && !socket.parent().is_some_and(Path::exists) {
         return Err(Refusal::NoAgent { name: args.name }.into());
     }

@@ -7,7 +7,7 @@ use std::{
 
 use allod_api::{
     AddAgent, AgentJson, AskJson, AskWay, ListAgents, ListAsks, ListGrants, ListUses, RUNS_HERE, RemoveAgent,
-    RevokePeer, UsedJson,
+    RevokePeer, Text, UsedJson,
 };
 use allod_formats::time_text;
 use allod_protocol::{
@@ -18,12 +18,9 @@ use axum::{Router, response::Response};
 use maud::{Markup, html};
 
 use super::shown::{goes_to, may_keep, passphrase, path, when, wrong};
-use crate::{
-    api::json::Text,
-    page::{
-        Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, auth::ASSISTANTS, back, bdi, company_path,
-        get, get_post, go, marked, mention_own, post, things::selector_label, time,
-    },
+use crate::page::{
+    Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, auth::ASSISTANTS, back, bdi, company_path,
+    get, get_post, go, marked, mention_own, post, things::selector_label, time,
 };
 
 const WEEK: Duration = Duration::from_secs(7 * 86_400);

@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use allod_api::{AnswerAsk, AskDetailJson, ShowAsk, Url};
+use allod_api::{AnswerAsk, AskDetailJson, ShowAsk, Text, Url};
 use allod_formats::time_text;
 use allod_protocol::{
     model::{
@@ -17,13 +17,10 @@ use axum::response::Response;
 use maud::{Markup, html};
 
 use super::shown::{goes_to, may_keep, passphrase, when, wrong};
-use crate::{
-    api::json::Text,
-    page::{
-        Choice, Locale, PageContext, Sent, Shown, Tab, back, bdi, go, lent_row, marked,
-        things::{purpose, selector_label},
-        time,
-    },
+use crate::page::{
+    Choice, Locale, PageContext, Sent, Shown, Tab, back, bdi, go, lent_row, marked,
+    things::{purpose, selector_label},
+    time,
 };
 
 fn wished(detail: &AskDetailJson) -> Duration {

@@ -17,6 +17,7 @@ use axum::Extension;
 use unicode_normalization::UnicodeNormalization;
 
 use super::{
+    folders::socket_path,
     sockets,
     tools::{Seen, check_passphrase_is_typed},
 };
@@ -48,7 +49,7 @@ pub async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
         cut_off: check_passphrase_is_typed(api).err().map(|failure| failure.id.to_owned()),
         // Linux adds this word after an update has replaced the program.
         command: command.trim_end_matches(" (deleted)").to_owned(),
-        socket: sockets::path(home, AgentId::of(&agent.name)).display().to_string(),
+        socket: socket_path(home, AgentId::of(&agent.name)).display().to_string(),
         // Clients start their servers with few environment variables, so the home is always named.
         args: vec!["mcp".into(), agent.name, "--home".into(), home.display().to_string()],
     };
@@ -96,7 +97,7 @@ async fn agent_add(api: Api, proved: Option<Extension<Proved>>, request: AddAgen
     if !(1..=PETNAME_MAX_BYTES).contains(&runs_at.chars().count()) {
         return Err(NodeRefusal::AgentWhere { most: PETNAME_MAX_BYTES as u64 }.into());
     }
-    confirm_socket_path(&sockets::path(node.home(), AgentId::of(&name)))?;
+    confirm_socket_path(&socket_path(node.home(), AgentId::of(&name)))?;
     if proved.is_none() {
         return Err(NodeRefusal::AgentGate {}.into());
     }

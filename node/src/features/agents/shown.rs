@@ -5,7 +5,7 @@ use allod_formats::time_text;
 use allod_protocol::model::{answer::SOURCE_COMPUTED, time::Timestamp};
 use maud::{Markup, html};
 
-use super::tools::handed;
+use super::text::handed;
 use crate::{
     client::ClientError,
     page::{Field, Locale, PageContext, Trouble, auth::ASSISTANTS, bdi, company_path, things},

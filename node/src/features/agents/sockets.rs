@@ -6,7 +6,6 @@
 use std::{
     collections::BTreeMap,
     fs,
-    path::{Path, PathBuf},
     sync::{Mutex, PoisonError},
 };
 
@@ -15,28 +14,17 @@ use allod_platform::home::{create_directory, own_user};
 use allod_protocol::sharing::agent::AgentId;
 use tokio::task::AbortHandle;
 
+use super::folders::{SOCKET, folders, socket_path};
 use crate::api::{
     Api,
     server::{Pace, Socket, serve},
 };
 
-const SOCKET: &str = "mcp.sock";
 /// Concurrent calls of one assistant. Further calls wait, so that it can't crowd out the person's own commands.
 const CONNECTIONS_MAX: usize = 8;
 
 #[derive(Default)]
 struct Served(Mutex<BTreeMap<AgentId, AbortHandle>>);
-
-/// Where an assistant's socket is.
-pub fn path(home: &Path, id: AgentId) -> PathBuf {
-    home.join(id.short()).join(SOCKET)
-}
-
-/// The assistants' folders in a home.
-pub fn folders(home: &Path) -> impl Iterator<Item = PathBuf> {
-    let entries = fs::read_dir(home).into_iter().flatten().flatten();
-    entries.filter(|entry| entry.file_name().to_string_lossy().starts_with(AgentId::PREFIX)).map(|entry| entry.path())
-}
 
 /// Opens the sockets now, and keeps them in line with the assistants until the node stops.
 pub fn start(api: Api) {
@@ -62,7 +50,9 @@ pub fn update(api: &Api) -> Result<(), Failure> {
     let (home, served) = (api.node().home(), api.kept::<Served>());
     let mut served = served.0.lock().unwrap_or_else(PoisonError::into_inner);
     let agents = api.node().gate().agents.borrow().clone();
-    served.extract_if(.., |id, _| !agents.contains(id) || !path(home, *id).exists()).for_each(|(_, task)| task.abort());
+    served
+        .extract_if(.., |id, _| !agents.contains(id) || !socket_path(home, *id).exists())
+        .for_each(|(_, task)| task.abort());
     for folder in folders(home).filter(|folder| agents.iter().all(|id| !folder.ends_with(id.short()))) {
         let _ = fs::remove_file(folder.join(SOCKET));
         let _ = fs::remove_dir(folder);
@@ -70,7 +60,7 @@ pub fn update(api: &Api) -> Result<(), Failure> {
     for id in Vec::from_iter(agents.into_iter().filter(|id| !served.contains_key(id))) {
         let folder = home.join(id.short());
         create_directory(&folder).map_err(|error| Failure::io(&folder, &error))?;
-        let (socket, tools) = (Socket::bind(&path(home, id))?, super::tools::router(api.clone(), id));
+        let (socket, tools) = (Socket::bind(&socket_path(home, id))?, super::tools::router(api.clone(), id));
         let pace = Pace { connections_max: CONNECTIONS_MAX, file_max_bytes: 0, ..Pace::default() };
         served.insert(id, tokio::spawn(serve(socket, own_user(), tools, pace, api.stopping())).abort_handle());
     }

@@ -18,12 +18,11 @@ use allod_protocol::{
 };
 use jiff::{Span, civil::Date};
 
-use super::tools::{VALUE_MAX_CHARS, visible};
-use crate::{
-    api::Api,
-    features::records::search,
-    page::{Locale, Page},
+use super::{
+    preferences,
+    text::{VALUE_MAX_CHARS, visible},
 };
+use crate::{api::Api, features::records::search, page::Locale};
 
 const MONTHS: i64 = 24;
 /// A payee chooses its own name, and gets no room for orders to the model.
@@ -42,7 +41,7 @@ pub async fn texts(api: &Api, paths: &[FieldPath]) -> Result<Vec<(FieldPath, Val
     if wanted.is_empty() {
         return Ok(Vec::new());
     }
-    let (books, locale) = (search::books(api).await?, Page::beside(api).locale());
+    let (books, locale) = (search::books(api).await?, preferences::of(api).locale());
     Ok(wanted.into_iter().map(|(path, summary)| (path, Value::text(text(&locale, &books, summary)))).collect())
 }
 

@@ -28,97 +28,21 @@ use allod_protocol::{
     },
     step::command::{self, AskState, AskView, Command, Lending, Mode, Why},
 };
-use axum::{
-    Extension, Json, Router,
-    extract::State,
-    http::{StatusCode, Uri},
-    response::{IntoResponse, Response},
-    routing::post,
-};
+use axum::{Extension, Json, Router, extract::State, http::Uri, routing::post};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::summary;
-use crate::{
-    api::{Api, input::Whole},
-    messages::plain,
+use super::{
+    denied::{BAD_ARGUMENTS, BAD_FIELDS, Denied, TOO_MANY},
+    preferences, summary,
+    text::{FIELDS_MAX, REASON_MAX_CHARS, handed, visible},
 };
+use crate::api::{Api, input::Whole};
 
-/// Fields in one ask or read: as many as a person still checks one by one.
-pub const FIELDS_MAX: usize = 20;
-pub const REASON_MAX_CHARS: usize = 200;
-/// The limit for one value, about a page of text.
-pub const VALUE_MAX_CHARS: usize = 2_000;
 /// Each ask stays in the log for good and may interrupt the person.
 const ASKS_PER_HOUR: usize = 30;
 /// How many recent asks `lent` lists even if they have ended.
 const ASKS_LISTED: usize = 10;
-
-/// A tool's error: its code, what happened, and what to try.
-#[derive(Clone, Copy)]
-pub struct Denied(Code, &'static str, &'static str);
-
-const ASK_AGAIN: &str = "Go on without it, or call ask if the person's task needs it.";
-pub const NOT_RUNNING: Denied = Denied(
-    Code::NotRunning,
-    "Allod is not running, or this assistant is no longer connected.",
-    "Tell the person to open Allod.",
-);
-const FAILED: Denied = Denied(Code::Failed, "Allod could not do this.", "Tell the person to look at Allod.");
-const BAD_ARGUMENTS: Denied =
-    Denied(Code::Usage, "These arguments do not fit this tool.", "Follow the tool's input schema, with its limits.");
-const BAD_FIELDS: Denied = Denied(
-    Code::Usage,
-    "Name 1 to 20 fields, each by its exact path. There are no wildcards.",
-    "Write kind/id/field, such as contact/me/city. For payments, ask for summary/payments/regular, \
-    summary/payments/months or summary/payments/month_YYYY_MM.",
-);
-const TOO_MANY: Denied =
-    Denied(Code::Conflict, "You have asked or read too often.", "Use what you have, or try again in an hour.");
-
-impl Denied {
-    pub fn json(self) -> Value {
-        json!({ "code": self.0.as_str(), "message": self.1, "try": self.2 })
-    }
-}
-
-impl From<Failure> for Denied {
-    fn from(Failure { id, code, .. }: Failure) -> Self {
-        match (id, code) {
-            ("too-many-reads" | "too-many-asks", _) => TOO_MANY,
-            ("answers-unknown", _) => {
-                Self(code, "There is no such answer.", "Use one of the answers that the description of ask names.")
-            }
-            ("agent-unknown", _) => NOT_RUNNING,
-            ("node-agent-file" | "node-agent-keyring", _) => Self(
-                Code::Locked,
-                "Assistants are cut off by a setting of Allod.",
-                "Tell the person to look at this assistant in Allod.",
-            ),
-            (_, Code::Locked) => {
-                Self(code, "Allod is locked.", "Tell the person to unlock Allod. Never ask for their passphrase.")
-            }
-            (_, Code::NoGrant) => Self(code, "One of these fields is not lent to you.", "Call lent to see what is."),
-            (_, Code::Revoked) => Self(code, "One of these fields was taken back or given back.", ASK_AGAIN),
-            (_, Code::Expired) => Self(code, "The time for one of these fields is over.", ASK_AGAIN),
-            (_, Code::NotFound) => Self(code, "One of these fields no longer has a value.", "Go on without it."),
-            (_, Code::Usage | Code::Invalid) => BAD_ARGUMENTS,
-            _ => FAILED,
-        }
-    }
-}
-
-impl From<serde_json::Error> for Denied {
-    fn from(_: serde_json::Error) -> Self {
-        BAD_ARGUMENTS
-    }
-}
-
-impl IntoResponse for Denied {
-    fn into_response(self) -> Response {
-        (StatusCode::FORBIDDEN, Json(json!({ "error": self.json() }))).into_response()
-    }
-}
 
 /// The assistants that have called since the node started.
 #[derive(Default)]
@@ -294,25 +218,10 @@ fn paths(fields: &[String]) -> Result<Vec<FieldPath>, Denied> {
     fields.iter().filter(|field| seen.insert(*field)).map(exact).collect()
 }
 
-/// Returns the text on one line, without characters that a model reads but a person cannot see.
-pub fn visible(text: &str) -> String {
-    let is_hidden = |c| allod_protocol::peer::petname::is_unseen(c) || matches!(c, '\u{fe00}'..='\u{fe0f}');
-    plain(text).replace(is_hidden, "")
-}
-
-/// Formats a value as an assistant receives it. The person previews the same text.
-pub fn handed(value: &Value) -> String {
-    let text = visible(&crate::api::json::value_text(value));
-    match text.char_indices().nth(VALUE_MAX_CHARS) {
-        Some(_) => text.chars().take(VALUE_MAX_CHARS - 1).chain(['…']).collect(),
-        None => text,
-    }
-}
-
 /// Refuses if the passphrase is known to be where an assistant could read it.
 pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
     let node = api.node();
-    if crate::page::Page::beside(api).uses_keyring() {
+    if preferences::of(api).uses_keyring() {
         return Err(NodeRefusal::AgentKeyring {}.into());
     }
     let service = Autostart::of(node.home(), &node.settings().node).and_then(|entry| entry.text());

@@ -15,7 +15,7 @@ use allod_protocol::{
     step::command::{self, AskDirection, AskState, AskView, FieldView, Page},
 };
 
-use crate::api::Api;
+use crate::{api::Api, page::things::ALSO_ME};
 
 /// Records are searched in pages of this size, up to [`PAGES_MAX`] pages.
 const PAGE: usize = 500;
@@ -51,7 +51,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
         let typed = fields.iter().filter(|field| field.source == SOURCE_TYPED && !is_empty(field));
         let best = typed.min_by_key(|alike| match alike.path.parse::<FieldPath>() {
             Ok(alike) if alike.record == field.record => 0,
-            Ok(alike) if crate::features::records::ALSO_ME.contains(&alike.record.id.as_str()) => 1,
+            Ok(alike) if ALSO_ME.contains(&alike.record.id.as_str()) => 1,
             _ => 2,
         });
         found.extend(best.map(|best| AlikeJson {

@@ -6,8 +6,8 @@
 use std::time::Duration;
 
 use allod_api::{
-    AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, DeclineAsk, FieldJson, ListAsks, ReadFields,
-    SendAsk, SetFields, SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, WithdrawAsk,
+    AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, DeclineAsk, FieldJson, ListAsks, MaybeTime,
+    ReadFields, SendAsk, SetFields, SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson, WithdrawAsk,
 };
 use allod_formats::time_text;
 use allod_protocol::{
@@ -21,7 +21,6 @@ use clap::{Args, Subcommand};
 
 use super::everybody;
 use crate::{
-    api::json::MaybeTime,
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, asking, forms},
     features::{
         agents::commands::goes_to, grants, peers::shown, rules::commands::note_flags, terms::commands::choice_lines,

@@ -1,12 +1,11 @@
 //! Screens that show exactly what a company asks for, and let the person lend some or all of it, or decline.
 
-use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, FieldJson, ShowAsk, ShowGrant};
+use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, FieldJson, ShowAsk, ShowGrant, Text};
 use allod_protocol::step::command::{AskState, Mode};
 use axum::Router;
 use maud::{Markup, Render, html};
 
 use crate::{
-    api::json::Text,
     features::terms,
     page::{
         Choice, Field, Item, Locale, Page, PageContext, Rank, Sent, Shown, Tab, back, bdi, company_path, get, get_post,

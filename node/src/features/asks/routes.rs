@@ -62,14 +62,14 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
         let asked = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
         computed::preview(&api, &asked, command::Missing::Skipped, &mut values).await?;
     }
-    let under = if waits { terms::routes::choice_for(&api, &ask.ask).await } else { None };
+    let under = if waits { terms::lending::choice_for(&api, &ask.ask).await } else { None };
     let alike = alike::find(&api, &ask, &values).await?;
     let mut values = Vec::from_iter(values.into_iter().map(FieldJson::from));
     let agent = agents::routes::asking(&api, &ask).await?;
     if agent.is_some() {
         // A computed answer holds no text to clean, and keeps its type so that it can be worded.
         let stored = values.iter_mut().filter(|field| field.source != SOURCE_COMPUTED);
-        stored.for_each(|field| field.value = agents::tools::handed(&field.value).into());
+        stored.for_each(|field| field.value = agents::text::handed(&field.value).into());
     }
     Ok(AskDetailJson { ask: ask.into(), values, flags, under, alike, agent })
 }
@@ -97,7 +97,7 @@ async fn answer(
     let answers = computed::leaving(&api, &only).await?;
     let lend = || command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
     let command = || command::WithAnswers(answers.clone(), lend());
-    Ok(terms::routes::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), command).await?.into())
+    Ok(terms::lending::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), command).await?.into())
 }
 
 async fn decline(api: Api, request: DeclineAsk) -> Reply<DoneJson> {

@@ -23,9 +23,9 @@ use crate::{
     cli::{
         CliError, Done, Session,
         asking::{self, Source},
-        progress::{Counted, with_progress},
+        progress::with_progress,
     },
-    features::review,
+    features::{imports::files::Counted, review},
 };
 
 #[derive(Args, Debug)]

@@ -16,9 +16,10 @@ use clap::{Args, Subcommand, builder::BoolishValueParser};
 use crate::{
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, answers, asking, forms},
     features::{
-        corrections::{category_name, consequences, sentence},
+        corrections::wording::{category_name, consequences, sentence},
         imports::{
-            files::{Content, Files, last_part},
+            files::{Content, last_part},
+            queue::Files,
             survey::send_survey,
         },
         peers::shown::unproven_of,

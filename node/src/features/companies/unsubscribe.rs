@@ -8,13 +8,14 @@ use allod_api::{
 };
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    http_client::{WebError, host_of, post_one_click},
+    http_client::{WebError, post_one_click},
 };
 use allod_formats::{import::mail::Sender, time_text::parse_rfc3339};
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{
+    mailing_list::offered_by,
     register::{Entry, Register, Sources},
     stored::Stored,
 };
@@ -52,12 +53,6 @@ impl Unsubscribed {
             self.0.retain(|sender, _| Some(*sender) != oldest);
         }
     }
-}
-
-/// The site at which a sender offers to unsubscribe.
-pub fn offered_by(sender: &Sender) -> Option<MailingListJson> {
-    let host = host_of(&sender.unsubscribe).filter(|_| sender.proven)?;
-    Some(MailingListJson { sender: sender.sender.clone(), host })
 }
 
 async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<UnsubscribeJson> {

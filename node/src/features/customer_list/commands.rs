@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 
 use crate::{
     cli::{Done, Page, Pages, Row, Screen, Session, forms},
-    page::records::{name_in, text_in},
+    page::record_text::{name_in, text_in},
 };
 
 #[derive(Args, Debug)]

@@ -12,7 +12,7 @@ use crate::{
     page::{
         Field, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_places, customer_path,
         get, get_post, go, indexed, post, record_path,
-        records::{record_title, telling_values},
+        record_text::{record_title, telling_values},
         search_form, things,
     },
 };

@@ -4,8 +4,7 @@ use allod_api::{
     CustomerListJson, Items, LinkByNumber, LinkRecord, LinkedJson, ListedRowJson, RecordLinkJson, ShowCustomerList,
     ShowRecordLink,
 };
-use allod_core::failure::Failure;
-use allod_protocol::operations::customer_list::{self, Link, Standing, Standings, WithNumbers};
+use allod_protocol::operations::customer_list::{self, Link, Standing, Standings};
 
 use crate::{
     api::{
@@ -13,25 +12,14 @@ use crate::{
         input::{record_path, rows_to_skip},
         page, routes,
     },
-    features::records::search::with_index,
+    features::{imports::routes::number::with_numbers, records::search::with_index},
 };
 
-/// How many numbers the engine looks up, and how many records it links, in one step.
-const NUMBERS_PER_STEP: usize = 1_000;
+/// How many records the engine links in one step.
 const LINKS_PER_STEP: usize = 250;
 
 pub fn routes() -> Routes {
     routes!("records", [customer_list, record_link, link_record, link_by_number])
-}
-
-/// The whole id of each number's customer, where exactly one has it.
-pub async fn with_numbers(api: &Api, numbers: &[String]) -> Result<Vec<Option<String>>, Failure> {
-    // A person's home refuses even where there are no numbers.
-    let (mut found, _) = api.run(WithNumbers(Vec::new())).await?;
-    for some in numbers.chunks(NUMBERS_PER_STEP) {
-        found.extend(api.run(WithNumbers(some.to_vec())).await?.0);
-    }
-    Ok(found.into_iter().map(|id| id.map(|id| id.long())).collect())
 }
 
 async fn customer_list(api: Api, request: ShowCustomerList) -> Reply<CustomerListJson> {

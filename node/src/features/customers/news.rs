@@ -8,7 +8,10 @@ use allod_api::{
 use allod_formats::time_text;
 use maud::{Markup, html};
 
-use super::wording::{deed, link, name, when};
+use super::{
+    page::link,
+    wording::{deed, name, when},
+};
 use crate::{
     client::ClientError,
     page::{Item, Locale, NEAR, Rank, Reader, bdi, on_shard, time},

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use allod_api::{
-    CustomerFileJson, DownloadCustomers, DownloadRequest, FieldJson, ForgetDownload, ListCustomers, ListDownloads,
-    ListedCustomerJson, ListedLoanJson, ShowCustomerNews,
+    CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadRequest, FieldJson, ForgetDownload, ListCustomers,
+    ListDownloads, ListedCustomerJson, ListedLoanJson, ShowCustomerNews,
 };
 use allod_protocol::step::command::PeerState;
 use axum::{Router, http::StatusCode, response::IntoResponse};
@@ -12,11 +12,11 @@ use maud::{Markup, html};
 
 use super::{
     news::{deeds, gone_button, why_to_delete},
-    wording::{deed, labels, link, purpose_name},
+    wording::{deed, labels, name, purpose_name},
 };
 use crate::page::{
-    LINES, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_places, get, get_post, go, marked, post,
-    things, time,
+    LINES, Locale, Page, PageContext, Sent, Shown, Tab, back, bdi, company_places, customer_path, get, get_post, go,
+    marked, post, things, time,
 };
 
 /// Loans of one customer in the table, and things of each. The customer's own screen has them all.
@@ -245,4 +245,9 @@ async fn activity(context: PageContext) -> Shown {
         (context.pager(news.deeds.len()))
     };
     Ok(context.screen(Tab::Today, &locale.text("customers-deeds"), &content))
+}
+
+/// A customer's name as a link to their screen.
+pub fn link(locale: &Locale, who: &CustomerNameJson) -> Markup {
+    html! { a href=(customer_path(&who.person)) { (name(locale, who)) } }
 }

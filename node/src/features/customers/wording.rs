@@ -3,16 +3,11 @@
 use allod_api::{CustomerDeed, CustomerNameJson, DeedJson, Time};
 use maud::{Markup, html};
 
-use crate::page::{Locale, bdi, customer_path, things};
+use crate::page::{Locale, bdi, things};
 
 /// A customer's name. One that the customer chose stands in quotation marks.
 pub fn name(locale: &Locale, who: &CustomerNameJson) -> Markup {
     if who.self_named { locale.say(msg!("customers-quoted", name = &who.name)) } else { bdi(&who.name) }
-}
-
-/// The same as a link to the customer's screen.
-pub fn link(locale: &Locale, who: &CustomerNameJson) -> Markup {
-    html! { a href=(customer_path(&who.person)) { (name(locale, who)) } }
 }
 
 /// What these selectors are called, with an address as one thing.

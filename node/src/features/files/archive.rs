@@ -9,12 +9,14 @@ use std::{
 
 use allod_api::{DownloadFile, ExportRecords, FILE_NAME_HEADER, Request, may_name_file, safe_name};
 use allod_formats::export::{Document, ExportFormat, ORIGINALS};
-use allod_protocol::model::{path::RecordPath, refusal::Code};
+use allod_protocol::{
+    model::{path::RecordPath, refusal::Code},
+    record::files::ORIGINAL,
+};
 use data_encoding::BASE64;
 use tokio::{runtime::Handle, sync::mpsc};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
-use super::ORIGINAL;
 use crate::client::{Client, ClientError, read};
 
 /// The member with the records. It sorts before the originals, so an unpacked archive is imported in the same order.

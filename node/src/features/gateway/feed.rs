@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_api::{
     ChangedPersonJson, FeedConfirmedJson, FeedJson, GatewayDone, GatewayListPeople, GatewayReadFeed, Items,
-    ListedPersonJson, MergedItems,
+    ListedPersonJson,
 };
 use allod_core::{daemon::node::reached, failure::Failure};
 use allod_protocol::{
@@ -15,15 +15,10 @@ use allod_protocol::{
         systems::Done,
     },
 };
-use axum::{
-    Json,
-    response::{IntoResponse, Response},
-};
-use serde::Serialize;
 use tokio::time::{Instant, sleep_until};
 
 use super::caller::Caller;
-use crate::api::{Answers, Api, Parameters, Reply, bad_parameter, page};
+use crate::api::{Api, Parameters, Reply, bad_parameter, page};
 
 /// The longest wait for the feed to move. Proxies rarely allow more.
 pub const WAIT_MAX_S: u64 = 60;
@@ -40,13 +35,6 @@ impl Wanted {
         let after = request.after.map(|text| text.parse()).transpose()?;
         let limit = if request.limit.is_none() { feed::PAGE_MAX } else { page(request.limit, None)?.limit };
         Ok(Self { after, limit, wait: waiting_time(request.wait)? })
-    }
-}
-
-/// One shard's page is a whole company's page from which no shard is missing.
-impl<T: Serialize> Answers<MergedItems<T>> for Items<T> {
-    fn respond(self) -> Response {
-        Json(self).into_response()
     }
 }
 

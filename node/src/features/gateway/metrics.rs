@@ -33,10 +33,7 @@ use axum::{
 };
 use tokio::sync::Mutex;
 
-use crate::{
-    api::{Api, Reply},
-    page::locked,
-};
+use crate::api::{Api, Reply, locked};
 
 /// Counting reads all that waits. An answer is reused for this many times as long as it took, so that a scraper can
 /// take only that small a share of the engine's time.

@@ -10,7 +10,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 
-use crate::api::{ApiError, lease};
+use crate::{api::ApiError, client::lease};
 
 /// The seconds after which a caller should try again.
 const RETRY_AFTER: &str = "5";

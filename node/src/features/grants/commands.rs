@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use allod_api::{
     CopyAccess, FieldJson, GrantDetailJson, GrantDirection, GrantJson, GrantedJson, Lend, ListGrants, ListUses,
-    OptionalWord, PreviewGrant, RevokedJson, ShowGrant, ShowPeer, ToldJson, UsedJson, Word,
+    MaybeTime, OptionalWord, PreviewGrant, RevokedJson, ShowGrant, ShowPeer, ToldJson, UsedJson, Word,
 };
 use allod_formats::time_text;
 use allod_protocol::{
@@ -22,7 +22,6 @@ use clap::{Args, Subcommand};
 use serde_json::Value;
 
 use crate::{
-    api::json::MaybeTime,
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms},
     features::{log, peers::shown},
     messages::{Facts, for_shell},

@@ -1,18 +1,17 @@
 //! Screens that confirm a revocation and show its progress.
 
-use allod_api::{FieldJson, GrantDirection, GrantJson, ListUses, ReadHistory, RevokePeer, ShowGrant, Url, UsedJson};
+use allod_api::{
+    FieldJson, GrantDirection, GrantJson, ListUses, ReadHistory, RevokePeer, ShowGrant, Text, Url, UsedJson,
+};
 use allod_protocol::step::command::{Delivery, Purge};
 use axum::Router;
 use maud::{Markup, html};
 
-use crate::{
-    api::json::Text,
-    page::{
-        LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, covers, get,
-        get_post, go, mention, mention_own, texts,
-        things::{gather, selectors_of, text_field},
-        time,
-    },
+use crate::page::{
+    LINES, Lent, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, covers, get, get_post,
+    go, mention, mention_own, texts,
+    things::{gather, selectors_of, text_field},
+    time,
 };
 
 pub fn routes() -> Router<Page> {

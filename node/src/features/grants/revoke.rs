@@ -5,7 +5,9 @@
 
 use std::collections::HashSet;
 
-use allod_api::{GrantJson, ListGrants, RevokeGrant, RevokePeer, RevokedGrantJson, RevokedJson, ShowPeer};
+use allod_api::{
+    GrantJson, ListGrants, PASSPHRASE_NEEDED, RevokeGrant, RevokePeer, RevokedGrantJson, RevokedJson, ShowPeer,
+};
 use allod_protocol::{model::path::Selector, sharing::grant::overlap, step::command::Mode};
 use clap::Args;
 
@@ -48,7 +50,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
                     Ok(false) => {}
                     Ok(true) => asking::confirm_or_end(session, consent, msg!("revoke-ask", peer = &target)).await?,
                     // Taking back needs no passphrase, but the list of what is lent does.
-                    Err(CliError::Failed(failure)) if failure.id() == crate::api::gate::NEEDED => {
+                    Err(CliError::Failed(failure)) if failure.id() == PASSPHRASE_NEEDED => {
                         asking::confirm_or_end(session, consent, msg!("agent-revoke-ask", peer = &target)).await?;
                     }
                     Err(ending) => return Err(ending),

@@ -39,7 +39,7 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
     let (answers, lease) =
         (computed::leaving(&api, &lending.selectors).await?, request.lease_s.map(Duration::from_secs));
     let command = || command::WithAnswers(answers.clone(), command::Grant { lending: lending.clone(), lease });
-    Ok(crate::features::terms::routes::lend(&api, loan, lending.terms.clone(), command).await?.into())
+    Ok(crate::features::terms::lending::lend(&api, loan, lending.terms.clone(), command).await?.into())
 }
 
 async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {

@@ -10,7 +10,7 @@ use std::{
     },
 };
 
-use allod_api::{ImportFile, ImportedFileJson, ImportedFileState, ImportedJson, Request};
+use allod_api::{FILE_STOPPED, ImportFile, ImportedFileJson, ImportedFileState, ImportedJson, Request};
 use allod_formats::import::{Format, LooksLike, Topic, Understood};
 use allod_protocol::model::refusal::Code;
 use clap::Args;
@@ -20,13 +20,13 @@ use hyper::body::{Bytes, Frame};
 use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{
-    files::{Content, Files, Found},
+    files::{Content, Found},
     questions::UNSURE,
+    queue::Files,
     survey::send_survey,
     table_map,
 };
 use crate::{
-    api::errors::STOPPED,
     cli::{CliError, Done, Session, answers, asking, progress::with_progress},
     client::Body,
     messages::plain,
@@ -99,7 +99,7 @@ impl<'c> Batch<'c> {
                     let is_expected = !file.is_named && failure.id() == UNKNOWN;
                     left_out += u64::from(is_expected);
                     if !is_expected {
-                        let what = if failure.id() == STOPPED { what } else { format!("{name}: {what}") };
+                        let what = if failure.id() == FILE_STOPPED { what } else { format!("{name}: {what}") };
                         note(format!("{what}\n{}{attempt}", screen.text("label-try")));
                     } else if left_out <= LEFT_OUT_SHOWN {
                         note(format!("{name}: {what}"));

@@ -2,10 +2,14 @@
 
 use std::{
     fs::{self, File},
+    io::{self, Read, Seek, SeekFrom},
     iter::once,
     ops::Range,
     path::{Path, PathBuf},
-    sync::{Arc, atomic::AtomicU64},
+    sync::{
+        Arc,
+        atomic::{AtomicU64, Ordering},
+    },
 };
 
 use allod_formats::import::{
@@ -15,11 +19,6 @@ use allod_formats::import::{
 };
 use allod_mail::Role;
 use allod_platform::sandbox::Stopped;
-
-use crate::cli::{
-    CliError, Done, Screen,
-    progress::{Counted, with_progress},
-};
 
 pub type Opened = Box<dyn Iterator<Item = Found> + Send>;
 
@@ -41,54 +40,6 @@ pub enum Content {
     LeftOut(LooksLike),
     /// It was given up during inspection or unpacking.
     Stopped(Stopped),
-}
-
-/// The files of one command, folders in the order of their names. Archives are unpacked one file at a time.
-pub struct Files {
-    rest: Option<Opened>,
-    read_bytes: Arc<AtomicU64>,
-    size_bytes: u64,
-}
-
-impl Files {
-    pub fn behind(paths: &[PathBuf]) -> Self {
-        let (read_bytes, mut size_bytes, mut opened) = (Arc::default(), 0, Vec::new());
-        let opener = Opener::default();
-        for path in paths {
-            let files: Vec<_> = Unopened::within(path, usize::MAX).collect();
-            size_bytes += files.iter().flat_map(|file| fs::metadata(&file.path)).map(|about| about.len()).sum::<u64>();
-            let (read, opener) = (Arc::clone(&read_bytes), opener.clone());
-            opened.push(with_mails_joined(
-                Box::new(files.into_iter().flat_map(move |file| file.open(&opener, &read))),
-                last_part(path),
-            ));
-        }
-        Self { rest: Some(Box::new(opened.into_iter().flatten())), read_bytes, size_bytes }
-    }
-
-    /// The next file. Reading mail may take minutes, so it shows its progress and can be interrupted.
-    pub async fn next(&mut self, screen: &Screen) -> Done<Option<Found>> {
-        let Some(mut rest) = self.rest.take() else { return Ok(None) };
-        let read = tokio::task::spawn_blocking(move || (rest.next(), rest));
-        let read = async { read.await.map_err(CliError::internal) };
-        let (found, rest) = with_progress(screen, read, &self.read_bytes, self.size_bytes).await?;
-        self.rest = Some(rest);
-        Ok(found)
-    }
-}
-
-/// Joins the one-message files of a Maildir into one mailbox, which comes last.
-fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = Found> {
-    let mut mails: Option<Survey> = None;
-    std::iter::from_fn(move || {
-        for file in files.by_ref() {
-            match file.content {
-                Content::Mail(mail) if mail.mails == 1 && !file.is_named => mails.get_or_insert_default().add(mail),
-                _ => return Some(file),
-            }
-        }
-        mails.take().map(|mails| Found { name: name.clone(), content: Content::Mail(mails), is_named: false })
-    })
 }
 
 /// A file on disk.
@@ -198,6 +149,23 @@ fn is_passed_over(path: &Path) -> bool {
 
 pub fn last_part(path: &Path) -> String {
     path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default()
+}
+
+/// A file that counts the bytes read from it.
+pub struct Counted(pub File, pub Arc<AtomicU64>);
+
+impl Read for Counted {
+    fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
+        let read = self.0.read(buffer)?;
+        self.1.fetch_add(read as u64, Ordering::Relaxed);
+        Ok(read)
+    }
+}
+
+impl Seek for Counted {
+    fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
+        self.0.seek(to)
+    }
 }
 
 #[cfg(test)]

@@ -40,10 +40,10 @@ use super::mailed::Mailed;
 use crate::{
     api::{
         Api, Reply, Routes, bad_parameter,
-        errors::facts,
         input::{Whole, path, read_kind},
         page, routes,
     },
+    client::failure::facts,
     features::{files, records::search},
     messages::Lang,
 };

@@ -3,7 +3,7 @@
 use allod_api::CancelledJson;
 use maud::html;
 
-use super::figures::{day, number};
+use super::figures::{day, warning};
 use crate::{
     features::rights::shown::path,
     page::{Item, Locale, Rank},
@@ -19,14 +19,6 @@ pub fn dates(locale: &Locale, cancelled: &CancelledJson) -> String {
     let last = cancelled.last_day.as_ref().map(|last| locale.date_text(day(last))).unwrap_or_default();
     let (sent, sure) = (locale.date_text(day(&cancelled.sent)), u64::from(cancelled.sure));
     locale.text(msg!("insights-cancelled-when", sent, last, sure))
-}
-
-/// Says that a payment followed, if one did.
-pub fn warning(locale: &Locale, cancelled: &CancelledJson) -> Option<String> {
-    let debit = cancelled.debit.as_ref()?;
-    let id = if cancelled.last_day.is_some() { "insights-debit-late" } else { "insights-debit-since" };
-    let amount = locale.money(number(&debit.amount), &debit.currency);
-    Some(locale.text(msg!(id, name = &cancelled.company, amount, day = locale.date_text(day(&debit.date)))))
 }
 
 /// Returns a news item for each contract that is ending, or that was paid after its end.

@@ -1,4 +1,4 @@
-//! The commands `search`, `query` and `insights`.
+//! The commands `import`, `search`, `query` and `insights`.
 
 use std::num::NonZeroUsize;
 
@@ -7,20 +7,23 @@ use allod_api::{
     SumPeriod,
 };
 use allod_core::finance::{CARD, sums::INCOME};
+use allod_formats::time_text::Meaning;
 use clap::Args;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 use serde_json::Value;
 
 use super::{
-    cancelled::warning,
     figures::{
         Series, comparison, day, expected, full_name, group_name, measure, month, months_before, number, price, share,
+        warning,
     },
+    found::{Found, NAMED},
     period::Period,
 };
 use crate::{
     cli::{CliError, Done, Page, Pages, Screen, Session, Table, answers, forms},
+    features::imports::{self, batch::ImportArgs},
     messages::plain,
     page::{Locale, beside},
 };
@@ -111,7 +114,7 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
     let is_measured = is_health || what == "energy";
     let is_monthly = is_measured || matches!(what, "spend" | INCOME | LEFT_OUT);
     let by = args.by.unwrap_or(if is_monthly { SumPeriod::Month } else { SumPeriod::Year });
-    let period = Period::typed(session, args.since.as_deref(), args.until.as_deref())?;
+    let period = typed_period(session, args.since.as_deref(), args.until.as_deref())?;
     let mut pages = Pages::whole(session, period.list_sums().by(by).of(what), &args.page);
     let Some(sums) = pages.json_or().await? else { return Ok(()) };
     let beside = async |of: &str| match what {
@@ -281,4 +284,39 @@ async fn contracts(session: &Session, page: &Page) -> Done {
         ]
     };
     Pages::whole(session, ListContracts::new(), page).show(row, "insights-none-renews").await
+}
+
+/// Reads a command's `--since` and `--until`.
+pub fn typed_period(session: &Session, since: Option<&str>, until: Option<&str>) -> Done<Period> {
+    let read = |option, typed, meaning| {
+        let at = forms::time(session, option, typed, meaning)?.and_then(|at| at.parse().ok());
+        Done::Ok(at.map(|at| session.screen.zone().to_datetime(at).date()))
+    };
+    Ok(Period { since: read("--since", since, Meaning::Since)?, until: read("--until", until, Meaning::Until)? })
+}
+
+/// Handles `import`, which answers with the contracts. It is here because the figures stand above the imports.
+pub async fn import(session: &Session, args: ImportArgs) -> Done {
+    imports::commands::import(session, args, show_contracts(session)).await
+}
+
+/// Prints the contracts that the payments show. The import is done, so it must not fail for want of them.
+async fn show_contracts(session: &Session) -> Done {
+    let contracts = session.call(ListContracts::new()).await;
+    let (contracts, locale) = (contracts.map(|all| all.items).unwrap_or_default(), Locale::new(session.screen.lang()));
+    Found::of(&locale, &contracts).map_or(Ok(()), |found| session.screen.print(&found_text(&found, &session.screen)))
+}
+
+/// Summarises the contracts of an import.
+fn found_text(found: &Found, screen: &Screen) -> String {
+    let row = |contract: &&ContractJson| vec![full_name(contract), price(found.locale, contract)];
+    let titles = ["insights-column-company", "insights-column-price"].map(|id| screen.text(id));
+    let table = Table::of(titles.to_vec(), found.contracts.iter().take(NAMED).map(row).collect());
+    let mut lines = vec![String::new(), format!("{}.", found.title()), screen.draw(table)];
+    lines.extend(found.others());
+    for (contract, why) in found.risen() {
+        lines.push(format!("{}. {why}", found.locale.text(msg!("insights-dearer", name = full_name(contract)))));
+    }
+    lines.push(screen.text("insights-found-next"));
+    lines.join("\n")
 }

@@ -5,14 +5,11 @@ use std::collections::HashMap;
 use allod_api::{CancelledJson, ContractJson, LateDebitJson, PAYMENT_PREFIX};
 use allod_core::{
     failure::Failure,
-    finance::{
-        Books,
-        contracts::{Contract, Rhythm},
-    },
+    finance::{Books, contracts::Contract},
     index::Index,
 };
 
-use super::{figures::label, routes::written};
+use super::{figures::label, json::contract_json};
 use crate::{
     api::Api,
     features::{records::search::with_index, rights::letters::cancelling::Cancellation},
@@ -69,30 +66,4 @@ async fn labels(api: &Api, books: &Books) -> Result<HashMap<String, String>, Fai
         Ok(found)
     })
     .await
-}
-
-/// A contract without what only a home knows: its record, its label and its cancellation.
-pub fn contract_json(contract: &Contract) -> ContractJson {
-    let (before, since) = contract.rise.map(|(before, since)| (written(before), since.to_string())).unzip();
-    let (months, weeks) = match contract.rhythm {
-        Rhythm::Months(months) => (months, 0),
-        Rhythm::Weeks(weeks) => (0, weeks),
-    };
-    ContractJson {
-        from: contract.last.to_string(),
-        to: contract.next.to_string(),
-        value: written(contract.price),
-        unit: contract.currency.clone(),
-        group: contract.name.clone(),
-        category: contract.category.to_owned(),
-        months,
-        weeks,
-        per_year: contract.per_year,
-        before,
-        since,
-        record: String::new(),
-        count: contract.payments.len() as u64,
-        label: None,
-        cancelled: None,
-    }
 }

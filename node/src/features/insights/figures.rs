@@ -2,8 +2,9 @@
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
-use allod_api::{ContractJson, MeterJson, SumJson, Url};
+use allod_api::{CancelledJson, ContractJson, IN_BED, MeterJson, PaymentsTotalJson, SumJson, Url};
 use allod_core::finance::{days_between, row};
+use allod_formats::import::health::KIND;
 use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
@@ -13,6 +14,9 @@ use crate::{
     messages::plain,
     page::{Locale, bdi},
 };
+
+/// Larger figures are left out, so that no sum can overflow.
+pub const FIGURE_MAX: u32 = 1_000_000;
 
 pub fn number(text: &str) -> Decimal {
     text.parse().unwrap_or_default()
@@ -207,4 +211,81 @@ pub fn used(locale: &Locale, group: &str, amount: String, day: jiff::civil::Date
     }
     let (what, month) = (group_name(locale, group), month(locale, day));
     locale.text(msg!("insights-used", group, what, amount, month))
+}
+
+/// Returns a text such as "You have paid €26.99 a month since 5 January. Before, it was €23.99."
+pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
+    Some(locale.text(msg!(
+        "insights-dearer-why",
+        price = price(locale, contract),
+        day = locale.date_text(day(contract.since.as_ref()?)),
+        before = locale.money(number(contract.before.as_ref()?), &contract.unit)
+    )))
+}
+
+/// Says that a payment followed, if one did.
+pub fn warning(locale: &Locale, cancelled: &CancelledJson) -> Option<String> {
+    let debit = cancelled.debit.as_ref()?;
+    let id = if cancelled.last_day.is_some() { "insights-debit-late" } else { "insights-debit-since" };
+    let amount = locale.money(number(&debit.amount), &debit.currency);
+    Some(locale.text(msg!(id, name = &cancelled.company, amount, day = locale.date_text(day(&debit.date)))))
+}
+
+/// Returns a text such as "12 payments and one refund".
+pub fn counted(locale: &Locale, total: &PaymentsTotalJson) -> String {
+    locale.text(msg!("payments-counted", count = total.count, refunds = total.refunds))
+}
+
+/// What to call a record of one day's figure, such as `26 December · 10,879 steps`. `text` gives a field as it is
+/// stored. Returns `None` for any other record.
+pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> Option<String> {
+    let (group, field, unit) = match (kind, text("measure").as_str()) {
+        ("steps", _) => ("steps", "count", "steps"),
+        ("sleep", _) if text("hours_asleep").is_empty() => (IN_BED, "hours_in_bed", "h"),
+        ("sleep", _) => ("sleep", "hours_asleep", "h"),
+        (KIND, "steps") => ("steps", "sum", "steps"),
+        (KIND, "sleep") => ("sleep", "sum", "h"),
+        (KIND, IN_BED) => (IN_BED, "sum", "h"),
+        (KIND, "weight") => ("weight", "mean", "kg"),
+        (KIND, "pulse") => ("pulse", "mean", "bpm"),
+        _ => return None,
+    };
+    let is_plausible = |value: &Decimal| (Decimal::ZERO..Decimal::from(FIGURE_MAX)).contains(value);
+    let value = text(field).parse::<Decimal>().ok().filter(is_plausible)?;
+    if kind == KIND && text("unit") != unit {
+        return None;
+    }
+    let (day, amount) = (locale.date_text(text("date").parse().ok()?), measure(locale, value, unit));
+    Some(locale.text(msg!("insights-day-title", day, group, amount)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::messages::Lang;
+
+    #[test]
+    fn the_running_month_is_told_as_unfinished() {
+        let locale = Locale::new(Lang::English);
+        let said = |days| used(&locale, "steps", "9 steps".into(), locale.day_ahead(days));
+        assert!(said(0).starts_with("You have walked 9 steps so far in "));
+        assert!(said(-31).starts_with("You walked 9 steps in "));
+    }
+
+    #[test]
+    fn a_day_is_called_by_its_figure() {
+        let title = |kind: &str, fields: &[(&str, &str)]| {
+            let text = |name: &str| {
+                let found = fields.iter().chain(&[("date", "2020-03-02")]).find(|(known, _)| *known == name);
+                found.map(|(_, value)| (*value).to_owned()).unwrap_or_default()
+            };
+            day_title(&Locale::new(Lang::French), kind, text).map(|title| title.replace(['\u{a0}', '\u{202f}'], " "))
+        };
+        assert_eq!(title("steps", &[("count", "10879")]).unwrap(), "2 mars 2020 · 10 879 pas");
+        assert_eq!(title("sleep", &[("hours_asleep", "7.5")]).unwrap(), "2 mars 2020 · 7 h 30 min de sommeil");
+        let in_bed = [("measure", IN_BED), ("unit", "h"), ("sum", "8")];
+        assert_eq!(title(KIND, &in_bed).unwrap(), "2 mars 2020 · 8 h 00 min au lit");
+        assert_eq!(title(KIND, &[("measure", "weight"), ("unit", "lb"), ("mean", "154")]), None);
+        assert_eq!(title("sleep", &[("hours_asleep", &Decimal::MAX.to_string())]), None);
+    }
 }

@@ -10,7 +10,7 @@ use rust_decimal::Decimal;
 
 use super::{
     cancelled::dates,
-    figures::{comparison, day, hint, measure, number, price, renews_within, rose_within, used},
+    figures::{comparison, day, hint, measure, number, renews_within, rise, rose_within, used},
     period::{Period, opens},
 };
 use crate::{
@@ -156,14 +156,4 @@ pub fn rises(forms: &impl Forms, contracts: &[ContractJson], days: i64, here: &s
         Some(item.end(locale.say(msg!("insights-dearer-by", amount = locale.money(more, &contract.unit)))))
     };
     risen.into_iter().filter_map(item).collect()
-}
-
-/// Returns a text such as "You have paid €26.99 a month since 5 January. Before, it was €23.99."
-pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
-    Some(locale.text(msg!(
-        "insights-dearer-why",
-        price = price(locale, contract),
-        day = locale.date_text(day(contract.since.as_ref()?)),
-        before = locale.money(number(contract.before.as_ref()?), &contract.unit)
-    )))
 }

@@ -1,5 +1,6 @@
 //! Screens for the year's spending, renewals, a company's charges, energy use compared with last year, and health.
 
+pub mod found;
 mod health;
 mod spending;
 
@@ -16,7 +17,7 @@ use super::{
     chart::{Chart, Column, table},
     figures::{
         Series, comparison, day, expected, group_name, hint, measure, month, month_name, months_before, number,
-        payments_url, price, renews_within, used,
+        payments_url, price, renews_within, rise, used,
     },
     found::{Found, RISE_DAYS},
     news::{self, KEPT},
@@ -264,7 +265,7 @@ fn regular(context: &PageContext, contracts: &[ContractJson], count: u64) -> Mar
     let is_part = counted > 0 && counted < count;
     let id = if is_part || contracts.len() > 1 { "insights-one-regular" } else { "insights-you-pay" };
     let said = |contract: &ContractJson| {
-        news::rise(locale, contract).unwrap_or_else(|| locale.text(msg!(id, price = price(locale, contract))))
+        rise(locale, contract).unwrap_or_else(|| locale.text(msg!(id, price = price(locale, contract))))
     };
     html! {
         @if is_part {

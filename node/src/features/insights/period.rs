@@ -1,16 +1,11 @@
 //! The days that a figure covers, in words and in the address of its payments.
 
 use allod_api::{ListPayments, ListSums, NO_CURRENCY, SumJson, Url};
-use allod_formats::time_text::Meaning;
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 
 use super::figures::{day, group_name, month, months_before};
-use crate::{
-    cli::{Done, Session, forms},
-    letter::long_date,
-    page::Locale,
-};
+use crate::{letter::long_date, page::Locale};
 
 /// A span of days, both ends included. An end that is `None` is open.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
@@ -34,15 +29,6 @@ impl Period {
 
     pub fn of(sum: &SumJson) -> Self {
         Self::between(day(&sum.from), day(&sum.to))
-    }
-
-    /// Reads a command's `--since` and `--until`.
-    pub fn typed(session: &Session, since: Option<&str>, until: Option<&str>) -> Done<Self> {
-        let read = |option, typed, meaning| {
-            let at = forms::time(session, option, typed, meaning)?.and_then(|at| at.parse().ok());
-            Done::Ok(at.map(|at| session.screen.zone().to_datetime(at).date()))
-        };
-        Ok(Self { since: read("--since", since, Meaning::Since)?, until: read("--until", until, Meaning::Until)? })
     }
 
     pub fn contains(self, day: Date) -> bool {

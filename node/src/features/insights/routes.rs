@@ -21,6 +21,7 @@ use rust_decimal::Decimal;
 use super::{
     contracts,
     health::{self, Mean},
+    json::written,
 };
 use crate::{
     api::{Api, Reply, Routes, bad_parameter, internal, routes},
@@ -58,10 +59,6 @@ fn refusal(error: rusqlite::Error) -> NodeRefusal {
         (_, SqlInputError { msg, .. }) => NodeRefusal::BadQuery { why: msg },
         (_, other) => NodeRefusal::BadQuery { why: other.to_string() },
     }
-}
-
-pub fn written(amount: Decimal) -> String {
-    amount.normalize().to_string()
 }
 
 /// A sum of payments, with its period cut to the days that were asked for.

@@ -22,7 +22,7 @@ use crate::{
     api::{Api, rows::fingerprint},
     features::{
         companies,
-        documents::{self, Attachment, Kept},
+        documents::keeping::{self, Attachment, Kept},
         imports::mailed,
         mailboxes::{self, Mailbox, Service},
         rights::letters::replies::{self, Filed},
@@ -391,7 +391,7 @@ impl Reading<'_> {
             let header = format!("Subject: {}\n\n", allod_formats::text::plain(&name)).into_bytes();
             name = self.parse(vec![header]).await?.pop().flatten().map(|head| head.subject).unwrap_or_default();
         }
-        match documents::keep(self.api, Attachment { bytes, name: &name, sender, arrived }).await {
+        match keeping::keep(self.api, Attachment { bytes, name: &name, sender, arrived }).await {
             // One file that the engine refuses must not keep the others waiting.
             Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Ok(Err(MailWhy::Unreadable)),
             Ok(Kept::NoRoom) => Ok(Err(MailWhy::NoRoom)),

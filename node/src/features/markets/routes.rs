@@ -21,7 +21,7 @@ use allod_protocol::{
 };
 use futures::future::join_all;
 
-use super::WAIT_MAX;
+use super::ours::{WAIT_MAX, clients, took_effect};
 use crate::api::{Api, Reply, Routes, routes};
 
 const PROXY_MAX_BYTES: usize = 512;
@@ -31,7 +31,7 @@ pub fn routes() -> Routes {
 }
 
 async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
-    let asked = super::clients(&api).await?.into_iter().map(|(market, client)| async move {
+    let asked = clients(&api).await?.into_iter().map(|(market, client)| async move {
         let round_s = client.about_within(WAIT_MAX).await.ok().map(|about| about.round_s);
         MarketJson {
             market: market.url.to_string(),
@@ -68,7 +68,7 @@ async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJso
 }
 
 async fn change(api: &Api, task: Markets) -> Result<(), Failure> {
-    super::took_effect(api, &api.run(task).await?.0);
+    took_effect(api, &api.run(task).await?.0);
     Ok(())
 }
 

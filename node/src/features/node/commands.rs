@@ -255,7 +255,7 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
     let answer = match session.client.call(RunDoctor::new().to_call().untyped()).await {
         Err(ClientError::NotRunning) if session.has_home() => {
             let home = session.home.clone();
-            daemon::node::blocking(move || Ok(super::routes::examine_offline(&home))).await?
+            daemon::node::blocking(move || Ok(super::doctor::examine_offline(&home))).await?
         }
         other => other.map_err(|error| session.explain(error))?,
     };

@@ -13,15 +13,14 @@ use serde_json::{Value, json};
 
 use crate::{
     cli::{CliError, Done, Session, arguments, error::Failure},
-    client::ClientError,
+    client::{ClientError, first_visit},
     messages::Messages,
-    page::FirstVisit,
 };
 
 pub async fn open(session: &Session, args: arguments::Open) -> Done {
     let url = match session.client.call(OpenPage::new()).await {
         Ok(opened) => opened.url,
-        Err(ClientError::NotRunning) => match FirstVisit::link_to(&session.home).await {
+        Err(ClientError::NotRunning) => match first_visit::link_to(&session.home).await {
             Some(link) => link,
             None => start(session).await.inspect_err(|_| tell(session, &args, "open-failed-how"))?,
         },

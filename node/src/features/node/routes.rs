@@ -1,11 +1,11 @@
 //! Routes that show, stop, lock, unlock and check the node.
 
-use std::time::Duration;
+use std::{sync::OnceLock, time::Duration};
 
 use allod_api::{
-    ChangePassphrase, CheckJson, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, OpenPage, OpenedJson,
-    PeerCounts, ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Stop, StoppedJson, StoreJson,
-    Time, Unlock, VaultJson, VaultState, Word,
+    ChangePassphrase, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, OpenPage, OpenedJson, PeerCounts,
+    ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Stop, StoppedJson, StoreJson, Time, Unlock,
+    VaultJson, VaultState, Word,
 };
 use allod_core::{
     daemon::{
@@ -24,12 +24,11 @@ use allod_protocol::{
 };
 use allod_store::postgres::PostgresStore;
 use axum::Extension;
-use serde_json::Value;
 
+use super::doctor::report;
 use crate::{
-    api::{Api, Reply, Routes, bad_parameter, errors, gate::Inside, routes, server::GatewayUrl},
-    features::peers::routes::problem_json,
-    messages::{self, Message},
+    api::{Api, Reply, Routes, bad_parameter, gate::Inside, routes, server::GatewayUrl},
+    features::{pairing::routes::Shown, peers::routes::problem_json},
     page::Page,
 };
 
@@ -140,11 +139,11 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     let node = api.node().clone();
     let locked = node.to_its_end(|node| async move {
         node.lock().await?;
-        api.shown().clear();
+        api.kept::<Shown>().clear();
         crate::features::mailboxes::wake(&api);
         crate::features::records::search::forget(&api).await;
         crate::features::customers::roster::forget(&api).await;
-        Page::beside(&api).forget().await;
+        page_of(&api).forget().await;
         Ok(())
     });
     locked.await?;
@@ -181,7 +180,7 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
     let old = key(request.old, request.phrase)?;
     let new = request.next.map(Secret::wiped);
     let protection = if new.is_some() { "passphrase" } else { "none" }.to_owned();
-    let page = Page::beside(&api);
+    let page = page_of(&api);
     api.node()
         .to_its_end(|node| async move {
             node.change_passphrase(old, new.clone()).await?;
@@ -196,15 +195,7 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
 }
 
 async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {
-    Ok(OpenedJson { url: Page::beside(&api).link().await? })
-}
-
-fn report(checks: impl IntoIterator<Item = Check>) -> DoctorJson {
-    let json = |Check { name, ok, id, facts }| {
-        let (facts, (detail, attempt)) = (errors::facts(&facts), messages::english(Message::new(id, facts.into())));
-        CheckJson { name: name.into(), ok, detail, r#try: (!ok).then_some(attempt), id: id.into(), facts }
-    };
-    DoctorJson { checks: checks.into_iter().map(json).collect() }
+    Ok(OpenedJson { url: page_of(&api).link().await? })
 }
 
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
@@ -234,8 +225,31 @@ async fn damaged_company(api: &Api) -> Option<Check> {
     })
 }
 
-/// Runs the doctor's checks from the command line, on a home in which no node runs.
-#[must_use]
-pub fn examine_offline(home: &std::path::Path) -> Value {
-    serde_json::json!(report(doctor::examine_offline(home).into_iter().chain(doctor::examine_defences())))
+/// The page of the node that serves this API.
+fn page_of(api: &Api) -> Page {
+    api.kept::<OnceLock<Page>>().get().cloned().expect("`control::router` sets it before any route runs")
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::Arc;
+
+    use allod_protocol::{model::id::InvitationId, step::command::PairingStage};
+
+    use super::*;
+    use crate::fixtures::TestHome;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_locked_node_forgets_the_words_that_it_showed() {
+        let home = TestHome::new(None);
+        let daemon = home.start(&Default::default(), None).await;
+        let api = Api::new(Arc::clone(daemon.node()));
+        api.kept::<OnceLock<Page>>().get_or_init(|| Page::of(&home.dir(), Default::default(), axum::Router::new));
+        let (shown, id) = (api.kept::<Shown>(), InvitationId::from_bytes([1; 16]));
+        let mut view = shown.last(id, &PairingStage::Comparing);
+        view.words = vec!["abaca".to_owned()];
+        shown.keep(id, &view);
+        drop(lock(api.clone(), Lock::new()).await.unwrap());
+        assert!(shown.last(id, &PairingStage::Comparing).words.is_empty());
+    }
 }

@@ -2,7 +2,7 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
 
@@ -19,8 +19,8 @@ use tokio::time::{Instant, sleep, timeout};
 
 use super::boards::{Boards, Whole, wishes_of};
 use crate::{
-    api::Api,
-    features::markets::{self, WAIT_MAX},
+    api::{Api, locked},
+    features::markets::{self, ours::WAIT_MAX},
 };
 
 /// The event that tells of a new wish.
@@ -145,10 +145,10 @@ pub async fn keep_following(api: &Api, client: &Client) {
 
 /// Reads what is new at all our markets, for at most [`WAIT_MAX`].
 pub async fn ask(api: &Api) -> Result<(), Failure> {
-    if !super::works_at_markets(api) {
+    if !super::selling::works_at_markets(api) {
         return Ok(());
     }
-    let (following, ours) = (api.kept::<Following>(), markets::clients(api).await?);
+    let (following, ours) = (api.kept::<Following>(), markets::ours::clients(api).await?);
     following.follow(&ours);
     following.boards().expire(now());
     let looks = ours.iter().map(|(_, client)| async {
@@ -172,7 +172,7 @@ pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
     };
     let mut failure = None;
     for (market, after) in pages {
-        match markets::client(api, &market).await?.board(&board, Some(&after)).await {
+        match markets::ours::client(api, &market).await?.board(&board, Some(&after)).await {
             Ok(page) => match wishes_of(&page).find(|(listed, _)| *listed == id) {
                 Some((_, wish)) => return Ok(Some(wish)),
                 None => continue,
@@ -181,11 +181,6 @@ pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
         }
     }
     failure.map_or(Ok(None), Err)
-}
-
-/// Locks state that stays valid even if its holder panicked.
-pub fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
-    state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 #[cfg(test)]

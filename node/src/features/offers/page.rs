@@ -24,7 +24,10 @@ use self::{
 };
 use super::wording;
 use crate::{
-    features::customers::wording::{labels, link, purpose_name, when},
+    features::customers::{
+        page::link,
+        wording::{labels, purpose_name, when},
+    },
     messages::answers,
     page::{
         Choice, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, frame::local, get, get_post,

@@ -26,8 +26,10 @@ use tokio::{
     time::{Instant, sleep_until, timeout},
 };
 
-use super::following::locked;
-use crate::{api::Api, features::markets::WAIT_MAX};
+use crate::{
+    api::{Api, locked},
+    features::markets::ours::WAIT_MAX,
+};
 
 /// How often the engine is asked although nothing happened. A new domain is noticed this way.
 pub const LOOK_EVERY: Duration = Duration::from_secs(60);

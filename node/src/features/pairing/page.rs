@@ -3,7 +3,7 @@
 use allod_api::{
     AcceptInvitation, ConfirmPairing, ConfirmRequest, Invite, InvitedJson, LetOthersReach, ListPeers,
     MARKETS_NOT_AGREED, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState, PeerJson, RenamePeer, ReportMove,
-    ShowPairing, ShowStatus, Url,
+    ShowPairing, ShowStatus, Text, Url,
 };
 use allod_formats::qr;
 use allod_platform::sandbox::Stopped;
@@ -19,7 +19,6 @@ use axum::{
 use maud::{Markup, PreEscaped, html};
 
 use crate::{
-    api::json::Text,
     client::{self, ClientError},
     page::{
         Choice, Field, LINES, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path,

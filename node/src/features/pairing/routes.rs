@@ -5,7 +5,7 @@
 
 use std::{
     collections::VecDeque,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Mutex, PoisonError},
     time::Duration,
 };
 
@@ -28,11 +28,13 @@ use allod_protocol::{
 };
 
 use super::through_markets::{check_consent, explained};
-use crate::api::{
-    Api, Reply, Routes, bad_parameter,
-    errors::error_json,
-    input::{read_mode_for, read_purpose, selectors},
-    read_time, routes,
+use crate::{
+    api::{
+        Api, Reply, Routes, bad_parameter,
+        input::{read_mode_for, read_purpose, selectors},
+        read_time, routes,
+    },
+    client::failure::error_json,
 };
 
 pub fn routes() -> Routes {
@@ -81,14 +83,9 @@ pub fn pairing_json(pairing: PairingView) -> PairingJson {
 #[derive(Default)]
 pub struct Shown(Mutex<VecDeque<(InvitationId, PairingJson)>>);
 
-impl Api {
-    pub(crate) fn shown(&self) -> Arc<Shown> {
-        self.kept()
-    }
-}
-
 impl Shown {
-    fn keep(&self, id: InvitationId, view: &PairingJson) {
+    /// Remembers a pairing's view, and forgets the oldest if there are too many.
+    pub fn keep(&self, id: InvitationId, view: &PairingJson) {
         let mut shown = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         shown.retain(|(other, _)| *other != id);
         if shown.len() >= PAIRINGS_SHOWN_MAX {
@@ -97,7 +94,8 @@ impl Shown {
         shown.push_back((id, view.clone()));
     }
 
-    fn last(&self, id: InvitationId, seen: &PairingStage) -> PairingJson {
+    /// The remembered view, or else a bare one at the stage that the caller has seen.
+    pub fn last(&self, id: InvitationId, seen: &PairingStage) -> PairingJson {
         let shown = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let known = shown.iter().find(|(other, _)| *other == id).map(|(_, view)| view.clone());
         known.unwrap_or_else(|| PairingJson {
@@ -117,7 +115,7 @@ impl Shown {
 fn view(api: &Api, (pairing, _): Answer<PairingView>) -> Reply<PairingJson> {
     let id = pairing.id;
     let view = pairing_json(pairing);
-    api.shown().keep(id, &view);
+    api.kept::<Shown>().keep(id, &view);
     Ok(view)
 }
 
@@ -170,7 +168,7 @@ async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<Pairi
     let seen = seen.map_or(PairingStage::Open, Into::into);
     match tokio::time::timeout(LONG_POLL, api.run(command::AwaitPairing { id, seen: seen.clone() })).await {
         Ok(answer) => view(&api, answer?),
-        Err(_) => Ok(api.shown().last(id, &seen)),
+        Err(_) => Ok(api.kept::<Shown>().last(id, &seen)),
     }
 }
 
@@ -225,22 +223,5 @@ mod tests {
             shown.keep(InvitationId::from_bytes([u8::try_from(number + 2).unwrap(); 16]), &view);
         }
         assert!(shown.last(id, &PairingStage::Comparing).words.is_empty());
-    }
-
-    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-    async fn a_locked_node_forgets_the_words_that_it_showed() {
-        use crate::{features::node::routes::lock, fixtures::TestHome, page::Page};
-
-        let home = TestHome::new(None);
-        let daemon = home.start(&Default::default(), None).await;
-        let api = Api::new(Arc::clone(daemon.node()));
-        api.kept::<std::sync::OnceLock<Page>>()
-            .get_or_init(|| Page::of(&home.dir(), Default::default(), axum::Router::new));
-        let id = InvitationId::from_bytes([1; 16]);
-        let mut view = api.shown().last(id, &PairingStage::Comparing);
-        view.words = vec!["abaca".to_owned()];
-        api.shown().keep(id, &view);
-        drop(lock(api.clone(), allod_api::Lock::new()).await.unwrap());
-        assert!(api.shown().last(id, &PairingStage::Comparing).words.is_empty());
     }
 }

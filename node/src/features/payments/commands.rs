@@ -4,12 +4,12 @@ use allod_api::{PaymentJson, PaymentsTotalJson};
 use allod_formats::payee::key;
 use clap::Args;
 
-use super::{routes::categories, table::counted};
+use super::categories::categories;
 use crate::{
     cli::{Done, Page, Pages, Screen, Session, answers, forms},
     features::insights::{
-        figures::{group_name, number},
-        period::Period,
+        commands::typed_period,
+        figures::{counted, group_name, number},
     },
     messages::plain,
     page::Locale,
@@ -36,7 +36,7 @@ pub async fn payments(session: &Session, args: PaymentsArgs) -> Done {
         .category
         .as_deref()
         .map(|typed| categories().find(|known| key(&group_name(&locale, known)) == key(typed)).unwrap_or(typed));
-    let period = Period::typed(session, args.since.as_deref(), args.until.as_deref())?;
+    let period = typed_period(session, args.since.as_deref(), args.until.as_deref())?;
     let mut pages = Pages::new(session, period.list_payments().company(args.company).category(category), &args.page);
     let Some(payments) = pages.json_or().await? else { return Ok(()) };
     if payments.is_empty() {

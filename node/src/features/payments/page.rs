@@ -10,7 +10,7 @@ use maud::{Markup, html};
 use rust_decimal::Decimal;
 
 use super::{
-    routes::categories,
+    categories::categories,
     table::{ROWS, table},
 };
 use crate::{
@@ -23,7 +23,7 @@ use crate::{
     },
     page::{
         Field, Locale, Page, PageContext, Shown, Tab, Trouble, back, bdi, charges_path, get, indexed, late,
-        records::text_in,
+        record_text::text_in,
     },
 };
 

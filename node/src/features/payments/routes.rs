@@ -7,32 +7,25 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
         Books,
-        sums::{Filter, Flow, Group, INCOME, Line, NOT_SPENT, REFUNDS, Step, Total},
+        sums::{Filter, Flow, Group, INCOME, Line, REFUNDS, Step, Total},
     },
     index::Index,
 };
-use allod_formats::{import::mail, payee::category};
+use allod_formats::import::mail;
 use allod_protocol::model::refusal::Code;
 
+use super::categories::categories;
 use crate::{
     api::{Api, Reply, Routes, bad_parameter, page, routes},
     features::{
         companies::register::Register,
-        insights::{
-            figures::label,
-            routes::{days, written},
-        },
+        insights::{figures::label, json::written, routes::days},
         records::search::{books, with_index},
     },
 };
 
 pub fn routes() -> Routes {
     routes!("insights", [list_payments])
-}
-
-/// Every category that can be asked for, those of spending first.
-pub fn categories() -> impl Iterator<Item = &'static str> {
-    category::ALL.into_iter().chain([category::TRANSFERS, category::CARD, category::OTHER]).chain(NOT_SPENT)
 }
 
 async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJson> {

@@ -8,9 +8,9 @@ use rust_decimal::Decimal;
 use crate::{
     features::{
         corrections::{category_control, correct_link, credit_controls, form},
-        insights::figures::{group_name, month_name, number},
+        insights::figures::{counted, group_name, month_name, number},
     },
-    page::{Locale, PageContext, bdi, record_path},
+    page::{PageContext, bdi, record_path},
 };
 
 /// The rows of one page. Each has a list of all categories, and with more of them a page would pass 100 KB.
@@ -43,11 +43,6 @@ pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], tot
             }
         }
     }
-}
-
-/// Returns a text such as "12 payments and one refund".
-pub fn counted(locale: &Locale, total: &PaymentsTotalJson) -> String {
-    locale.text(msg!("payments-counted", count = total.count, refunds = total.refunds))
 }
 
 fn row(context: &PageContext, payment: &PaymentJson) -> Markup {

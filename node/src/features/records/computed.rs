@@ -188,3 +188,12 @@ fn fixed_view(api: &Api, fixed: &FixedAnswer) -> FieldView {
 fn view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldView {
     FieldView::new(answer.as_str().to_owned(), Value::Scalar(value), 1, at, SOURCE_COMPUTED.to_owned())
 }
+
+/// Each answer with the value that would leave now, or `None` if its inputs are missing. Nothing is fixed.
+pub async fn current(api: &Api) -> Result<Vec<(ComputedAnswer, Option<Scalar>)>, Failure> {
+    if is_company(api) {
+        return Ok(ComputedAnswer::ALL.map(|answer| (answer, None)).into());
+    }
+    let all = all(api, &as_of(api), &ComputedAnswer::ALL).await?;
+    Ok(all.into_iter().map(|one| (one.answer, one.value.ok())).collect())
+}

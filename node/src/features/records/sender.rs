@@ -13,9 +13,6 @@ use crate::{
     letter::is_email,
 };
 
-/// The path that makes a rectification a notice of moving house.
-pub const ADDRESS: &str = "address";
-
 /// The person's own details.
 #[derive(Default)]
 pub struct Sender {

@@ -10,7 +10,7 @@ use std::{
     path::Path,
 };
 
-use allod_api::{CompanyJson, ListCompanies, SetFields, SetItemJson};
+use allod_api::{ADDRESS_PATH, CompanyJson, ListCompanies, SetFields, SetItemJson};
 use allod_protocol::model::{
     limits::VALUE_MAX_BYTES,
     path::{FieldPath, Kind, PathError, RecordPath},
@@ -22,8 +22,10 @@ use clap::Args;
 use data_encoding::BASE64;
 use serde_json::json;
 
-use super::sender::ADDRESS;
-use crate::cli::{CliError, Done, Session, asking, forms};
+use crate::{
+    cli::{CliError, Done, Session, asking, forms},
+    page::things::ALSO_ME,
+};
 
 /// The largest request body.
 const REQUEST_MAX_BYTES: usize = 1024 * 1024;
@@ -114,7 +116,7 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
 fn usual_path(typed: &str) -> Option<String> {
     let FieldPath { record, field } = typed.parse().ok()?;
     let meant = Schema::of(&record.kind)?.meant_by(&field).map_or(&field, |meant| &meant.name);
-    let is_me = record.kind.as_str() == "contact" && super::ALSO_ME.contains(&record.id.as_str());
+    let is_me = record.kind.as_str() == "contact" && ALSO_ME.contains(&record.id.as_str());
     let id = if is_me { "me" } else { record.id.as_str() };
     let usual = format!("{}/{id}/{meant}", record.kind);
     (usual != typed).then_some(usual)
@@ -248,7 +250,7 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
 /// After a change of address, lists who still has the old one, with the command that writes to each.
 async fn after_move(session: &Session) -> Done {
     // The address is saved by now, so a register that can't be read is no failure.
-    let Ok(listed) = session.call(ListCompanies::new().has(ADDRESS)).await else { return Ok(()) };
+    let Ok(listed) = session.call(ListCompanies::new().has(ADDRESS_PATH)).await else { return Ok(()) };
     for CompanyJson { who, holds, .. } in listed.items {
         if !holds.iter().any(|hold| hold.lent) {
             let is_sure = holds.iter().any(|hold| hold.sure);

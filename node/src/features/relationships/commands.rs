@@ -1,6 +1,6 @@
 //! The commands `resume` and `forget`.
 
-use allod_api::{AcceptBackup, DoubtJson, ForgetPeer, PreviewGrant, ResumePeer, ShowPeer};
+use allod_api::{AcceptBackup, DoubtJson, ForgetPeer, MaybeTime, PreviewGrant, ResumePeer, ShowPeer};
 use allod_protocol::{
     model::refusal::Refusal,
     step::command::{Delivery, GrantState},
@@ -8,7 +8,6 @@ use allod_protocol::{
 use clap::Args;
 
 use crate::{
-    api::json::MaybeTime,
     cli::{Consent, Done, Session, asking},
     features::{
         grants::{

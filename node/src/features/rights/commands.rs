@@ -1,9 +1,9 @@
 //! The `rights` command, which lists, makes, answers and withdraws rights requests.
 
 use allod_api::{
-    AddLetterStep, AnswerRight, ExplanationJson, ListRights, OutcomeWord, Request, RequestDirection, RequestJson,
-    RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight,
-    Word,
+    ADDRESS_PATH, AddLetterStep, AnswerRight, ExplanationJson, ListRights, OutcomeWord, Request, RequestDirection,
+    RequestJson, RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowPeer, ShowRight, StepKind,
+    WithdrawRight, Word,
 };
 use allod_protocol::{
     model::refusal::Code,
@@ -17,7 +17,7 @@ use super::{
 };
 use crate::{
     cli::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, asking, forms},
-    features::{peers::shown, records::sender::ADDRESS},
+    features::peers::shown,
     messages::Facts,
 };
 
@@ -145,7 +145,7 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
         new.text = args.letter.with_number(&own_words);
         let is_by_id = relationship.starts_with(&new.who) && new.who.starts_with("c-");
         new.who = peer.to_owned();
-        if new.right == RightWord::Rectify && new.paths == [ADDRESS] {
+        if new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH] {
             new.paths = ["street", "postcode", "city"].map(|field| format!("contact/me/{field}")).into();
         }
         confirm(session, &new, is_by_id, args.yes).await?;

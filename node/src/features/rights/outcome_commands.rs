@@ -1,9 +1,9 @@
 //! Terminal output for what an answer did or would do, and `rights lend`, which lends its records to somebody else.
 
 use allod_api::{
-    AnswerRight, KindKeptJson, Lend, OutcomeWord, PreviewRight, ReadFields, ReadRightValues, RequestJson, RequestRight,
-    RightPreviewJson, RightTallyJson, RightWord, SentRequestJson, ShowPeer, ShowRight, SystemPartJson, Time,
-    UnlinkedJson, is_annex, lendable,
+    AnswerRight, KindKeptJson, Lend, MaybeTime, OutcomeWord, PreviewRight, ReadFields, ReadRightValues, RequestJson,
+    RequestRight, RightPreviewJson, RightTallyJson, RightWord, SentRequestJson, ShowPeer, ShowRight, SystemPartJson,
+    Time, UnlinkedJson, is_annex, lendable,
 };
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, names},
@@ -13,14 +13,13 @@ use clap::Args;
 use serde_json::json;
 
 use crate::{
-    api::json::MaybeTime,
     cli::{CliError, Consent, Done, Screen, Session, Table, asking, forms},
     features::{
         grants::commands::{Whom, say_granted, show_leaving},
         peers::shown,
     },
     messages::Facts,
-    page::{records::name_in, things::parts},
+    page::{record_text::name_in, things::parts},
 };
 
 #[derive(Args, Debug)]

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use allod_api::{
     FieldJson, Lend, ListPeers, OptionalWord, ReadFields, ReadRightValues, RequestJson, RequestRight, RightTallyJson,
-    RightWord, ShowRight, SystemPartJson, Time, Url, WriteLetter, is_annex, lendable,
+    RightWord, ShowRight, SystemPartJson, Text, Time, Url, WriteLetter, is_annex, lendable,
 };
 use allod_protocol::{
     exchanges::rights::{CONCLUDED, LENT_COPY},
@@ -17,7 +17,6 @@ use maud::{Markup, html};
 
 use super::shown::correct_path;
 use crate::{
-    api::json::Text,
     features::domain::page::identity,
     page::{
         Choice, Locale, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path, get_post, go, marked,

@@ -3,14 +3,17 @@
 use allod_api::{
     ExplanationJson, ListRights, RequestDirection, RequestJson, RequestState, ShowRight, Time, WithdrawRight,
 };
+use allod_core::failure::NodeRefusal;
 use axum::Router;
 use maud::{Markup, html};
+use serde::de::DeserializeOwned;
 
 use super::{
     letters::{page as letters, page::choosing},
     shown::{last_day, path, standing, subject},
 };
 use crate::{
+    client::{ClientError, failure::error_json},
     features::companies::page::OpenRequest,
     page::{
         Locale, Page, PageContext, Shown, Tab, Trouble, back, bdi, company_places, get, get_post, go, mention_own,
@@ -164,4 +167,12 @@ fn in_words(locale: &Locale, paths: &[String]) -> Markup {
 async fn withdraw(context: PageContext, id: String) -> Shown {
     context.call(WithdrawRight::new(&id)).await?;
     Ok(go(&path(&id)))
+}
+
+/// Reads a form's choice. A word that the form does not offer gets the node's own refusal.
+pub fn chosen<T: DeserializeOwned>(word: &str) -> Result<T, ClientError> {
+    serde_json::from_value(word.into()).map_err(|error| {
+        let refusal = NodeRefusal::BadBody { why: error.to_string() };
+        ClientError::Answered(Box::new(error_json(&refusal.into()).error))
+    })
 }

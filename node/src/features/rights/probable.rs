@@ -27,7 +27,7 @@ use serde_json::Value;
 use crate::{
     api::Api,
     features::records::search::with_index,
-    page::{records::text_in, things::ME},
+    page::{record_text::text_in, things::ME},
 };
 
 /// Most records that are listed as probable, and as found by a search.

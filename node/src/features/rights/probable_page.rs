@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use crate::page::{
     Choice, Locale, Sent, bdi, record_path,
-    records::{record_title, telling_values},
+    record_text::{record_title, telling_values},
 };
 
 /// Nothing is ticked, unless `typed` is a form in which the company ticked it.

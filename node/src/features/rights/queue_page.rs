@@ -11,8 +11,9 @@ use serde_json::Value;
 
 use super::{
     outcome_page::{outcome, systems, tallies},
+    page::chosen,
     probable_page,
-    shown::{chosen, last_day, path},
+    shown::{last_day, path},
 };
 use crate::{
     client::ClientError,

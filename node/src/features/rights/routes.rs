@@ -18,7 +18,7 @@ use super::{
 use crate::{
     api::{Api, Reply, Routes, page, routes},
     features::companies::who,
-    shards::{Listed, Others},
+    shards::Others,
 };
 
 pub fn routes() -> Routes {
@@ -76,14 +76,4 @@ async fn withdraw_right(api: Api, WithdrawRight { id: request }: WithdrawRight) 
         .run(rights::Reply { request, step: Step::Withdrawn, explanation: Explanation::default() })
         .await
         .map(sent)?)
-}
-
-impl Listed for RequestJson {
-    fn id(&self) -> &str {
-        &self.request
-    }
-
-    fn lies_on(&mut self, shard: u8) {
-        self.shard = Some(shard);
-    }
 }

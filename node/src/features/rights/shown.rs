@@ -3,13 +3,9 @@
 use std::time::Duration;
 
 use allod_api::{RequestJson, Url};
-use allod_core::failure::NodeRefusal;
-use serde::de::DeserializeOwned;
 
 use super::letters::wording;
 use crate::{
-    api::errors::error_json,
-    client::ClientError,
     messages::{Lang, Messages},
     page::Locale,
 };
@@ -42,12 +38,4 @@ pub fn path(id: &str) -> String {
 /// Returns the path of the screen that sends a company the correct values of a record.
 pub fn correct_path(who: &str, record: &str) -> String {
     Url::new("/requests/correct").with("who", who).with("record", record).as_str().to_owned()
-}
-
-/// Reads a form's choice. A word that the form does not offer gets the node's own refusal.
-pub fn chosen<T: DeserializeOwned>(word: &str) -> Result<T, ClientError> {
-    serde_json::from_value(word.into()).map_err(|error| {
-        let refusal = NodeRefusal::BadBody { why: error.to_string() };
-        ClientError::Answered(Box::new(error_json(&refusal.into()).error))
-    })
 }

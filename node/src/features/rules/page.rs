@@ -2,14 +2,13 @@
 
 use allod_api::{
     AddRule, AskFlagJson, KeepRuleLoan, ListPeers, ListRuleCandidates, ListRuleLoans, ListRules, OptionalWord,
-    PeerJson, RemoveRule, RuleAction, RuleCandidateJson, RuleJson, RuleLoanJson, Url,
+    PeerJson, RemoveRule, RuleAction, RuleCandidateJson, RuleJson, RuleLoanJson, Text, Url,
 };
 use allod_protocol::{model::purpose::Purpose, step::command::PeerState, wire::body::NodeKind};
 use axum::Router;
 use maud::{Markup, html};
 
 use crate::{
-    api::json::Text,
     client::ClientError,
     features::domain::page::identity,
     page::{

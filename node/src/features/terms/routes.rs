@@ -13,7 +13,7 @@ use allod_protocol::{
         receipt::Issue,
         sets::{self, Sets},
     },
-    step::command::{Answer, Command, DeliveryStatus},
+    step::command::DeliveryStatus,
 };
 use serde_json::Value;
 
@@ -26,7 +26,7 @@ use crate::{
     },
     features::companies::who,
     messages::Lang,
-    shards::{Listed, Others},
+    shards::Others,
 };
 
 pub fn routes() -> Routes {
@@ -48,28 +48,6 @@ pub fn routes() -> Routes {
             show_receipt
         ]
     )
-}
-
-/// Runs a command that lends. If its terms were never proposed, this proposes them and tries again: a company that
-/// accepts them in advance has signed by the time it acknowledges them.
-pub async fn lend<C: Command>(
-    api: &Api,
-    loan: Loan,
-    named: Option<String>,
-    command: impl Fn() -> C,
-) -> Result<Answer<C::Output>, Failure> {
-    match api.run(command()).await {
-        Err(failure) if failure.id == "terms-not-signed" => {
-            api.run(Choose { loan, named, propose: true }).await?;
-            api.run(command()).await
-        }
-        other => other,
-    }
-}
-
-/// Returns the terms under which an ask would be granted. If there are none, answering the ask reports why.
-pub async fn choice_for(api: &Api, ask: &str) -> Option<TermsChoiceJson> {
-    Some(api.run(Choose { loan: Loan::Asked(ask.to_owned()), named: None, propose: false }).await.ok()?.0.into())
 }
 
 async fn run(api: &Api, task: Sets) -> Reply<Items<TermsJson>> {
@@ -132,12 +110,6 @@ async fn list_proposals(api: Api, others: Others, request: ListProposals) -> Rep
     let others = if peer.is_some() { Others::default() } else { others };
     let own = Items::of(api.run(terms::List { peer, state, page: others.own_page(&page) }).await?.0);
     Ok(others.merge(&page, own, |proposal: &ProposalJson| proposal.at.to_string()).await)
-}
-
-impl Listed for ProposalJson {
-    fn id(&self) -> &str {
-        &self.proposal
-    }
 }
 
 async fn show_proposal(api: Api, ShowProposal { id }: ShowProposal) -> Reply<ProposalJson> {

@@ -1,11 +1,9 @@
 //! Puts sets of terms and receipts into words.
 
+use allod_api::Text;
 use serde_json::Value;
 
-use crate::{
-    api::json::Text,
-    messages::{Lang, Messages, plain},
-};
+use crate::messages::{Lang, Messages, plain};
 
 /// The title of a ready set, or the name of an own one.
 pub fn title(name: &str, lang: Lang) -> String {

@@ -35,7 +35,7 @@ use super::{
 };
 use crate::{
     api::{Api, input::field_path, internal},
-    features::{markets::WAIT_MAX, records::computed},
+    features::{markets::ours::WAIT_MAX, records::computed},
 };
 
 /// How often a choice is looked at while its caller waits for the loan.

@@ -5,7 +5,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex},
     time::Duration,
 };
 
@@ -34,7 +34,10 @@ use tokio::{
 };
 
 use super::boards::Boards;
-use crate::{api::Api, features::markets};
+use crate::{
+    api::{Api, locked},
+    features::markets,
+};
 
 /// Quotes wait in their box, so there is no hurry.
 const READ_EVERY: Duration = Duration::from_secs(3_600);
@@ -151,10 +154,6 @@ impl Schedule {
     }
 }
 
-fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
-    state.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
 /// Whether a market said no. One that is silent or broken may well say yes soon.
 pub fn is_refusal(error: &MarketError) -> bool {
     match error {
@@ -178,7 +177,7 @@ pub async fn keep_running(api: Api) {
     let (schedule, events, mut stopping) = (api.kept::<Schedule>(), api.event_buffer(), api.stopping());
     let running = async {
         loop {
-            let (mut changes, seen) = (markets::changes(&api), events.newest());
+            let (mut changes, seen) = (markets::ours::changes(&api), events.newest());
             let work = async {
                 let wait = match run_due(&api).await {
                     Ok(wait) => wait,
@@ -229,7 +228,7 @@ pub async fn hurry(api: &Api, wish: IntentId, end: Instant) -> Result<Vec<Market
         let (api, schedule) = (api.clone(), Arc::clone(&schedule));
         // It has a task of its own, so that it ends in order after its caller has stopped waiting.
         let task = |market: MarketUrl| async move {
-            let mut changes = markets::changes(&api);
+            let mut changes = markets::ours::changes(&api);
             let visited = match timeout_at(end, schedule.turn(&market)).await {
                 Ok(turn) => tokio::select! {
                     visited = visit(&api, &market, Some(wish), turn) => visited.is_ok(),

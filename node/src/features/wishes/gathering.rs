@@ -23,7 +23,7 @@ use super::{
     errands::{self, Schedule, problem},
     views,
 };
-use crate::{api::Api, features::markets::WAIT_MAX, messages::quotable};
+use crate::{api::Api, features::markets::ours::WAIT_MAX, messages::quotable};
 
 /// Whether markets are asked first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -10,7 +10,7 @@ use allod_protocol::exchanges::wishes::WishState;
 use clap::{Args, Subcommand};
 use serde_json::json;
 
-use super::wording;
+use super::{lines, wording};
 use crate::{
     cli::{Consent, Done, Page, Pages, Screen, Session, answers, asking, forms, letter_files},
     features::companies::commands::say_how_to_address,
@@ -93,7 +93,7 @@ fn facts(wish: &WishJson) -> Facts {
 
 async fn add(session: &Session, AddArgs { text, category, area, max, until, terms }: AddArgs) -> Done {
     let (screen, until) = (&session.screen, forms::end(session, until.as_deref())?);
-    let max = max.map(|max| wording::typed_amount(screen, &max));
+    let max = max.map(|max| lines::typed_amount(screen, &max));
     let Some(wish) = session.answer(AddWish { text, category, area, max, until, terms }).await? else { return Ok(()) };
     let facts = facts!(day = wish.until, ..facts(&wish));
     ["wishes-added", "wishes-next-type", "wishes-next-list"].iter().try_for_each(|id| screen.say(msg!(id, ..facts)))
@@ -119,8 +119,8 @@ async fn list(session: &Session, page: &Page) -> Done {
     }))?;
     for wish in &wishes {
         let unfinished = wish.choice.iter().filter(|choice| choice.state != ChoiceState::Lent);
-        let lines = unfinished.map(|choice| wording::choice(screen, choice));
-        for line in lines.chain(wording::problems(screen, &wish.waits_for)) {
+        let lines = unfinished.map(|choice| lines::choice(screen, choice));
+        for line in lines.chain(lines::problems(screen, &wish.waits_for)) {
             screen.print(&format!("{}{}{line}", forms::short(&wish.intent), screen.text("label-colon")))?;
         }
     }
@@ -154,12 +154,12 @@ async fn publish(session: &Session, args: TellArgs) -> Done {
     let mut lines = vec![screen.text(msg!("wishes-leaves-market", markets = forms::texts(&Vec::from_iter(used))))];
     lines.extend(need(screen, &preview));
     lines.extend(["wishes-stays-market", "wishes-market-sees"].map(|id| screen.text(id)));
-    lines.extend(wording::problems(screen, &preview.markets));
+    lines.extend(lines::problems(screen, &preview.markets));
     confirmed(session, args.yes, &lines, "wishes-ask-publish".into()).await?;
 
     let Some(wish) = session.answer(PublishWish::new(args.intent, request)).await? else { return Ok(()) };
     screen.say(msg!(if wish.markets.is_empty() { "wishes-queued" } else { "wishes-published" }, ..facts(&wish)))?;
-    wording::problems(screen, &wish.waits_for).try_for_each(|line| screen.print(&line))?;
+    lines::problems(screen, &wish.waits_for).try_for_each(|line| screen.print(&line))?;
     screen.say(msg!("wishes-next-list", ..facts(&wish)))
 }
 
@@ -171,7 +171,7 @@ fn need(screen: &Screen, preview: &WishPreviewJson) -> Vec<String> {
     rows.push((screen.text("wishes-last-day"), forms::day(screen, &format!("{}T00:00:00Z", preview.last_day))));
     rows.extend(preview.tells.iter().map(|(path, value)| wording::answer(lang, path, value)));
     rows.extend(preview.says.iter().map(|says| (screen.text("wishes-sentence"), forms::text(says))));
-    rows.iter().map(|(name, value)| wording::row(screen, name, value)).collect()
+    rows.iter().map(|(name, value)| lines::row(screen, name, value)).collect()
 }
 
 async fn send(session: &Session, args: SendArgs) -> Done {
@@ -184,7 +184,7 @@ async fn send(session: &Session, args: SendArgs) -> Done {
     if preview.letter.is_none() {
         let mut lines = vec![screen.text(msg!("wishes-leaves-peer", ..to))];
         lines.extend(need(screen, &preview));
-        lines.extend(wording::clauses(screen, &preview.clauses));
+        lines.extend(lines::clauses(screen, &preview.clauses));
         lines.push(screen.text("wishes-stays-peer"));
         lines.extend(warning);
         confirmed(session, args.telling.yes, &lines, msg!("wishes-ask-send", ..to)).await?;

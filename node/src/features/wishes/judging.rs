@@ -31,7 +31,7 @@ use allod_protocol::{
 use super::views::{self, is_proven};
 use crate::{
     api::Api,
-    features::{answers, records::search},
+    features::records::{computed, search},
     messages::quotable,
 };
 
@@ -57,7 +57,7 @@ impl Judge {
         let (peers, _) = api.run(command::Peers {}).await?;
         Ok(Self {
             books: search::books(api).await?,
-            answers: answers::current(api).await?,
+            answers: computed::current(api).await?,
             proven: peers.into_iter().filter_map(|peer| peer.domain).filter(is_proven).collect(),
             highest: views::highest_price(wish),
             is_for_energy: wish.category == Category::Energy,

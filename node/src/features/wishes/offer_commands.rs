@@ -10,7 +10,7 @@ use allod_api::{
 use allod_formats::offer::FILE_MAX_BYTES;
 use clap::{Args, Subcommand};
 
-use super::{intent_commands::confirmed, wording};
+use super::{intent_commands::confirmed, lines, wording};
 use crate::{
     cli::{CliError, Done, Page, Pages, Screen, Session, forms},
     features::offers::commands::{self as selling, SellerCommand},
@@ -148,7 +148,7 @@ async fn add(session: &Session, args: AddArgs) -> Done {
         read.map(|_| text).map_err(|error| CliError::file(&path, &error))
     };
     let (screen, file) = (&session.screen, args.file.map(read).transpose()?);
-    let price = args.price.map(|price| wording::typed_amount(screen, &price));
+    let price = args.price.map(|price| lines::typed_amount(screen, &price));
     let request = TypeOffer { price, file, current: args.current, ..TypeOffer::new(&args.intent, &args.from) };
     let Some(OfferIdJson { offer }) = session.answer(request).await? else { return Ok(()) };
     let facts = facts!(offer, from = args.from, id = args.intent);
@@ -167,18 +167,18 @@ async fn list(session: &Session, args: ListArgs) -> Done {
     }
     let Some(comparison) = screen.json_or::<ComparisonJson>(&answer)? else { return Ok(()) };
     for offer in &comparison.items {
-        screen.print(&format!("{}\n", wording::offer(screen, offer).join("\n")))?;
+        screen.print(&format!("{}\n", lines::offer(screen, offer).join("\n")))?;
     }
     let facts = facts!(id = &comparison.wish.intent, count = comparison.blocked);
     if let Some(usage) = &comparison.usage {
-        screen.print(&wording::usage(screen, usage))?;
+        screen.print(&lines::usage(screen, usage))?;
     }
-    wording::problems(screen, &comparison.markets).try_for_each(|line| screen.print(&line))?;
+    lines::problems(screen, &comparison.markets).try_for_each(|line| screen.print(&line))?;
     if comparison.blocked > 0 {
         screen.say(msg!("wishes-left-out", ..facts))?;
     }
     if let Some(choice) = &comparison.wish.choice {
-        screen.print(&wording::choice(screen, choice))?;
+        screen.print(&lines::choice(screen, choice))?;
     }
     let is_open = !comparison.wish.has_ended();
     let can_be_chosen = |offer: &ComparedJson| offer.eligible && offer.takes_terms == Some(true);
@@ -201,12 +201,12 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     check_revealed(screen, &preview, &args)?;
     // Otherwise the route refuses, and says what to do first.
     if preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some()) {
-        let question = msg!("wishes-ask-choose", from = wording::seller(&preview.offer));
+        let question = msg!("wishes-ask-choose", from = lines::seller(&preview.offer));
         confirmed(session, args.yes, &what_leaves(screen, &preview), question).await?;
     }
     (request.wish, request.digest) = (Some(preview.wish), Some(preview.digest));
     let Some(choice) = session.answer(ChooseOffer::new(preview.offer.offer, request)).await? else { return Ok(()) };
-    screen.print(&wording::choice(screen, &choice))?;
+    screen.print(&lines::choice(screen, &choice))?;
     screen.say("wishes-outside")
 }
 
@@ -220,20 +220,20 @@ fn check_revealed(screen: &Screen, preview: &ChoicePreviewJson, args: &AcceptArg
     words.extend(paths.map(|path| format!("--only {}", for_shell(path))));
     words.extend(args.terms.iter().map(|terms| format!("--terms {}", for_shell(terms))));
     words.extend(args.intent.iter().map(|wish| format!("--intent {}", for_shell(wish))));
-    let facts = wording::revealed(screen, &preview.offer, one);
+    let facts = lines::revealed(screen, &preview.offer, one);
     Err(CliError::usage(msg!("wishes-reveals-unnamed", example = words.join(" "), ..facts)))
 }
 
 fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
     let offer = &preview.offer;
     let facts = facts!(
-        from = wording::seller(offer),
+        from = lines::seller(offer),
         purpose = &offer.purpose,
         day = preview.until,
         site = preview.site.clone().unwrap_or_default(),
         markets = preview.markets.join(", ")
     );
-    let mut lines = wording::offer(screen, offer);
+    let mut lines = lines::offer(screen, offer);
     let lends = match (preview.values.is_empty(), offer.asks.is_empty()) {
         (true, true) => "wishes-lends-nothing",
         (true, false) => "wishes-lends-none-named",
@@ -242,10 +242,10 @@ fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
     lines.push(screen.text(msg!(lends, ..facts)));
     lines.extend(preview.values.iter().map(|field| {
         let (_, value) = wording::answer(screen.lang(), &field.path, &field.value);
-        wording::row(screen, &forms::thing(screen, &field.path), &value)
+        lines::row(screen, &forms::thing(screen, &field.path), &value)
     }));
     lines.extend(wording::later_changes(&preview.values).map(|id| screen.text(msg!(id, ..facts))));
-    lines.extend(wording::clauses(screen, &preview.clauses));
+    lines.extend(lines::clauses(screen, &preview.clauses));
     if let Some(name) = &preview.introduced_as {
         lines.push(screen.text(msg!("wishes-introduced", name, ..facts)));
     }
@@ -256,7 +256,7 @@ fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
     ];
     lines.extend(notes.iter().filter(|(_, applies)| *applies).map(|(id, _)| screen.text(msg!(id, ..facts))));
     for one in &preview.reveals {
-        lines.push(screen.text(msg!("wishes-reveals", ..wording::revealed(screen, offer, one))));
+        lines.push(screen.text(msg!("wishes-reveals", ..lines::revealed(screen, offer, one))));
     }
     lines.extend(preview.watched.iter().map(|one| {
         screen.text(msg!("wishes-watched", market = &one.market, peer = one.peer.clone().unwrap_or_default()))

@@ -34,7 +34,7 @@ use super::{
 };
 use crate::{
     api::{Api, Reply, Routes, bad_parameter, internal, read_time, routes},
-    features::{companies::who, markets::WAIT_MAX, records::sender::sender},
+    features::{companies::who, markets::ours::WAIT_MAX, records::sender::sender},
 };
 
 pub fn routes() -> Routes {

@@ -27,7 +27,7 @@ use super::{
 };
 use crate::{
     api::{Api, bad_parameter},
-    features::{companies::who, markets::WAIT_MAX, records::computed},
+    features::{companies::who, markets::ours::WAIT_MAX, records::computed},
     messages::Lang,
 };
 

@@ -31,7 +31,7 @@ pub fn market_use(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
 
 /// Her markets. One that somebody who knows her runs has no client, since it could tell that she is behind an address.
 pub async fn markets(api: &Api) -> Result<Vec<(MarketUseJson, Option<Client>)>, Failure> {
-    let (ours, (peers, _)) = (markets::clients(api).await?, api.run(command::Peers {}).await?);
+    let (ours, (peers, _)) = (markets::ours::clients(api).await?, api.run(command::Peers {}).await?);
     let each = ours.into_iter().map(|(market, client)| {
         let usage = market_use(&peers, &market.url);
         let client = usage.peer.is_none().then_some(client);

@@ -5,7 +5,10 @@ use std::time::Duration;
 use allod_api::ListContracts;
 use maud::{Markup, html};
 
-use crate::{features::insights::found::Found, page::PageContext};
+use crate::{
+    features::insights::{found::Found, page::found::sections},
+    page::PageContext,
+};
 
 /// How long the screen waits for the contracts. After a large import, it shows the rest first.
 const AWAITED: Duration = Duration::from_secs(2);
@@ -19,7 +22,7 @@ pub(super) async fn top(context: &PageContext, counted: &Markup) -> Markup {
     html! {
         @if let Some(found) = contracts.as_ref().and_then(|contracts| Found::of(locale, contracts)) {
             div.top { h1 { (found.title()) } p.lead { (counted) ". " (here) } }
-            (found.sections(Some(context)))
+            (sections(&found, Some(context)))
         } @else {
             div.top {
                 h1 { (counted) }

@@ -1,13 +1,12 @@
 //! Screens on which the person explains an ambiguous table's columns, previews its payments, and confirms.
 
-use allod_api::{ImportFile, UndoImport};
+use allod_api::{ImportFile, Text, UndoImport};
 use allod_formats::import::{Topic, Understood};
 use axum::body::Bytes;
 use maud::{Markup, html};
 
 use super::{Brought, Outcome, Table, bring, import_of, last_outcomes, next_of};
 use crate::{
-    api::json::Text,
     features::imports::questions::{self, Question, is_payments, map_of},
     page::{Choice, Locale, PageContext, Sent, Shown, Tab, Trouble, back, bdi, go, late, locked},
 };

@@ -1,17 +1,14 @@
 //! Screens on which a company asks one customer or all of them for something, or withdraws an ask.
 
-use allod_api::{AskDelivery, AskEverybody, PeerJson, RoundJson, RoundState, SendAsk, ShowAskRound, WithdrawAsk};
+use allod_api::{AskDelivery, AskEverybody, PeerJson, RoundJson, RoundState, SendAsk, ShowAskRound, Text, WithdrawAsk};
 use axum::Router;
 use maud::{Markup, html};
 
 use super::{back_to, below, for_a_company, open, purpose, who};
-use crate::{
-    api::json::Text,
-    page::{
-        Locale, Page, PageContext, Sent, Shown, Tab,
-        ask_form::{self, Wish},
-        back, bdi, company_places, customer_path, get_post, go, late, mention_theirs, post, texts,
-    },
+use crate::page::{
+    Locale, Page, PageContext, Sent, Shown, Tab,
+    ask_form::{self, Wish},
+    back, bdi, company_places, customer_path, get_post, go, late, mention_theirs, post, texts,
 };
 
 const ALL: &str = "/ask-all";

@@ -1,13 +1,12 @@
 //! Screens on which a company links a customer to its own number, renames them, or disconnects.
 
-use allod_api::{ForgetPeer, PeerJson, RenamePeer, SetPeerCustomer};
+use allod_api::{ForgetPeer, PeerJson, RenamePeer, SetPeerCustomer, Text};
 use allod_protocol::step::command::PeerState;
 use axum::Router;
 use maud::{Markup, html};
 
 use super::{back_to, below, open, who};
 use crate::{
-    api::json::Text,
     features::peers::page::name_field,
     page::{Choice, Field, Locale, Page, PageContext, Sent, Shown, Tab, customer_path, get_post, go, late, post},
 };

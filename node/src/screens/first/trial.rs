@@ -12,7 +12,7 @@ use axum::{extract::Request, response::Response};
 use maud::{Markup, html};
 
 use crate::{
-    features::insights::{contracts::contract_json, found::Found},
+    features::insights::{found::Found, json::contract_json, page::found::sections},
     page::{PageContext, Upload, back, first_visit::Stage, go, late, locked},
 };
 
@@ -72,7 +72,7 @@ fn result(context: &PageContext, seen: &Seen) -> Markup {
     html! {
         @if let Some(found) = Found::of(locale, &seen.contracts) {
             div.top { h1 { (found.title()) } p.lead { (locale.say(msg!("page-first-try-read", count))) } }
-            (found.sections(None))
+            (sections(&found, None))
         } @else if seen.payments > 0 {
             (locale.heading(msg!("page-first-try-no-contract", count), "insights-none-renews"))
         } @else {

@@ -9,7 +9,7 @@ use maud::{Markup, html};
 
 use super::{same, summary};
 use crate::{
-    features::corrections::{category_select, correct_path, credit_controls, form, sentence},
+    features::corrections::{category_select, correct_path, credit_controls, form, wording::sentence},
     page::{PageContext, Sent, Shown, Tab, Trouble, back, bdi, company_path},
 };
 

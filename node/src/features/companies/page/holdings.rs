@@ -1,17 +1,14 @@
 //! Shows which of the person's details a company holds, with each value and the evidence for it.
 
-use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, PaidJson, ReadFields, ReadHistory, things::answers};
+use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, PaidJson, ReadFields, ReadHistory, Text, things::answers};
 use allod_formats::time_text::parse_rfc3339;
 use maud::{Markup, Render, html};
 
 use super::{in_sentence, label};
-use crate::{
-    api::json::Text,
-    page::{
-        Field, Locale, PageContext, Trouble, bdi, charges_path, company_path, marked,
-        things::{ME, in_order, of_fields},
-        time,
-    },
+use crate::page::{
+    Field, Locale, PageContext, Trouble, bdi, charges_path, company_path, marked,
+    things::{ME, in_order, of_fields},
+    time,
 };
 
 /// How many companies have a value, may have it, or are known only from before it changed.

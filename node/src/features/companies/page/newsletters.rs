@@ -5,7 +5,7 @@ use maud::{Markup, html};
 
 use crate::{
     client::ClientError,
-    features::companies::unsubscribe::offered_by,
+    features::companies::mailing_list::offered_by,
     page::{Item, Locale, PageContext, Rank, Reader, Sent, Shown, Trouble, company_path},
 };
 

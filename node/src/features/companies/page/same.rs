@@ -9,7 +9,7 @@ use super::{
     correct, summary, told_apart,
 };
 use crate::{
-    features::corrections::{consequences, correct_link, correct_path},
+    features::corrections::{correct_link, correct_path, wording::consequences},
     page::{PageContext, Sent, Shown, Tab, back, bdi, company_path, search_form},
 };
 

@@ -20,9 +20,9 @@ use crate::{
     api::{
         Api,
         input::{Whole, peek},
-        lease,
     },
     client::ANSWER_DEADLINE,
+    client::lease,
     features::gateway::refusals::{refusal, worded},
 };
 

@@ -10,15 +10,17 @@ use allod_protocol::{
         path::{FieldName, ID_FIELD},
         value::Value,
     },
-    operations::customer_list::NUMBER,
+    operations::customer_list::{NUMBER, WithNumbers},
 };
 
-use crate::{api::Api, features::customer_list::routes::with_numbers};
+use crate::api::Api;
 
 /// How many rows are looked through for columns, how many values of each are shown, and how much of each value.
 const ROWS_SEEN: usize = 200;
 const EXAMPLES: usize = 3;
 const EXAMPLE_MAX_CHARS: usize = 40;
+/// How many numbers the engine looks up in one step.
+const NUMBERS_PER_STEP: usize = 1_000;
 
 /// The columns of a table, if all its rows are contacts.
 pub(super) fn columns(format: Format, records: &Records) -> Option<Vec<ListColumnJson>> {
@@ -64,4 +66,14 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Resu
         item.about = customers.next().flatten().or(item.about.take());
     });
     Ok(linked)
+}
+
+/// The whole id of each number's customer, where exactly one has it.
+pub async fn with_numbers(api: &Api, numbers: &[String]) -> Result<Vec<Option<String>>, Failure> {
+    // A person's home refuses even where there are no numbers.
+    let (mut found, _) = api.run(WithNumbers(Vec::new())).await?;
+    for some in numbers.chunks(NUMBERS_PER_STEP) {
+        found.extend(api.run(WithNumbers(some.to_vec())).await?.0);
+    }
+    Ok(found.into_iter().map(|id| id.map(|id| id.long())).collect())
 }

@@ -9,7 +9,7 @@ use maud::{Markup, html};
 use super::{WISHES, path};
 use crate::{
     client::ClientError,
-    features::customers::wording::{link, when},
+    features::customers::{page::link, wording::when},
     page::{Item, Locale, Rank, Reader, bdi},
 };
 

@@ -18,7 +18,7 @@ use super::{
 use crate::{
     client::ClientError,
     features::{
-        customers::wording::{link, name},
+        customers::{page::link, wording::name},
         offers::wording,
         terms,
     },

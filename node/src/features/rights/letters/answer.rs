@@ -10,15 +10,18 @@ use std::{
 };
 
 use allod_api::{
-    AddLetterStep, AnswerContents, AnswerFile, DownloadFile, ImportFile, ListRecords, Proceeding, ReadFields, Request,
-    STORED_FILE_MAX_BYTES, StopCause, UploadFile, safe_name,
+    AddLetterStep, AnswerContents, AnswerFile, DownloadFile, FILE_STOPPED, ImportFile, ListRecords, Proceeding,
+    ReadFields, Request, STORED_FILE_MAX_BYTES, StopCause, Text, UploadFile, safe_name,
 };
 use allod_formats::import::{
     Member,
     opening::{Inside, Opener},
 };
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
-use allod_protocol::model::{refusal::Code, value::Type};
+use allod_protocol::{
+    model::{refusal::Code, value::Type},
+    record::files,
+};
 use data_encoding::BASE64;
 use http_body_util::{BodyExt, Full};
 use hyper::body::Bytes;
@@ -26,11 +29,9 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 use unicode_normalization::UnicodeNormalization;
 
-use super::{compose::label, standing};
+use super::{standing, wording::label};
 use crate::{
-    api::{errors::STOPPED, json::Text},
     client::{Body, Client, ClientError},
-    features::files,
     messages::Lang,
 };
 
@@ -175,7 +176,7 @@ impl Filing<'_> {
             // A letter or a picture is an answer too. The person is told that no record came of it.
             Err(ClientError::Answered(error)) if error.code == Code::Invalid => {
                 self.would_leave |= error.id == "node-import-would-leave";
-                if error.id == STOPPED {
+                if error.id == FILE_STOPPED {
                     self.stopped = error.facts.get("cause").and_then(|cause| Stopped::deserialize(cause).ok());
                 }
                 return Ok(());

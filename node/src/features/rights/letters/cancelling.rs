@@ -17,7 +17,7 @@ use allod_protocol::{
 };
 use rust_decimal::Decimal;
 
-use super::{LetterRefusal, contracts, routes::today, standing, store};
+use super::{contracts, refusal::LetterRefusal, routes::today, standing, store};
 use crate::{
     api::{Api, Reply, Routes, routes},
     features::{

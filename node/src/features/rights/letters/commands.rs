@@ -14,7 +14,9 @@ use serde_json::{Value, json};
 
 use self::notices::NoticeOptions;
 use super::{
-    LetterRefusal, answer, standing,
+    answer,
+    refusal::LetterRefusal,
+    standing,
     wording::{self, question},
 };
 use crate::{

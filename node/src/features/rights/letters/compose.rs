@@ -3,15 +3,12 @@
 use std::collections::BTreeMap;
 
 use allod_api::{Day, Letter, LetterStep, MoveRole, Proceeding, StepKind, Who};
-use allod_protocol::model::{
-    path::{FieldPath, Path},
-    schema::Schema,
-};
 
 use super::{
     contracts,
     law::{self, LAWS},
     standing,
+    wording::label,
 };
 use crate::{features::records::sender::Sender, letter::long_date, messages::Lang};
 
@@ -244,14 +241,4 @@ impl<'c> Composer<'c> {
 
 fn paragraphs(text: &str) -> impl Iterator<Item = String> {
     text.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::to_owned)
-}
-
-/// A path in words that a company understands: `City` for `contact/me/city`.
-pub fn label(path: &str, lang: Lang) -> String {
-    if let Ok(Path::Field(FieldPath { record, field })) = path.replace('*', "any").parse()
-        && let Some(line) = Schema::of(&record.kind).and_then(|schema| schema.field(&field))
-    {
-        return if lang == Lang::French { line.fr.clone() } else { line.en.clone() };
-    }
-    path.split(['/', '_']).filter(|part| !["*", "me"].contains(part)).collect::<Vec<_>>().join(" ")
 }

@@ -2,14 +2,11 @@
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
-use allod_api::{CompanyJson, MoveRole, things::answers};
+use allod_api::{ADDRESS_PATH, CompanyJson, MoveRole, things::answers};
 use allod_core::country;
 use serde::Deserialize;
 
-use crate::{
-    features::records::sender::ADDRESS,
-    messages::{Lang, Messages, french_spaces},
-};
+use crate::messages::{Lang, Messages, french_spaces};
 
 /// Those of one role.
 pub struct Group {
@@ -33,7 +30,7 @@ impl Group {
     pub fn all(companies: Vec<CompanyJson>, lives_in: &str, lang: Lang) -> Vec<Self> {
         let mut by_role: BTreeMap<MoveRole, Vec<CompanyJson>> = MoveRole::ALWAYS.map(|role| (role, Vec::new())).into();
         for mut company in companies {
-            company.holds.retain(|hold| answers(&hold.what, ADDRESS));
+            company.holds.retain(|hold| answers(&hold.what, ADDRESS_PATH));
             if !company.holds.is_empty() {
                 by_role.entry(MoveRole::of(&company)).or_default().push(company);
             }

@@ -23,7 +23,7 @@ use super::{
     wording::{self, question},
 };
 use crate::{
-    features::rights::shown::{chosen, path},
+    features::rights::{page::chosen, shown::path},
     letter::{attachment, long_date},
     page::{
         Choice, Field, Page, PageContext, Sent, Shown, Tab, Trouble, back, bdi, get, go, late, nothing_there, post,

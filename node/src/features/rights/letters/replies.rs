@@ -20,7 +20,7 @@ use allod_platform::sandbox::Stopped;
 use allod_protocol::model::time::Timestamp;
 
 use super::{
-    LetterRefusal,
+    refusal::LetterRefusal,
     routes::{described, find, today},
     store::{self, Writing},
 };

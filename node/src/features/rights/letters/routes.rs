@@ -3,9 +3,10 @@
 //! `/v1/rights` lists and shows these requests too.
 
 use allod_api::{
-    AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson, Items, LetterJson, LetterMove,
-    LetterReply, LetterStep, MailingOutcome, Medium, MoveRole, NextStep, NextStepJson, NoticeRequest, Proceeding,
-    RequestDirection, RequestJson, RightOutcomeJson, RightWord, SentRequestJson, StepKind, Time, Who, WriteLetter,
+    ADDRESS_PATH, AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson, Items, LetterJson,
+    LetterMove, LetterReply, LetterStep, MailingOutcome, Medium, MoveRole, NextStep, NextStepJson, NoticeRequest,
+    Proceeding, RequestDirection, RequestJson, RightOutcomeJson, RightWord, SentRequestJson, StepKind, Time, Who,
+    WriteLetter,
 };
 use allod_core::failure::Failure;
 use allod_formats::time_text::{known_time, parse_rfc3339};
@@ -16,10 +17,12 @@ use allod_protocol::{
 };
 
 use super::{
-    LetterRefusal, answer, cancelling,
+    answer, cancelling,
     compose::{Composer, Correction},
     contracts::country_of,
-    law, standing,
+    law,
+    refusal::LetterRefusal,
+    standing,
     store::{self, Writing},
 };
 use crate::{
@@ -27,7 +30,7 @@ use crate::{
     features::{
         companies::who,
         mailboxes,
-        records::sender::{self, ADDRESS, Sender},
+        records::sender::{self, Sender},
     },
     messages::Lang,
     typed,
@@ -143,7 +146,7 @@ async fn parties(api: &Api, name: &str) -> Result<(Sender, CompanyJson, bool), F
         sender.email = mailbox_for(api, &company).await?;
     }
     // After a move the register can't tell which address a company has, and a letter must not give the new one away.
-    let has_address = company.holds.iter().any(|hold| hold.sure && hold.what == ADDRESS)
+    let has_address = company.holds.iter().any(|hold| hold.sure && hold.what == ADDRESS_PATH)
         && store::former_address(api).await?.is_none();
     Ok((sender, company, has_address))
 }
@@ -260,7 +263,7 @@ async fn notice(
 
 /// A company with a contract gets a notice, which must name the day.
 fn moving(new: &WriteLetter, company: &CompanyJson, day: Option<Day>) -> Result<Option<LetterMove>, LetterRefusal> {
-    if new.right != RightWord::Rectify || new.paths != [ADDRESS] {
+    if new.right != RightWord::Rectify || new.paths != [ADDRESS_PATH] {
         return Ok(None);
     }
     let number = number_at(new, company);
@@ -296,9 +299,9 @@ async fn new_id(api: &Api, wanted: Option<String>) -> Result<String, Failure> {
 async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Result<Vec<Correction>, Failure> {
     let mut all = Vec::new();
     for path in paths {
-        if path == ADDRESS && sender.address.is_empty() {
+        if path == ADDRESS_PATH && sender.address.is_empty() {
             return Err(LetterRefusal::NoAddress {}.into());
-        } else if path == ADDRESS {
+        } else if path == ADDRESS_PATH {
             all.push(Correction::Moved { old: store::former_address(api).await? });
         } else if path.contains('/') {
             let fields = sender::fields(api, path).await?.into_iter().filter(|field| !field.path.ends_with("/id"));

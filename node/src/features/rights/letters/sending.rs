@@ -15,7 +15,7 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::{
-    LetterRefusal,
+    refusal::LetterRefusal,
     routes::{described, find, recipient, today},
     standing,
     store::{self, Writing},

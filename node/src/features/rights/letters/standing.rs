@@ -11,10 +11,10 @@ use allod_core::failure::Failure;
 use allod_protocol::model::refusal::Refusal;
 
 use super::{
-    LetterRefusal,
     calendar::Period,
     contracts,
     law::{self, Clock, LAWS},
+    refusal::LetterRefusal,
 };
 
 fn arrival(posted: PostedLetter<'_>) -> (Day, &'static str) {

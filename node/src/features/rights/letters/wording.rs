@@ -4,9 +4,12 @@ use allod_api::{
     AnswerFile, Day, Law, LetterJson, LetterReply, LetterStep, MailingOutcome, Medium, NextStep, ReplyKind, ReplyMatch,
     RequestState, RightWord, StepKind, is_privacy_mailbox,
 };
+use allod_protocol::model::{
+    path::{FieldPath, Path},
+    schema::Schema,
+};
 
 use super::{
-    compose::label,
     contracts,
     law::{self, LAWS},
     standing,
@@ -226,4 +229,14 @@ pub fn question(lang: Lang, asked: &str) -> String {
 /// What happened to a file of an answer.
 pub fn filed(file: &AnswerFile) -> Message {
     msg!("letter-file", name = &file.name, kept = &file.kept, count = file.records)
+}
+
+/// A path in words that a company understands: `City` for `contact/me/city`.
+pub fn label(path: &str, lang: Lang) -> String {
+    if let Ok(Path::Field(FieldPath { record, field })) = path.replace('*', "any").parse()
+        && let Some(line) = Schema::of(&record.kind).and_then(|schema| schema.field(&field))
+    {
+        return if lang == Lang::French { line.fr.clone() } else { line.en.clone() };
+    }
+    path.split(['/', '_']).filter(|part| !["*", "me"].contains(part)).collect::<Vec<_>>().join(" ")
 }

@@ -1,7 +1,7 @@
 //! The form for a new wish. A contract whose price went up fills it in, with `from`, `category` and `currency`.
 //! If the user is already looking in that category, it leads to that wish instead.
 
-use allod_api::{AddWish, ListTerms, ListWishes, WishJson};
+use allod_api::{AddWish, ListTerms, ListWishes, Text, WishJson};
 use allod_core::country;
 use allod_formats::time_text::now;
 use allod_protocol::{
@@ -12,7 +12,6 @@ use maud::html;
 
 use super::parts::{Form, Mistake, path, typed_currency, typed_price, usual_currency};
 use crate::{
-    api::json::Text,
     features::{terms::wording::title, wishes::wording},
     page::{Locale, PageContext, Sent, Shown, Tab, back, go, own_details},
 };

@@ -2,13 +2,12 @@
 
 use allod_api::{
     CancellingJson, CompanyJson, ContractKind, ContractNotice, Law, ListCompanies, Medium, MoveRole, NoticeRequest,
-    ReadFields, ShowCancelling,
+    ReadFields, ShowCancelling, Text,
 };
 use clap::{Args, ValueEnum};
 use serde_json::json;
 
 use crate::{
-    api::json::Text,
     cli::{CliError, Consent, Done, Session, asking},
     features::rights::letters::{
         contracts::{self, country_of},

@@ -4,14 +4,13 @@
 
 use allod_api::{
     AddCompany, AddLetterStep, FieldJson, Law, ListCompanies, RequestJson, RequestRight, RequestState, RightWord,
-    SentRequestJson, SetFields, SetItemJson, ShowCompany, ShowRight, StepKind, Url, Who, WriteLetter,
+    SentRequestJson, SetFields, SetItemJson, ShowCompany, ShowRight, StepKind, Text, Url, Who, WriteLetter,
 };
 use clap::ValueEnum;
 use maud::{Markup, html};
 
 use super::{hinted, load, notice};
 use crate::{
-    api::json::Text,
     client::ClientError,
     features::{
         companies::{
@@ -21,7 +20,8 @@ use crate::{
         domain::page::identity,
         rights::{
             letters::law,
-            shown::{chosen, correct_path, path},
+            page::chosen,
+            shown::{correct_path, path},
         },
     },
     page::{Choice, Field, PageContext, Sent, Shown, Tab, back, bdi, company_path, go, late, own_details, texts},

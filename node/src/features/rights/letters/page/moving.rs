@@ -3,18 +3,16 @@
 use std::sync::Mutex;
 
 use allod_api::{
-    AddCompany, CompanyJson, Day, ListCompanies, ListRights, MoveRole, RequestDirection, RequestJson, RequestState,
-    RightWord, ShowCompany, Time, Url, WriteLetter, addressee,
+    ADDRESS_PATH, AddCompany, CompanyJson, Day, ListCompanies, ListRights, MaybeTime, MoveRole, RequestDirection,
+    RequestJson, RequestState, RightWord, ShowCompany, Text, Time, Url, WriteLetter, addressee,
 };
 use maud::{Markup, html};
 
 use super::hinted;
 use crate::{
-    api::json::{MaybeTime, Text},
     client::ClientError,
     features::{
         companies::{page as register, page::told_apart},
-        records::sender::ADDRESS,
         rights::{letters::moving::Group, shown::path},
     },
     page::{Choice, Field, PageContext, Sent, Trouble, bdi, company_path, locked},
@@ -36,7 +34,7 @@ pub fn day(context: &PageContext, sent: &Sent) -> Markup {
 /// Renders whom to tell, the most urgent first. Those in `following` get the address over Allod and need no letter.
 /// `sent` is the form, if it came back.
 pub async fn choices(context: &PageContext, following: &[&str], country: &str, sent: &Sent) -> Result<Markup, Trouble> {
-    let mut companies = context.items(ListCompanies::new().has(ADDRESS)).await?;
+    let mut companies = context.items(ListCompanies::new().has(ADDRESS_PATH)).await?;
     companies.retain(|company| !following.contains(&company.who.peer.as_text()));
     let locale = &context.locale;
     Ok(html! {
@@ -112,7 +110,7 @@ pub async fn lacks_day(context: &PageContext, sent: &Sent) -> Result<bool, Troub
     if let Some(day) = sent.some("on") {
         return Ok(Day::parse(day).is_none());
     }
-    let (ticked, companies) = (sent.all("letter"), ListCompanies::new().has(ADDRESS));
+    let (ticked, companies) = (sent.all("letter"), ListCompanies::new().has(ADDRESS_PATH));
     let needs_it =
         |one: &CompanyJson| MoveRole::of(one) != MoveRole::Other && ticked.contains(&one.who.handle.as_str());
     Ok(!ticked.is_empty() && context.items(companies).await?.iter().any(needs_it))
@@ -126,7 +124,8 @@ pub async fn write(context: &PageContext, sent: &Sent) -> Result<(), Trouble> {
         if let Some(number) = sent.some(&format!("number-{who}")) {
             context.call(AddCompany::new(&id).number(number)).await?;
         }
-        match context.try_call(WriteLetter::new(who, RightWord::Rectify).paths([ADDRESS]).on(on).lang(lang)).await {
+        match context.try_call(WriteLetter::new(who, RightWord::Rectify).paths([ADDRESS_PATH]).on(on).lang(lang)).await
+        {
             Err(ClientError::Answered(error)) if error.id == "letter-unconfirmed" => unaddressed.push(id),
             written => drop(written.map_err(|error| context.refused("/move/sent", &error))?),
         }
@@ -147,7 +146,7 @@ pub fn public_bodies(context: &PageContext, country: &str) -> Markup {
 pub async fn rows(context: &PageContext, changed: Time) -> Result<(Vec<Markup>, Vec<Markup>), Trouble> {
     let mut letters = context.at_least(LISTED_MAX, ListRights::new().direction(RequestDirection::Out)).await?;
     letters.retain(|one| one.right == RightWord::Rectify && one.state != RequestState::Withdrawn);
-    letters.retain(|one| one.paths.first().is_some_and(|path| path == ADDRESS));
+    letters.retain(|one| one.paths.first().is_some_and(|path| path == ADDRESS_PATH));
     letters.retain(|one| {
         one.letter.as_ref().and_then(|letter| letter.proceeding.written.timestamp()).unwrap_or_default() >= changed.0
     });
@@ -158,7 +157,7 @@ pub async fn rows(context: &PageContext, changed: Time) -> Result<(Vec<Markup>, 
     for id in unaddressed {
         let Some(company) = context.call_or_none(ShowCompany::new(&id)).await? else { continue };
         let (name, is_notice) = (&company.who.company, MoveRole::of(&company) != MoveRole::Other);
-        let form = Url::new("/requests/new").with("who", &id).with("right", "rectify").with("path", ADDRESS);
+        let form = Url::new("/requests/new").with("who", &id).with("right", "rectify").with("path", ADDRESS_PATH);
         let form = form.with("on", &on).with_some("notice", is_notice.then_some("yes"));
         waiting.push(row(context, &id, name, form.as_str(), ["letter-move-say-where", "letter-move-unaddressed"]));
     }

@@ -5,7 +5,7 @@
 
 use allod_api::{
     AddCompany, CancellingJson, ContractKind, ContractNotice, FieldJson, Medium, NoticeRequest, RequestRight,
-    RightWord, SentRequestJson, SetFields, SetItemJson, ShowCancelling, ShowCompany, Url, Who,
+    RightWord, SentRequestJson, SetFields, SetItemJson, ShowCancelling, ShowCompany, Text, Url, Who,
 };
 use allod_protocol::model::refusal::Code;
 use axum::response::Response;
@@ -14,7 +14,6 @@ use maud::{Markup, html};
 
 use super::{choosing, hinted};
 use crate::{
-    api::json::Text,
     client::ClientError,
     features::{
         companies::page::choices,

@@ -1,8 +1,9 @@
 //! Reads texts and times from answers, where they may be missing.
 
-use allod_api::{Time, Word, Words};
 use allod_protocol::model::time::Timestamp;
 use serde_json::Value;
+
+use crate::{Time, Word, Words};
 
 /// A text in an answer. A missing one reads as empty.
 pub trait Text {
