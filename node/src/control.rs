@@ -3,22 +3,25 @@
 use std::sync::{Arc, OnceLock};
 
 use allod_api::ShowOpenApi;
+use allod_app::{
+    assistants::{
+        self,
+        preferences::{self, Preferences},
+    },
+    daily_backups, domain, files, markets,
+    records::search,
+    server::{Api, Reply, Routes, document, shown},
+};
+use allod_company::{customers, mirror, selling};
 use allod_core::{
     daemon::{Node, node::blocking},
     failure::NodeRefusal,
 };
+use allod_messages::locale::Locale;
+use allod_page::framework::Page;
+use allod_person::{buying, collect, mail};
 use axum::{Router, http::Uri};
 use serde_json::Value;
-
-use crate::{
-    api::{Api, Reply, Routes, document, routes, shown},
-    features::{
-        self,
-        agents::preferences::{self, Preferences},
-        records::search,
-    },
-    page::{Locale, Page},
-};
 
 const DESCRIPTION: &str = "\
     HTTP/1.1 over the Unix socket `control.sock` in the node's home. Times are RFC 3339, UTC. \
@@ -30,7 +33,14 @@ const DESCRIPTION: &str = "\
     and an answer names those that it leaves out in its member `missing`.";
 
 fn all_routes() -> Routes {
-    features::routes().merge(routes!("node", [document]))
+    Routes::from([
+        allod_app::routes(),
+        allod_person::routes(),
+        allod_company::routes(),
+        crate::lifecycle::routes(),
+        crate::limits::routes(),
+        routes!("node", [document]),
+    ])
 }
 
 /// The OpenAPI document of all routes.
@@ -42,42 +52,55 @@ pub fn openapi() -> Value {
 /// Builds the router for this node, and starts the features' background tasks. Returns it with its state.
 pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     let (Routes { router, entries }, api) = (all_routes(), Api::new(node));
-    let router = document::enforced(features::offers::shards::around(router, &api), &entries);
+    let router = document::enforced(selling::shards::around(router, &api), &entries);
     api.shards().into_iter().for_each(|shards| page.belongs_to(shards));
     preferences::supply(&api, Arc::new(ChosenOn(page.clone())));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
-    tokio::spawn(features::domain::check::keep_checking(api.clone()));
-    tokio::spawn(features::backups::schedule::keep_saving(api.clone()));
-    tokio::spawn(features::collect::watcher::watch(api.clone()));
-    tokio::spawn(features::files::keep_tidy(api.clone()));
-    tokio::spawn(features::mail::polling::keep_reading(api.clone()));
+    tokio::spawn(domain::check::keep_checking(api.clone()));
+    tokio::spawn(daily_backups::schedule::keep_saving(api.clone()));
+    tokio::spawn(collect::watcher::watch(api.clone()));
+    tokio::spawn(files::keep_tidy(api.clone()));
+    tokio::spawn(mail::polling::keep_reading(api.clone()));
     tokio::spawn(search::prepare(api.clone()));
-    tokio::spawn(features::wishes::errands::keep_running(api.clone()));
-    tokio::spawn(features::mirror::routes::start(api.clone()));
-    tokio::spawn(features::customers::roster::follow(api.clone()));
-    tokio::spawn(features::offers::selling::keep_selling(api.clone()));
-    tokio::spawn(features::markets::ours::keep_up(api.clone()));
+    tokio::spawn(buying::market_sync::keep_running(api.clone()));
+    tokio::spawn(mirror::start(api.clone()));
+    tokio::spawn(customers::roster::follow(api.clone()));
+    tokio::spawn(selling::background::keep_selling(api.clone()));
+    tokio::spawn(markets::ours::keep_up(api.clone()));
     tokio::spawn(allod_core::daemon::ways::keep_announcing(Arc::clone(api.node())));
-    tokio::spawn(features::agents::summary::sweep(api.clone()));
-    features::agents::sockets::start(api.clone());
+    tokio::spawn(assistants::summary::sweep(api.clone()));
+    assistants::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
-    let router = crate::shards::around(router, &api);
+    let router = allod_app::shards::around(router, &api);
     let lease = node.lease.clone();
-    (crate::api::lease::around(crate::api::gate::around(router, node), lease), api)
+    (allod_app::server::lease::around(allod_app::server::gate::around(router, node), lease), api)
 }
 
 async fn document(_: Api, _: ShowOpenApi) -> Reply<Value> {
     Ok(blocking(|| Ok(openapi())).await?)
 }
 
-async fn no_route(uri: Uri) -> crate::api::ApiError {
+async fn no_route(uri: Uri) -> allod_app::server::ApiError {
     NodeRefusal::NoRoute { path: shown(&uri) }.into()
 }
 
-async fn no_method(uri: Uri) -> crate::api::ApiError {
+async fn no_method(uri: Uri) -> allod_app::server::ApiError {
     NodeRefusal::NoMethod { path: shown(&uri) }.into()
+}
+
+/// The preferences that a page keeps.
+struct ChosenOn(Page);
+
+impl Preferences for ChosenOn {
+    fn locale(&self) -> Locale {
+        self.0.locale()
+    }
+
+    fn uses_keyring(&self) -> bool {
+        self.0.uses_keyring()
+    }
 }
 
 #[cfg(test)]
@@ -346,15 +369,5 @@ mod contract {
     }
 }
 
-/// The preferences that a page keeps.
-struct ChosenOn(Page);
-
-impl Preferences for ChosenOn {
-    fn locale(&self) -> Locale {
-        self.0.locale()
-    }
-
-    fn uses_keyring(&self) -> bool {
-        self.0.uses_keyring()
-    }
-}
+#[cfg(test)]
+mod tests;

@@ -13,11 +13,12 @@ use hyper_util::rt::TokioIo;
 use serde_json::Value;
 use tokio::net::UnixStream;
 
-pub use self::scripted::*;
 use crate::{
     program::JOBS,
     run::{Daemon, Parts},
 };
+
+pub use self::scripted::*;
 
 impl TestHome {
     /// The inputs for starting a daemon in this home, on loopback ports.

@@ -6,7 +6,21 @@ mod usage;
 
 use std::{cell::RefCell, ffi::OsString, io::Write, path::PathBuf, process::ExitCode};
 
+use allod_cli::{
+    asks, assistants, backup, demo, markets,
+    node::{self, DemoAction, RunArgs},
+    terminal::{
+        Session,
+        asking::{self, passphrase_question},
+        error::{CliError, Done},
+        give_up,
+        screen::{Form, Screen},
+    },
+};
+use allod_client::{Client, letters};
 use allod_core::config::GatewaySettings;
+use allod_messages::{Lang, Messages};
+use allod_person::companies;
 use allod_platform::{
     sandbox::{self, Job},
     signals::{Farewell, Signals, StopSignal},
@@ -14,26 +28,7 @@ use allod_platform::{
 use allod_protocol::model::refusal::Code;
 use clap::{ArgMatches, Args, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 
-use crate::{
-    cli::{
-        Session,
-        asking::{self, passphrase_question},
-        error::{CliError, Done},
-        give_up,
-        screen::{Form, Screen},
-    },
-    client::Client,
-    demo,
-    features::{
-        self, asks, backup, markets,
-        node::{
-            self,
-            commands::{DemoAction, RunArgs},
-        },
-    },
-    messages::{Lang, Messages},
-    run::RunOptions,
-};
+use crate::run::RunOptions;
 
 /// The sandbox jobs, which are all that parses untrusted files.
 pub(crate) static JOBS: [&Job; 8] = [
@@ -43,8 +38,8 @@ pub(crate) static JOBS: [&Job; 8] = [
     &allod_formats::import::paper::PAPER,
     &allod_formats::qr::PICTURE,
     &allod_formats::reply::REPLY,
-    &features::companies::directory::LIST,
-    &features::rights::letters::answer::WORDS,
+    &companies::directory::LIST,
+    &letters::WORDS,
 ];
 
 #[derive(Parser, Debug)]
@@ -77,7 +72,7 @@ enum Language {
 #[derive(Subcommand, Debug)]
 enum CliCommand {
     #[command(flatten)]
-    Of(Box<features::CliCommand>),
+    Of(Box<allod_cli::CliCommand>),
     Completions(help::Completions),
     Man(help::Man),
 }
@@ -163,16 +158,16 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
     };
     if matches!(
         verb,
-        features::CliCommand::node(node::CliCommand::Init(_) | node::CliCommand::Unlock(_))
-            | features::CliCommand::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
-            | features::CliCommand::store(_)
+        allod_cli::CliCommand::node(node::CliCommand::Init(_) | node::CliCommand::Unlock(_))
+            | allod_cli::CliCommand::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
+            | allod_cli::CliCommand::store(_)
     ) {
         // The passphrase, the recovery phrase or a company's secret passes through this process.
         allod_platform::process::keep_out_others().map_err(CliError::internal)?;
     }
     match verb {
         // The daemon watches for signals itself.
-        features::CliCommand::node(node::CliCommand::Run(args)) => {
+        allod_cli::CliCommand::node(node::CliCommand::Run(args)) => {
             let threads = threads()?;
             let is_of_shard =
                 allod_core::config::Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
@@ -196,13 +191,13 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             }
         }
         // So does a market. Its fetches of sellers' files are not waited for.
-        features::CliCommand::markets(markets::CliCommand::Market(args)) if args.is_serve() => {
+        allod_cli::CliCommand::markets(markets::CliCommand::Market(args)) if args.is_serve() => {
             let threads = threads()?;
-            let outcome = threads.block_on(markets::commands::market(&session, args));
+            let outcome = threads.block_on(markets::market(&session, args));
             threads.shutdown_background();
             outcome
         }
-        features::CliCommand::node(node::CliCommand::Demo(args)) => {
+        allod_cli::CliCommand::node(node::CliCommand::Demo(args)) => {
             if let Some(DemoAction::Customer { invitation }) = args.action {
                 return threads()?.block_on(demo::customer::run(&session, invitation));
             }
@@ -215,15 +210,15 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
         verb => {
             let runtime =
                 tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(CliError::internal)?;
-            let tells_of_asks = matches.subcommand_name().is_some_and(|name| features::notes(name).reminds);
+            let tells_of_asks = matches.subcommand_name().is_some_and(|name| allod_cli::notes(name).reminds);
             let outcome = runtime.block_on(async {
                 let work = async {
-                    features::agents::commands::before(&session, matches.subcommand_name().unwrap_or_default()).await?;
+                    assistants::before(&session, matches.subcommand_name().unwrap_or_default()).await?;
                     let is_by_name = shards::before(&session, &matches).await?;
                     let outcome = verb.run(&session).await;
                     shards::after(&session, &outcome, is_by_name);
                     if outcome.is_ok() && tells_of_asks {
-                        asks::commands::say_waiting(&session).await;
+                        asks::say_waiting(&session).await;
                     }
                     outcome
                 };

@@ -20,6 +20,11 @@ use std::{
     time::Duration,
 };
 
+use allod_app::server::{
+    self,
+    socket::{GatewayUrl, Pace, Socket},
+};
+use allod_company::gateway::door;
 use allod_core::{
     config::{GatewaySettings, KindWord, Settings, announced},
     daemon::{
@@ -42,7 +47,12 @@ use allod_core::{
     market::{clients::Clients, courier::Couriers},
 };
 use allod_gateway::listener::Listener;
+use allod_messages::{Lang, Messages};
 use allod_network::NetworkCommand;
+use allod_page::{
+    framework::{FirstVisit, Page},
+    screens,
+};
 use allod_platform::{
     home::{Home, HomeError, own_user},
     local_socket, process, rng, service,
@@ -66,16 +76,6 @@ use self::{
     network::{network_config, shut_down, start_network},
     shard::Takeover,
     store::{Storage, start_failure},
-};
-use crate::{
-    api::{
-        self,
-        server::{GatewayUrl, Pace, Socket},
-    },
-    features::gateway::door,
-    messages::{Lang, Messages},
-    page::{FirstVisit, Page},
-    screens,
 };
 
 /// How long an unfinished first visit stays open.
@@ -270,7 +270,7 @@ impl Daemon {
             (url, tokio::spawn(door::serve(listener, state, router.clone())))
         });
         page.set_company(node.settings().kind == KindWord::Vendor);
-        page.attach(api::server::serve_inside(router.clone(), node.stopping()), &node);
+        page.attach(server::socket::serve_inside(router.clone(), node.stopping()), &node);
         let premises = Premises {
             home,
             store: place,
@@ -278,7 +278,7 @@ impl Daemon {
             socket: socket_path,
             socket_gone: socket.gone(),
         };
-        let serving = api::server::serve(socket, own_user(), router, Pace::default(), node.stopping());
+        let serving = server::socket::serve(socket, own_user(), router, Pace::default(), node.stopping());
         let serving = tokio::spawn(serving);
         page.resume().await;
         if takeover.is_none() {

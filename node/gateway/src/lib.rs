@@ -1,6 +1,6 @@
 //! The parts of a company's gateway that speak to other programs.
 //!
-//! The routes themselves are in `allod-node`, under `features/gateway`.
+//! The routes themselves are in `allod-company`.
 //!
 //! - [`listener`] opens the gateway's port, with TLS, and [`seats`] decides which connections may stay.
 //! - [`shards`] calls the gateways of the company's other nodes.

@@ -9,20 +9,17 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_cli::terminal::{
+    Session,
+    error::{CliError, Done},
+};
+use allod_messages::{Lang, Messages};
 use clap::{
     Arg, ArgAction, Args, Command, CommandFactory,
     builder::{NonEmptyStringValueParser, ValueParser},
 };
 
 use super::Arguments;
-use crate::{
-    cli::{
-        Session,
-        error::{CliError, Done},
-    },
-    features,
-    messages::{Lang, Messages},
-};
 
 /// The headings of `allod --help`, each with the commands that stand under it.
 const HEADINGS: [(&str, &str); 10] = [
@@ -145,7 +142,7 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
 
 /// The text below a command's help, with further notes and its JSON keys.
 fn after_help(verb: &str, messages: &Messages) -> String {
-    let keys = features::notes(verb).json_keys();
+    let keys = allod_cli::notes(verb).json_keys();
     let mut text = String::new();
     let warning = format!("help-{verb}-more");
     if messages.has(&warning) {

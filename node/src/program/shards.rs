@@ -3,11 +3,10 @@
 //! The whole command runs there, since its later requests may use a name, and each shard has its own names.
 
 use allod_api::{FindShard, ListShards, ShardsJson};
+use allod_cli::terminal::{CliError, Done, Session};
 use allod_protocol::model::refusal::Code;
 use allod_store::postgres::MARKS_FILE;
 use clap::ArgMatches;
-
-use crate::cli::{CliError, Done, Session};
 
 /// The arguments that can name a customer, or something of theirs.
 const NAMING: [&str; 11] =

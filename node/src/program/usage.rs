@@ -2,18 +2,14 @@
 
 use std::ffi::OsString;
 
+use allod_cli::terminal::{
+    error::{CliError, Done},
+    screen::{Form, Screen},
+};
+use allod_messages::{Facts, Lang};
 use clap::{
     Command,
     error::{ContextKind, ContextValue, ErrorKind},
-};
-
-use crate::{
-    cli::{
-        error::{CliError, Done},
-        screen::{Form, Screen},
-    },
-    features,
-    messages::{Facts, Lang},
 };
 
 /// The arguments before `--`, which may be options.
@@ -133,7 +129,7 @@ fn missing(option: &str, facts: Facts, help: &str) -> CliError {
     let named = option.split_once('<').map_or(option, |(_, value)| value);
     let what = named.split(['>', '[']).next().unwrap_or_default().to_lowercase().replace('|', "-");
     let verb = help.split(' ').nth(1).unwrap_or_default();
-    let example = features::notes(verb).example.unwrap_or(help);
+    let example = allod_cli::notes(verb).example.unwrap_or(help);
     CliError::usage(msg!("cli-missing", what, example, command = format!("allod {verb}"), ..facts))
 }
 

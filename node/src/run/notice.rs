@@ -7,8 +7,7 @@ use std::{
 
 use allod_api::Text;
 use allod_core::daemon::event_buffer::{EventBuffer, EventJson};
-
-use crate::messages::{Messages, plain};
+use allod_messages::{Messages, plain};
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.
 pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, locked: bool) {

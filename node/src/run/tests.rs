@@ -9,10 +9,7 @@ use allod_core::{
 use allod_crypto::ProtectionKind;
 use allod_protocol::{
     model::refusal::{Code, Fact},
-    step::{
-        command::{self},
-        store::StoreFault,
-    },
+    step::{command, store::StoreFault},
 };
 use serde_json::Value;
 use tokio::time::timeout;
@@ -265,7 +262,7 @@ async fn the_first_line_says_where_the_node_is() {
 
 #[test]
 fn the_catalogues_cover_what_the_node_and_its_doctor_say() {
-    use crate::messages::{Lang, Messages};
+    use allod_messages::{Lang, Messages};
     for lang in Lang::ALL {
         let messages = Messages::of(lang);
         let checks =

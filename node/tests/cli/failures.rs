@@ -8,7 +8,7 @@ mod rows;
 use std::path::PathBuf;
 
 use allod_core::failure::Failure;
-use allod_node::messages::{Message, english};
+use allod_messages::{Message, english};
 use allod_protocol::model::refusal::Fact;
 use serde_json::{Value, json};
 

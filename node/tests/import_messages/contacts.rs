@@ -26,9 +26,10 @@ fn found<'r>(record: &'r ImportItem, field: &str) -> Option<&'r Value> {
 }
 
 fn skips(imported: &Imported) -> Vec<String> {
-    let said = imported.skipped.iter().map(|skipped| {
-        allod_node::messages::skipped(allod_node::messages::Lang::English, skipped.id(), &skipped.facts().into())
-    });
+    let said = imported
+        .skipped
+        .iter()
+        .map(|skipped| allod_messages::skipped(allod_messages::Lang::English, skipped.id(), &skipped.facts().into()));
     said.map(|(place, why)| format!("{place}: {why}")).collect()
 }
 

@@ -5,7 +5,7 @@ use std::{collections::HashSet, fs, path::PathBuf};
 use Type::{Bytes, Decimal, Integer, Text};
 use allod_core::failure::Failure;
 use allod_formats::import::{self, Format, Hints, ImportError, Imported, JsonFault, LooksLike, Reason};
-use allod_node::messages::{Lang, Message, Messages};
+use allod_messages::{Lang, Message, Messages};
 use allod_protocol::model::{path::Kind, value::Type};
 use proptest::prelude::*;
 
@@ -16,10 +16,8 @@ fn skips(imported: &Imported) -> Vec<String> {
 }
 
 fn said(imported: &Imported, lang: Lang) -> Vec<String> {
-    let said = imported
-        .skipped
-        .iter()
-        .map(|skipped| allod_node::messages::skipped(lang, skipped.id(), &skipped.facts().into()));
+    let said =
+        imported.skipped.iter().map(|skipped| allod_messages::skipped(lang, skipped.id(), &skipped.facts().into()));
     said.map(|(place, why)| format!("{place}: {why}")).collect()
 }
 

@@ -3,7 +3,7 @@
 use std::{fs, path::PathBuf};
 
 use allod_formats::import::{self, Hints, ImportError, ImportItem, Imported, TableMap, Topic};
-use allod_node::messages::Lang;
+use allod_messages::Lang;
 use allod_protocol::model::path::Kind;
 
 use crate::is_the_same_when_rewritten;
@@ -41,7 +41,7 @@ pub(crate) fn said(imported: &Imported) -> Vec<String> {
     let said = imported
         .skipped
         .iter()
-        .map(|skipped| allod_node::messages::skipped(Lang::English, skipped.id(), &skipped.facts().into()));
+        .map(|skipped| allod_messages::skipped(Lang::English, skipped.id(), &skipped.facts().into()));
     said.map(|(place, why)| format!("{place}: {why}")).collect()
 }
 

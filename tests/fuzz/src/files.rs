@@ -2,6 +2,7 @@
 
 use std::io::Cursor;
 
+use allod_client::Client;
 use allod_core::failure::Failure;
 use allod_formats::{
     import::{
@@ -10,10 +11,7 @@ use allod_formats::{
     },
     json, offer, payee, reply,
 };
-use allod_node::{
-    client::Client,
-    messages::{Lang, Message, Messages},
-};
+use allod_messages::{Lang, Message, Messages};
 use allod_protocol::model::{
     codec::Coded,
     path::Kind,
@@ -163,7 +161,7 @@ pub fn mcp(bytes: &[u8]) {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let (output, mut written) = tokio::io::duplex(1 << 16);
     let (client, mut lines) = (Client::inside(), String::new());
-    let serving = allod_node::serve_mcp(client, (Cursor::new(bytes.to_vec()), output));
+    let serving = allod_cli::serve_mcp(client, (Cursor::new(bytes.to_vec()), output));
     let (_, read) = runtime.block_on(async { tokio::join!(serving, written.read_to_string(&mut lines)) });
     read.expect("it writes UTF-8");
     for line in lines.lines() {

@@ -1,4 +1,4 @@
-//! Tests that imports run one way among each crate's modules and among the features, as `docs/ARCHITECTURE.md` says.
+//! Tests that imports run one way among each crate's modules and among the crates, as `docs/ARCHITECTURE.md` says.
 //!
 //! It reads the paths that begin with `crate::` or `super::` in formatted sources. Tests may import anything.
 
@@ -16,17 +16,24 @@ type Imports = BTreeMap<String, BTreeMap<String, String>>;
 const FOLDERS: [&str; 11] =
     ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
 
-pub const CRATES: [&str; 13] = [
+pub const CRATES: [&str; 20] = [
     "crypto",
     "protocol",
     "node",
     "node/api",
+    "node/app",
+    "node/cli",
+    "node/client",
+    "node/company",
     "node/core",
     "node/formats",
     "node/gateway",
     "node/mail",
     "node/market",
+    "node/messages",
     "node/network",
+    "node/page",
+    "node/person",
     "node/platform",
     "node/qr",
     "node/store",
@@ -56,6 +63,22 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
     for (from, used) in &imports {
         for (to, import) in used.iter().filter(|(to, _)| !["refusals", "words"].contains(&to.as_str())) {
             assert!(rank(to) < rank(from), "{import}");
+        }
+    }
+}
+
+#[test]
+fn no_interface_depends_on_logic_and_a_person_and_a_company_not_on_each_other() {
+    let apart: [(&[&str], &[&str]); 2] = [
+        (&["api", "messages", "client", "page", "cli"], &["app", "person", "company", "page", "cli"]),
+        (&["app", "person", "company"], &["person", "company", "page", "cli"]),
+    ];
+    for (crates, others) in apart {
+        for name in crates {
+            let manifest = std::fs::read_to_string(root().join("node").join(name).join("Cargo.toml")).unwrap();
+            let used = manifest.lines().filter_map(|line| line.strip_prefix("allod-")?.split(['.', ' ']).next());
+            let wrong = Vec::from_iter(used.filter(|used| others.contains(used)));
+            assert!(wrong.is_empty(), "{name} depends on {wrong:?}");
         }
     }
 }
@@ -128,10 +151,9 @@ fn paths<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
     found
 }
 
-/// The module that a path leads into: a top-level one, a feature, or one in a folder of the protocol.
+/// The module that a path leads into: a top-level one, or one in a folder of the protocol.
 fn module_of(path: &[&str]) -> String {
-    let is_folder =
-        |name: &&str| *name == "features" || FOLDERS.contains(name) && !["wire", "record", "engine"].contains(name);
+    let is_folder = |name: &&str| FOLDERS.contains(name) && !["wire", "record", "engine"].contains(name);
     path[..path.len().min(if path.first().is_some_and(is_folder) { 2 } else { 1 })].join("::")
 }
 

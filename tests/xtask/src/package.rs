@@ -12,7 +12,7 @@ use crate::shell::{self, Done, cargo, command, output, root};
 const SHIPPED: [(&str, &str); 7] = [
     ("node/package/allod.service", "lib/systemd/user/allod.service"),
     ("node/package/allod.desktop", "share/applications/allod.desktop"),
-    ("node/src/page/icon.svg", "share/icons/hicolor/scalable/apps/allod.svg"),
+    ("node/page/src/framework/icon.svg", "share/icons/hicolor/scalable/apps/allod.svg"),
     ("README.md", "share/doc/allod/README.md"),
     ("LICENSE-MIT", "share/doc/allod/LICENSE-MIT"),
     ("LICENSE-APACHE", "share/doc/allod/LICENSE-APACHE"),

@@ -11,16 +11,23 @@ use std::{
 };
 
 /// The directories in which bugs are planted.
-const SOURCES: [&str; 10] = [
+const SOURCES: [&str; 17] = [
     "crypto/src",
     "protocol/src",
-    "node/src",
     "node/api/src",
+    "node/app/src",
+    "node/cli/src",
+    "node/client/src",
+    "node/company/src",
     "node/core/src",
     "node/formats/src",
     "node/market/src",
+    "node/messages/src",
     "node/network/src",
+    "node/page/src",
+    "node/person/src",
     "node/platform/src",
+    "node/src",
     "node/store/src",
 ];
 

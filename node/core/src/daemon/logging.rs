@@ -19,20 +19,8 @@ use tracing_subscriber::{
 };
 
 const LEVEL: &str = "ALLOD_LOG";
-/// The crates whose lines are let through.
-const OURS: [&str; 11] = [
-    "allod",
-    "allod_node",
-    "allod_core",
-    "allod_formats",
-    "allod_gateway",
-    "allod_market",
-    "allod_network",
-    "allod_store",
-    "allod_platform",
-    "allod_protocol",
-    "allod_crypto",
-];
+/// Lines are let through only from the crates whose names begin with this.
+const OURS: &str = "allod";
 
 /// The interval of a rate-limited line, so that it cannot fill the disk.
 const SAID_AGAIN: Duration = Duration::from_secs(60);
@@ -82,7 +70,7 @@ fn layer<W>(writer: W, level: LevelFilter, colours: bool) -> impl Layer<Registry
 where
     W: for<'a> MakeWriter<'a> + Send + Sync + 'static,
 {
-    let ours = Targets::new().with_targets(OURS.map(|target| (target, level)));
+    let ours = Targets::new().with_target(OURS, level);
     fmt::layer().with_writer(writer).with_ansi(colours).with_filter(ours)
 }
 

@@ -213,8 +213,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            format!("\"nothing\" is not an event. The events are: {}.", allod_node::messages::events().join(", "))
-                .leak(),
+            format!("\"nothing\" is not an event. The events are: {}.", allod_messages::events().join(", ")).leak(),
             "--until with one of these",
         ),
         row(

@@ -1,0 +1,5 @@
+//! Requests for fields, and their answers.
+
+mod alike;
+mod rounds;
+pub(crate) mod routes;

@@ -1,0 +1,4 @@
+//! Domain proofs, which a company publishes and a person's node checks.
+
+pub mod check;
+pub(crate) mod routes;

@@ -1,0 +1,10 @@
+//! The originals of documents and of companies' answers: storing them, handing them back, and exporting them.
+//!
+//! A record names its file by the fingerprint in its field `original`. A file that no record names is removed.
+
+pub mod routes;
+mod store;
+
+pub use allod_protocol::record::files::ORIGINAL;
+
+pub use self::store::{fingerprint, is_named, keep_tidy, put, put_answer, remove_unnamed, wake};

@@ -1,0 +1,191 @@
+//! Puts files into the store a part at a time, and removes those that no record names.
+//!
+//! A file is stored before the record that names it, and a [`Kept`] protects it in between. That protection is in
+//! memory alone, so whatever a crash leaves is removed after the next unlocking.
+
+use std::{
+    collections::BTreeSet,
+    sync::{Arc, Weak},
+    time::Duration,
+};
+
+use allod_api::{ANSWER_FILE_KIND, FILE_NAMING_KINDS, STORED_FILE_MAX_BYTES, safe_name_for};
+use allod_core::{
+    daemon::node::reached,
+    failure::{Failure, NodeRefusal},
+};
+use allod_protocol::{
+    model::value::{Scalar, Value},
+    record::files::{self, File, ORIGINAL, PART_BYTES},
+    step::command::{self, Input, Page, SetItem},
+};
+use data_encoding::HEXLOWER;
+use sha2::{Digest, Sha256};
+use tokio::sync::{Mutex, Notify};
+use zeroize::Zeroizing;
+
+use crate::server::{
+    Api,
+    input::{field_path, read_kind},
+};
+
+/// The heads or records that one step reads, in a few milliseconds.
+const READ_PER_STEP: usize = 500;
+/// The pause after a look for unnamed files, so that a long import causes few of them.
+const PAUSE: Duration = Duration::from_secs(10);
+/// The longest time without such a look. It finds the files of records that a rights request erased.
+const PAUSE_MAX: Duration = Duration::from_secs(600);
+
+#[derive(Default)]
+struct Shared {
+    /// The files whose records may not be written yet. The lock is held while a file is written or any is removed.
+    protected: Mutex<Vec<Weak<str>>>,
+    bell: Notify,
+}
+
+/// A stored file, which is not removed while this exists.
+pub struct Kept {
+    pub fingerprint: String,
+    pub bytes: u64,
+    _protection: Arc<str>,
+    shared: Arc<Shared>,
+}
+
+impl Drop for Kept {
+    fn drop(&mut self) {
+        self.shared.bell.notify_one();
+    }
+}
+
+/// The SHA-256 of a file, in lower-case hexadecimal.
+#[must_use]
+pub fn fingerprint(bytes: &[u8]) -> String {
+    HEXLOWER.encode(&Sha256::digest(bytes))
+}
+
+/// Stores a file, unless it is there already. Write the record that names it before dropping the result.
+pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Result<Kept, Failure> {
+    if bytes.len() > STORED_FILE_MAX_BYTES {
+        return Err(NodeRefusal::FileTooLarge { mebibytes: STORED_FILE_MAX_BYTES as u64 >> 20 }.into());
+    }
+    let file =
+        File { fingerprint: fingerprint(bytes), name: safe_name_for(name, bytes), size_bytes: bytes.len() as u64 };
+    let (shared, protection) = (api.kept::<Shared>(), Arc::from(file.fingerprint.as_str()));
+    let mut protected = shared.protected.lock().await;
+    protected.push(Arc::downgrade(&protection));
+    let kept = Kept {
+        fingerprint: file.fingerprint.clone(),
+        bytes: file.size_bytes,
+        _protection: protection,
+        shared: Arc::clone(&shared),
+    };
+    if !has(api, &file.fingerprint).await? {
+        let mut parts = bytes.chunks(PART_BYTES);
+        for number in 0..file.parts() {
+            let (file, part) = (file.clone(), Zeroizing::new(parts.next().unwrap_or_default().to_vec()));
+            api.step(move |tx| Ok(files::write(tx, &file, number, &part)?)).await?;
+        }
+    }
+    Ok(kept)
+}
+
+/// Stores a file of a company's answer with a record that names it, and returns that record.
+pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Result<String, Failure> {
+    let kept = put(api, name, bytes).await?;
+    let record = format!("{ANSWER_FILE_KIND}/{}", &kept.fingerprint[..32]);
+    let fields = [
+        ("name", Value::text(safe_name_for(name, bytes))),
+        (ORIGINAL, Value::text(&kept.fingerprint)),
+        ("bytes", Value::Scalar(Scalar::Integer(kept.bytes.into()))),
+    ];
+    let mut items = Vec::new();
+    for (field, value) in fields {
+        let path = field_path(&format!("{record}/{field}"))?;
+        items.push(SetItem { path, explicit: None, schema: None, input: Input::Typed(value) });
+    }
+    api.run(command::Set { items, about: Vec::new() }).await?;
+    Ok(record)
+}
+
+async fn has(api: &Api, fingerprint: &str) -> Result<bool, Failure> {
+    let fingerprint = fingerprint.to_owned();
+    api.step(move |tx| Ok(files::find(tx, &fingerprint)?.is_some())).await
+}
+
+pub(super) async fn find(api: &Api, fingerprint: &str) -> Result<File, Failure> {
+    let fingerprint = fingerprint.to_owned();
+    Ok(api.step(move |tx| Ok(files::find(tx, &fingerprint)?)).await?.ok_or(NodeRefusal::NoFile {})?)
+}
+
+pub(super) async fn part(api: &Api, fingerprint: &str, number: u32) -> Result<Zeroizing<Vec<u8>>, Failure> {
+    let fingerprint = fingerprint.to_owned();
+    Ok(api.step(move |tx| Ok(files::read(tx, &fingerprint, number)?)).await?.ok_or(NodeRefusal::NoFile {})?)
+}
+
+/// Whether a record names this file, be it stored or not.
+pub async fn is_named(api: &Api, fingerprint: &str) -> Result<bool, Failure> {
+    Ok(unnamed(api, BTreeSet::from([fingerprint.to_owned()])).await?.is_empty())
+}
+
+/// Returns those of these fingerprints that no record names.
+async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Result<BTreeSet<String>, Failure> {
+    for kind in FILE_NAMING_KINDS {
+        let mut after = None;
+        while !fingerprints.is_empty() {
+            let (kind, page) = (read_kind(kind)?, Page { limit: READ_PER_STEP, after });
+            let named = api.step(move |tx| files::named(tx, &kind, &page)).await?;
+            for fingerprint in &named.items {
+                fingerprints.remove(fingerprint);
+            }
+            let Some(next) = named.next else { break };
+            after = Some(next);
+        }
+    }
+    Ok(fingerprints)
+}
+
+/// Removes the files that no record names and that no [`Kept`] protects.
+pub async fn remove_unnamed(api: &Api) -> Result<(), Failure> {
+    let shared = api.kept::<Shared>();
+    let mut protected = shared.protected.lock().await;
+    protected.retain(|protection| protection.strong_count() > 0);
+    // This is taken before any record is read, since a file loses its protection only after its record is written.
+    let spared: Vec<Arc<str>> = protected.iter().filter_map(Weak::upgrade).collect();
+    let mut stored: Vec<String> = Vec::new();
+    loop {
+        let after = stored.last().cloned();
+        let page = api.step(move |tx| Ok(files::stored(tx, after.as_deref(), READ_PER_STEP)?)).await?;
+        if page.is_empty() {
+            break;
+        }
+        stored.extend(page);
+    }
+    stored.retain(|fingerprint| spared.iter().all(|other| **other != **fingerprint));
+    for fingerprint in unnamed(api, stored.into_iter().collect()).await? {
+        api.step(move |tx| Ok(files::remove(tx, &fingerprint)?)).await?;
+    }
+    Ok(())
+}
+
+/// Has [`keep_tidy`] look again, after the node was unlocked.
+pub fn wake(api: &Api) {
+    api.kept::<Shared>().bell.notify_one();
+}
+
+/// Removes unnamed files until the node stops.
+pub async fn keep_tidy(api: Api) {
+    let shared = api.kept::<Shared>();
+    let tidying = async {
+        loop {
+            match remove_unnamed(&api).await {
+                Ok(()) => tokio::time::sleep(PAUSE).await,
+                Err(failure) => tracing::debug!(id = failure.id, "files that no record names are removed later"),
+            }
+            let _ = tokio::time::timeout(PAUSE_MAX, shared.bell.notified()).await;
+        }
+    };
+    tokio::select! {
+        () = tidying => {}
+        () = reached(api.stopping()) => {}
+    }
+}

@@ -1,0 +1,130 @@
+//! Routes that make, list and revoke grants: `/v1/grants`, `/v1/preview`, `/v1/used` and `/v1/access`.
+
+use std::time::Duration;
+
+use allod_api::{
+    FieldJson, GaveBackJson, GiveBack, GrantDetailJson, GrantDirection, GrantJson, GrantedJson, Items, Lend,
+    ListGrants, ListUses, PreviewGrant, RevokeGrant, RevokedJson, ShowAccess, ShowGrant, UsedJson, told,
+};
+use allod_protocol::{
+    sharing::terms::choice::Loan,
+    step::command::{self, Direction, GrantState, Lending, Missing, Mode},
+};
+
+use crate::{
+    log::entry_json,
+    records::computed,
+    server::{
+        Api, Reply, Routes, bad_parameter,
+        input::{field_path, read_mode_for, read_purpose, selectors},
+        page, read_time,
+    },
+};
+
+pub fn routes() -> Routes {
+    routes!("grants", [grant, grants, preview, grant_detail, revoke, give_back, used, access])
+}
+
+async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
+    let selectors = selectors(&request.selectors)?;
+    let mode = read_mode_for(request.mode.as_deref(), [&selectors, &[]])?;
+    let lending = Lending {
+        peer: request.peer,
+        selectors,
+        purpose: read_purpose(&request.purpose)?,
+        until: request.until.as_deref().map(read_time).transpose()?,
+        mode,
+        terms: request.terms,
+    };
+    let loan = Loan::Unasked { peer: lending.peer.clone(), purpose: lending.purpose.clone() };
+    let (answers, lease) =
+        (computed::leaving(&api, &lending.selectors).await?, request.lease_s.map(Duration::from_secs));
+    let command = || command::WithAnswers(answers.clone(), command::Grant { lending: lending.clone(), lease });
+    Ok(crate::terms::lend(&api, loan, lending.terms.clone(), command).await?.into())
+}
+
+async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
+    let PreviewGrant { peer, selectors: texts, skip_missing, as_lent } = request;
+    let missing = if skip_missing { Missing::Skipped } else { Missing::Refused };
+    let all = selectors(&texts)?;
+    let (mut fields, mut stored) = (Vec::new(), all.clone());
+    stored.retain(|selector| !selector.kind().is_computed());
+    if !stored.is_empty() || all.is_empty() {
+        (fields, _) = api.run(command::Preview { peer: peer.clone(), selectors: stored, missing }).await?;
+    }
+    computed::preview(&api, &all, missing, &mut fields).await?;
+    if let Some(peer) = peer.filter(|_| as_lent) {
+        computed::as_lent(&api, peer, &all, &mut fields).await?;
+    }
+    Ok(Items::all(fields))
+}
+
+async fn grants(api: Api, request: ListGrants) -> Reply<Items<GrantJson>> {
+    let direction = request.direction.map(|direction| match direction {
+        GrantDirection::Given => Direction::Given,
+        GrantDirection::Held => Direction::Held,
+    });
+    let page = page(request.limit, request.after)?;
+    let (listing, _) = api.run(command::Grants { direction, peer: request.peer, page }).await?;
+    Ok(Items::of(listing))
+}
+
+async fn grant_detail(api: Api, ShowGrant { id }: ShowGrant) -> Reply<GrantDetailJson> {
+    let ((grant, entries, used), _) = api.run(command::GrantDetail { grant: id }).await?;
+    Ok(GrantDetailJson {
+        grant: grant.into(),
+        entries: entries.into_iter().map(entry_json).collect(),
+        used: used.into_iter().map(UsedJson::from).collect(),
+    })
+}
+
+async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBackJson> {
+    let ((grant, _, _), _) = api.run(command::GrantDetail { grant: id.clone() }).await?;
+    let removes = remove && grant.mode == Mode::Give;
+    let mut answer = GaveBackJson { grant: grant.grant, told: Vec::new(), removed: removes.then_some(0) };
+    if !removes || grant.state == GrantState::Active {
+        let (_, peers) = api.run(command::GiveBack { grant: id.clone() }).await?;
+        answer.told = told(peers);
+    }
+    let mut after = None;
+    while let Some(sum) = &mut answer.removed {
+        let ((removed, next), _) = api.run(command::RemoveGift { grant: id.clone(), after }).await?;
+        *sum += removed;
+        after = next;
+        if after.is_none() {
+            break;
+        }
+    }
+    if answer.removed.is_some_and(|removed| removed > 0) {
+        // The removed values leave memory now, and not only at the next search.
+        crate::records::search::forget(&api).await;
+    }
+    Ok(answer)
+}
+
+async fn revoke(api: Api, RevokeGrant { id }: RevokeGrant) -> Reply<RevokedJson> {
+    Ok(api.run(command::RevokeGrant { grant: id }).await?.into())
+}
+
+async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
+    let peer = request.peer;
+    let since = request.since.as_deref().map(read_time).transpose()?;
+    let mut page = page(request.limit, request.after)?;
+    if let Some(since) = since.filter(|_| page.after.is_none()) {
+        // The list is in order of time, and its cursor counts the lines to skip.
+        let all = command::Page { limit: usize::MAX, after: None };
+        let (all, _) = api.run(command::Used { peer: peer.clone(), page: all }).await?;
+        page.after = Some(all.items.partition_point(|used| used.at < since).to_string());
+    }
+    let (listing, _) = api.run(command::Used { peer, page }).await?;
+    Ok(Items::of(listing))
+}
+
+async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
+    let (grants, _) = match (request.path, request.peer) {
+        (Some(path), None) => api.run(command::AccessField { path: field_path(&path)? }).await?,
+        (None, Some(peer)) => api.run(command::AccessPeer { peer }).await?,
+        _ => return Err(bad_parameter("path", "or else \"peer\" is needed, and not both").into()),
+    };
+    Ok(Items::all(grants))
+}

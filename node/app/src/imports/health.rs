@@ -1,0 +1,82 @@
+//! Joins the records of an Apple Health export with the stored ones, before they are written.
+
+use std::sync::Arc;
+
+use allod_core::{daemon::node::blocking, failure::Failure};
+use allod_formats::import::{
+    Encoded, Format,
+    health::{self, KIND, Series},
+};
+use allod_platform::process::give_back_memory;
+use allod_protocol::{
+    model::path::RecordPath,
+    operations::scan::{self, Scanned},
+    step::{
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+use tokio::sync::{Mutex, OwnedMutexGuard};
+
+use crate::{records::search::with_index, server::Api};
+
+/// The records that one step reads, which takes a few milliseconds.
+const LOADED_PER_STEP: usize = 250;
+
+/// Lets one export be merged and written at a time, since each would replace the samples that the other has added.
+#[derive(Default)]
+struct Turn(Arc<Mutex<()>>);
+
+/// Merges a file if it is such an export. The caller keeps the guard until the records are written.
+pub async fn merge(api: &Api, name: &str, file: &mut Encoded) -> Result<Option<OwnedMutexGuard<()>>, Failure> {
+    if file.format != Format::AppleHealth {
+        return Ok(None);
+    }
+    let turn = Arc::clone(&api.kept::<Turn>().0).lock_owned().await;
+    let left = with_index(api, |index| {
+        let mut paths = Vec::new();
+        index.each(KIND, &mut |row| paths.extend(format!("{KIND}/{}", row.id).parse::<RecordPath>()))?;
+        Ok(paths)
+    });
+    let mut load = Load { left: left.await?, stored: Vec::new() };
+    while !load.left.is_empty() {
+        (load, _) = api.run(load).await?;
+    }
+    let (read, name) = (std::mem::take(&mut file.records), name.to_owned());
+    let merged = blocking(move || {
+        // The samples were held three times, and the store is about to need room.
+        let merged = health::merge(read, load.stored).inspect(|_| give_back_memory());
+        merged.map_err(|why| Failure::stopped(why, &name))
+    });
+    let (records, skipped) = merged.await?;
+    file.records = records;
+    file.skipped.splice(..0, skipped);
+    Ok(Some(turn))
+}
+
+/// Reads some of the stored records with their samples, which the index does not hold.
+struct Load {
+    left: Vec<RecordPath>,
+    stored: Vec<Series>,
+}
+
+/// Prints no record, so that none can reach a log.
+impl std::fmt::Debug for Load {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Load(..)")
+    }
+}
+
+impl Task for Load {
+    type Output = Self;
+
+    fn run(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
+        let start = self.left.len().saturating_sub(LOADED_PER_STEP);
+        let read = scan::these(tx, &self.left[start..], &mut |record: &Scanned<'_>| {
+            let field = |name: &str| Some(&*record.fields.iter().find(|field| field.name == name)?.value);
+            self.stored.extend(Series::of_record(record.id, field));
+        })?;
+        self.left.drain(start..start + read);
+        Ok(self)
+    }
+}

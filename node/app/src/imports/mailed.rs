@@ -1,0 +1,28 @@
+//! Notes which imports a mailbox made. The person never started them, and can't repeat them.
+//!
+//! They are known by their ids, since a file can have any name.
+
+use std::collections::BTreeMap;
+
+use allod_core::failure::Failure;
+use allod_protocol::model::codec::Coded;
+use serde::{Deserialize, Serialize};
+
+use crate::server::{Api, rows::Row};
+
+pub const BILLS: &str = "bills";
+pub const COMPANIES: &str = "companies";
+
+/// The whole id of each such import, with [`BILLS`] or [`COMPANIES`].
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Mailed(pub BTreeMap<String, String>);
+
+impl Coded for Mailed {}
+
+impl Row for Mailed {
+    const NAME: &'static str = "imports.mailed";
+}
+
+pub async fn note(api: &Api, import: Option<String>, what: &'static str) -> Result<(), Failure> {
+    api.change_row(move |mailed: &mut Mailed| mailed.0.extend(import.map(|id| (id, what.to_owned())))).await.map(drop)
+}

@@ -1,0 +1,79 @@
+//! Links the rows of a company's list to the customers who have their numbers.
+//!
+//! Each row keeps its number in the field `customer_number`, so that it can be linked when its customer has connected.
+
+use allod_api::ListColumnJson;
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::import::{self, Format, Records};
+use allod_protocol::{
+    model::{
+        path::{FieldName, ID_FIELD},
+        value::Value,
+    },
+    operations::customer_list::{NUMBER, WithNumbers},
+};
+
+use crate::server::Api;
+
+/// How many rows are looked through for columns, how many values of each are shown, and how much of each value.
+const ROWS_SEEN: usize = 200;
+const EXAMPLES: usize = 3;
+const EXAMPLE_MAX_CHARS: usize = 40;
+/// How many numbers the engine looks up in one step.
+const NUMBERS_PER_STEP: usize = 1_000;
+
+/// The columns of a table, if all its rows are contacts.
+pub(super) fn columns(format: Format, records: &Records) -> Option<Vec<ListColumnJson>> {
+    let is_list = records.kinds().iter().all(|kind| kind.as_str() == "contact");
+    let mut columns: Vec<ListColumnJson> = Vec::new();
+    for (name, value) in records.iter().take(ROWS_SEEN).flat_map(|item| item.fields) {
+        let example = value.to_string().chars().take(EXAMPLE_MAX_CHARS).collect();
+        match columns.iter_mut().find(|known| known.column == name.as_str()) {
+            Some(known) if known.examples.len() < EXAMPLES => known.examples.push(example),
+            Some(_) => {}
+            None => columns.push(ListColumnJson { column: name.to_string(), examples: vec![example] }),
+        }
+    }
+    (matches!(format, Format::Csv | Format::Xlsx) && is_list && !columns.is_empty()).then_some(columns)
+}
+
+/// Gives each row its number, and its customer where exactly one has that number. Returns how many rows have one.
+///
+/// `column` is a title or the field that it became.
+pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Result<u64, Failure> {
+    // A record's own id is no column, so a column of that name is stored under another.
+    let titled = match import::field_name(column).as_str() {
+        ID_FIELD => "source_id".to_owned(),
+        // This is also the name of a title without any letter.
+        "note" => String::new(),
+        name => name.to_owned(),
+    };
+    let number_of = |fields: &[(FieldName, Value)]| {
+        let cell = [column, &titled].iter().find_map(|wanted| fields.iter().find(|one| one.0.as_str() == *wanted));
+        cell.map(|(_, value)| value.to_string().trim().to_owned())
+    };
+    let numbers: Vec<String> = records.iter().filter_map(|item| number_of(&item.fields)).collect();
+    let customers = with_numbers(api, &numbers).await?;
+    if numbers.is_empty() {
+        return Err(NodeRefusal::ImportNoColumn { column: column.to_owned() }.into());
+    }
+    let linked = customers.iter().flatten().count() as u64;
+    let mut customers = customers.into_iter();
+    records.edit(|_, item| {
+        let Some(number) = number_of(&item.fields) else { return };
+        item.fields.retain(|(name, _)| name.as_str() != NUMBER);
+        item.fields.push((FieldName::parse(NUMBER).expect("a plain name"), Value::text(number)));
+        item.about = customers.next().flatten().or(item.about.take());
+    });
+    Ok(linked)
+}
+
+/// The whole id of each number's customer, where exactly one has it.
+pub async fn with_numbers(api: &Api, numbers: &[String]) -> Result<Vec<Option<String>>, Failure> {
+    // A person's home refuses even where there are no numbers.
+    let (mut found, _) = api.run(WithNumbers(Vec::new())).await?;
+    for some in numbers.chunks(NUMBERS_PER_STEP) {
+        found.extend(api.run(WithNumbers(some.to_vec())).await?.0);
+    }
+    Ok(found.into_iter().map(|id| id.map(|id| id.long())).collect())
+}

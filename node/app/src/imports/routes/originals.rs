@@ -1,0 +1,59 @@
+//! Keeps the file behind an imported document, and gives the files of an export back to their records.
+
+use allod_api::{ImportedJson, ZIP_FORMAT};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::import::{Format, Records, paper};
+use allod_protocol::{
+    model::{path::Path, refusal::Code, value::Value},
+    step::command,
+};
+
+use super::Writing;
+use crate::{files, server::Api};
+
+/// Whether these are the records of a paper that is neither a bill nor a credit note.
+#[must_use]
+pub fn is_no_bill(format: Format, records: &Records) -> bool {
+    let mut fields = records.iter().flat_map(|item| item.fields);
+    format.is_paper() && fields.any(|(name, value)| name.as_str() == "category" && value == Value::text("other"))
+}
+
+impl Writing {
+    /// Stores a paper, and then its record. One that is known keeps its record, with what the person or a mail added.
+    pub async fn write_paper(
+        self,
+        api: &Api,
+        format: Format,
+        records: Records,
+        bytes: &[u8],
+    ) -> Result<ImportedJson, Failure> {
+        let kept = if self.dry_run { None } else { Some(files::put(api, &self.name, bytes).await?) };
+        let fingerprint = kept.as_ref().map_or_else(|| files::fingerprint(bytes), |kept| kept.fingerprint.clone());
+        match api.run(command::Get::new(vec![Path::Record(paper::record_of(&fingerprint))], None)).await {
+            Ok(_) => {
+                let format = format.as_str().to_owned();
+                return Ok(ImportedJson { format, records: 1, unchanged: 1, ..ImportedJson::default() });
+            }
+            Err(failure) if failure.code != Code::NotFound => return Err(failure),
+            Err(_) => {}
+        }
+        let imported = self.write(api, format.as_str(), None, records).await?;
+        // The person had removed it, or it is held back.
+        if imported.new == 0 && kept.is_some() {
+            drop(kept);
+            files::remove_unnamed(api).await?;
+        }
+        Ok(imported)
+    }
+
+    /// Stores an original of an export, unread. Its record came before it, and says what the person made of it.
+    pub(super) async fn return_original(self, api: &Api, bytes: &[u8]) -> Result<ImportedJson, Failure> {
+        if !self.dry_run {
+            if !files::is_named(api, &files::fingerprint(bytes)).await? {
+                return Err(NodeRefusal::FileUnnamed {}.into());
+            }
+            files::put(api, &self.name, bytes).await?;
+        }
+        Ok(ImportedJson { format: ZIP_FORMAT.to_owned(), originals: Some(1), ..ImportedJson::default() })
+    }
+}

@@ -1,0 +1,30 @@
+//! Remembers a person's map of a table for the next table of that shape, until an import that used it is undone.
+
+use allod_core::{daemon::node::blocking, failure::Failure};
+use allod_formats::import::{TableMap, TableMaps, Understood};
+
+use crate::server::Api;
+
+/// Records that an import used a map. `is_answer` means that the map came with the request instead of from memory.
+pub(super) async fn remember(
+    api: &Api,
+    shape: String,
+    table: &Understood,
+    is_answer: bool,
+    import: Option<String>,
+) -> Result<(), Failure> {
+    if !is_answer && !table.remembered {
+        return Ok(());
+    }
+    let (home, map) = (api.node().home().to_owned(), TableMap::parse(&table.map).ok().filter(|_| is_answer));
+    blocking(move || {
+        TableMaps::remember(&home, &shape, map, import.as_deref()).map_err(|error| Failure::io(&home, &error))
+    })
+    .await
+}
+
+/// Forgets the maps that this import used.
+pub(super) async fn forget(api: &Api, import: String) -> Result<(), Failure> {
+    let home = api.node().home().to_owned();
+    blocking(move || TableMaps::forget(&home, &import).map_err(|error| Failure::io(&home, &error))).await
+}

@@ -1,0 +1,39 @@
+//! Skips imported rows about somebody whom this company's node does not know.
+//!
+//! They are reported, and all other rows are imported. Once that customer is paired, importing the file again adds
+//! them.
+
+use allod_core::failure::Failure;
+use allod_formats::import::{Position, Reason, Records, Skipped};
+use allod_protocol::{model::refusal::Refusal, peer::about::Unusable};
+
+use crate::server::Api;
+
+/// How many names the engine resolves in one step, which must stay short.
+const WORDS_PER_STEP: usize = 1_000;
+
+/// Removes the rows about unknown people from `records`. Returns one reason for each unknown name.
+///
+/// # Errors
+/// On a person's node, if the file says of any record whom it is about.
+pub(super) async fn leave_out(api: &Api, records: &mut Records) -> Result<Vec<Skipped>, Failure> {
+    let mut counts = records.subjects();
+    if counts.is_empty() {
+        return Ok(Vec::new());
+    }
+    let mut skipped = Vec::new();
+    let words: Vec<String> = counts.keys().cloned().collect();
+    for some in words.chunks(WORDS_PER_STEP) {
+        for (name, why) in api.run(Unusable(some.to_vec())).await?.0 {
+            let records = counts.remove(&name).unwrap_or_default();
+            let reason = match why {
+                Refusal::AboutNotChosen { id, .. } => Reason::NotChosen { records, id },
+                Refusal::AboutSeveral { fits, .. } => Reason::SeveralPeers { records, fits },
+                _ => Reason::NoPeer { records },
+            };
+            skipped.push(Skipped { place: Position::About { name }, reason });
+        }
+    }
+    records.retain(|_, about| about.is_none_or(|name| counts.contains_key(name)));
+    Ok(skipped)
+}

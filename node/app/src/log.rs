@@ -1,0 +1,75 @@
+//! Routes that list the entries exchanged with peers (`/v1/log`) and verify the logs (`/v1/verify`).
+//!
+//! Values are never shown.
+
+use allod_api::{EntryJson, HeadJson, Items, LineJson, ReadLatest, ReadLog, Time, VerifiedJson, VerifyLogs};
+use allod_core::daemon::limits::{PAGE_DEFAULT, PAGE_MAX};
+use allod_messages::{Facts, Lang, Messages};
+use allod_protocol::step::command::{self, EntryView, LogQuery};
+use serde_json::Value;
+
+use crate::server::{Api, Reply, Routes, page, read_time};
+
+pub fn routes() -> Routes {
+    routes!("log", [log, latest, verify])
+}
+
+/// Returns a message's English text, and its id and facts.
+fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, LineJson) {
+    // Counts must be numbers, because they select a plural form.
+    let number = |name: &str, text: &str| ["count", "gone"].contains(&name).then(|| text.parse::<u64>().ok()).flatten();
+    let known = facts.iter().fold(Facts::none(), |known, (name, text)| match number(name, text) {
+        Some(count) => known.with(*name, count),
+        None => known.with(*name, text),
+    });
+    let facts = facts
+        .into_iter()
+        .map(|(name, text)| {
+            let value = number(name, &text).map_or_else(|| Value::String(text), Value::from);
+            (name.to_owned(), value)
+        })
+        .collect();
+    (Messages::of(Lang::English).text(msg!(id, ..known)), LineJson { id: id.into(), facts })
+}
+
+pub fn entry_json(entry: EntryView) -> EntryJson {
+    let (summary, summary_of) = line(entry.summary);
+    EntryJson {
+        at: Time(entry.at),
+        peer: entry.peer,
+        direction: entry.direction.into(),
+        log: entry.log,
+        seq: entry.seq,
+        kind: entry.kind,
+        summary,
+        summary_of,
+        grant: entry.grant,
+        selectors: entry.selectors,
+    }
+}
+
+fn entries(listing: command::Listing<EntryView>) -> Items<EntryJson> {
+    Items { items: listing.items.into_iter().map(entry_json).collect(), next: listing.next }
+}
+
+async fn log(api: Api, request: ReadLog) -> Reply<Items<EntryJson>> {
+    let peer = request.peer;
+    let since = request.since.as_deref().map(read_time).transpose()?;
+    let page = page(request.limit, request.after)?;
+    let (listing, _) = api.run(command::Log { query: LogQuery { peer, since, page } }).await?;
+    Ok(entries(listing))
+}
+
+async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
+    let (peer, skip) = (request.peer, request.skip.unwrap_or(0));
+    let limit = request.limit.unwrap_or(PAGE_DEFAULT).min(PAGE_MAX);
+    let (listing, _) = api.run(command::Latest { peer, skip, limit }).await?;
+    Ok(entries(listing))
+}
+
+async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson> {
+    let (verified, _) = api.run(command::Verify { peer }).await?;
+    let (gaps, gaps_of) = verified.gaps.into_iter().map(line).unzip();
+    let heads = verified.heads.into_iter().map(|(log, seq, hash)| (log, HeadJson { seq, hash })).collect();
+    Ok(VerifiedJson { ok: verified.ok, entries: verified.entries, gaps, gaps_of, heads })
+}

@@ -1,0 +1,64 @@
+//! The clients of our markets, which follow each change to the list of markets.
+
+use std::time::Duration;
+
+use allod_core::{daemon::node::reached, failure::Failure, market::client::Client};
+use allod_protocol::{
+    model::market::{MarketUrl, NamedBy},
+    peer::markets::{self, Market, Markets},
+};
+use tokio::sync::watch;
+
+use crate::server::Api;
+
+/// How long a command waits for markets.
+pub const WAIT_MAX: Duration = Duration::from_secs(5);
+
+/// Our markets, each with its client. A call's error becomes a [`Failure`] by `error.at(client.url())`.
+///
+/// # Errors
+/// While the node is locked. Keep no client beyond one round of work, so that locking ends all contact.
+pub async fn clients(api: &Api) -> Result<Vec<(Market, Client)>, Failure> {
+    let with_client = |market: Market| {
+        let client = api.node().markets.get(&market.access());
+        (market, client)
+    };
+    Ok(api.run(Markets::List).await?.0.into_iter().map(with_client).collect())
+}
+
+/// The client for any market. One that is not ours is contacted only at a public address.
+pub async fn client(api: &Api, url: &MarketUrl) -> Result<Client, Failure> {
+    let (ours, _) = api.run(Markets::List).await?;
+    Ok(api.node().markets.get(&markets::access(&ours, url)))
+}
+
+/// Wakes its holder when our markets change, and when the node is locked or unlocked. Take it before [`clients`].
+#[must_use]
+pub fn changes(api: &Api) -> watch::Receiver<()> {
+    api.node().markets.changes()
+}
+
+/// Drops the clients of markets that are no longer ours, and wakes all who work at markets.
+pub fn took_effect(api: &Api, ours: &[Market]) {
+    let is_ours = |access: &_| ours.iter().any(|market| market.access() == *access);
+    api.node().markets.retain(|access| access.named_by == NamedBy::Others || is_ours(access));
+}
+
+/// Acts on the changes that other shards make to the company's markets. It returns at once without PostgreSQL.
+pub async fn keep_up(api: Api) {
+    if api.shards().is_none() {
+        return;
+    }
+    let (mut shared, mut known) = (api.event_buffer().changes.shared(), None);
+    loop {
+        if let Ok((ours, _)) = api.run(Markets::List).await
+            && known.replace(ours.clone()).as_ref() != Some(&ours)
+        {
+            took_effect(&api, &ours);
+        }
+        tokio::select! {
+            Ok(()) = shared.changed() => {}
+            () = reached(api.stopping()) => return,
+        }
+    }
+}

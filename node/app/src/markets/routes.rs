@@ -1,0 +1,133 @@
+//! Routes under `/v1/markets`, which add, remove and list our markets.
+
+use std::collections::BTreeSet;
+
+use allod_api::{AddMarket, Items, ListMarkets, MarketJson, RemoveMarket};
+use allod_core::{
+    domain_file,
+    failure::{Failure, NodeRefusal},
+    http_client,
+    market::client::{Client, MarketError},
+};
+use allod_protocol::{
+    model::{
+        limits::OFFER_ITEMS_MAX,
+        market::{Area, Category, MarketUrl},
+    },
+    peer::{
+        domain::{Found, Ours},
+        markets::{Market, Markets},
+    },
+};
+use futures::future::join_all;
+
+use super::ours::{WAIT_MAX, clients, took_effect};
+use crate::server::{Api, Reply, Routes};
+
+const PROXY_MAX_BYTES: usize = 512;
+
+pub fn routes() -> Routes {
+    routes!("markets", [list_markets, add_market, remove_market])
+}
+
+async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
+    let asked = clients(&api).await?.into_iter().map(|(market, client)| async move {
+        let round_s = client.about_within(WAIT_MAX).await.ok().map(|about| about.round_s);
+        MarketJson {
+            market: market.url.to_string(),
+            online: round_s.is_some(),
+            round_s,
+            sells: market.sells.iter().map(|category| category.as_str().to_owned()).collect(),
+            areas: market.areas.iter().map(Area::to_string).collect(),
+            proxy: market.proxy.as_deref().map(without_login),
+        }
+    });
+    Ok(Items::all(join_all(asked).await))
+}
+
+async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
+    let market = read_market(request)?;
+    let (ours, _) = api.run(Markets::List).await?;
+    if !market.sells.is_empty() {
+        let claim = api.run(Ours::Show).await?.0.ok_or(NodeRefusal::SellerUnproven {})?;
+        if domain_file::fetch(&claim).await.0 != Found::Named {
+            return Err(NodeRefusal::SellerUnproven {}.into());
+        }
+    }
+    if !ours.iter().any(|known| known.access() == market.access()) {
+        confirm(&Client::new(&market.access()), market.proxy.is_some()).await?;
+    }
+    change(&api, Markets::Add(market)).await?;
+    list_markets(api, ListMarkets::new()).await
+}
+
+async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJson>> {
+    let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
+    change(&api, Markets::Remove(url)).await?;
+    list_markets(api, ListMarkets::new()).await
+}
+
+async fn change(api: &Api, task: Markets) -> Result<(), Failure> {
+    took_effect(api, &api.run(task).await?.0);
+    Ok(())
+}
+
+/// Checks that a market answers at this address, and knows itself by it.
+async fn confirm(client: &Client, has_proxy: bool) -> Result<(), Failure> {
+    let market = client.url();
+    let about = match client.about().await {
+        Err(MarketError::Unreachable) if has_proxy => {
+            return Err(NodeRefusal::MarketOrProxySilent { market: market.to_string() }.into());
+        }
+        answer => answer.map_err(|error| error.at(market))?,
+    };
+    match MarketUrl::parse(&about.url) {
+        Some(own) if own == *market => Ok(()),
+        Some(own) => Err(NodeRefusal::MarketElsewhere { market: market.to_string(), own: own.to_string() }.into()),
+        None => Err(NodeRefusal::NotAMarket { market: market.to_string() }.into()),
+    }
+}
+
+fn read_market(request: AddMarket) -> Result<Market, NodeRefusal> {
+    let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
+    let bad = |what: &str| NodeRefusal::BadSelling { what: what.to_owned() };
+    let sells: Option<BTreeSet<_>> = request.sells.iter().map(|word| Category::parse(word)).collect();
+    let areas: Option<BTreeSet<_>> = request.areas.iter().map(|word| Area::parse(word)).collect();
+    let sells = sells.ok_or_else(|| bad("category"))?;
+    let areas = areas.filter(|areas| areas.len() <= OFFER_ITEMS_MAX).ok_or_else(|| bad("area"))?;
+    if sells.is_empty() != areas.is_empty() {
+        return Err(bad("both"));
+    }
+    if request.proxy.as_deref().is_some_and(|proxy| !is_proxy(proxy)) {
+        return Err(NodeRefusal::BadProxy {});
+    }
+    Ok(Market { url, proxy: request.proxy, sells: Vec::from_iter(sells), areas: Vec::from_iter(areas) })
+}
+
+/// SOCKS 4 is left out, since our own name server would learn the market's name.
+fn is_proxy(url: &str) -> bool {
+    let (scheme, rest) = url.split_once("://").unwrap_or_default();
+    url.len() <= PROXY_MAX_BYTES
+        && matches!(scheme, "http" | "https" | "socks5" | "socks5h")
+        && !rest.trim_end_matches('/').contains(['/', '?', '#'])
+        && http_client::agent_through(WAIT_MAX, url).is_some()
+}
+
+fn without_login(proxy: &str) -> String {
+    let (scheme, rest) = proxy.split_once("://").unwrap_or_default();
+    format!("{scheme}://{}", rest.rsplit('@').next().unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_proxy_is_shown_without_its_password_and_never_leaves_names_to_our_own_name_server() {
+        assert_eq!(without_login("socks5://ana:p@ss@127.0.0.1:9050"), "socks5://127.0.0.1:9050");
+        assert!(is_proxy("socks5://ana:secret@127.0.0.1:9050") && is_proxy("http://proxy.example:3128/"));
+        for bad in ["socks4://127.0.0.1:9050", "127.0.0.1:9050", "http://ana:1/x@proxy.example", "http://"] {
+            assert!(!is_proxy(bad), "{bad}");
+        }
+    }
+}

@@ -1,0 +1,4 @@
+//! Invitations, and the pairing of two nodes.
+
+pub mod routes;
+mod through_markets;

@@ -1,0 +1,225 @@
+//! Routes that take a pairing from invitation to confirmation: `/v1/invitations`, `/v1/accept` and `/v1/pairings`.
+//!
+//! A client waits for the next stage with a long poll. A poll that times out returns the last stage seen, and the
+//! client asks again.
+
+use std::{
+    collections::VecDeque,
+    sync::{Mutex, PoisonError},
+    time::Duration,
+};
+
+use allod_api::{
+    AcceptInvitation, CancelInvitations, ConfirmPairing, EmojiJson, InvitationJson, Invite, InvitedJson, Items,
+    ListInvitations, MovedJson, PairingJson, PairingState, PlannedAskJson, ReportMove, ShowPairing, Time, ToldJson,
+};
+use allod_client::failure::error_json;
+use allod_core::{
+    daemon::limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
+    failure::Failure,
+};
+use allod_protocol::{
+    model::{
+        id::InvitationId,
+        limits::{INVITATION_LIFETIME, LASTS_MAX},
+        refusal::Refusal,
+    },
+    peer::pairing::invitation::read_invitation,
+    step::command::{self, Answer, Asking, PairingStage, PairingView, WordsAre},
+};
+
+use super::through_markets::{check_consent, explained};
+use crate::server::{
+    Api, Reply, Routes, bad_parameter,
+    input::{read_mode_for, read_purpose, selectors},
+    read_time,
+};
+
+pub fn routes() -> Routes {
+    routes!("pairing", [invite, invitations, cancel, accept, moved, pairing, confirm])
+}
+
+/// Parses an ask's paths, purpose, time and mode. The engine checks the rest.
+pub fn read_planned_ask(ask: PlannedAskJson) -> Result<Box<Asking>, Failure> {
+    if ask.lasts_s.is_some_and(|seconds| !(1..=LASTS_MAX.as_secs()).contains(&seconds)) {
+        return Err(bad_parameter("lasts_s", "must be from a second to a hundred years"));
+    }
+    let (required, optional) = (selectors(&ask.selectors)?, selectors(&ask.optional)?);
+    let mode = read_mode_for(ask.mode.as_deref(), [&required, &optional])?;
+    Ok(Box::new(Asking {
+        required,
+        optional,
+        purpose: read_purpose(&ask.purpose)?,
+        reason: ask.reason,
+        benefit: ask.benefit,
+        until: ask.until.as_deref().map(read_time).transpose()?,
+        lasts: ask.lasts_s.map(Duration::from_secs),
+        mode,
+        terms: ask.terms,
+    }))
+}
+
+pub fn pairing_json(pairing: PairingView) -> PairingJson {
+    let ended = pairing.ended.map(|refusal| error_json(&refusal.into()).error);
+    PairingJson {
+        id: pairing.id.long(),
+        confirmed: matches!(pairing.stage, PairingStage::Waiting | PairingStage::Paired),
+        stage: PairingState::from(pairing.stage).into(),
+        peer: pairing.peer,
+        words: pairing.words,
+        emoji: pairing.emoji.into_iter().map(EmojiJson::from).collect(),
+        others_tried: pairing.others_tried,
+        account: pairing.account,
+        person: pairing.person.map(|person| person.long()),
+        customer: pairing.customer,
+        by_code: pairing.by_code,
+        error: ended.map(|body| serde_json::to_value(body).expect("an error's JSON has string keys only")),
+    }
+}
+
+/// The last view of each pairing, which a long poll returns when it times out.
+#[derive(Default)]
+pub struct Shown(Mutex<VecDeque<(InvitationId, PairingJson)>>);
+
+impl Shown {
+    /// Remembers a pairing's view, and forgets the oldest if there are too many.
+    pub fn keep(&self, id: InvitationId, view: &PairingJson) {
+        let mut shown = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        shown.retain(|(other, _)| *other != id);
+        if shown.len() >= PAIRINGS_SHOWN_MAX {
+            shown.pop_front();
+        }
+        shown.push_back((id, view.clone()));
+    }
+
+    /// The remembered view, or else a bare one at the stage that the caller has seen.
+    pub fn last(&self, id: InvitationId, seen: &PairingStage) -> PairingJson {
+        let shown = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let known = shown.iter().find(|(other, _)| *other == id).map(|(_, view)| view.clone());
+        known.unwrap_or_else(|| PairingJson {
+            id: id.long(),
+            stage: PairingState::from(seen.clone()).into(),
+            confirmed: *seen >= PairingStage::Waiting,
+            ..PairingJson::default()
+        })
+    }
+
+    /// Forgets all views when the node is locked.
+    pub fn clear(&self) {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner).clear();
+    }
+}
+
+fn view(api: &Api, (pairing, _): Answer<PairingView>) -> Reply<PairingJson> {
+    let id = pairing.id;
+    let view = pairing_json(pairing);
+    api.kept::<Shown>().keep(id, &view);
+    Ok(view)
+}
+
+fn invitation_id(text: &str) -> Result<InvitationId, Failure> {
+    InvitationId::whole(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
+}
+
+async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
+    let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
+    let ask = request.ask.map(read_planned_ask).transpose()?;
+    let invite = command::InviteCustomer { lifetime, account: request.account, customer: request.customer, ask };
+    let ((id, text, expires), _) = api.run(invite).await?;
+    Ok(InvitedJson { id: id.long(), invitation: text, expires: Time(expires) })
+}
+
+async fn invitations(api: Api, _: ListInvitations) -> Reply<Items<InvitationJson>> {
+    let (invitations, _) = api.run(command::Invitations {}).await?;
+    Ok(Items::all(invitations))
+}
+
+async fn cancel(api: Api, _: CancelInvitations) -> Reply<Items<InvitationJson>> {
+    let (invitations, _) = api.run(command::CancelInvitations {}).await?;
+    Ok(Items::all(invitations))
+}
+
+async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
+    // The engine refuses a text that is no invitation.
+    let scanned = read_invitation(&request.text).ok();
+    if let Some(scanned) = &scanned {
+        check_consent(&api, scanned, &request.markets).await?;
+        api.node().expect(scanned.addresses()).await;
+    }
+    let explain = |failure| scanned.iter().fold(failure, explained);
+    let answer = api.run(command::Accept { text: request.text, petname: request.name }).await.map_err(explain)?;
+    let ended = answer.0.ended.clone().map(|refusal| error_json(&explain(refusal.into())).error);
+    let view = view(&api, answer)?;
+    Ok(PairingJson { error: ended.and_then(|error| serde_json::to_value(error).ok()), ..view })
+}
+
+async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
+    let scanned = read_invitation(&request.text)?;
+    check_consent(&api, &scanned, &request.markets).await?;
+    api.node().expect(scanned.addresses()).await;
+    let ((peer, addresses), told) = api.run(command::Moved { text: request.text, peer: request.name }).await?;
+    Ok(MovedJson { peer, addresses, told: told.into_iter().map(ToldJson::from).collect() })
+}
+
+async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<PairingJson> {
+    let id = invitation_id(&id)?;
+    let seen = seen.map_or(PairingStage::Open, Into::into);
+    match tokio::time::timeout(LONG_POLL, api.run(command::AwaitPairing { id, seen: seen.clone() })).await {
+        Ok(answer) => view(&api, answer?),
+        Err(_) => Ok(api.kept::<Shown>().last(id, &seen)),
+    }
+}
+
+async fn confirm(api: Api, ConfirmPairing { id, body: request }: ConfirmPairing) -> Reply<PairingJson> {
+    let words = if request.same { WordsAre::TheSame } else { WordsAre::Different };
+    view(&api, api.run(command::Confirm { id: invitation_id(&id)?, words }).await?)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_id_reads_from_its_long_form_and_from_nothing_else() {
+        let id = InvitationId::from_bytes([0xa7; 16]);
+        let long = id.long();
+        assert_eq!(InvitationId::whole(&long), Some(id));
+        for text in [&long[..long.len() - 1], &format!("{long}0"), &long.to_uppercase(), "v-", "", &id.short()] {
+            assert_eq!(InvitationId::whole(text), None, "{text}");
+        }
+    }
+
+    #[test]
+    fn whoever_waits_for_a_pairing_hears_how_many_others_tried() {
+        let view = PairingView {
+            id: InvitationId::from_bytes([1; 16]),
+            stage: PairingStage::Comparing,
+            peer: None,
+            words: Vec::new(),
+            emoji: Vec::new(),
+            ended: None,
+            others_tried: 2,
+            account: None,
+            person: None,
+            customer: None,
+            by_code: false,
+            markets: Vec::new(),
+        };
+        assert_eq!(pairing_json(view).others_tried, 2);
+    }
+
+    #[test]
+    fn a_wait_that_ran_out_shows_what_was_shown_last() {
+        let shown = Shown::default();
+        let id = InvitationId::from_bytes([1; 16]);
+        assert_eq!(shown.last(id, &PairingStage::Waiting).stage, PairingState::Waiting);
+        let mut view = shown.last(id, &PairingStage::Comparing);
+        view.words = vec!["abaca".to_owned()];
+        shown.keep(id, &view);
+        assert_eq!(shown.last(id, &PairingStage::Comparing).words, ["abaca"]);
+        for number in 0..PAIRINGS_SHOWN_MAX {
+            shown.keep(InvitationId::from_bytes([u8::try_from(number + 2).unwrap(); 16]), &view);
+        }
+        assert!(shown.last(id, &PairingStage::Comparing).words.is_empty());
+    }
+}

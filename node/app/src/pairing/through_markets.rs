@@ -1,0 +1,36 @@
+//! Requires consent to the markets that an invitation names, and explains why an inviter was not reached.
+
+use allod_api::invitation_markets;
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_protocol::{
+    model::{address::any_is_open_to_all, market::MarketUrl, refusal::Refusal},
+    peer::{markets::Markets, pairing::invitation::Scanned},
+};
+
+use crate::server::Api;
+
+/// Refuses unless each market that the code names is ours, or among those that the caller agreed to.
+pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> Result<(), Failure> {
+    let mut unknown = scanned.markets();
+    unknown.retain(|url| !agreed.iter().any(|typed| MarketUrl::parse(typed).as_ref() == Some(url)));
+    if !unknown.is_empty() {
+        let (ours, _) = api.run(Markets::List).await?;
+        unknown.retain(|url| ours.iter().all(|market| market.url != *url));
+    }
+    let markets = unknown.iter().map(MarketUrl::as_str).collect::<Vec<_>>().join(", ");
+    if unknown.is_empty() { Ok(()) } else { Err(NodeRefusal::MarketsNotAgreed { markets }.into()) }
+}
+
+/// If nobody answered, says that a market was tried too, or that one is needed.
+pub fn explained(failure: Failure, scanned: &Scanned) -> Failure {
+    let is_code = failure.id == (Refusal::CounterSilent {}).id();
+    if !is_code && failure.id != (Refusal::InviterSilent {}).id() {
+        return failure;
+    }
+    match invitation_markets(scanned).join(", ") {
+        markets if !markets.is_empty() => NodeRefusal::SilentAtMarkets { markets }.into(),
+        _ if any_is_open_to_all(&scanned.addresses()) => failure,
+        _ if is_code => NodeRefusal::CodeNeedsMarket {}.into(),
+        _ => NodeRefusal::InviterNeedsMarket {}.into(),
+    }
+}

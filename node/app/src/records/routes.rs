@@ -1,0 +1,242 @@
+//! Routes that write and read the node's own records, and read those lent to it.
+
+use allod_api::{
+    ExportPageJson, ExportRecords, FieldJson, Items, ListRecords, ReadFields, ReadHistory, RecordJson, RemovePath,
+    RemovedJson, SetFields, SetItemJson, Time, VersionJson, WrittenJson, may_name_file, told,
+};
+use allod_core::failure::Failure;
+use allod_formats::json;
+use allod_messages::{Lang, typed};
+use allod_protocol::{
+    exchanges::rights::CONCLUDED,
+    model::{
+        market::ComputedAnswer,
+        path::{FieldPath, Path, RecordPath},
+        refusal::{Code, Refusal},
+        schema::Schema,
+        value::{Scalar, Type, Value},
+    },
+    peer::petname::{EVERYBODY, NOBODY},
+    step::command::{self, Input, SetItem, Why},
+};
+use axum::http::{HeaderMap, header::CONTENT_LANGUAGE};
+use data_encoding::BASE64;
+
+use super::computed;
+use crate::{
+    files,
+    server::{
+        Api, Reply, Routes, bad_parameter,
+        input::{field_path, path, read_kind, read_purpose, record_path},
+        page,
+    },
+};
+
+pub fn routes() -> Routes {
+    routes!("records", [set, fields, records, history, remove, export])
+        .merge(super::search::routes())
+        .merge(super::give::routes())
+}
+
+async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJson> {
+    let lang = language_of(&headers);
+    let (mut items, mut about) = (Vec::new(), Vec::new());
+    for mut item in request.items {
+        items.extend(criteria(&api, &item).await?);
+        if let Some(whom) = item.about.take() {
+            about.push((record_of(path(&item.path)?), whom));
+            if item.value.is_none() && item.bytes.is_none() && item.r#type.is_none() {
+                continue;
+            }
+        }
+        items.push(set_item(item, lang)?);
+    }
+    let is_written = |(record, _): &&(_, String)| items.iter().any(|item: &SetItem| item.path.record == *record);
+    let written_about: Vec<_> = about.iter().filter(is_written).cloned().collect();
+    if !written_about.is_empty() {
+        api.run(allod_protocol::peer::about::NoOthers(written_about)).await?;
+    }
+    let (written, who) = api.run(command::Set { items, about }).await?;
+    Ok(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) })
+}
+
+/// The language in which a request writes dates and numbers.
+pub fn language_of(headers: &HeaderMap) -> Lang {
+    headers.get(CONTENT_LANGUAGE).and_then(|lang| lang.to_str().ok()).map_or(Lang::English, Lang::of_locale)
+}
+
+fn record_of(path: Path) -> RecordPath {
+    let (Path::Record(record) | Path::Field(FieldPath { record, .. })) = path;
+    record
+}
+
+/// Builds the field that marks a value as concluded. Its record must be about one peer, or no answer to a rights
+/// request would include it.
+async fn criteria(api: &Api, item: &SetItemJson) -> Result<Option<SetItem>, Failure> {
+    let Some(criteria) = &item.concluded else { return Ok(None) };
+    let (path, mut about) = (field_path(&format!("{}{CONCLUDED}", item.path))?, item.about.clone());
+    if about.is_none() {
+        match api.run(command::Get::new(vec![Path::Record(path.record.clone())], None)).await {
+            Ok((mut fields, _)) => about = fields.pop().and_then(|field| field.about),
+            Err(failure) if failure.code != Code::NotFound => return Err(failure),
+            _ => {}
+        }
+    }
+    if criteria.trim().is_empty() || about.is_none_or(|whom| [EVERYBODY, NOBODY].contains(&whom.as_str())) {
+        return Err(Refusal::ConcludedAboutWhom { record: path.record.to_string() }.into());
+    }
+    Ok(Some(SetItem { path, explicit: None, schema: None, input: Input::Typed(Value::text(criteria)) }))
+}
+
+fn set_item(item: SetItemJson, lang: Lang) -> Result<SetItem, Failure> {
+    let path = field_path(&item.path)?;
+    let read = |word: String| Type::parse(&word).ok_or(Refusal::UnknownType { word });
+    let explicit = item.r#type.map(read).transpose()?;
+    let schema = Schema::of(&path.record.kind).and_then(|schema| schema.type_of(&path.field));
+    let input = match (item.value, item.bytes) {
+        (Some(serde_json::Value::String(text)), None) => written(&path, explicit.or(schema), text, lang)?,
+        (Some(value), None) => written(&path, explicit.or(schema), value.to_string(), Lang::English)?,
+        (None, Some(text)) => {
+            let bytes = BASE64.decode(text.as_bytes()).map_err(|_| bad_parameter("bytes", "is not Base64"))?;
+            from_bytes(&path, explicit.or(schema), bytes, lang)?
+        }
+        _ => return Err(bad_parameter("items", "needs either value or bytes in each")),
+    };
+    Ok(SetItem { path, explicit, schema, input })
+}
+
+/// Turns text into the engine's input. Lists and maps (JSON) and bytes (Base64) are parsed here, and the engine parses
+/// the other types. If only the engine knows the field's type, it gets every possible reading, including those specific
+/// to the language.
+pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lang) -> Result<Input, Failure> {
+    match expected {
+        Some(expected @ (Type::List | Type::Map | Type::Bytes)) => json::parse_input(expected, &text)
+            .map(Input::Typed)
+            .map_err(|error| Refusal::bad_value(&path.to_string(), &error).into()),
+        Some(expected) => {
+            let readings = typed::read(expected, &text, lang).into_iter().collect();
+            Ok(Input::Written { text, readings })
+        }
+        None => {
+            let as_json = [Type::List, Type::Map, Type::Bytes].map(|each| json::parse_input(each, &text).ok());
+            let in_words =
+                [Type::Date, Type::Integer, Type::Decimal, Type::Boolean].map(|each| typed::read(each, &text, lang));
+            let readings = as_json.into_iter().chain(in_words).flatten().collect();
+            Ok(Input::Written { text, readings })
+        }
+    }
+}
+
+/// Turns a file's bytes into the engine's input. They are read as UTF-8 text, unless the field holds bytes, or has no
+/// known type and they are not UTF-8.
+fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: Lang) -> Result<Input, Failure> {
+    if expected == Some(Type::Bytes) {
+        return Ok(Input::Typed(Value::Scalar(Scalar::Bytes(bytes))));
+    }
+    match (String::from_utf8(bytes), expected) {
+        (Ok(text), _) => written(path, expected, text, lang),
+        (Err(error), None) => Ok(Input::Typed(Value::Scalar(Scalar::Bytes(error.into_bytes())))),
+        (Err(_), Some(expected)) => {
+            Err(Refusal::BadValue { path: path.to_string(), expected: expected.to_string() }.into())
+        }
+    }
+}
+
+async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
+    let paths = request.path.iter().map(|text| path(text)).collect::<Result<Vec<_>, _>>()?;
+    let from = request.from;
+    let why = Why {
+        purpose: request.purpose.as_deref().map(read_purpose).transpose()?,
+        reason: request.reason.unwrap_or_default(),
+    };
+    if paths.is_empty() {
+        return Err(bad_parameter("path", "is missing").into());
+    }
+    if from.is_none() && paths.iter().any(|path| record_of(path.clone()).kind.is_computed()) {
+        return Ok(Items::all(computed::get(&api, paths).await?));
+    }
+    let (fields, _) = api.run(command::Get { paths, from, why }).await?;
+    Ok(Items::all(fields))
+}
+
+async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
+    let (mut kind, mut record) = (None, None);
+    match request.prefix {
+        Some(text) if text.contains('/') => record = Some(record_path(&text)?),
+        Some(text) => kind = Some(read_kind(&text)?),
+        None => {}
+    }
+    let page = page(request.limit, request.after)?;
+    let (listing, _) = api.run(command::List { kind, record, from: request.from, page }).await?;
+    Ok(Items::of(listing))
+}
+
+async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
+    let page = page(request.limit, request.after)?;
+    if let Some(answer) = ComputedAnswer::parse(&request.path) {
+        let versions = computed::history(&api, answer).await?;
+        return Ok(Items::of(page.of(versions, |view| view.version.to_string())));
+    }
+    let (listing, _) = api.run(command::History { path: field_path(&request.path)?, page }).await?;
+    Ok(Items::of(listing))
+}
+
+async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
+    let path = path(&request.path)?;
+    let may_name_a_file = may_name_file(&record_of(path.clone()).kind);
+    let (removed, who) = api.run(command::Remove { path }).await?;
+    if may_name_a_file {
+        files::remove_unnamed(&api).await?;
+    }
+    let backup_until = crate::daily_backups::schedule::holds_until(&api).await.map(Time);
+    Ok(RemovedJson { removed, told: told(who), backup_until })
+}
+
+async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
+    let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
+    let page = page(request.limit, request.after)?;
+    let (listing, _) = api.run(command::Export { kind, page }).await?;
+    let exported = Time(api.node().clock().now().wall);
+    Ok(ExportPageJson { exported, page: Items::of(listing) })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_value_is_taken_as_it_is_given_out_and_as_the_persons_language_writes_it() {
+        let reads_as = |path: &str, word: Option<&str>, value: serde_json::Value, expected: Type, lang| {
+            let item = SetItemJson {
+                concluded: None,
+                path: path.to_owned(),
+                r#type: word.map(str::to_owned),
+                value: Some(value),
+                bytes: None,
+                about: None,
+            };
+            match set_item(item, lang).unwrap().input {
+                Input::Written { text, readings } => {
+                    let reading = readings.into_iter().find(|reading| reading.kind_of() == expected);
+                    reading
+                        .or_else(|| Value::parse(expected, &text).ok())
+                        .map(|value| json::to_json(&value).to_string())
+                }
+                Input::Typed(value) => Some(json::to_json(&value).to_string()),
+            }
+        };
+        let french = Lang::French;
+        for (path, word, typed, expected, value) in [
+            ("contact/me/birthday", None, "12/03/1985", Type::Date, r#""1985-03-12""#),
+            ("contact/me/born", Some("date"), "12/03/1985", Type::Date, r#""1985-03-12""#),
+            ("body/me/weight", None, "62,5", Type::Decimal, r#""62.5""#),
+            ("preference/me/news", None, "oui", Type::Boolean, "true"),
+        ] {
+            assert_eq!(reads_as(path, word, typed.into(), expected, french).as_deref(), Some(value), "{typed}");
+        }
+        for (value, expected) in [("42", Type::Integer), ("true", Type::Boolean), (r#"["a","b"]"#, Type::List)] {
+            let given = serde_json::from_str(value).unwrap();
+            assert_eq!(reads_as("thing/1/value", None, given, expected, Lang::English).as_deref(), Some(value));
+        }
+    }
+}

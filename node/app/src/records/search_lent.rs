@@ -1,0 +1,87 @@
+//! Searches the values that a peer lends.
+//!
+//! None of them enters the index, and each result counts as an ordinary read.
+
+use allod_core::failure::Failure;
+use allod_formats::payee::key;
+use allod_protocol::{
+    model::{
+        path::{FieldPath, Kind, Path},
+        purpose::Purpose,
+        value::Type,
+    },
+    peer::relationship::Relationship,
+    sharing::reading::{self, ReadOutcome},
+    step::{
+        command::{self, FieldView, Page, Why},
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+
+use crate::server::Api;
+
+/// Records that one step of the engine looks through.
+const RECORDS_PER_STEP: usize = 100;
+
+/// A search. As a task it returns the matching paths of one page, with the lengths of their values, and the next
+/// cursor.
+#[derive(Clone)]
+pub struct LentSearch {
+    pub peer: String,
+    pub text: String,
+    pub kind: Option<Kind>,
+    pub purpose: Option<Purpose>,
+    pub after: Option<String>,
+}
+
+/// Hides the search text, which must not reach a log.
+impl std::fmt::Debug for LentSearch {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("LentSearch")
+    }
+}
+
+impl Task for LentSearch {
+    type Output = (Vec<(usize, FieldPath)>, Option<String>);
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let (peer, purpose) = (Relationship::named(tx, &self.peer)?, self.purpose.as_ref());
+        let page = Page { limit: RECORDS_PER_STEP, after: self.after };
+        let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;
+        let (wanted, mut found) = (key(&self.text), Vec::new());
+        for record in &listed.items {
+            for path in record.fields.iter().flat_map(|field| format!("{}/{field}", record.id).parse::<FieldPath>()) {
+                // What is lent by reference has no copy here to look through.
+                let ReadOutcome::Value { view, .. } = reading::read(tx, &peer, &path, purpose, None)? else { continue };
+                let text = key(&view.value.to_string());
+                let begins_a_word = |start: &str| text.split(' ').any(|word| word.starts_with(start));
+                if view.value.kind_of() != Type::Bytes && !wanted.is_empty() && wanted.split(' ').all(begins_a_word) {
+                    found.push((text.len(), path));
+                }
+            }
+        }
+        Ok((found, listed.next))
+    }
+}
+
+impl LentSearch {
+    /// Some of the values that match, shortest first, and whether more follow.
+    pub async fn read(mut self, api: &Api, skip: usize, limit: usize) -> Result<(Vec<FieldView>, bool), Failure> {
+        let mut found = Vec::new();
+        loop {
+            let ((more, next), _) = api.run(self.clone()).await?;
+            found.extend(more);
+            self.after = next;
+            if self.after.is_none() {
+                break;
+            }
+        }
+        found.sort_by_key(|(length, _)| *length);
+        let has_more = found.len() > skip.saturating_add(limit);
+        let paths = found.into_iter().skip(skip).take(limit).map(|(_, path)| Path::Field(path)).collect();
+        let why = Why { purpose: self.purpose, reason: String::new() };
+        let (fields, _) = api.run(command::Get { paths, from: Some(self.peer), why }).await?;
+        Ok((fields, has_more))
+    }
+}

@@ -1,0 +1,49 @@
+//! The routes behind the screen of one peer: what goes on with it, and the values that a customer lends.
+
+use allod_api::{DealingsJson, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time};
+use allod_formats::json;
+use allod_protocol::{
+    operations::dealings::DealingsWith,
+    step::command::{self, Mode, Usage},
+};
+
+use crate::server::{Api, Reply, Routes, input::read_purpose};
+
+pub fn routes() -> Routes {
+    routes!("peers", [dealings, read_lent])
+}
+
+async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
+    let (all, _) = api.run(DealingsWith(name)).await?;
+    Ok(DealingsJson {
+        asks: all.asks.into_iter().map(Into::into).collect(),
+        requests: all.requests.into_iter().map(Into::into).collect(),
+        proposals: all.proposals.into_iter().map(Into::into).collect(),
+        records: all.records.into_iter().map(|fields| fields.into_iter().map(Into::into).collect()).collect(),
+        record_count: all.record_count,
+        waits_for: all.waits_for,
+        sharing_number: all.sharing_number,
+    })
+}
+
+async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
+    let (purposes, usage) = (Some(vec![read_purpose(&request.purpose)?]), Usage::Counted { reason: request.reason });
+    let people = vec![api.run(command::Peer { name: request.name }).await?.0.id];
+    let (read, _) = api.run(command::ReadPeople { people, purposes, usage }).await?;
+    let is_cut = read.iter().any(|person| person.is_cut);
+    let mut answer = ReadLentJson { values: Vec::new(), live: Vec::new(), is_cut };
+    for loan in read.into_iter().flat_map(|person| person.loans) {
+        if loan.mode == Mode::Reference {
+            answer.live.extend(loan.selectors.iter().map(ToString::to_string));
+        }
+        for (record, fields) in loan.records {
+            answer.values.extend(fields.into_iter().map(|(name, value)| ReadValueJson {
+                path: record.field(name).to_string(),
+                r#type: value.kind_of().into(),
+                value: json::to_json(&value),
+                as_of: loan.as_of.and_then(Time::unless_never),
+            }));
+        }
+    }
+    Ok(answer)
+}

@@ -1,0 +1,32 @@
+//! The routes that end or resume everything that is lent to a peer.
+
+use allod_api::{
+    AcceptBackup, ForgetPeer, ForgottenJson, GrantJson, ResumePeer, ResumedJson, RevokePeer, RevokedJson, told,
+};
+use allod_protocol::step::command;
+
+use crate::server::{Api, Reply, Routes, input::selectors};
+
+pub fn routes() -> Routes {
+    routes!("peers", [forget, resume, accept_backup, revoke_peer]).merge(super::dealings::routes())
+}
+
+async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJson> {
+    let (revoked, who) = api.run(command::Forget { peer: name.clone() }).await?;
+    Ok(ForgottenJson { peer: name, revoked, told: told(who) })
+}
+
+async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson> {
+    let (grants, _) = api.run(command::Resume { peer: name.clone() }).await?;
+    Ok(ResumedJson { peer: name, resumed: grants.into_iter().map(GrantJson::from).collect() })
+}
+
+async fn accept_backup(api: Api, AcceptBackup { name }: AcceptBackup) -> Reply<ResumedJson> {
+    api.run(command::AcceptBackup { peer: name.clone() }).await?;
+    Ok(ResumedJson { peer: name, resumed: Vec::new() })
+}
+
+async fn revoke_peer(api: Api, request: RevokePeer) -> Reply<RevokedJson> {
+    let command = command::RevokePeer { peer: request.name, selectors: selectors(&request.selectors)? };
+    Ok(api.run(command).await?.into())
+}

@@ -1,0 +1,88 @@
+//! Routes by which a company's systems see open requests and give their part of each answer.
+//!
+//! The gateway offers the same through [`list_open`] and [`put_part`].
+
+use allod_api::{
+    GivePart, Items, KindKeptJson, ListOpenRights, OpenRightJson, PartRecordJson, RightPartRequest, WaitingForJson,
+};
+use allod_core::failure::Failure;
+use allod_formats::json::{from_json, untyped_scalar};
+use allod_protocol::{
+    exchanges::rights::SystemKeeps,
+    model::{
+        path::{FieldName, RecordPath},
+        refusal::Refusal,
+        schema::Schema,
+        value::{Type, Value},
+    },
+    operations::fulfil::parts::{ListOpen, PutPart, SystemRecord},
+    step::command::Page,
+};
+
+use crate::server::{
+    Api, Reply, Routes, bad_parameter,
+    input::{read_kind, record_path},
+    page, read_time,
+};
+
+pub fn routes() -> Routes {
+    routes!("rights", [open_rights, give_part])
+}
+
+fn read_record(part: PartRecordJson) -> Result<SystemRecord, Failure> {
+    let record = record_path(&part.record)?;
+    let given = part.fields.iter().filter(|(_, json)| !json.is_null());
+    let fields = given.map(|(name, json)| field(&record, name, json)).collect::<Result<_, _>>()?;
+    Ok((record, fields))
+}
+
+/// Reads a value as the schema's type, or else as it is written: the person is owed it either way.
+fn field(record: &RecordPath, name: &str, json: &serde_json::Value) -> Result<(FieldName, Value), Refusal> {
+    let path = || format!("{record}/{name}");
+    let name = FieldName::parse(name).map_err(|error| Refusal::bad_path(&path(), &error))?;
+    let expected = Schema::of(&record.kind).and_then(|schema| schema.type_of(&name));
+    let value = expected.and_then(|expected| from_json(expected, json).ok()).map_or_else(
+        || match untyped_scalar(json) {
+            Some(scalar) => Ok(Value::Scalar(scalar)),
+            None => from_json(if json.is_array() { Type::List } else { Type::Map }, json),
+        },
+        Ok,
+    );
+    Ok((name, value.map_err(|error| Refusal::bad_value(&path(), &error))?))
+}
+
+/// The open requests by due date, without those whose asker is in doubt.
+pub async fn list_open(api: &Api, page: Page) -> Result<Items<OpenRightJson>, Failure> {
+    Ok(Items::of(api.run(ListOpen(page)).await?.0))
+}
+
+/// Stores a system's part. With `person`, a whole `c-` id, a request of anybody else is not found.
+pub async fn put_part(
+    api: &Api,
+    system: String,
+    person: Option<String>,
+    request: String,
+    part: RightPartRequest,
+) -> Result<WaitingForJson, Failure> {
+    let RightPartRequest { records, erased, kept, page, more } = part;
+    if page == Some(0) {
+        return Err(bad_parameter("page", "begins at 1"));
+    }
+    let records = records.into_iter().map(read_record).collect::<Result<_, _>>()?;
+    let erased = erased.iter().map(|one| Ok((read_kind(&one.kind)?, one.records))).collect::<Result<_, Failure>>()?;
+    let keeps = |KindKeptJson { kind, records, until, ground }| {
+        let until = until.as_deref().map(read_time).transpose()?;
+        Ok(SystemKeeps { kind: read_kind(&kind)?, records, until, ground })
+    };
+    let kept = kept.into_iter().map(keeps).collect::<Result<_, Failure>>()?;
+    let put = PutPart { system, person, request, page: page.unwrap_or(1), more, records, erased, kept };
+    Ok(WaitingForJson { waiting_for: api.run(put).await?.0 })
+}
+
+async fn open_rights(api: Api, request: ListOpenRights) -> Reply<Items<OpenRightJson>> {
+    Ok(list_open(&api, page(request.limit, request.after)?).await?)
+}
+
+async fn give_part(api: Api, GivePart { id, system, body }: GivePart) -> Reply<WaitingForJson> {
+    Ok(put_part(&api, system, None, id, body).await?)
+}

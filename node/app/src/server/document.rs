@@ -1,0 +1,224 @@
+//! Makes the OpenAPI document of the operations, and refuses query parameters that it does not list.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use allod_api::{ErrorJson, Operation, Route};
+use axum::{
+    Router,
+    extract::{MatchedPath, Request, State},
+    middleware,
+};
+use serde_json::{Value, json};
+use utoipa::{
+    ToSchema,
+    openapi::{RefOr, Schema},
+};
+
+use super::{
+    Api,
+    input::{Parameters, bad_parameter},
+    rules::{combine, constrain},
+};
+
+/// What the statuses of the control API's refusals mean.
+pub const REFUSED: &str = "Why it was not done. 400 wrong usage or unusable content, 403 refused, 404 not \
+                                  found, 409 conflict, 413 too large, 423 locked, 500 failed or damaged, 504 no live \
+                                  answer";
+
+fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'a String, &'a mut Value)> {
+    parent.pointer_mut(pointer).and_then(Value::as_object_mut).into_iter().flatten()
+}
+
+/// A type's name and schema, and the schemas that it refers to.
+struct Schemas {
+    name: String,
+    own: RefOr<Schema>,
+    named: Vec<(String, RefOr<Schema>)>,
+    /// A generic type has one name for all its uses, and a type such as JSON's value needs none.
+    is_inline: bool,
+}
+
+impl Schemas {
+    fn of<T: ToSchema>() -> Self {
+        let (mut named, path) = (Vec::new(), std::any::type_name::<T>());
+        T::schemas(&mut named);
+        let is_inline = path.contains('<') || !path.starts_with("allod");
+        Self { name: T::name().into_owned(), own: T::schema(), named, is_inline }
+    }
+
+    /// Adds them to the document's schemas, and returns what stands for the type.
+    fn add_to(self, schemas: &mut Value) -> Value {
+        self.named.into_iter().for_each(|(name, schema)| schemas[name] = json!(schema));
+        if self.is_inline {
+            return json!(self.own);
+        }
+        schemas[&self.name] = json!(self.own);
+        json!({ "$ref": format!("#/components/schemas/{}", self.name) })
+    }
+}
+
+/// The schema that this one refers to, or else this one.
+fn resolved<'s>(schema: &'s Value, schemas: &'s Value) -> &'s Value {
+    schema["$ref"].as_str().and_then(|path| path.rsplit('/').next()).map_or(schema, |name| &schemas[name])
+}
+
+/// A field of an operation that travels in the query.
+pub(super) struct QueryField {
+    pub name: String,
+    pub schema: Value,
+    pub is_required: bool,
+}
+
+impl QueryField {
+    /// A query has no `null`, so an optional field gets the schema of its value.
+    fn new(name: &str, request: &Value, schemas: &Value) -> Self {
+        let declared = &request["properties"][name];
+        let mut cases = declared["oneOf"].as_array().into_iter().flatten();
+        let declared = cases.find(|case| case["type"] != "null").unwrap_or(declared);
+        let mut schema = resolved(declared, schemas).clone();
+        declared.get("description").into_iter().for_each(|meaning| schema["description"] = meaning.clone());
+        if let Some(first) = schema["type"].get(0) {
+            schema["type"] = first.clone();
+        }
+        let is_required = request["required"].as_array().is_some_and(|names| names.contains(&name.into()));
+        Self { name: name.to_owned(), schema, is_required }
+    }
+}
+
+/// What the document and the reader of requests know about one operation.
+pub struct Entry {
+    pub(super) route: Route,
+    pub(super) query: Vec<QueryField>,
+    pub(super) has_body: bool,
+    tag: &'static str,
+    handler: &'static str,
+    /// Those of the request and of the answer.
+    schemas: [fn() -> Schemas; 2],
+}
+
+impl Entry {
+    pub(super) fn of<O: Operation>(tag: &'static str, handler: &'static str) -> Self {
+        Self::new(O::ROUTE, tag, handler, [Schemas::of::<O>, Schemas::of::<O::Answer>])
+    }
+
+    fn new(route: Route, tag: &'static str, handler: &'static str, schemas: [fn() -> Schemas; 2]) -> Self {
+        let mut named = Value::Null;
+        let request = schemas[0]().add_to(&mut named);
+        let request = resolved(&request, &named);
+        let fields = request["properties"].as_object().into_iter().flatten();
+        let fields = Vec::from_iter(fields.map(|(name, _)| QueryField::new(name, request, &named)));
+        let has_body = !route.has_query() && !fields.is_empty();
+        Self { route, query: if has_body { Vec::new() } else { fields }, has_body, tag, handler, schemas }
+    }
+
+    /// The operation's object in the document. The schemas that it names are added to `schemas`.
+    fn described(&self, schemas: &mut Value) -> Value {
+        let ([mut request, answer], route) = (self.schemas.map(|schemas| schemas()), self.route);
+        let declared = json!(request.own);
+        let mut operation = json!({
+            "tags": [self.tag],
+            "summary": declared["description"].as_str().unwrap_or_default(),
+            "operationId": self.handler.rsplit(':').next().map(str::trim),
+            "parameters": self.parameters(&request.name),
+            "responses": { "200": { "description": route.answer } },
+        });
+        let response = &mut operation["responses"]["200"];
+        response["content"][route.media_type]["schema"] = answer.add_to(schemas);
+        for (name, kind, meaning) in route.answer_headers {
+            response["headers"][name] = json!({ "schema": { "type": kind }, "description": meaning });
+        }
+        if route.is_upload {
+            operation["requestBody"] = json!({ "content": { "application/octet-stream": {} }, "required": true });
+        } else if self.has_body {
+            let fields = declared["properties"].as_object().filter(|fields| fields.len() == 1);
+            let whole = fields.and_then(|fields| fields.get("body")).cloned();
+            request.is_inline = whole.is_some();
+            let schema = whole.unwrap_or(request.add_to(schemas));
+            let body = resolved(&schema, schemas);
+            let is_required = body.get("required").is_some() || body["additionalProperties"] != false;
+            operation["requestBody"] =
+                json!({ "content": { "application/json": { "schema": schema } }, "required": is_required });
+        }
+        operation
+    }
+
+    fn parameters(&self, owner: &str) -> Value {
+        let parameter = |name: &str, place: &str, is_required: bool, mut schema: Value| {
+            constrain(&mut schema, owner, name);
+            let meaning = schema.as_object_mut().and_then(|schema| schema.remove("description"));
+            if place == "query" && !is_required && schema["type"] == "string" {
+                // An empty text counts as none.
+                schema = json!({ "anyOf": [schema, { "const": "" }] });
+            }
+            let mut parameter = json!({ "name": name, "in": place, "required": is_required, "schema": schema });
+            meaning.into_iter().for_each(|meaning| parameter["description"] = meaning);
+            parameter
+        };
+        let parts = self.route.parts.iter().map(|name| {
+            let place = if self.route.has_segment(name) { "path" } else { "query" };
+            parameter(name, place, true, json!({ "type": "string", "minLength": 1 }))
+        });
+        let headers = self.route.headers.iter().map(|(name, is_required, meaning)| {
+            parameter(name, "header", *is_required, json!({ "type": "string", "description": meaning }))
+        });
+        let query =
+            self.query.iter().map(|field| parameter(&field.name, "query", field.is_required, field.schema.clone()));
+        let mut parameters = parts.chain(headers).chain(query).collect();
+        if owner == allod_api::ShowAccess::name() {
+            join_parameters(&mut parameters, owner);
+        }
+        parameters
+    }
+}
+
+/// Refuses each query parameter that its operation does not have.
+pub fn enforced(router: Router<Api>, entries: &[Arc<Entry>]) -> Router<Api> {
+    let mut known = BTreeSet::new();
+    for Entry { route, query, .. } in entries.iter().map(Arc::as_ref) {
+        let parts = route.parts.iter().copied().filter(|part| !route.has_segment(part));
+        let names = parts.chain(query.iter().map(|field| field.name.as_str()));
+        known.extend(names.map(|name| format!("{} {}?{name}", route.method, route.path)));
+    }
+    router.route_layer(middleware::map_request_with_state(Arc::new(known), only_known))
+}
+
+async fn only_known(
+    State(known): State<Arc<BTreeSet<String>>>,
+    route: MatchedPath,
+    Parameters(given): Parameters,
+    request: Request,
+) -> Result<Request, super::ApiError> {
+    let method = if request.method() == "HEAD" { "GET" } else { request.method().as_str() };
+    match given.iter().find(|(name, _)| !known.contains(&format!("{method} {}?{name}", route.as_str()))) {
+        Some((name, _)) => Err(bad_parameter(name, "is none of this route's").into()),
+        None => Ok(request),
+    }
+}
+
+/// The document of these operations. `refused` describes the error response that all of them have.
+pub fn document(entries: &[Arc<Entry>], title: &str, description: &str, refused: &str) -> Value {
+    let (mut paths, mut schemas) = (Value::Null, Value::Null);
+    let error = json!({ "application/json": { "schema": Schemas::of::<ErrorJson>().add_to(&mut schemas) } });
+    for entry in entries {
+        let mut operation = entry.described(&mut schemas);
+        operation["responses"]["default"] = json!({ "description": refused, "content": error });
+        paths[entry.route.path][entry.route.method.to_lowercase()] = operation;
+    }
+    // Only the types of requests refuse unknown members.
+    for (owner, request) in members(&mut schemas, "").filter(|(_, schema)| schema["additionalProperties"] == false) {
+        members(request, "/properties").for_each(|(name, schema)| constrain(schema, owner, name));
+        combine(request, owner);
+    }
+    [&mut paths, &mut schemas].into_iter().filter_map(Value::as_object_mut).for_each(serde_json::Map::sort_keys);
+    let info = json!({ "title": title, "description": description, "version": env!("CARGO_PKG_VERSION") });
+    json!({ "openapi": "3.1.0", "info": info, "paths": paths, "components": { "schemas": schemas } })
+}
+
+/// OpenAPI can state a rule between query parameters only if they are the members of one object.
+fn join_parameters(parameters: &mut Value, owner: &str) {
+    let each = parameters.as_array().into_iter().flatten();
+    let members: Value = each.filter_map(|one| Some((one["name"].as_str()?, one["schema"].clone()))).collect();
+    let mut schema = json!({ "type": "object", "properties": members, "additionalProperties": false });
+    combine(&mut schema, owner);
+    *parameters = json!([{ "name": "of", "in": "query", "required": true, "explode": true, "schema": schema }]);
+}

@@ -1,0 +1,230 @@
+//! Reads and validates requests, and refuses any unknown member or parameter.
+//!
+//! The server reads the whole body, within its size and time limits, before a handler runs. The body is wiped
+//! afterwards, since it may hold a passphrase or a value.
+
+use std::{
+    any::TypeId,
+    collections::BTreeMap,
+    str::FromStr,
+    sync::{Arc, Mutex},
+};
+
+use allod_api::Operation;
+use allod_core::{
+    daemon::limits::{PAGE_DEFAULT, PAGE_MAX},
+    failure::{Failure, NodeRefusal},
+};
+use allod_protocol::{
+    model::{
+        path::{FieldPath, Kind, Path, RecordPath, Selector},
+        purpose::Purpose,
+        refusal::Refusal,
+    },
+    step::command::{Mode, Page},
+};
+use axum::{
+    extract::{FromRequestParts, Query, RawPathParams},
+    http::{Uri, request::Parts},
+};
+use futures::FutureExt;
+use serde_json::{Map, Value};
+use zeroize::Zeroizing;
+
+use super::{
+    ApiError,
+    document::{Entry, QueryField},
+    locked, shown,
+};
+
+/// The complete body of a request.
+#[derive(Clone)]
+pub struct Whole(pub Arc<Zeroizing<Vec<u8>>>);
+
+impl AsRef<[u8]> for Whole {
+    fn as_ref(&self) -> &[u8] {
+        &self.0
+    }
+}
+
+impl<S: Sync> FromRequestParts<S> for Whole {
+    type Rejection = ApiError;
+
+    async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, ApiError> {
+        // It is taken out, so that a handler can free a large body before it answers.
+        Ok(parts.extensions.remove::<Self>().unwrap_or_else(|| Self(Arc::default())))
+    }
+}
+
+/// Reads an operation from the URL and the body. An empty body is an empty object.
+pub(super) fn operation<O: Operation>(request: &mut Parts, entry: &Entry) -> Result<O, Failure> {
+    let (parts, fields) = encoded(request, entry)?;
+    // The reason goes to the caller that sent the request, and nowhere else.
+    let mut operation: O =
+        serde_json::from_slice(fields.as_ref()).map_err(|error| NodeRefusal::BadBody { why: error.to_string() })?;
+    operation.parts_mut().into_iter().zip(parts).for_each(|(field, part)| *field = part);
+    Ok(operation)
+}
+
+/// Reads an operation for a layer in front of its handler.
+pub fn peek<O: Operation>(request: &Parts) -> Result<O, Failure> {
+    // An entry is made from the operation's schema, which is too slow to build for each request.
+    static ENTRIES: Mutex<BTreeMap<TypeId, Arc<Entry>>> = Mutex::new(BTreeMap::new());
+    let entry = Arc::clone(locked(&ENTRIES).entry(TypeId::of::<O>()).or_insert_with(|| Entry::of::<O>("", "").into()));
+    operation(&mut request.clone(), &entry)
+}
+
+/// Reads a cursor that is the number of rows to skip.
+pub fn rows_to_skip(after: Option<&str>) -> Result<u32, Failure> {
+    after.map_or(Ok(0), str::parse).map_err(|_| bad_parameter("after", "is not a cursor"))
+}
+
+/// The parts of an operation's URL, and its other fields as a JSON object.
+fn encoded(request: &mut Parts, entry: &Entry) -> Result<(Vec<String>, Whole), Failure> {
+    // Escaped bytes that are not UTF-8 name nothing.
+    let segments = RawPathParams::from_request_parts(request, &()).now_or_never().and_then(Result::ok);
+    let segments = segments.ok_or_else(|| NodeRefusal::NoRoute { path: shown(&request.uri) })?;
+    let query = Parameters::of(&request.uri)?;
+    let part = |name: &&str| match segments.iter().find(|(segment, _)| segment == name) {
+        Some((_, text)) => Ok(text.to_owned()),
+        None => query.required(name),
+    };
+    let parts = entry.route.parts.iter().map(part).collect::<Result<_, _>>()?;
+    match request.extensions.remove::<Whole>().filter(|body| entry.has_body && !body.0.trim_ascii().is_empty()) {
+        Some(body) if body.0.trim_ascii().starts_with(b"{") => Ok((parts, body)),
+        // Serde would also read a struct from an array.
+        Some(_) => Err(NodeRefusal::BadBody { why: "expected an object".to_owned() }.into()),
+        None => {
+            let mut fields = Map::new();
+            for field in &entry.query {
+                fields.extend(query.field(field)?.map(|value| (field.name.clone(), value)));
+            }
+            Ok((parts, Whole(Arc::new(Value::Object(fields).to_string().into_bytes().into()))))
+        }
+    }
+}
+
+/// The page of a listing that a request names.
+pub fn page(limit: Option<usize>, after: Option<String>) -> Result<Page, Failure> {
+    let limit = limit.unwrap_or(PAGE_DEFAULT);
+    if !(1..=PAGE_MAX).contains(&limit) {
+        return Err(bad_parameter("limit", &format!("is not from 1 to {PAGE_MAX}")));
+    }
+    Ok(Page { limit, after })
+}
+
+/// The query parameters of a request. Any that its route does not document have already been refused.
+#[derive(Debug)]
+pub struct Parameters(pub Vec<(String, String)>);
+
+impl<S: Sync> FromRequestParts<S> for Parameters {
+    type Rejection = ApiError;
+
+    async fn from_request_parts(parts: &mut Parts, _state: &S) -> Result<Self, ApiError> {
+        Ok(Self::of(&parts.uri)?)
+    }
+}
+
+impl Parameters {
+    pub fn of(uri: &Uri) -> Result<Self, Failure> {
+        Ok(Self(Query::try_from_uri(uri).map_err(|error| bad_parameter("?", &error.body_text()))?.0))
+    }
+
+    /// One field of an operation, as the JSON value that its schema asks for.
+    fn field(&self, QueryField { name, schema, is_required }: &QueryField) -> Result<Option<Value>, Failure> {
+        let number = match name.as_str() {
+            "after" => "a cursor",
+            "wait" => "a number of seconds",
+            _ => "a number",
+        };
+        let value = match schema["type"].as_str() {
+            Some("boolean") => self.read(name, "true or false")?.map(Value::Bool),
+            Some("integer") => self.read::<u64>(name, number)?.map(Value::from),
+            Some("array") => Some(self.all(name).into()),
+            _ => self.one(name)?.map(Value::String),
+        };
+        match (value, schema["enum"].as_array()) {
+            (None, _) if *is_required => Err(bad_parameter(name, "is missing")),
+            (Some(word), Some(words)) if !words.contains(&word) => {
+                let words = Vec::from_iter(words.iter().filter_map(Value::as_str));
+                Err(bad_parameter(name, &format!("is not {}", words.join(" or "))))
+            }
+            (value, _) => Ok(value),
+        }
+    }
+
+    /// All values of this name.
+    pub fn all(&self, name: &str) -> Vec<String> {
+        self.0.iter().filter(|pair| pair.0 == name).map(|pair| pair.1.clone()).collect()
+    }
+
+    /// Parses a parameter that may occur only once. `expected` describes its type in the error.
+    pub fn read<T: FromStr>(&self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
+        match &self.all(name)[..] {
+            [] => Ok(None),
+            [text] => text.parse().map(Some).map_err(|_| bad_parameter(name, &format!("is not {expected}"))),
+            _ => Err(bad_parameter(name, "is given twice")),
+        }
+    }
+
+    /// Returns a parameter that may occur only once. An empty one counts as absent.
+    pub fn one(&self, name: &str) -> Result<Option<String>, Failure> {
+        Ok(self.read::<String>(name, "a text")?.filter(|value| !value.is_empty()))
+    }
+
+    pub fn required(&self, name: &str) -> Result<String, Failure> {
+        self.one(name)?.ok_or_else(|| bad_parameter(name, "is missing"))
+    }
+
+    /// The page of a listing that `limit` and `after` name.
+    pub fn page(&self) -> Result<Page, Failure> {
+        page(self.read("limit", "a number")?, self.one("after")?)
+    }
+}
+
+pub fn bad_parameter(name: &str, why: &str) -> Failure {
+    NodeRefusal::BadParameter { name: name.chars().take(64).collect(), why: why.to_owned() }.into()
+}
+
+pub fn path(text: &str) -> Result<Path, Failure> {
+    text.parse().map_err(|error| Refusal::bad_path(text, &error).into())
+}
+
+pub fn field_path(text: &str) -> Result<FieldPath, Failure> {
+    match path(text)? {
+        Path::Field(path) => Ok(path),
+        Path::Record(_) => Err(Refusal::NeedsField { path: text.to_owned() }.into()),
+    }
+}
+
+pub fn record_path(text: &str) -> Result<RecordPath, Failure> {
+    text.parse().map_err(|error| Refusal::bad_path(text, &error).into())
+}
+
+pub fn selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
+    let read = |text: &String| text.parse().map_err(|error| Refusal::bad_path(text, &error).into());
+    texts.iter().map(read).collect()
+}
+
+pub fn read_purpose(word: &str) -> Result<Purpose, Failure> {
+    Purpose::parse(word).map_err(|nearest| {
+        Refusal::UnknownPurpose { word: word.chars().take(64).collect(), nearest: nearest.join(", ") }.into()
+    })
+}
+
+pub fn read_mode(word: &str) -> Result<Mode, Failure> {
+    Mode::parse(word).ok_or_else(|| bad_parameter("mode", "is not follow, once, reference or give"))
+}
+
+/// Reads the mode for these selectors. For computed answers alone it is `once`, and no other can be named.
+pub fn read_mode_for(word: Option<&str>, selectors: [&[Selector]; 2]) -> Result<Mode, Failure> {
+    let usual = Mode::usual_for(selectors.into_iter().flatten());
+    match word.map_or(Ok(usual), read_mode)? {
+        mode if usual == Mode::Once && mode != usual => Err(Refusal::AnswersOnce {}.into()),
+        mode => Ok(mode),
+    }
+}
+
+pub fn read_kind(text: &str) -> Result<Kind, Failure> {
+    Kind::parse(text).map_err(|error| Refusal::bad_path(text, &error).into())
+}

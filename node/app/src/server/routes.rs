@@ -1,0 +1,129 @@
+//! Serves operations: joins each to its handler, reads its request, and writes its answer.
+//!
+//! A handler takes the [`Api`], then up to two extractors, then its operation. That last type decides its route.
+
+use std::sync::Arc;
+
+use allod_api::{Items, MergedItems, Operation, Raw};
+use axum::{
+    Json, Router,
+    extract::FromRequestParts,
+    http::{Method, request::Parts},
+    response::{IntoResponse, Response},
+    routing::{MethodFilter, on},
+};
+use futures::future::BoxFuture;
+use serde::Serialize;
+
+use super::{Api, ApiError, document::Entry, input};
+
+/// The result of a handler.
+pub type Reply<T> = Result<T, ApiError>;
+
+/// The routes of these handlers, under one tag of the document. A handler's name is its `operationId`.
+#[macro_export]
+macro_rules! routes {
+    ($tag:literal, [$($handler:path),+ $(,)?]) => {
+        $crate::server::Routes::default()$(.with($tag, stringify!($handler), $handler))+
+    };
+}
+
+/// Routes with their entries of the OpenAPI document.
+#[derive(Default)]
+pub struct Routes {
+    pub router: Router<Api>,
+    pub entries: Vec<Arc<Entry>>,
+}
+
+impl Routes {
+    #[must_use]
+    pub fn with<O: Operation, X>(self, tag: &'static str, name: &'static str, handler: impl Handler<O, X>) -> Self {
+        self.with_erased(Entry::of::<O>(tag, name), handler.erase())
+    }
+
+    #[must_use]
+    pub fn merge(self, other: Self) -> Self {
+        Self { router: self.router.merge(other.router), entries: [self.entries, other.entries].concat() }
+    }
+
+    fn with_erased(mut self, entry: Entry, handler: Erased) -> Self {
+        let (route, entry) = (entry.route, Arc::new(entry));
+        let method = route.method.parse::<Method>().ok().and_then(|method| MethodFilter::try_from(method).ok());
+        self.entries.push(Arc::clone(&entry));
+        // Extracting the parts alone would copy them, and with them a large body.
+        let serve = move |api: Api, request: axum::extract::Request| handler(api, request.into_parts().0, entry);
+        self.router = self.router.route(route.path, on(method.expect("a test builds every route"), serve));
+        self
+    }
+}
+
+impl<const N: usize> From<[Self; N]> for Routes {
+    fn from(parts: [Self; N]) -> Self {
+        parts.into_iter().fold(Self::default(), Self::merge)
+    }
+}
+
+/// The one type of all handlers, because axum compiles a tower of services for each type.
+type Erased = Arc<dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Reply<Response>> + Send + Sync>;
+
+#[diagnostic::on_unimplemented(
+    message = "this function is no handler",
+    note = "write `async fn(Api, Operation) -> Reply<Answer>`, with the answer that `operations!` declares"
+)]
+pub trait Handler<O, Extractors> {
+    fn erase(self) -> Erased;
+}
+
+macro_rules! handler {
+    ($($extracted:ident: $extractor:ident),*) => {
+        impl<F, R, A, O: Operation, $($extractor),*> Handler<O, ($($extractor,)*)> for F
+        where
+            F: Fn(Api, $($extractor,)* O) -> R + Copy + Send + Sync + 'static,
+            R: Future<Output = Reply<A>> + Send,
+            A: Answers<O::Answer>,
+            $($extractor: FromRequestParts<Api> + Send,)*
+        {
+            fn erase(self) -> Erased {
+                Arc::new(move |api, mut parts, entry| {
+                    Box::pin(async move {
+                        $(let $extracted = match $extractor::from_request_parts(&mut parts, &api).await {
+                            Ok(extracted) => extracted,
+                            Err(rejection) => return Ok(rejection.into_response()),
+                        };)*
+                        let operation = input::operation(&mut parts, &entry)?;
+                        drop(parts);
+                        self(api, $($extracted,)* operation).await.map(A::respond)
+                    })
+                })
+            }
+        }
+    };
+}
+handler!();
+handler!(first: First);
+handler!(first: First, second: Second);
+
+/// What a handler may return for an operation whose answer is declared as `A`.
+#[diagnostic::on_unimplemented(message = "the handler returns `{Self}`, but its operation answers `{A}`")]
+pub trait Answers<A> {
+    fn respond(self) -> Response;
+}
+
+impl<A: Serialize> Answers<A> for A {
+    fn respond(self) -> Response {
+        Json(self).into_response()
+    }
+}
+
+impl Answers<Raw> for Response {
+    fn respond(self) -> Response {
+        self
+    }
+}
+
+/// One shard's page is a whole company's page from which no shard is missing.
+impl<T: Serialize> Answers<MergedItems<T>> for Items<T> {
+    fn respond(self) -> Response {
+        Json(self).into_response()
+    }
+}

@@ -1,0 +1,78 @@
+//! Sealed rows in which a feature keeps its own state.
+//!
+//! They are not records, so they are never searched, exported or imported.
+
+use allod_core::failure::Failure;
+use allod_protocol::{
+    model::codec::Coded,
+    step::{
+        command::Output,
+        table::Key,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+
+use super::Api;
+
+type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> Result<T, StepError> + Send + Sync>;
+
+#[derive(Debug)]
+struct Step<T>(Opaque<Work<T>>);
+
+/// Prints nothing of what it holds.
+struct Opaque<T>(T);
+
+impl<T> std::fmt::Debug for Opaque<T> {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Opaque(..)")
+    }
+}
+
+impl<T: Output> Task for Step<T> {
+    type Output = T;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<T, StepError> {
+        self.0.0(tx)
+    }
+}
+
+/// A row that exists once in a home. It has its default value until it is written.
+pub trait Row: Coded + Default + Clone + PartialEq + Send + Sync + 'static {
+    const NAME: &'static str;
+}
+
+impl Api {
+    pub async fn row<R: Row>(&self) -> Result<R, Failure> {
+        self.change_row(|_| {}).await
+    }
+
+    /// Changes a row in one durable step, and returns it as it was before.
+    pub async fn change_row<R: Row>(&self, change: impl FnOnce(&mut R) + Send + Sync + 'static) -> Result<R, Failure> {
+        self.step(|tx| {
+            let before: R = tx.get(&Key::meta(R::NAME))?.unwrap_or_default();
+            let mut row = before.clone();
+            change(&mut row);
+            if row != before {
+                tx.put(&Key::meta(R::NAME), &row);
+            }
+            Ok(before)
+        })
+        .await
+    }
+
+    /// Runs `work` as one durable step of the engine.
+    pub async fn step<T: Send + Sync + 'static>(
+        &self,
+        work: impl FnOnce(&mut Tx<'_>) -> Result<T, StepError> + Send + Sync + 'static,
+    ) -> Result<T, Failure> {
+        let (Opaque(output), _) = self.run(Step(Opaque(Box::new(|tx| work(tx).map(Opaque))))).await?;
+        Ok(output)
+    }
+}
+
+/// A short digest that is the same in every version, for rows that only need to recognise something.
+pub fn fingerprint(bytes: &[u8]) -> u64 {
+    let digest = <sha2::Sha256 as sha2::Digest>::digest(bytes);
+    digest.iter().take(8).fold(0, |number, byte| number << 8 | u64::from(*byte))
+}

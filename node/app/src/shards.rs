@@ -1,0 +1,267 @@
+//! The control API of a company with several shards.
+//!
+//! A request with the header `allod-shard` is answered by that shard alone, wherever it is sent. Without it, a route
+//! that takes [`Others`] answers for the whole company, and any other route for this node's shard. An answer that
+//! leaves a shard out names it, in the header `allod-missing` and in its member `missing`.
+
+use std::{
+    collections::{BTreeMap, VecDeque},
+    sync::Arc,
+};
+
+use allod_api::{Call, Items, ProposalJson, RequestJson, Url};
+use allod_client::{
+    Client, ClientError, IMPORT_DEADLINE, Pending, Typed,
+    shards::{MISSING, Missing, SHARD, listed},
+};
+use allod_core::failure::Failure;
+use allod_gateway::shards::{Away, Shards};
+use allod_protocol::step::command::Page;
+use axum::{
+    Json, Router,
+    body::{Body, Bytes},
+    extract::{FromRequestParts, Request, State},
+    http::{HeaderValue, Method, header::CONTENT_LENGTH, request::Parts},
+    middleware::{self, Next},
+    response::{IntoResponse, Response},
+};
+use futures::future::join_all;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+use crate::server::{Api, ApiError, FromShard, Parameters, bad_parameter, errors::internal, input::Whole};
+
+/// Puts the choice of a shard in front of all routes. Without PostgreSQL it adds nothing.
+pub fn around(router: Router, api: &Api) -> Router {
+    match api.shards() {
+        Some(shards) => router.layer(middleware::from_fn_with_state(Arc::clone(shards), direct)),
+        None => router,
+    }
+}
+
+/// Marks a request that may be answered for the whole company.
+#[derive(Clone)]
+struct Unbound(Missing);
+
+async fn direct(State(shards): State<Arc<Shards>>, mut request: Request, next: Next) -> Result<Response, ApiError> {
+    if request.extensions().get::<FromShard>().is_some() {
+        return Ok(next.run(request).await);
+    }
+    if let Some(named) = request.headers_mut().remove(SHARD) {
+        let shard = named.to_str().ok().and_then(|text| text.parse::<u8>().ok());
+        let shard = shard.ok_or_else(|| bad_parameter(SHARD, "is not the number of a shard"))?;
+        return if shard == shards.own() {
+            Ok(next.run(request).await)
+        } else {
+            pass_on(&shards, shard, request).await
+        };
+    }
+    let missing = Missing::default();
+    request.extensions_mut().insert(Unbound(missing.clone()));
+    let response = next.run(request).await;
+    let missing = missing.all();
+    if missing.is_empty() || !response.status().is_success() { Ok(response) } else { naming(response, &missing).await }
+}
+
+async fn pass_on(shards: &Arc<Shards>, shard: u8, request: Request) -> Result<Response, ApiError> {
+    let (parts, _) = request.into_parts();
+    let whole = parts.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
+    let mut passed = Request::new(Body::from(whole));
+    (*passed.method_mut(), *passed.uri_mut()) = (parts.method, parts.uri);
+    let of_the_body = parts.headers.iter().filter(|(name, _)| name.as_str().starts_with("content-"));
+    passed.headers_mut().extend(of_the_body.map(|(name, value)| (name.clone(), value.clone())));
+    Ok(shards.control(shard, passed).await?.map(Body::new))
+}
+
+async fn naming(response: Response, missing: &[u8]) -> Result<Response, ApiError> {
+    let (mut parts, body) = response.into_parts();
+    let bytes = axum::body::to_bytes(body, usize::MAX).await.unwrap_or_default();
+    let mut answer: serde_json::Map<String, Value> = serde_json::from_slice(&bytes).map_err(|_| internal("shards"))?;
+    answer.insert("missing".to_owned(), missing.into());
+    parts.headers.remove(CONTENT_LENGTH);
+    parts.headers.insert(MISSING, HeaderValue::try_from(listed(missing)).map_err(|_| internal("shards"))?);
+    Ok((parts, Json(answer)).into_response())
+}
+
+/// The other shards that a request covers. There are none without PostgreSQL, or if it is for one shard alone.
+///
+/// Each shard that gives no answer is noted, and the response names it.
+#[derive(Default)]
+pub struct Others {
+    own: u8,
+    clients: Vec<(u8, Client)>,
+    missing: Missing,
+    method: Method,
+    path: String,
+    parameters: Vec<(String, String)>,
+    body: Option<Value>,
+}
+
+impl FromRequestParts<Api> for Others {
+    type Rejection = ApiError;
+
+    async fn from_request_parts(parts: &mut Parts, api: &Api) -> Result<Self, ApiError> {
+        let (Some(shards), Some(Unbound(missing))) = (api.shards(), parts.extensions.remove()) else {
+            return Ok(Self { own: api.shards().map_or(0, |shards| shards.own()), ..Self::default() });
+        };
+        let (own, members) = (shards.own(), shards.members());
+        if members.is_empty() {
+            return Err(shards.unknown().into());
+        }
+        let others = members.iter().map(|member| member.row.shard).filter(|shard| *shard != own);
+        Ok(Self {
+            own,
+            clients: others.map(|shard| (shard, Client::of_shard(shards, shard))).collect(),
+            missing,
+            method: parts.method.clone(),
+            path: parts.uri.path().to_owned(),
+            parameters: Parameters::from_request_parts(parts, api).await?.0,
+            body: parts.extensions.get::<Whole>().and_then(|whole| serde_json::from_slice(whole.as_ref()).ok()),
+        })
+    }
+}
+
+impl Others {
+    /// Leaves out the shards that need not be asked.
+    pub fn retain(&mut self, is_asked: impl Fn(u8) -> bool) {
+        self.clients.retain(|(shard, _)| is_asked(*shard));
+    }
+
+    /// The number of this node's shard.
+    pub const fn own(&self) -> u8 {
+        self.own
+    }
+
+    pub const fn is_empty(&self) -> bool {
+        self.clients.is_empty()
+    }
+
+    /// The shards that have given no answer so far.
+    pub fn missing(&self) -> Vec<u8> {
+        self.missing.all()
+    }
+
+    /// Passes the request on to each shard as it came, and returns the answers.
+    pub async fn repeat<T: DeserializeOwned>(&self) -> Vec<(u8, T)> {
+        let (method, body) = (self.method.as_str(), self.body.as_ref().filter(|_| self.method != Method::GET));
+        self.gather(|_| Some((method, self.url(), body.cloned()))).await
+    }
+
+    /// Sends a request to each shard for which there is one, and returns the answers.
+    pub async fn get<R: Typed>(&self, request: impl Fn(u8) -> Option<R>) -> Vec<(u8, R::Answer)> {
+        self.gather(|shard| {
+            let Call { method, url, body, .. } = request(shard)?.to_call();
+            Some((method, url, body))
+        })
+        .await
+    }
+
+    /// Sends a request to one shard, whose answer the caller can't do without.
+    pub async fn call<R: Typed>(&self, shard: u8, request: R) -> Result<R::Answer, ClientError> {
+        let (_, client) = self.clients.iter().find(|(known, _)| *known == shard).ok_or(ClientError::NotRunning)?;
+        client.call_within(request, IMPORT_DEADLINE).await
+    }
+
+    /// The part of a merged listing's page that this node's shard has to list.
+    pub fn own_page(&self, page: &Page) -> Page {
+        if self.is_empty() {
+            return page.clone();
+        }
+        Page { limit: page.limit, after: Positions::read(page.after.as_deref()).0.remove(&self.own) }
+    }
+
+    /// Merges a listing whose cursor is the id of its last item. `own` lists [`Others::own_page`].
+    pub async fn merge<T: Listed, K: Ord>(&self, page: &Page, own: Items<T>, order: impl Fn(&T) -> K) -> Items<T> {
+        if self.is_empty() {
+            return own;
+        }
+        let mut at = Positions::read(page.after.as_deref());
+        let url = self.url().with("limit", &page.limit.to_string());
+        let from = |shard| url.clone().with_some("after", at.0.get(&shard).map(String::as_str));
+        let mut pages = self.gather::<Items<T>>(|shard| Some(("GET", from(shard), None))).await;
+        pages.iter_mut().for_each(|(shard, page)| page.items.iter_mut().for_each(|item| item.lies_on(*shard)));
+        pages.push((self.own, own));
+        let has_more = pages.iter().any(|(_, page)| page.next.is_some());
+        let mut rests = Vec::from_iter(pages.into_iter().map(|(shard, page)| (shard, VecDeque::from(page.items))));
+        let mut items = Vec::new();
+        while items.len() < page.limit
+            && let Some((shard, rest)) =
+                rests.iter_mut().filter(|(_, rest)| !rest.is_empty()).min_by_key(|(_, rest)| order(&rest[0]))
+        {
+            at.0.insert(*shard, rest[0].id().to_owned());
+            items.extend(rest.pop_front());
+        }
+        Items { items, next: (has_more || rests.iter().any(|(_, rest)| !rest.is_empty())).then(|| at.written()) }
+    }
+
+    /// The request's path and parameters, except those of paging.
+    fn url(&self) -> Url {
+        let kept = self.parameters.iter().filter(|(name, _)| name != "limit" && name != "after");
+        kept.fold(Url::new(&self.path), |url, (name, value)| url.with(name, value))
+    }
+
+    /// `request` gives the method, URL and body for each shard that is asked.
+    async fn gather<'m, T: DeserializeOwned>(
+        &self,
+        request: impl Fn(u8) -> Option<(&'m str, Url, Option<Value>)>,
+    ) -> Vec<(u8, T)> {
+        let (mut shards, mut calls) = (Vec::new(), Vec::<Pending<'_, Value>>::new());
+        for (shard, client) in &self.clients {
+            let Some((method, url, body)) = request(*shard) else { continue };
+            let body = body.map_or(allod_client::Body::None, allod_client::Body::Json);
+            shards.push(*shard);
+            // A call ends by itself when its shard goes down, so a long one may take its time.
+            calls.push(client.exchange(method, url, body, IMPORT_DEADLINE));
+        }
+        let answers = join_all(calls).await.into_iter().zip(shards);
+        let read = answers.filter_map(|(answer, shard)| {
+            Some((shard, answer.and_then(allod_client::read).inspect_err(|_| self.missing.add(shard)).ok()?))
+        });
+        read.collect()
+    }
+}
+
+/// The failure of a request that can't do without this shard.
+pub fn away(shard: u8) -> Failure {
+    Away::NoAnswer.at(shard)
+}
+
+/// An item of a listing that [`Others::merge`] can merge.
+pub trait Listed: DeserializeOwned {
+    /// Its whole id.
+    fn id(&self) -> &str;
+
+    /// Notes that another shard has it.
+    fn lies_on(&mut self, _shard: u8) {}
+}
+
+/// The cursor of a merged listing, with the cursor of each shard: `0:12,1:38`.
+pub struct Positions(pub BTreeMap<u8, String>);
+
+impl Positions {
+    /// A shard that the cursor does not name starts from its first item.
+    pub fn read(cursor: Option<&str>) -> Self {
+        let pairs = cursor.unwrap_or_default().split(',').filter_map(|pair| pair.split_once(':'));
+        Self(pairs.filter_map(|(shard, at)| Some((shard.parse().ok()?, at.to_owned()))).collect())
+    }
+
+    pub fn written(&self) -> String {
+        Vec::from_iter(self.0.iter().map(|(shard, at)| format!("{shard}:{at}"))).join(",")
+    }
+}
+
+impl Listed for ProposalJson {
+    fn id(&self) -> &str {
+        &self.proposal
+    }
+}
+
+impl Listed for RequestJson {
+    fn id(&self) -> &str {
+        &self.request
+    }
+
+    fn lies_on(&mut self, shard: u8) {
+        self.shard = Some(shard);
+    }
+}

@@ -1,0 +1,463 @@
+//! Requests for fields, and their answers.
+
+mod everybody;
+
+use std::time::Duration;
+
+use allod_api::{
+    AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, AskedJson, DeclineAsk, DoneJson, FieldJson,
+    GrantedJson, ListAsks, MaybeTime, ReadFields, SendAsk, SetFields, SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson,
+    WithdrawAsk,
+};
+use allod_formats::time_text;
+use allod_messages::for_shell;
+use allod_protocol::{
+    model::{
+        limits::{AGENT_LOAN, AGENT_LOAN_MAX},
+        refusal::{Code, Refusal},
+    },
+    step::command::AskState,
+};
+use clap::{Args, Subcommand};
+
+use crate::{
+    assistants::goes_to,
+    grants,
+    peers::shown,
+    rules::note_flags,
+    terminal::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, asking, forms, notes::Notes},
+    terms::choice_lines,
+};
+
+commands! {
+    Ask(AskArgs) => ask,
+        Notes::json::<AskedJson>().example("allod ask Ana contact/me/phone --purpose delivery");
+    Asks(AsksArgs) => asks, Notes::items::<AskJson>().example("allod asks");
+    Answer(AnswerArgs) => answer, Notes::json::<GrantedJson>().example("allod asks --in");
+    Decline(DeclineArgs) => decline, Notes::json::<DoneJson>().example("allod asks --in");
+}
+
+#[derive(Args, Debug)]
+#[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
+pub struct AskArgs {
+    #[command(subcommand)]
+    pub action: Option<AskAction>,
+    #[command(flatten)]
+    pub request: Option<NewAskArgs>,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum AskAction {
+    Withdraw { ask: String },
+    Everybody(Box<everybody::EverybodyArgs>),
+}
+
+#[derive(Args, Debug)]
+pub struct NewAskArgs {
+    #[arg(value_name = "PEER", required = true)]
+    pub peer: String,
+    #[arg(value_name = "PATH")]
+    pub paths: Vec<String>,
+    #[arg(long, value_name = "PATH")]
+    pub optional: Vec<String>,
+    #[arg(long, value_name = "PURPOSE", required = true)]
+    pub purpose: String,
+    #[arg(long, value_name = "TEXT")]
+    pub reason: Option<String>,
+    #[arg(long, value_name = "TEXT")]
+    pub benefit: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
+    pub mode: Option<String>,
+    #[arg(long, value_name = "REF")]
+    pub terms: Option<String>,
+}
+
+pub async fn ask(session: &Session, args: AskArgs) -> Done {
+    let screen = &session.screen;
+    match args.action {
+        Some(AskAction::Withdraw { ask }) => {
+            return session.order(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask)).await;
+        }
+        Some(AskAction::Everybody(args)) => return everybody::ask(session, *args).await,
+        None => {}
+    }
+    let Some(args) = args.request else { return Err(CliError::usage("cli-no-verb")) };
+    if args.paths.is_empty() && args.optional.is_empty() {
+        return Err(CliError::usage("cli-nothing-asked"));
+    }
+    let (purpose, until) = (forms::purpose(&args.purpose)?, forms::end(session, args.until.as_deref())?);
+    let NewAskArgs { peer, paths: selectors, optional, reason, benefit, mode, terms, .. } = args;
+    let request = SendAsk { peer, selectors, purpose, optional, reason, benefit, until, mode, terms };
+    let Some(answer) = session.answer(&request).await? else { return Ok(()) };
+    let id = if answer.state == AskDelivery::Queued { "ask-queued" } else { "ask-sent" };
+    screen.say(msg!(id, ask = answer.ask, peer = request.peer))?;
+    if request.mode.is_none() && forms::names_an_answer(&[request.selectors, request.optional].concat()) {
+        screen.say("answers-asked-once")?;
+    }
+    Ok(())
+}
+
+/// Lists the selectors of an ask, and marks the optional ones.
+fn selectors(screen: &Screen, ask: &AskJson) -> String {
+    let each = ask.selectors.iter().map(|item| {
+        let selector = forms::text(&item.selector);
+        if item.required { selector } else { screen.text(msg!("optional", selector)) }
+    });
+    each.collect::<Vec<_>>().join(", ")
+}
+
+#[derive(Args, Debug)]
+pub struct AsksArgs {
+    #[command(subcommand)]
+    pub action: Option<AsksAction>,
+    #[arg(long = "in", conflicts_with = "outgoing")]
+    pub incoming: bool,
+    #[arg(long = "out")]
+    pub outgoing: bool,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum AsksAction {
+    Show { ask: String },
+}
+
+pub async fn asks(session: &Session, args: AsksArgs) -> Done {
+    if let Some(AsksAction::Show { ask }) = args.action {
+        return show(session, &ask).await;
+    }
+    let direction = args.incoming.then_some(AskWay::In).or(args.outgoing.then_some(AskWay::Out));
+    Pages::new(session, ListAsks::new().direction(direction), &args.page).show(row, "no-asks").await
+}
+
+fn row(screen: &Screen, ask: &AskJson) -> Row {
+    let details = ["column-benefit", "column-mode", "column-at", "column-declined-because", "column-grant"];
+    properties(screen, ask).into_iter().filter(|(column, _)| !details.contains(column)).collect()
+}
+
+fn properties(screen: &Screen, ask: &AskJson) -> Row {
+    vec![
+        ("column-ask", forms::short(&ask.ask)),
+        ("column-peer", forms::text(&ask.peer)),
+        ("column-direction", screen.term("ask-direction", ask.direction.as_str())),
+        ("column-selectors", selectors(screen, ask)),
+        ("column-purpose", screen.purpose(&ask.purpose)),
+        ("column-reason", forms::text(&ask.reason)),
+        ("column-benefit", forms::text(&ask.benefit)),
+        ("column-mode", screen.term("mode", ask.mode.as_str())),
+        ("column-until", forms::until(screen, &ask.until)),
+        ("column-at", screen.time(&ask.at)),
+        ("column-state", screen.term("ask-state", ask.state.as_str())),
+        ("column-declined-because", forms::text(&ask.declined_because)),
+        ("column-grant", forms::short(&ask.grant)),
+    ]
+}
+
+async fn show(session: &Session, id: &str) -> Done {
+    let screen = &session.screen;
+    let Some(detail) = session.answer(ShowAsk::new(id)).await? else { return Ok(()) };
+    let ask = &detail.ask;
+    screen.properties(&properties(screen, ask))?;
+    choice_lines(screen, &ask.ask, &ask.peer, detail.under.as_ref()).iter().try_for_each(|line| screen.print(line))?;
+    note_flags(screen, &detail.flags);
+    let AskDetailJson { ask, mut values, agent, .. } = with_alike(session, detail, asking::has_terminal()).await?;
+    let unset = unset(&ask, &values);
+    values.extend(unset.iter().map(|selector| no_value_yet(screen, selector)));
+    if !values.is_empty() {
+        screen.print("")?;
+        let peer = forms::text(&ask.peer);
+        let leaving = screen.text(msg!("would-leave", peer = &*peer));
+        let who = match agent {
+            Some(agent) => goes_to(screen, &agent.runs_at),
+            None => shown::unproven_of(session, &peer).await,
+        };
+        screen.print(&format!("{leaving} {who}"))?;
+        screen.table(values_table(screen, &values))?;
+    }
+    if is_ours_to_answer(&ask) {
+        // An optional field needs its own yes, so the suggested command leaves it out.
+        let mut lent = lendable(&ask, &unset);
+        lent.retain(|selector| is_preselected(&ask, selector));
+        let lent = only(&lent);
+        let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
+        screen.print("")?;
+        screen.say(msg!(if part { "asks-next-part" } else { "asks-next" }, ask = &ask.ask, lent))?;
+    }
+    Ok(())
+}
+
+/// Offers to copy a similar value into each missing field. Returns the updated ask.
+async fn with_alike(session: &Session, detail: AskDetailJson, may_ask: bool) -> Done<AskDetailJson> {
+    let (screen, ask) = (&session.screen, &detail.ask);
+    let mut items = Vec::new();
+    for alike in detail.alike.iter().filter(|_| !screen.is_json()) {
+        let (selector, value) = (forms::text(&alike.selector), forms::value(&alike.value));
+        let facts = facts!(peer = &ask.peer, selector = &selector, there = &alike.path, value = &value);
+        if !may_ask {
+            let escaped = if value.starts_with('@') { format!("@{value}") } else { value };
+            let line = format!("{selector}={}", for_shell(&escaped));
+            screen.note(&screen.text(msg!("ask-alike", line, ..facts)));
+        } else if asking::confirm(session, msg!("ask-alike-copy", ..facts)).await? {
+            items.push(SetItemJson::new(selector, value));
+        }
+    }
+    if items.is_empty() {
+        return Ok(detail);
+    }
+    session.json(SetFields::new(items)).await?;
+    session.call(ShowAsk::new(ask.ask.as_str())).await
+}
+
+fn is_ours_to_answer(ask: &AskJson) -> bool {
+    ask.state == AskState::Open && ask.direction == AskWay::In
+}
+
+/// Whether the selector names one field. A field can be lent only if it has a value, but a column can be lent while
+/// empty.
+fn is_field(selector: &str) -> bool {
+    !selector.contains("/*/")
+}
+
+/// Returns the selector under which a value would be lent.
+fn leaves_as(value: &FieldJson) -> &str {
+    value.selector.as_ref().unwrap_or(&value.path)
+}
+
+fn asked(ask: &AskJson) -> impl Iterator<Item = &str> {
+    ask.selectors.iter().map(|item| item.selector.as_str())
+}
+
+fn is_preselected(ask: &AskJson, selector: &str) -> bool {
+    let mut items = ask.selectors.iter();
+    items.any(|item| item.selector == selector && item.required && !item.delicate)
+}
+
+/// Returns the selectors of an open incoming ask that have no value here.
+fn unset<'a>(ask: &'a AskJson, values: &[FieldJson]) -> Vec<&'a str> {
+    if !is_ours_to_answer(ask) {
+        return Vec::new();
+    }
+    asked(ask).filter(|selector| values.iter().all(|value| leaves_as(value) != *selector)).collect()
+}
+
+/// The selectors of an ask that can be lent now.
+fn lendable<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
+    asked(ask).filter(|selector| !is_field(selector) || !unset.contains(selector)).collect()
+}
+
+/// Formats selectors as the options that follow `answer ASK`.
+fn only(selectors: &[&str]) -> String {
+    selectors.iter().map(|selector| format!("--only {}", for_shell(selector))).collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the placeholder row for a selector without a value.
+fn no_value_yet(screen: &Screen, selector: &str) -> FieldJson {
+    FieldJson { path: selector.to_owned(), value: screen.text("no-value-yet").into(), ..FieldJson::default() }
+}
+
+fn values_table(screen: &Screen, values: &[FieldJson]) -> Table {
+    let row = |screen: &Screen, item: &FieldJson| {
+        vec![("column-path", forms::text(&item.path)), ("column-value", forms::leaving_value(screen, item))]
+    };
+    screen.tabulate(values, row)
+}
+
+#[derive(Args, Debug)]
+pub struct AnswerArgs {
+    pub ask: String,
+    #[arg(long, value_name = "PATH")]
+    pub only: Vec<String>,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
+    pub mode: Option<String>,
+    #[arg(long, value_name = "REF")]
+    pub terms: Option<String>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
+    let consent = asking::consent(args.yes);
+    let until = forms::end(session, args.until.as_deref())?;
+    let screen = &session.screen;
+    let detail = session.call(ShowAsk::new(&args.ask)).await?;
+    // An ask that has ended is refused before any question.
+    if detail.ask.state != AskState::Open {
+        return Err(Refusal::AskIsOver { id: detail.ask.ask, state: detail.ask.state.to_string() }.into());
+    }
+    if let Some(agent) = &detail.agent {
+        return answer_assistant(session, &detail, agent, args).await;
+    }
+    let peer = forms::text(&detail.ask.peer);
+    let mut unproven = None;
+    if consent != Consent::Given {
+        let known = session.call(ShowPeer::new(&peer)).await?;
+        shown::can_be_lent_to(&known)?;
+        consent.required()?;
+        unproven = Some(shown::unproven(screen, &known));
+        say_who_asks(screen, &detail.ask);
+    }
+    let under = detail.under.as_ref().filter(|_| args.terms.is_none() && !screen.is_json());
+    choice_lines(screen, &detail.ask.ask, &peer, under).iter().for_each(|line| screen.note(line));
+    if under.is_some_and(TermsChoiceJson::needs_answer) {
+        return Err(Refusal::TermsDiffer { peer, id: detail.ask.ask }.into());
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        note_flags(screen, &detail.flags);
+    }
+    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent == Consent::Asked).await?;
+    let unset = unset(&ask, &values);
+    let chosen = choose(session, &ask, &unset, args.only, consent).await?;
+    if chosen.is_empty() {
+        return Err(CliError::usage(msg!("cli-nothing-chosen", ask = args.ask)));
+    }
+    let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
+    let missing: Vec<&str> =
+        unset.iter().copied().filter(|selector| is_field(selector) && is_chosen(selector)).collect();
+    forms::check_answer_mode(args.mode.as_deref(), &chosen)?;
+    if let Some(answer) = missing.iter().find(|selector| forms::names_an_answer(&[(**selector).to_owned()])) {
+        // Reading it fails, and says what it lacks.
+        session.json(ReadFields::new([answer])).await?;
+    }
+    if let Some(first) = missing.first() {
+        let mut lent = lendable(&ask, &unset);
+        lent.retain(|selector| is_chosen(selector));
+        let message =
+            msg!("cli-ask-no-value", ask = &ask.ask, missing = missing.join(", "), path = *first, lent = only(&lent));
+        return Err(CliError::failed(Code::NotFound, message));
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        values.retain(|value| is_chosen(leaves_as(value)));
+        if !values.is_empty() {
+            let unset = unset.iter().filter(|selector| is_chosen(selector));
+            values.extend(unset.map(|selector| no_value_yet(screen, selector)));
+        }
+        let end = until.timestamp().or(ask.until.timestamp());
+        let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
+        let unproven = match unproven {
+            Some(known) => known,
+            None => shown::unproven_of(session, &peer).await,
+        };
+        let whom = grants::Whom { name: &peer, unproven: &unproven };
+        grants::show_leaving(screen, whom, &values, &ask.purpose, end, mode, consent)?;
+    }
+    asking::confirm_or_end(session, consent, msg!("grant-ask", peer)).await?;
+    let answer =
+        session.json(AnswerAsk::new(args.ask).only(chosen).until(until).mode(args.mode).terms(args.terms)).await?;
+    grants::say_granted(session, &answer)
+}
+
+/// Reminds the person of open asks after another command. A failure here does not fail that command.
+pub async fn say_waiting(session: &Session) {
+    if session.screen.is_json() || !asking::has_terminal() {
+        return;
+    }
+    let Ok(asks) = session.call(ListAsks::new().direction(AskWay::In).limit(500)).await else { return };
+    let open: Vec<&AskJson> = asks.items.iter().filter(|ask| ask.state == AskState::Open).collect();
+    let line = match open[..] {
+        [] => return,
+        [ask] => session.screen.text(msg!("asked-of-you", peer = &ask.peer, count = asked(ask).count())),
+        _ => session.screen.text(msg!("asks-wait", count = open.len())),
+    };
+    session.screen.note(&line);
+}
+
+/// Prints who asks, for what and why. This comes before the first prompt.
+fn say_who_asks(screen: &Screen, ask: &AskJson) {
+    let (reason, benefit) = (forms::text(&ask.reason), forms::text(&ask.benefit));
+    let lines = [
+        Some(msg!("answer-who", peer = &ask.peer, selectors = selectors(screen, ask))),
+        Some(msg!("leaving-purpose", purpose = screen.purpose(&ask.purpose))),
+        (!reason.is_empty()).then(|| msg!("answer-reason", reason)),
+        (!benefit.is_empty()).then(|| msg!("answer-benefit", benefit)),
+    ];
+    screen.note(&String::from_iter(lines.into_iter().flatten().map(|line| screen.text(line) + "\n")));
+}
+
+/// Returns the selectors to lend: those in `--only`, or else the required ones and those that the person confirms.
+///
+/// Optional and delicate selectors need a confirmation. An optional field without a value is left out with a note.
+pub async fn choose(
+    session: &Session,
+    ask: &AskJson,
+    unset: &[&str],
+    only: Vec<String>,
+    consent: Consent,
+) -> Done<Vec<String>> {
+    if !only.is_empty() {
+        return Ok(only);
+    }
+    let mut chosen = Vec::new();
+    for item in &ask.selectors {
+        let selector = item.selector.as_str();
+        let asking = !item.required && consent == Consent::Asked;
+        if asking && is_field(selector) && unset.contains(&selector) {
+            session.screen.note(&session.screen.text(msg!("answer-left-out", selector)));
+            continue;
+        }
+        let lent = match (item.delicate, consent) {
+            (true, Consent::Given) => {
+                session.screen.remark(msg!("answer-delicate-left-out", selector));
+                false
+            }
+            (true, _) => asking::confirm(session, msg!("answer-delicate-ask", selector)).await?,
+            (false, Consent::Given) => true,
+            (false, _) => item.required || asking::confirm(session, msg!("answer-optional-ask", selector)).await?,
+        };
+        if lent {
+            chosen.push(selector.to_owned());
+        }
+    }
+    Ok(chosen)
+}
+
+#[derive(Args, Debug)]
+pub struct DeclineArgs {
+    pub ask: String,
+    #[arg(long, value_name = "TEXT")]
+    pub reason: Option<String>,
+}
+
+pub async fn decline(session: &Session, args: DeclineArgs) -> Done {
+    session.order(DeclineAsk::new(&args.ask).reason(args.reason), msg!("decline-done", ask = args.ask)).await
+}
+
+/// Answers an assistant's ask. Fields without a value are left out, since an assistant can only guess at paths.
+async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &AgentAskJson, args: AnswerArgs) -> Done {
+    let (screen, ask, until) = (&session.screen, &detail.ask, forms::end(session, args.until.as_deref())?);
+    let (now, consent) = (time_text::now(), asking::consent(args.yes));
+    let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
+    let end = until.timestamp().unwrap_or(usual);
+    if end > now.after(AGENT_LOAN_MAX) {
+        return Err(Refusal::AgentTerms { peer: ask.peer.clone() }.into());
+    }
+    let facts = facts!(peer = &ask.peer, ask = &ask.ask, until = screen.moment(end));
+    if detail.values.is_empty() {
+        return Err(CliError::failed(Code::NotFound, msg!("agent-no-values", ..facts)));
+    }
+    let mut only = choose(session, ask, &[], args.only.clone(), consent).await?;
+    only.retain(|path| args.only.contains(path) || detail.values.iter().any(|value| value.path == *path));
+    if only.is_empty() {
+        return Err(CliError::usage(msg!("cli-nothing-chosen", ..facts)));
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)).cloned());
+        screen.note(&screen.text(msg!("agent-would-get", ..facts)));
+        screen.note(&screen.draw(values_table(screen, &values)));
+        screen.note(&screen.text(msg!("leaving-purpose", purpose = screen.purpose(&ask.purpose))));
+        let reason = screen.text(msg!("agent-quoted", reason = forms::text(&ask.reason)));
+        screen.note(&format!("{reason} {}\n{}", screen.text("agent-own-words"), goes_to(screen, &agent.runs_at)));
+    }
+    asking::confirm_or_end(session, consent, msg!("grant-ask", ..facts)).await?;
+    // `--yes` gives only the first confirmation. A loan of more than an hour needs a second one.
+    if end > now.after(AGENT_LOAN) {
+        asking::confirm_or_end(session, Consent::Asked, msg!("agent-longer-ask", ..facts)).await?;
+    }
+    let request = AnswerAsk::new(&ask.ask).only(only).until(until).mode(args.mode);
+    let Some(granted) = session.answer(request).await? else { return Ok(()) };
+    screen.say(msg!("agent-lent", quoted = for_shell(&ask.peer), peer = &ask.peer, until = screen.time(&granted.until)))
+}

@@ -1,0 +1,146 @@
+//! The person's own assistants, which borrow as companies do.
+//!
+//! ```text
+//! the assistant's program ─stdio─ `allod mcp` ─its own socket─ four tools ─ its engine ─ the person's engine
+//! ```
+
+pub(crate) mod mcp;
+
+use allod_api::{AddAgent, AgentJson, Items, ListAgents, PASSPHRASE_NEEDED, RUNS_HERE, RemoveAgent, Request};
+use allod_messages::for_shell;
+use allod_platform::{process, terminal};
+use allod_protocol::model::refusal::{Code, Refusal};
+use clap::{Args, Subcommand};
+use serde_json::json;
+
+use crate::terminal::{
+    CliError, Done, Screen, Session,
+    asking::{self, passphrase_question},
+    forms,
+    notes::Notes,
+};
+
+commands! {
+    Agent(AgentArgs) => agent,
+        Notes::items::<AgentJson>()
+            .or::<AgentJson>("add")
+            .example("allod agent add 'My assistant' --runs-at 'this machine'");
+    Mcp(mcp::McpArgs) => mcp::mcp, Notes::keys(r#"{"jsonrpc","id","result"}"#).example("allod mcp 'My assistant'");
+}
+
+/// Commands without that prompt: five that need no passphrase, those that ask for a secret themselves, and `mcp`.
+const UNASKED: [&str; 11] =
+    ["status", "stop", "lock", "decline", "revoke", "open", "unlock", "passphrase", "init", "restore", "mcp"];
+
+#[derive(Args, Debug)]
+pub struct AgentArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Add {
+        name: String,
+        #[arg(long, value_name = "WHERE")]
+        runs_at: String,
+    },
+    List,
+    Show {
+        name: String,
+    },
+    Remove {
+        name: String,
+        #[arg(long, short)]
+        yes: bool,
+    },
+}
+
+/// Asks for the passphrase if the node will require it for this command. This is only a convenience, since the node
+/// checks each request itself.
+pub async fn before(session: &Session, verb: &str) -> Done {
+    if UNASKED.contains(&verb) || allod_client::assistants::folders::folders(&session.home).next().is_none() {
+        return Ok(());
+    }
+    if session.client.call(ListAgents::new()).await.is_err_and(|error| error.wants_passphrase()) {
+        type_passphrase(session).await?;
+        session.json(ListAgents::new()).await?;
+    }
+    Ok(())
+}
+
+async fn type_passphrase(session: &Session) -> Done {
+    // The question goes to the terminal itself, so the output may be redirected.
+    if !terminal::is_present() || !asking::is_attended() {
+        return Err(CliError::failed(Code::Locked, PASSPHRASE_NEEDED));
+    }
+    process::keep_out_others().map_err(CliError::internal)?;
+    session.client.prove(&asking::hidden(passphrase_question(session)).await?);
+    Ok(())
+}
+
+pub async fn agent(session: &Session, args: AgentArgs) -> Done {
+    let screen = &session.screen;
+    match args.action.unwrap_or(Action::List) {
+        Action::Add { name, runs_at } => {
+            let request = AddAgent::new(name, runs_at).to_call().untyped();
+            let added = match session.client.call(&request).await {
+                Err(error) if error.wants_passphrase() => {
+                    type_passphrase(session).await?;
+                    session.json(request).await?
+                }
+                other => other.map_err(|error| session.explain(error))?,
+            };
+            let Some(agent) = screen.json_or::<AgentJson>(&added)? else { return Ok(()) };
+            screen.say(msg!("agent-added", peer = &agent.agent))?;
+            show(screen, &agent)?;
+            screen.say("agent-added-gate")
+        }
+        Action::List => list(session).await,
+        Action::Show { name } => {
+            let agent = named(session, name).await?;
+            if screen.is_json() { screen.json(&json!(agent)) } else { show(screen, &agent) }
+        }
+        Action::Remove { name, yes } => {
+            let agent = named(session, name).await?;
+            let peer = &agent.agent;
+            asking::confirm_or_end(session, asking::consent(yes), msg!("agent-remove-ask", peer)).await?;
+            session.order(RemoveAgent::new(&agent.id), msg!("agent-removed", peer)).await
+        }
+    }
+}
+
+async fn named(session: &Session, name: String) -> Done<AgentJson> {
+    let agents = session.call(ListAgents::new()).await?.items;
+    agents.into_iter().find(|agent| agent.agent == name).ok_or_else(|| Refusal::NoAgent { name }.into())
+}
+
+async fn list(session: &Session) -> Done {
+    let screen = &session.screen;
+    let Some(Items { items: agents, .. }) = session.answer(ListAgents::new()).await? else { return Ok(()) };
+    let Some(first) = agents.first() else { return forms::say_with_try(screen, "agent-none") };
+    for agent in &agents {
+        screen.print(&format!("{}\n  {}", forms::text(&agent.agent), goes_to(screen, &agent.runs_at)))?;
+        screen.print(&format!("  {}", screen.text(msg!("agent-see-reads", quoted = for_shell(&agent.agent)))))?;
+    }
+    first.cut_off.iter().try_for_each(|id| forms::say_with_try(screen, id))
+}
+
+fn show(screen: &Screen, agent: &AgentJson) -> Done {
+    let [file, code, claude, codex] = allod_messages::assistants::setup::snippets(agent);
+    screen.print(&goes_to(screen, &agent.runs_at))?;
+    for (id, lines) in [
+        ("agent-lines-files", file),
+        ("agent-lines-code", code),
+        ("agent-lines-terminal", format!("{claude}\n{codex}")),
+    ] {
+        screen.print(&format!("\n{}\n{lines}", screen.text(id)))?;
+    }
+    screen.print(&format!("\n{}", screen.text("agent-lines-restart")))?;
+    screen.say(msg!("agent-sandbox", socket = &agent.socket))
+}
+
+/// Returns the sentence that says where the values read by an assistant are sent.
+pub fn goes_to(screen: &Screen, runs_at: &str) -> String {
+    screen.text(msg!(if runs_at == RUNS_HERE { "agent-runs-here" } else { "agent-runs-there" }, company = runs_at))
+}

@@ -1,0 +1,72 @@
+//! Backups, restoring from them, and changing the passphrase.
+
+mod passphrase;
+mod restore;
+
+use std::{
+    io::Write,
+    path::{Path, PathBuf},
+};
+
+use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup, ProtectionJson};
+use allod_core::daemon::disk_space::Space;
+use allod_formats::time_text;
+use allod_messages::Argument;
+use allod_protocol::model::refusal::Code;
+use clap::Args;
+use hyper::header::CONTENT_LENGTH;
+use serde_json::json;
+
+use crate::terminal::{
+    CliError, Done, Session,
+    new_file::{Former, NewFile},
+    notes::Notes,
+};
+
+commands! {
+    Backup(BackupArgs) => backup,
+        Notes::keys(r#"{"file","bytes","records","at"}"#).example("allod backup allod.backup").reminding();
+    Restore(restore::RestoreArgs) => restore::restore,
+        Notes::keys(r#"{"home","node","name","at","records","peers"}"#).example("allod restore allod.backup");
+    Passphrase(passphrase::PassphraseArgs) => passphrase::passphrase, Notes::json::<ProtectionJson>();
+}
+
+#[derive(Args, Debug)]
+pub struct BackupArgs {
+    pub file: PathBuf,
+    #[arg(long)]
+    pub force: bool,
+}
+
+pub async fn backup(session: &Session, args: BackupArgs) -> Done {
+    let to = &args.file;
+    if to == Path::new("-") {
+        return Err(CliError::usage("cli-backup-needs-file"));
+    }
+    let mut file = NewFile::begin(to, if args.force { Former::Replaced } else { Former::Kept })?;
+    let answer = session.client.download(DownloadBackup::new()).await;
+    let mut download = answer.map_err(|error| session.explain(error))?;
+    let records: u64 = download.header(BACKUP_RECORDS_HEADER).and_then(|text| text.parse().ok()).unwrap_or_default();
+    let at = download.header(BACKUP_TIME_HEADER).unwrap_or_default().to_owned();
+    let announced = download.header(CONTENT_LENGTH.as_str()).and_then(|text| text.parse().ok()).unwrap_or_default();
+    let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    if !Space::fits(directory, announced, &session.home) {
+        return Err(CliError::failed(Code::Failed, msg!("cli-backup-no-room", file = to.display())));
+    }
+    let mut size_bytes = 0;
+    while let Some(piece) = download.next().await.map_err(|error| session.explain(error))? {
+        file.write_all(&piece).map_err(|error| CliError::file(to, &error))?;
+        size_bytes += piece.len() as u64;
+    }
+    file.finish()?;
+    let (screen, shown) = (&session.screen, to.display().to_string());
+    if screen.is_json() {
+        return screen.json(&json!({ "file": shown, "bytes": size_bytes, "records": records, "at": at }));
+    }
+    let at = time_text::parse_rfc3339(&at).map_or(Argument::Text(at), Argument::Time);
+    screen.say(msg!("backup-done", file = shown, records, kib = size_bytes.div_ceil(1024), at))?;
+    if let Some(shard) = allod_core::config::Settings::shard_of(&session.home) {
+        screen.say(msg!("store-backup", shard))?;
+    }
+    screen.say("backup-words")
+}

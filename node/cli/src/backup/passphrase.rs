@@ -1,0 +1,101 @@
+//! The `passphrase` command, which changes or removes the vault's passphrase.
+//!
+//! It needs the old passphrase or the recovery phrase, and checks that against the vault's file before it asks for a
+//! new passphrase. A running node makes the change itself. Otherwise this process does, which needs the recovery
+//! phrase.
+
+use std::path::PathBuf;
+
+use allod_api::{ChangePassphrase, Request, Secret};
+use allod_client::ClientError;
+use allod_core::{
+    config::Settings,
+    daemon::{
+        self,
+        vault_file::{Key, VaultFile},
+    },
+    failure::{Failure, NodeRefusal},
+};
+use allod_crypto::ProtectionKind;
+use clap::Args;
+use serde_json::json;
+
+use crate::terminal::{
+    Done, Session,
+    asking::{self, Source, passphrase_question},
+};
+
+/// Refuses a wrong key at once. The node reports any other problem with the vault.
+async fn confirm_opens(session: &Session, key: Key) -> Done {
+    const WRONG: [&str; 2] = ["node-wrong-passphrase", "node-wrong-phrase"];
+    let vault = VaultFile::of(&session.home);
+    let tried = tokio::task::spawn_blocking(move || vault.open(&key).map(|_| ())).await;
+    match tried {
+        Ok(Err(failure)) if WRONG.contains(&failure.id) => Err(failure.into()),
+        _ => Ok(()),
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct PassphraseArgs {
+    #[arg(long)]
+    pub from_phrase: bool,
+    #[arg(long, value_name = "FILE", conflicts_with = "from_phrase")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    pub new_passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "new_passphrase_file")]
+    pub no_passphrase: bool,
+}
+
+pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
+    if Settings::shard_of(&session.home).is_some() {
+        return Err(Failure::from(NodeRefusal::VaultInDatabase {}).into());
+    }
+    let screen = &session.screen;
+    let mut request = ChangePassphrase::new();
+    // Check that the new passphrase has a source before the person types anything.
+    let new_source = if args.no_passphrase {
+        None
+    } else {
+        Some(Source::find_new(args.new_passphrase_file.as_deref(), "--new-passphrase-file")?)
+    };
+    let phrase = if args.from_phrase {
+        let phrase = asking::phrase(session, None).await?;
+        confirm_opens(session, Key::Phrase(phrase.clone())).await?;
+        Some(phrase)
+    } else if VaultFile::of(&session.home).read().is_ok_and(|vault| vault.protection() == ProtectionKind::None) {
+        None
+    } else {
+        // A home without a passphrase has no old one: nothing is sent, and the node decides.
+        match Source::find(args.passphrase_file.as_deref()) {
+            Ok(source) => {
+                let old = source.read(screen, passphrase_question(session)).await?;
+                if !old.is_empty() {
+                    confirm_opens(session, Key::Passphrase(old.clone())).await?;
+                    request.old = Some(Secret::new(&old));
+                }
+            }
+            Err(_) if args.passphrase_file.is_none() => {}
+            Err(ending) => return Err(ending),
+        }
+        None
+    };
+    request.phrase = phrase.as_ref().map(|phrase| Secret::new(phrase.trim()));
+    let new = match &new_source {
+        Some(source) => Some(source.read_new(screen).await?),
+        None => None,
+    };
+    request.next = new.as_ref().map(|new| Secret::new(new));
+    let client = session.client.having_read_a_file(matches!(new_source, Some(Source::File(_))));
+    let answer = match (client.call(request.to_call().untyped()).await, &phrase) {
+        (Err(ClientError::NotRunning), Some(phrase)) => {
+            let mut rng = allod_platform::rng();
+            daemon::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut rng)?;
+            json!({ "protection": if args.no_passphrase { "none" } else { "passphrase" } })
+        }
+        (outcome, _) => outcome.map_err(|error| session.explain(error))?,
+    };
+    let done = if args.no_passphrase { "passphrase-removed" } else { "passphrase-changed" };
+    screen.json_or_say(&answer, done)
+}

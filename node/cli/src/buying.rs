@@ -1,0 +1,21 @@
+//! Buying: a person's wishes, the offers that are judged for them at home, and the choice of one.
+//!
+//! The engine keeps wishes, quotes and choices. This feature prices and orders offers, shows what would leave, and does
+//! the work at markets.
+
+mod intent;
+mod lines;
+mod offer;
+
+use allod_api::{ChoiceJson, ComparedJson, WishJson, WishSentJson};
+
+use crate::terminal::notes::Notes;
+
+commands! {
+    Intent(intent::IntentArgs) => intent::intent,
+        Notes::json::<WishJson>()
+            .or::<WishSentJson>("send")
+            .example("allod intent add 'Cheaper electricity' --category energy --area FR");
+    Offer(offer::OfferArgs) => offer::offer,
+        Notes::items::<ComparedJson>().or::<ChoiceJson>("accept");
+}

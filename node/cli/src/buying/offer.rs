@@ -1,0 +1,266 @@
+//! The command `offer`: comparing offers, typing them in, choosing one, and saying whose offers are shown.
+
+use std::{fs::File, io::Read as _, path::PathBuf};
+
+use allod_api::{
+    BlockDomain, BlockedJson, CancelChoice, ChoicePreviewJson, ChoiceRequest, ChooseOffer, CompareOffers, ComparedJson,
+    ComparisonJson, FollowOffers, FollowedJson, ListBlocked, ListFollowed, OfferIdJson, PreviewChoice,
+    RemoveTypedOffer, Request, TypeOffer, UnblockDomain, UnfollowOffers,
+};
+use allod_formats::offer::FILE_MAX_BYTES;
+use allod_messages::{buying, for_shell};
+use clap::{Args, Subcommand};
+
+use super::{intent::confirmed, lines};
+use crate::{
+    selling::{self, SellerCommand},
+    terminal::{CliError, Done, Page, Pages, Screen, Session, forms},
+};
+
+#[derive(Args, Debug)]
+pub struct OfferArgs {
+    #[command(subcommand)]
+    action: Action,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    List(ListArgs),
+    Add(AddArgs),
+    Remove {
+        offer: String,
+    },
+    Accept(AcceptArgs),
+    Cancel {
+        #[arg(value_name = "WISH")]
+        intent: String,
+    },
+    Follow {
+        #[arg(value_name = "WHO")]
+        who: String,
+        #[arg(long)]
+        category: Vec<String>,
+    },
+    Unfollow {
+        #[arg(value_name = "WHO")]
+        who: String,
+    },
+    Followed(Page),
+    Block {
+        domain: String,
+    },
+    Unblock {
+        domain: String,
+    },
+    Blocked(Page),
+    #[command(flatten)]
+    Sell(SellerCommand),
+}
+
+#[derive(Args, Debug)]
+struct ListArgs {
+    #[arg(value_name = "WISH")]
+    intent: String,
+    #[arg(long)]
+    offline: bool,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Args, Debug)]
+struct AddArgs {
+    #[arg(value_name = "WISH")]
+    intent: String,
+    #[arg(long, value_name = "NAME")]
+    from: String,
+    #[arg(long, value_name = "AMOUNT", required = true, conflicts_with = "file")]
+    price: Option<String>,
+    #[arg(long, value_name = "FILE")]
+    file: Option<PathBuf>,
+    #[arg(long)]
+    current: bool,
+}
+
+#[derive(Args, Debug)]
+struct AcceptArgs {
+    offer: String,
+    #[arg(long, value_name = "PATH")]
+    only: Vec<String>,
+    #[arg(long, value_name = "REF")]
+    terms: Option<String>,
+    #[arg(long, value_name = "WISH")]
+    intent: Option<String>,
+    #[arg(long, short)]
+    yes: bool,
+}
+
+pub async fn offer(session: &Session, args: OfferArgs) -> Done {
+    match args.action {
+        Action::Sell(command) => selling::run(session, command).await,
+        Action::List(args) => list(session, args).await,
+        Action::Add(args) => add(session, args).await,
+        Action::Accept(args) => accept(session, args).await,
+        Action::Cancel { intent } => session.order(CancelChoice::new(intent), "wishes-cancelled").await,
+        Action::Remove { offer } => session.order(RemoveTypedOffer { offer }, "wishes-removed").await,
+        Action::Follow { who, category } => {
+            follow(session, FollowOffers::new(who).categories(category), "wishes-follows").await
+        }
+        Action::Unfollow { who } => follow(session, UnfollowOffers::new(who), "wishes-unfollowed").await,
+        Action::Followed(page) => {
+            let row = |screen: &Screen, one: &FollowedJson| {
+                vec![
+                    ("column-peer", forms::text(&one.peer)),
+                    ("wishes-column-category", categories(screen, one)),
+                    ("wishes-column-offers", one.offers.to_string()),
+                ]
+            };
+            Pages::whole(session, ListFollowed::new(), &page).show(row, "wishes-follows-none").await
+        }
+        Action::Block { domain } => block(session, BlockDomain { domain }, "wishes-blocked").await,
+        Action::Unblock { domain } => block(session, UnblockDomain { domain }, "wishes-unblocked").await,
+        Action::Blocked(page) => {
+            let row = |_: &Screen, one: &BlockedJson| vec![("wishes-column-site", forms::text(&one.domain))];
+            Pages::whole(session, ListBlocked::new(), &page).show(row, "wishes-blocked-none").await
+        }
+    }
+}
+
+fn categories(screen: &Screen, followed: &FollowedJson) -> String {
+    forms::texts(&Vec::from_iter(followed.categories.iter().map(|word| buying::category(screen.lang(), word))))
+}
+
+async fn follow(session: &Session, request: impl Request<Answer = FollowedJson>, done: &str) -> Done {
+    let screen = &session.screen;
+    let Some(followed) = session.answer(request).await? else { return Ok(()) };
+    screen.say(msg!(done, peer = &followed.peer, categories = categories(screen, &followed)))?;
+    forms::say_told(screen, &followed.told)
+}
+
+async fn block(session: &Session, request: impl Request<Answer = BlockedJson>, done: &str) -> Done {
+    let Some(BlockedJson { domain }) = session.answer(request).await? else { return Ok(()) };
+    session.screen.say(msg!(done, domain))
+}
+
+async fn add(session: &Session, args: AddArgs) -> Done {
+    let read = |path: PathBuf| {
+        let mut text = String::new();
+        let read = File::open(&path).and_then(|file| file.take(FILE_MAX_BYTES as u64 + 1).read_to_string(&mut text));
+        read.map(|_| text).map_err(|error| CliError::file(&path, &error))
+    };
+    let (screen, file) = (&session.screen, args.file.map(read).transpose()?);
+    let price = args.price.map(|price| lines::typed_amount(screen, &price));
+    let request = TypeOffer { price, file, current: args.current, ..TypeOffer::new(&args.intent, &args.from) };
+    let Some(OfferIdJson { offer }) = session.answer(request).await? else { return Ok(()) };
+    let facts = facts!(offer, from = args.from, id = args.intent);
+    screen.say(msg!(if args.current { "wishes-typed-current" } else { "wishes-typed" }, ..facts))?;
+    screen.say(msg!("wishes-next-list", ..facts))
+}
+
+async fn list(session: &Session, args: ListArgs) -> Done {
+    let request = CompareOffers { id: args.intent, offline: args.offline };
+    let (screen, mut pages) = (&session.screen, Pages::whole(session, request, &args.page));
+    let items = pages.next().await?.unwrap_or_default();
+    let mut answer = pages.about().clone();
+    answer["items"] = items.into();
+    if let Some(next) = pages.rest() {
+        answer["next"] = next.into();
+    }
+    let Some(comparison) = screen.json_or::<ComparisonJson>(&answer)? else { return Ok(()) };
+    for offer in &comparison.items {
+        screen.print(&format!("{}\n", lines::offer(screen, offer).join("\n")))?;
+    }
+    let facts = facts!(id = &comparison.wish.intent, count = comparison.blocked);
+    if let Some(usage) = &comparison.usage {
+        screen.print(&lines::usage(screen, usage))?;
+    }
+    lines::problems(screen, &comparison.markets).try_for_each(|line| screen.print(&line))?;
+    if comparison.blocked > 0 {
+        screen.say(msg!("wishes-left-out", ..facts))?;
+    }
+    if let Some(choice) = &comparison.wish.choice {
+        screen.print(&lines::choice(screen, choice))?;
+    }
+    let is_open = !comparison.wish.has_ended();
+    let can_be_chosen = |offer: &ComparedJson| offer.eligible && offer.takes_terms == Some(true);
+    if comparison.items.is_empty() {
+        screen.say(msg!("wishes-offers-none", ..facts))?;
+    }
+    match comparison.items.iter().any(can_be_chosen) {
+        true if is_open => screen.say(msg!("wishes-next-choose", ..facts))?,
+        false if is_open && comparison.items.len() < 2 => screen.say(msg!("wishes-next-type", ..facts))?,
+        _ => {}
+    }
+    screen.note_more(pages.rest());
+    Ok(())
+}
+
+async fn accept(session: &Session, args: AcceptArgs) -> Done {
+    let (screen, only) = (&session.screen, Some(args.only.clone()).filter(|only| !only.is_empty()));
+    let mut request = ChoiceRequest { wish: args.intent.clone(), only, terms: args.terms.clone(), digest: None };
+    let preview = session.call(PreviewChoice::new(&args.offer, request.clone())).await?;
+    check_revealed(screen, &preview, &args)?;
+    // Otherwise the route refuses, and says what to do first.
+    if preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some()) {
+        let question = msg!("wishes-ask-choose", from = lines::seller(&preview.offer));
+        confirmed(session, args.yes, &what_leaves(screen, &preview), question).await?;
+    }
+    (request.wish, request.digest) = (Some(preview.wish), Some(preview.digest));
+    let Some(choice) = session.answer(ChooseOffer::new(preview.offer.offer, request)).await? else { return Ok(()) };
+    screen.print(&lines::choice(screen, &choice))?;
+    screen.say("wishes-outside")
+}
+
+/// Refuses unless `--only` names each delicate answer that the company would learn from its criteria.
+fn check_revealed(screen: &Screen, preview: &ChoicePreviewJson, args: &AcceptArgs) -> Done {
+    let Some(one) = preview.reveals.iter().find(|one| !args.only.contains(&one.answer)) else { return Ok(()) };
+    // `--only` also limits what is lent, so the hint names all that would have been.
+    let lent = if args.only.is_empty() { &preview.offer.asks } else { &args.only };
+    let paths = std::iter::once(&one.answer).chain(lent.iter().filter(|path| **path != one.answer));
+    let mut words = vec![format!("allod offer accept {}", preview.offer.offer)];
+    words.extend(paths.map(|path| format!("--only {}", for_shell(path))));
+    words.extend(args.terms.iter().map(|terms| format!("--terms {}", for_shell(terms))));
+    words.extend(args.intent.iter().map(|wish| format!("--intent {}", for_shell(wish))));
+    let facts = lines::revealed(screen, &preview.offer, one);
+    Err(CliError::usage(msg!("wishes-reveals-unnamed", example = words.join(" "), ..facts)))
+}
+
+fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
+    let offer = &preview.offer;
+    let facts = facts!(
+        from = lines::seller(offer),
+        purpose = &offer.purpose,
+        day = preview.until,
+        site = preview.site.clone().unwrap_or_default(),
+        markets = preview.markets.join(", ")
+    );
+    let mut lines = lines::offer(screen, offer);
+    let lends = match (preview.values.is_empty(), offer.asks.is_empty()) {
+        (true, true) => "wishes-lends-nothing",
+        (true, false) => "wishes-lends-none-named",
+        (false, _) => "wishes-lends",
+    };
+    lines.push(screen.text(msg!(lends, ..facts)));
+    lines.extend(preview.values.iter().map(|field| {
+        let (_, value) = buying::answer(screen.lang(), &field.path, &field.value);
+        lines::row(screen, &forms::thing(screen, &field.path), &value)
+    }));
+    lines.extend(buying::later_changes(&preview.values).map(|id| screen.text(msg!(id, ..facts))));
+    lines.extend(lines::clauses(screen, &preview.clauses));
+    if let Some(name) = &preview.introduced_as {
+        lines.push(screen.text(msg!("wishes-introduced", name, ..facts)));
+    }
+    let notes = [
+        ("wishes-learns-met", !offer.requires.is_empty()),
+        ("wishes-asks-site", preview.site.is_some()),
+        ("wishes-asks-markets", !preview.markets.is_empty()),
+    ];
+    lines.extend(notes.iter().filter(|(_, applies)| *applies).map(|(id, _)| screen.text(msg!(id, ..facts))));
+    for one in &preview.reveals {
+        lines.push(screen.text(msg!("wishes-reveals", ..lines::revealed(screen, offer, one))));
+    }
+    lines.extend(preview.watched.iter().map(|one| {
+        screen.text(msg!("wishes-watched", market = &one.market, peer = one.peer.clone().unwrap_or_default()))
+    }));
+    lines.push(screen.text("wishes-waits"));
+    lines
+}

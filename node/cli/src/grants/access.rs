@@ -1,0 +1,113 @@
+//! The `access` command, which shows who holds or may remember a field, or all grants to and from one peer.
+
+use allod_api::{CopyAccess, GrantJson, OptionalWord, ReadFields, ShowAccess, ShowPeer, ShowStatus};
+use allod_formats::time_text::now;
+use allod_protocol::step::command::{GrantState, Purge, Unconfirmed};
+use clap::Args;
+
+use crate::{
+    peers::shown,
+    terminal::{CliError, Done, Page, Pages, Screen, Session, forms},
+};
+
+#[derive(Args, Debug)]
+pub struct AccessArgs {
+    #[arg(value_name = "PATH|PEER")]
+    pub target: String,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn access(session: &Session, args: AccessArgs) -> Done {
+    // A petname contains no slash, and every path does.
+    if args.target.contains('/') { of_field(session, args).await } else { of_peer(session, args).await }
+}
+
+/// Prints a sentence for each peer that has the field, had it, or lends it to us.
+async fn of_field(session: &Session, args: AccessArgs) -> Done {
+    let (screen, path) = (&session.screen, &args.target);
+    let mut pages = Pages::whole(session, ShowAccess::new().path(path), &args.page);
+    let Some(all) = pages.json_or().await? else { return Ok(()) };
+    let has = |grant: &GrantJson| grant.is_open() && !grant.is_held();
+    let reads_on =
+        |grant: &GrantJson| is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over;
+    if !all.iter().any(|grant| has(grant) || reads_on(grant)) {
+        let older_than = session.call(ShowStatus::new()).await?.older_than;
+        if older_than.is_empty() {
+            screen.say(msg!("no-access", thing = forms::thing(screen, path)))?;
+        }
+        for peer in &older_than {
+            forms::say_with_try(screen, msg!("doubt-we-are-older", peer))?;
+        }
+    }
+    for grant in &all {
+        let who = shown::unproven_of(session, &forms::text(&grant.peer)).await;
+        screen.print(&format!("{} {who}", sentence(screen, path, grant)))?;
+        if has(grant) {
+            let id = if grant.is_gift() { "gift-stop" } else { "grant-take-back" };
+            screen.print(&format!("    {}", screen.text(msg!(id, grant = forms::text(&grant.grant)))))?;
+        }
+    }
+    if all.is_empty() {
+        warn_if_unknown(session, path).await;
+    }
+    Ok(())
+}
+
+fn is_untold(grant: &GrantJson) -> bool {
+    grant.unconfirmed.is(Unconfirmed::Untold)
+}
+
+fn sentence(screen: &Screen, path: &str, grant: &GrantJson) -> String {
+    let facts = facts!(
+        peer = &grant.peer,
+        thing = forms::thing(screen, path),
+        until = screen.time(&grant.until),
+        ended = screen.time(&grant.ended_at)
+    );
+    let id = match grant.state.known() {
+        _ if grant.is_held() && grant.is_gift() => "access-given-to-us",
+        _ if grant.is_gift() => "access-given",
+        _ if grant.is_held() => "access-held",
+        Some(GrantState::Active) => "access-has",
+        Some(GrantState::Suspended) => "access-suspended",
+        _ if is_untold(grant) => "access-untold",
+        _ if grant.ended_early => "access-ended-early",
+        _ if grant.purge == Purge::Awaited => "access-had-and-has",
+        _ => "access-had",
+    };
+    screen.text(msg!(id, ..super::reading(screen, grant, &facts)))
+}
+
+async fn of_peer(session: &Session, args: AccessArgs) -> Done {
+    let row = |screen: &Screen, grant: &GrantJson| {
+        vec![
+            ("column-peer", forms::text(&grant.peer)),
+            ("column-direction", super::direction(screen, grant)),
+            ("column-selectors", forms::texts(&grant.selectors)),
+            ("column-taken-back", forms::texts(&grant.taken_back)),
+            ("column-purpose", screen.purpose(&grant.purpose)),
+            ("column-until", forms::until(screen, &grant.until)),
+            ("column-state", super::state(screen, grant)),
+            ("column-purge", super::copy(screen, grant)),
+            ("column-last-delivery", screen.time(&grant.last_delivery)),
+            ("column-last-use", screen.time(&grant.last_use)),
+            ("column-grant", forms::short(&grant.grant)),
+        ]
+    };
+    if !session.screen.is_json() {
+        let peer = session.call(ShowPeer::new(&args.target)).await?;
+        session.screen.print(&shown::about(&session.screen, &peer))?;
+        shown::say_untold(&session.screen, &peer.peer, peer.untold.as_ref())?;
+    }
+    Pages::whole(session, ShowAccess::new().peer(args.target), &args.page).show(row, "no-grants").await
+}
+
+/// Warns if the field does not exist: "nobody has it" would be false comfort after a typing mistake.
+async fn warn_if_unknown(session: &Session, path: &str) {
+    if let Err(CliError::Failed(failure)) = session.json(ReadFields::new([path])).await {
+        let screen = &session.screen;
+        let (what, attempt) = failure.two_lines(screen.lang());
+        screen.note(&format!("{what}\n{}{attempt}", screen.text("label-try")));
+    }
+}

@@ -1,0 +1,126 @@
+//! The `revoke` command, which revokes one grant, some selectors of a peer, or all that a peer holds.
+//!
+//! The output says what was delivered before, which other grant still lends the same, and whether the peer was
+//! notified. It also warns that what was read may be remembered.
+
+use std::collections::HashSet;
+
+use allod_api::{
+    GrantJson, ListGrants, PASSPHRASE_NEEDED, RevokeGrant, RevokePeer, RevokedGrantJson, RevokedJson, ShowPeer,
+};
+use allod_protocol::{model::path::Selector, sharing::grant::overlap, step::command::Mode};
+use clap::Args;
+
+use crate::{
+    peers::shown,
+    terminal::{CliError, Consent, Done, Page, Pages, Screen, Session, asking, forms},
+};
+
+/// The prefix of a grant's short id. No petname begins with it.
+const GRANT_PREFIX: &str = "g-";
+
+#[derive(Args, Debug)]
+pub struct RevokeArgs {
+    #[arg(value_name = "GRANT|PEER")]
+    pub target: String,
+    #[arg(value_name = "SELECTOR")]
+    pub selectors: Vec<String>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
+    let target = args.target;
+    // A petname contains no slash, and every path does.
+    if target.contains('/') {
+        return Err(CliError::usage(msg!("cli-revoke-needs-peer", path = target)));
+    }
+    let answer = if target.starts_with(GRANT_PREFIX) {
+        if !args.selectors.is_empty() {
+            return Err(CliError::usage(msg!("cli-revoke-selectors-of-peer", grant = target)));
+        }
+        session.answer(RevokeGrant::new(&target)).await?
+    } else {
+        if args.selectors.is_empty() {
+            let consent = asking::consent(args.yes);
+            // What the peer lends us is not ours to take back.
+            let is_ours = |grant: &GrantJson| !grant.is_held();
+            if consent != Consent::Given {
+                match preview_grants(session, consent, &target, is_ours).await {
+                    Ok(false) => {}
+                    Ok(true) => asking::confirm_or_end(session, consent, msg!("revoke-ask", peer = &target)).await?,
+                    // Taking back needs no passphrase, but the list of what is lent does.
+                    Err(CliError::Failed(failure)) if failure.id() == PASSPHRASE_NEEDED => {
+                        asking::confirm_or_end(session, consent, msg!("agent-revoke-ask", peer = &target)).await?;
+                    }
+                    Err(ending) => return Err(ending),
+                }
+            }
+        }
+        session.answer(RevokePeer::new(target).selectors(args.selectors)).await?
+    };
+    answer.map_or(Ok(()), |answer| say(&session.screen, &answer))
+}
+
+fn say(screen: &Screen, answer: &RevokedJson) -> Done {
+    let peer = answer.told.first().map_or("", |told| &told.peer);
+    let revoked = &answer.revoked;
+    let mut said = HashSet::new();
+    for one in revoked {
+        let selectors = one.selectors.iter();
+        // Selectors that another grant still lends are reported below.
+        let gone: Vec<String> = selectors.filter(|selector| !is_still_lent(answer, selector)).cloned().collect();
+        if !gone.is_empty() && said.insert((gone.clone(), had(one), &one.mode)) {
+            let things = forms::things(screen, &gone);
+            let done = if one.mode == Mode::Give { "gift-stopped" } else { "revoke-done" };
+            screen.say(msg!(if had(one) { done } else { "revoke-done-undelivered" }, peer, things))?;
+        }
+    }
+    for lent in &answer.still_lent {
+        let (grant, thing) = (forms::text(&lent.grant), forms::thing(screen, &forms::text(&lent.selector)));
+        forms::say_with_try(screen, msg!("revoke-still-lent", peer, grant, thing))?;
+    }
+    if !revoked.iter().any(|one| had(one) && one.mode != Mode::Give) {
+        return Ok(());
+    }
+    super::say_heard(screen, &answer.told, Some(answer))?;
+    if answer.downloaded {
+        screen.say(msg!("revoke-downloaded", peer))?;
+    }
+    screen.say(msg!("revoke-limits", peer))
+}
+
+fn is_still_lent(answer: &RevokedJson, selector: &str) -> bool {
+    let read = |selector: &str| selector.parse::<Selector>().ok();
+    let mut still = answer.still_lent.iter().filter_map(|lent| read(&lent.selector));
+    read(selector).is_some_and(|selector| still.any(|lent| overlap(&lent, &selector)))
+}
+
+/// Whether anything was delivered under the grant.
+fn had(revoked: &RevokedGrantJson) -> bool {
+    revoked.delivered_through > 0
+}
+
+/// The active and suspended grants to or from a peer.
+pub async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&GrantJson) -> bool) -> Done<Vec<GrantJson>> {
+    // The oldest come first and ended grants are mixed in, so all pages are read.
+    let mut pages = Pages::new(session, ListGrants::new().peer(peer), &Page::default());
+    Ok(pages.all().await?.into_iter().filter(|grant| grant.is_open() && concerns(grant)).collect())
+}
+
+/// Returns whether any open grant would end. If the person will be prompted, also lists those grants on stderr.
+pub async fn preview_grants(
+    session: &Session,
+    consent: Consent,
+    peer: &str,
+    concerns: impl Fn(&GrantJson) -> bool,
+) -> Done<bool> {
+    let (screen, open) = (&session.screen, open_grants(session, peer, concerns).await?);
+    if consent == Consent::Asked {
+        screen.note(&shown::about(screen, &session.call(ShowPeer::new(peer)).await?));
+        if !open.is_empty() {
+            screen.note(&screen.draw(screen.tabulate(&open, super::row)));
+        }
+    }
+    Ok(!open.is_empty())
+}

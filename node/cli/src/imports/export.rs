@@ -1,0 +1,137 @@
+//! The `export` command, which writes own records as JSON, vCard, CSV or iCalendar to stdout or a file, or as a ZIP
+//! file with their originals.
+//!
+//! [`Document`] writes the output page by page, and the file appears only once it is complete.
+
+use std::{
+    io::{self, BufWriter, Write},
+    path::PathBuf,
+};
+
+use allod_api::{ExportRecords, ExportedJson, ZIP_FORMAT};
+use allod_client::files::{Archive, Piece, original_of};
+use allod_formats::export::{Document, ExportFormat, ORIGINALS};
+use clap::{Args, builder::PossibleValuesParser};
+use serde_json::json;
+
+use crate::terminal::{
+    CliError, Done, Page, Pages, Session, answers, forms,
+    new_file::{Former, NewFile},
+};
+
+#[derive(Args, Debug)]
+pub struct ExportArgs {
+    #[arg(long, value_name = "FORMAT", value_parser = format_parser())]
+    pub format: Option<String>,
+    #[arg(long, value_name = "FILE")]
+    pub to: Option<PathBuf>,
+    #[arg(long, value_name = "KIND")]
+    pub kind: Option<String>,
+}
+
+pub async fn export(session: &Session, args: ExportArgs) -> Done {
+    let extension = args.to.as_ref().and_then(|to| to.extension()).unwrap_or_default();
+    if args.format.as_ref().map_or(extension.eq_ignore_ascii_case(ZIP_FORMAT), |word| word == ZIP_FORMAT) {
+        return write_archive(session, args.kind.as_deref(), args.to).await;
+    }
+    let is_meant = |(word, format): &(&str, ExportFormat)| match &args.format {
+        Some(given) => given == word,
+        None => extension.eq_ignore_ascii_case(format.file().0),
+    };
+    let (_, format) = ExportFormat::ALL.into_iter().find(is_meant).unwrap_or_default();
+    if format == ExportFormat::Csv && args.kind.is_none() {
+        return Err(CliError::usage("export-needs-kind"));
+    }
+    let request = ExportRecords::new().kind(args.kind.as_deref().or(format.kind()));
+    let mut pages = Pages::new(session, request, &Page::default());
+    let Some(to) = args.to else {
+        let mut out = io::stdout();
+        let failed = |error: io::Error| match error.kind() {
+            io::ErrorKind::BrokenPipe => CliError::PipeClosed,
+            _ => error.into(),
+        };
+        let records = write_document(session, format, &mut pages, &mut out, failed).await?;
+        say_if_nothing(session, records);
+        return Ok(());
+    };
+    let failed = |error: io::Error| CliError::file(&to, &error);
+    let mut out = BufWriter::new(NewFile::begin(&to, Former::Kept)?);
+    let records = write_document(session, format, &mut pages, &mut out, failed).await?;
+    out.into_inner().map_err(|error| failed(error.into_error()))?.finish()?;
+    let screen = &session.screen;
+    if screen.is_json() {
+        return screen.json(&json!({ "records": records, "file": to.display().to_string() }));
+    }
+    screen.say(msg!("export-done", count = records, file = to.display()))?;
+    say_if_nothing(session, records);
+    Ok(())
+}
+
+/// Explains an empty export: the person may have expected borrowed values in it.
+fn say_if_nothing(session: &Session, records: u64) {
+    if records == 0 {
+        session.screen.remark("export-nothing");
+    }
+}
+
+/// Writes the records with their originals.
+async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf>) -> Done {
+    let to = to.ok_or_else(|| CliError::usage("files-zip-needs-file"))?;
+    let mut file = NewFile::begin_foreign(&to)?;
+    let mut archive = Archive::begin(&session.client, kind).await.map_err(|error| session.explain(error))?;
+    let counts = loop {
+        match archive.next().await.map_err(|error| session.explain(error))? {
+            Piece::Bytes(bytes) => file.write_all(&bytes).map_err(|error| CliError::file(&to, &error))?,
+            Piece::End(counts) => break counts,
+        }
+    };
+    file.finish()?;
+    let (screen, file) = (&session.screen, to.display().to_string());
+    if screen.is_json() {
+        return screen.json(&json!({ "records": counts.records, "file": file, "originals": counts.originals }));
+    }
+    screen.say(msg!("export-done", count = counts.records, file))?;
+    if counts.originals > 0 {
+        screen.say(msg!("files-exported", count = counts.originals, folder = ORIGINALS))?;
+    }
+    say_if_nothing(session, counts.records);
+    Ok(())
+}
+
+fn format_parser() -> PossibleValuesParser {
+    PossibleValuesParser::new(ExportFormat::ALL.map(|format| format.0).into_iter().chain([ZIP_FORMAT]))
+}
+
+/// Writes the document, and returns the number of records.
+async fn write_document(
+    session: &Session,
+    format: ExportFormat,
+    pages: &mut Pages<'_, ExportedJson>,
+    out: &mut impl Write,
+    failed: impl Fn(io::Error) -> CliError,
+) -> Done<u64> {
+    let mut items = pages.next().await?.unwrap_or_default();
+    let mut document = Document::begin(out, format, &forms::text(&pages.about()["exported"])).map_err(&failed)?;
+    let mut has_originals = false;
+    loop {
+        for item in &items {
+            has_originals |= original_of(item).is_some();
+            if !document.add(item).map_err(&failed)? {
+                let path = forms::text(&answers::read::<ExportedJson>(item)?.record);
+                session.screen.note(&session.screen.text(msg!("export-no-day", path)));
+            }
+        }
+        match pages.next().await? {
+            Some(next) => items = next,
+            None => break,
+        }
+    }
+    if document.waiting > 0 {
+        session.screen.remark(msg!("gifts-not-exported", count = document.waiting));
+    }
+    if has_originals && format == ExportFormat::Json {
+        session.screen.remark("files-not-exported");
+    }
+    let (_, records) = document.end().map_err(failed)?;
+    Ok(records)
+}

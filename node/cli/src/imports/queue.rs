@@ -1,0 +1,60 @@
+//! Hands a command its files one after the other, and shows the progress of reading them.
+
+use std::{
+    fs,
+    path::PathBuf,
+    sync::{Arc, atomic::AtomicU64},
+};
+
+use allod_client::imports::files::{Content, Found, Opened, Unopened, last_part};
+use allod_formats::import::{mail::Survey, opening::Opener};
+
+use crate::terminal::{CliError, Done, Screen, progress::with_progress};
+
+/// The files of one command, folders in the order of their names. Archives are unpacked one file at a time.
+pub struct Files {
+    rest: Option<Opened>,
+    read_bytes: Arc<AtomicU64>,
+    size_bytes: u64,
+}
+
+impl Files {
+    pub fn behind(paths: &[PathBuf]) -> Self {
+        let (read_bytes, mut size_bytes, mut opened) = (Arc::default(), 0, Vec::new());
+        let opener = Opener::default();
+        for path in paths {
+            let files: Vec<_> = Unopened::within(path, usize::MAX).collect();
+            size_bytes += files.iter().flat_map(|file| fs::metadata(&file.path)).map(|about| about.len()).sum::<u64>();
+            let (read, opener) = (Arc::clone(&read_bytes), opener.clone());
+            opened.push(with_mails_joined(
+                Box::new(files.into_iter().flat_map(move |file| file.open(&opener, &read))),
+                last_part(path),
+            ));
+        }
+        Self { rest: Some(Box::new(opened.into_iter().flatten())), read_bytes, size_bytes }
+    }
+
+    /// The next file. Reading mail may take minutes, so it shows its progress and can be interrupted.
+    pub async fn next(&mut self, screen: &Screen) -> Done<Option<Found>> {
+        let Some(mut rest) = self.rest.take() else { return Ok(None) };
+        let read = tokio::task::spawn_blocking(move || (rest.next(), rest));
+        let read = async { read.await.map_err(CliError::internal) };
+        let (found, rest) = with_progress(screen, read, &self.read_bytes, self.size_bytes).await?;
+        self.rest = Some(rest);
+        Ok(found)
+    }
+}
+
+/// Joins the one-message files of a Maildir into one mailbox, which comes last.
+fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = Found> {
+    let mut mails: Option<Survey> = None;
+    std::iter::from_fn(move || {
+        for file in files.by_ref() {
+            match file.content {
+                Content::Mail(mail) if mail.mails == 1 && !file.is_named => mails.get_or_insert_default().add(mail),
+                _ => return Some(file),
+            }
+        }
+        mails.take().map(|mails| Found { name: name.clone(), content: Content::Mail(mails), is_named: false })
+    })
+}

@@ -1,0 +1,335 @@
+//! The commands `import`, `search`, `query` and `insights`.
+
+use std::num::NonZeroUsize;
+
+use allod_api::{
+    AVERAGED, ContractJson, FoundJson, IN_BED, ImportedJson, Items, LEFT_OUT, ListContracts, RunQuery, Search,
+    ShowInsights, SumJson, SumPeriod, UndoneJson,
+};
+use allod_core::finance::{CARD, sums::INCOME};
+use allod_formats::time_text::Meaning;
+use allod_messages::{
+    insights::{
+        figures::{
+            Series, comparison, day, expected, full_name, group_name, measure, month, months_before, number, price,
+            share, warning,
+        },
+        found::{Found, NAMED},
+        period::Period,
+    },
+    locale::Locale,
+    plain,
+    record_text::beside,
+};
+use clap::Args;
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+use serde_json::Value;
+
+use crate::{
+    imports::{self, batch::ImportArgs},
+    terminal::{CliError, Done, Page, Pages, Screen, Session, Table, answers, forms, notes::Notes},
+};
+
+commands! {
+    Import(ImportArgs) => import,
+        Notes::json::<ImportedJson>().or::<UndoneJson>("--undo").example("allod import contacts.vcf").reminding();
+    Search(SearchArgs) => search, Notes::items::<FoundJson>().example("allod search lyon");
+    Query(QueryArgs) => query,
+        Notes::keys(r#"{"items":[{COLUMN:VALUE}],"next"?}"#).example("allod query 'SELECT name, city FROM contact'");
+    Insights(InsightsArgs) => insights,
+        Notes::items::<SumJson>().or::<ContractJson>("renews, items:");
+}
+
+/// The default number of search results.
+const FOUND_SHOWN: u32 = 50;
+
+/// Characters of the longest bar.
+const BAR_WIDTH: usize = 30;
+
+#[derive(Args, Debug)]
+pub struct SearchArgs {
+    #[arg(required = true, value_name = "TEXT", allow_negative_numbers = true)]
+    pub text: Vec<String>,
+    #[arg(long, value_name = "KIND")]
+    pub kind: Option<String>,
+    #[arg(long, value_name = "PEER")]
+    pub from: Option<String>,
+    #[arg(long, value_name = "PURPOSE", requires = "from")]
+    pub purpose: Option<String>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn search(session: &Session, args: SearchArgs) -> Done {
+    let locale = Locale::new(session.screen.lang());
+    let row = |_: &Screen, found: &FoundJson| {
+        let mut record = vec![forms::cell(forms::text(&found.record)), beside(&locale, &found.beside)];
+        record.retain(|part| !part.is_empty());
+        vec![
+            ("column-path", found.path.clone()),
+            ("column-value", forms::cell(forms::value(&found.value))),
+            ("column-record", record.join(", ")),
+        ]
+    };
+    let empty = if args.from.is_some() { "search-nothing-lent" } else { "search-nothing" };
+    let page = Page { limit: args.page.limit.or(Some(FOUND_SHOWN)), ..args.page };
+    let request = Search::new(args.text.join(" ")).kind(args.kind).from(args.from).purpose(args.purpose);
+    Pages::new(session, request, &page).show(row, empty).await
+}
+
+#[derive(Args, Debug)]
+pub struct QueryArgs {
+    pub sql: String,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn query(session: &Session, args: QueryArgs) -> Done {
+    let limit = args.page.limit.and_then(|limit| NonZeroUsize::new(limit as usize));
+    let (answer, screen) =
+        (session.json(RunQuery { sql: args.sql, limit, after: args.page.after }).await?, &session.screen);
+    let Items::<Value> { items, next } = answers::read(&answer)?;
+    let rows: Vec<_> = items.iter().filter_map(Value::as_object).collect();
+    let Some(first) = rows.first().filter(|_| !screen.is_json()) else {
+        return screen.json_or_say(&answer, "query-nothing");
+    };
+    let cell = |value: &Value| if value.is_null() { "-".to_owned() } else { forms::value(value) };
+    let cells = rows.iter().map(|row| row.values().map(cell).collect()).collect();
+    screen.table(Table::of(first.keys().cloned().collect(), cells))?;
+    screen.note_more(next);
+    Ok(())
+}
+
+#[derive(Args, Debug)]
+pub struct InsightsArgs {
+    pub what: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub since: Option<String>,
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+    #[arg(long, value_name = "PERIOD")]
+    pub by: Option<SumPeriod>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
+    let (screen, what) = (&session.screen, args.what.as_deref().unwrap_or("spend"));
+    let is_whole = args.since.is_none() && args.until.is_none();
+    if what == "renews" {
+        if !is_whole || args.by.is_some() {
+            return Err(CliError::usage("insights-renews-no-period"));
+        }
+        return contracts(session, &args.page).await;
+    }
+    let is_health = what == "steps" || AVERAGED.contains(&what);
+    let is_measured = is_health || what == "energy";
+    let is_monthly = is_measured || matches!(what, "spend" | INCOME | LEFT_OUT);
+    let by = args.by.unwrap_or(if is_monthly { SumPeriod::Month } else { SumPeriod::Year });
+    let period = typed_period(session, args.since.as_deref(), args.until.as_deref())?;
+    let mut pages = Pages::whole(session, period.list_sums().by(by).of(what), &args.page);
+    let Some(sums) = pages.json_or().await? else { return Ok(()) };
+    let beside = async |of: &str| match what {
+        "spend" => session.call(period.list_sums().by(by).of(of)).await.map(|sums| sums.items),
+        _ => Ok(Vec::new()),
+    };
+    let (left_out, income) = (beside(LEFT_OUT).await?, beside(INCOME).await?);
+    if sums.is_empty() && left_out.is_empty() && income.is_empty() {
+        let id = if is_whole && args.page.after.is_none() { what } else { "then" };
+        return screen.say(format!("insights-none-{id}"));
+    }
+    let charts = Charts { screen, locale: Locale::new(screen.lang()), by };
+    let overview = session.call(ShowInsights::new()).await?;
+    let mut parts = Vec::new();
+    if is_measured {
+        for series in Series::by_group(&sums) {
+            parts.push(charts.used(&series));
+            let meter = overview.meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit);
+            let comparison = meter.filter(|_| is_whole).and_then(|meter| comparison(&charts.locale, meter));
+            parts.extend(comparison.map(|(title, line)| format!("{title}.\n{line}")));
+        }
+        parts.extend(sums.iter().any(|sum| sum.group == IN_BED).then(|| screen.text("insights-in-bed-only")));
+        parts.extend(is_health.then(|| screen.text(format!("insights-how-{what}"))));
+        parts.extend((AVERAGED.contains(&what) && by != SumPeriod::Day).then(|| screen.text("insights-health-means")));
+    } else if what == LEFT_OUT {
+        parts.extend(charts.left_out(&sums, true));
+    } else if what == INCOME {
+        parts.extend(Series::by_unit(&sums).iter().map(|series| charts.earned(series)));
+    } else {
+        let group = if what == "spend" { "insights-column-category" } else { "insights-column-company" };
+        parts.extend(Series::by_unit(&sums).iter().map(|series| charts.spent(series, group)));
+        if what == "spend" {
+            parts.push(screen.text(if sums.is_empty() { "insights-nothing-spent" } else { "insights-guessed" }));
+            parts.extend(sums.iter().any(|sum| sum.group == CARD).then(|| screen.text("insights-card")));
+            parts.extend(Series::by_unit(&income).iter().map(|series| charts.income(series)));
+            parts.extend(charts.left_out(&left_out, false));
+            parts.push(screen.text("insights-next-payments"));
+        }
+    }
+    if overview.skipped > 0 {
+        parts.push(screen.text(msg!("insights-skipped", count = overview.skipped)));
+    }
+    screen.print(&parts.join("\n\n"))?;
+    screen.note_more(pages.rest());
+    Ok(())
+}
+
+struct Charts<'c> {
+    screen: &'c Screen,
+    locale: Locale,
+    by: SumPeriod,
+}
+
+impl Charts<'_> {
+    fn period(&self, first: Date) -> String {
+        match self.by {
+            SumPeriod::Day => first.to_string(),
+            SumPeriod::Month => month(&self.locale, first),
+            SumPeriod::Year | SumPeriod::Whole => first.year().to_string(),
+        }
+    }
+
+    fn period_title(&self) -> String {
+        format!("insights-column-{}", self.by.word())
+    }
+
+    fn spent(&self, series: &Series<'_>, group_title: &str) -> String {
+        let written = |amount| self.locale.money(amount, series.unit);
+        let said = if series.total() < Decimal::ZERO { "insights-total-back" } else { "insights-total" };
+        let mut title = self.locale.text(msg!(said, amount = written(series.total().abs()), count = series.count()));
+        if series.unit.is_empty() {
+            title = format!("{title} {}", self.screen.text("insights-no-currency"));
+        }
+        let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
+        let groups =
+            series.groups(Date::MIN).into_iter().map(|(group, sum)| (group_name(&self.locale, group), sum, None));
+        let spent = self.screen.text("insights-column-spent");
+        let periods = self.bars(&self.period_title(), &spent, periods.collect(), &written);
+        [title, periods, self.bars(group_title, &spent, groups.collect(), &written)].join("\n\n")
+    }
+
+    fn income(&self, series: &Series<'_>) -> String {
+        let amount = self.locale.money(series.total(), series.unit);
+        self.locale.text(msg!("insights-total-income", amount, count = series.count()))
+    }
+
+    /// Renders income by period and by who paid it.
+    fn earned(&self, series: &Series<'_>) -> String {
+        let written = |amount| self.locale.money(amount, series.unit);
+        let name = |payer: &str| if payer.is_empty() { "-".to_owned() } else { plain(payer) };
+        let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
+        let payers = series.groups(Date::MIN).into_iter().map(|(payer, sum)| (name(payer), sum, None));
+        let title = self.screen.text("insights-group-income");
+        let periods = self.bars(&self.period_title(), &title, periods.collect(), &written);
+        [self.income(series), periods, self.bars("insights-column-payer", &title, payers.collect(), &written)]
+            .join("\n\n")
+    }
+
+    /// Renders the payments that are not spending, by reason and optionally by period, with a note that this is a
+    /// guess.
+    fn left_out(&self, sums: &[SumJson], by_period: bool) -> Vec<String> {
+        let mut rows: Vec<Vec<String>> = Vec::new();
+        for series in Series::by_group(sums) {
+            let why = group_name(&self.locale, series.group);
+            let row = |period, amount| vec![why.clone(), period, self.locale.money(amount, series.unit)];
+            match by_period {
+                true => rows.extend(series.periods().into_iter().map(|(first, sum)| row(self.period(first), sum))),
+                false => rows.push(row(String::new(), series.total())),
+            }
+        }
+        if rows.is_empty() {
+            return Vec::new();
+        }
+        let titles = ["insights-left-out", &self.period_title(), "insights-column-sum"].map(|id| self.screen.text(id));
+        vec![self.screen.draw(Table::of(titles.to_vec(), rows)), self.screen.text("insights-left-out-guessed")]
+    }
+
+    fn used(&self, series: &Series<'_>) -> String {
+        let periods = series.periods();
+        let before = |first| periods.get(&months_before(first, 12)).copied().filter(|_| self.by != SumPeriod::Year);
+        let rows = periods.iter().map(|(first, sum)| (self.period(*first), *sum, before(*first))).collect();
+        let written = |amount| measure(&self.locale, amount, series.unit);
+        self.bars(&self.period_title(), &group_name(&self.locale, series.group), rows, &written)
+    }
+
+    /// Rows of a name, an amount and the amount of a year before. A screen reader gets no bars.
+    fn bars(
+        &self,
+        names: &str,
+        amounts: &str,
+        rows: Vec<(String, Decimal, Option<Decimal>)>,
+        written: &dyn Fn(Decimal) -> String,
+    ) -> String {
+        let most = rows.iter().map(|(_, amount, _)| *amount).max().unwrap_or_default().max(Decimal::ZERO);
+        let widest = rows.iter().map(|(_, amount, _)| written(*amount).chars().count()).max().unwrap_or(0);
+        let (width, steps) = if self.screen.is_accessible() { (0, 0) } else { (widest, BAR_WIDTH) };
+        let aligned = |amount| format!("{:>width$}", written(amount));
+        let cells = rows.into_iter().map(|(name, amount, before)| {
+            vec![name, aligned(amount), before.map(aligned).unwrap_or_default(), "▇".repeat(share(amount, most, steps))]
+        });
+        let titles = vec![
+            self.screen.text(names),
+            amounts.to_owned(),
+            self.screen.text("insights-column-before"),
+            String::new(),
+        ];
+        self.screen.draw(Table::of(titles, cells.collect()))
+    }
+}
+
+async fn contracts(session: &Session, page: &Page) -> Done {
+    let locale = Locale::new(session.screen.lang());
+    let row = |_: &Screen, contract: &ContractJson| {
+        let rise = contract.before.as_ref().zip(contract.since.as_ref()).map(|(before, since)| {
+            let before = locale.money(number(before), &contract.unit);
+            locale.text(msg!("insights-rose", before, day = locale.date_text(day(since))))
+        });
+        let ended = contract
+            .cancelled
+            .as_ref()
+            .map(|one| warning(&locale, one).unwrap_or_else(|| locale.text("insights-cancelled-short")));
+        vec![
+            ("insights-column-company", full_name(contract)),
+            ("insights-column-price", price(&locale, contract)),
+            ("insights-column-next", ended.unwrap_or_else(|| expected(&locale, contract))),
+            ("insights-column-rose", rise.unwrap_or_default()),
+        ]
+    };
+    Pages::whole(session, ListContracts::new(), page).show(row, "insights-none-renews").await
+}
+
+/// Reads a command's `--since` and `--until`.
+pub fn typed_period(session: &Session, since: Option<&str>, until: Option<&str>) -> Done<Period> {
+    let read = |option, typed, meaning| {
+        let at = forms::time(session, option, typed, meaning)?.and_then(|at| at.parse().ok());
+        Done::Ok(at.map(|at| session.screen.zone().to_datetime(at).date()))
+    };
+    Ok(Period { since: read("--since", since, Meaning::Since)?, until: read("--until", until, Meaning::Until)? })
+}
+
+/// Handles `import`, which answers with the contracts. It is here because the figures stand above the imports.
+pub async fn import(session: &Session, args: ImportArgs) -> Done {
+    imports::import(session, args, show_contracts(session)).await
+}
+
+/// Prints the contracts that the payments show. The import is done, so it must not fail for want of them.
+async fn show_contracts(session: &Session) -> Done {
+    let contracts = session.call(ListContracts::new()).await;
+    let (contracts, locale) = (contracts.map(|all| all.items).unwrap_or_default(), Locale::new(session.screen.lang()));
+    Found::of(&locale, &contracts).map_or(Ok(()), |found| session.screen.print(&found_text(&found, &session.screen)))
+}
+
+/// Summarises the contracts of an import.
+fn found_text(found: &Found, screen: &Screen) -> String {
+    let row = |contract: &&ContractJson| vec![full_name(contract), price(found.locale, contract)];
+    let titles = ["insights-column-company", "insights-column-price"].map(|id| screen.text(id));
+    let table = Table::of(titles.to_vec(), found.contracts.iter().take(NAMED).map(row).collect());
+    let mut lines = vec![String::new(), format!("{}.", found.title()), screen.draw(table)];
+    lines.extend(found.others());
+    for (contract, why) in found.risen() {
+        lines.push(format!("{}. {why}", found.locale.text(msg!("insights-dearer", name = full_name(contract)))));
+    }
+    lines.push(screen.text("insights-found-next"));
+    lines.join("\n")
+}

@@ -1,0 +1,391 @@
+//! The parts of the `rights` command that handle letters.
+
+mod mail;
+mod notices;
+
+use std::path::{Path, PathBuf};
+
+use allod_api::{
+    AddCompany, AddLetterStep, AnswerRight, Law, LetterJson, Medium, NextStep, NoticeRequest, OutcomeWord, Request,
+    RequestJson, RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowRight, StepKind, WriteLetter,
+};
+use allod_client::letters;
+use allod_messages::{
+    letter_format::long_date,
+    letters::{
+        refusal::LetterRefusal,
+        standing,
+        wording::{self, question},
+    },
+    plain,
+};
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+
+use self::notices::NoticeOptions;
+use crate::{
+    companies::say_how_to_address,
+    terminal::{
+        CliError, Consent, Done, Screen, Session, answers, asking, forms,
+        letter_files::{self, free_stem, is_folder, places, write_new},
+        new_file::{Former, NewFile},
+    },
+};
+
+/// The actions of `rights` that exist for letters.
+#[derive(Subcommand, Debug)]
+pub enum Action {
+    Send(mail::SendArgs),
+    Sent {
+        #[command(flatten)]
+        step: Dated,
+        #[arg(long, value_name = "DATE")]
+        received: Option<String>,
+        #[arg(long)]
+        by: Option<Medium>,
+    },
+    Remind(FollowUp),
+    Complain {
+        #[command(flatten)]
+        letter: FollowUp,
+        #[arg(long)]
+        named: bool,
+    },
+    Pause(Dated),
+    Resume(Dated),
+    Ends {
+        request: String,
+        #[arg(value_name = "DATE")]
+        day: String,
+    },
+    Moving,
+}
+
+#[derive(Args, Debug)]
+pub struct Dated {
+    request: String,
+    #[arg(long, value_name = "DATE")]
+    on: Option<String>,
+}
+
+#[derive(Args, Debug)]
+pub struct FollowUp {
+    request: String,
+    #[arg(long)]
+    text: Option<String>,
+    #[arg(long, value_name = "FILE")]
+    to: Option<PathBuf>,
+    #[arg(long, short)]
+    yes: bool,
+}
+
+#[derive(Args, Debug)]
+pub struct LetterOptions {
+    #[arg(long, value_name = "FILE")]
+    to: Option<PathBuf>,
+    #[arg(long)]
+    law: Option<Law>,
+    #[arg(long)]
+    return_address: bool,
+    #[command(flatten)]
+    notice: NoticeOptions,
+    #[arg(skip)]
+    contract: Option<NoticeRequest>,
+}
+
+impl LetterOptions {
+    /// Asks what a cancellation needs. Returns whether the request may go over Allod.
+    pub async fn prepare(&mut self, session: &Session, new: &RequestRight, yes: bool) -> Done<bool> {
+        if new.right != RightWord::Cancel {
+            return Ok(true);
+        }
+        let asked = self.notice.ask(session, (&new.who, &new.text), self.law, asking::consent(yes));
+        let (contract, may_go_direct) = asked.await?;
+        self.contract = Some(contract);
+        Ok(may_go_direct)
+    }
+
+    /// The person's own words, after the number of the contract that is cancelled.
+    pub fn with_number(&self, text: &str) -> String {
+        let number = self.notice.number.as_deref().filter(|_| self.contract.is_some());
+        format!("{} {text}", number.unwrap_or_default()).trim().to_owned()
+    }
+
+    /// Notes the number with the company, so that the next letter need not ask for it.
+    pub async fn remember(&self, session: &Session, company: &str) -> Done {
+        let is_tenancy = self.contract.as_ref().is_some_and(|contract| contract.kind.is_tenancy());
+        if let Some(number) = self.notice.number.as_ref().filter(|number| !is_tenancy && !number.is_empty()) {
+            session.json(AddCompany::new(company).number(number)).await?;
+        }
+        Ok(())
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct FilingOptions {
+    #[arg(long)]
+    file: Vec<PathBuf>,
+    #[arg(long, value_name = "ID")]
+    reply: Option<String>,
+    #[arg(long, value_name = "DATE")]
+    on: Option<String>,
+}
+
+pub async fn run(session: &Session, action: Action) -> Done {
+    let lang = session.screen.lang().as_str();
+    let (what, Dated { request, on }, received, by) = match action {
+        Action::Send(args) => return mail::send(session, args).await,
+        Action::Remind(letter) => return follow_up(session, StepKind::Reminder, letter, false).await,
+        Action::Complain { letter, named } => return follow_up(session, StepKind::Complaint, letter, named).await,
+        Action::Moving => return notices::moving(session).await,
+        Action::Ends { request, day } => {
+            return note(session, AddLetterStep::new(request, StepKind::Checked).ends(day).lang(lang)).await;
+        }
+        Action::Sent { step, received, by } => (StepKind::Sent, step, received, by),
+        Action::Pause(step) => (StepKind::Paused, step, None, None),
+        Action::Resume(step) => (StepKind::Resumed, step, None, None),
+    };
+    let (on, received) = (on.unwrap_or_default(), received.unwrap_or_default());
+    note(session, AddLetterStep::new(request, what).on(on).received(received).by(by).lang(lang)).await
+}
+
+/// Adds a step, and prints the request's new state.
+pub async fn note(session: &Session, step: AddLetterStep) -> Done {
+    tell(&session.screen, &session.json(step).await?)
+}
+
+/// The request with this id, if it went by letter.
+pub async fn by_letter(session: &Session, id: &str) -> Done<Option<LetterJson>> {
+    Ok(session.call(ShowRight::new(id)).await?.letter)
+}
+
+pub async fn request(session: &Session, new: &RequestRight, options: &LetterOptions, yes: bool) -> Done {
+    let RequestRight { who, right, paths, text } = new;
+    let [number, on] = [&options.notice.number, &options.notice.on].map(|typed| typed.clone().unwrap_or_default());
+    let letter = |dry_run: bool, request: Option<&str>| {
+        WriteLetter::new(who, *right)
+            .paths(paths)
+            .text(text)
+            .law(options.law)
+            .contract(options.contract.clone())
+            .number(&number)
+            .on(&on)
+            .return_address(options.return_address)
+            .lang(session.screen.lang().as_str())
+            .dry_run(dry_run)
+            .request(request)
+    };
+    if options.contract.as_ref().is_some_and(|contract| contract.by.is_some()) {
+        return tell(&session.screen, &session.json(letter(false, None)).await?);
+    }
+    write(session, letter, options.to.as_deref(), yes).await
+}
+
+async fn follow_up(session: &Session, what: StepKind, args: FollowUp, named: bool) -> Done {
+    let (text, lang) = (args.text.unwrap_or_default(), session.screen.lang().as_str());
+    let step = || AddLetterStep::new(&args.request, what).text(&text).named(named).lang(lang);
+    write(session, |dry_run, _| step().dry_run(dry_run), args.to.as_deref(), args.yes).await
+}
+
+/// Shows a letter and its recipient. After confirmation, stores it and writes it to files.
+///
+/// `request` is told whether it is the dry run, and afterwards the id that the dry run gave.
+async fn write<R: Request<Answer = SentRequestJson>>(
+    session: &Session,
+    request: impl Fn(bool, Option<&str>) -> R,
+    to: Option<&Path>,
+    yes: bool,
+) -> Done {
+    let (screen, lang, consent) = (&session.screen, session.screen.lang(), asking::consent(yes));
+    let draft = letter_of(&session.json(request(true, None)).await?)?;
+    let place = draft.proceeding.newest();
+    let step = &draft.proceeding.steps[place];
+    // Check that the files can be created before anything is stored.
+    let (to, stem) = target(&draft, to);
+    for (_, path) in places(to.as_deref(), &stem) {
+        NewFile::begin(&path, Former::Kept)?;
+    }
+    if consent == Consent::Asked || !screen.is_json() {
+        let letter = step.letter.clone().unwrap_or_default();
+        screen.note(&letter.text());
+        for (by, to) in [("email", &letter.email), ("post", &step.address), ("form", &step.web)] {
+            if !to.is_empty() {
+                let by = if standing::paper_ways(&draft.proceeding, place).is_some() { "registered" } else { by };
+                screen.note(&screen.text(msg!(format!("letter-by-{by}"), to = to.replace('\n', ", "))));
+            }
+        }
+        if step.what != StepKind::Complaint && !step.address.is_empty() && letter.from.len() < 3 && place == 0 {
+            screen.note(&screen.text("letter-how-return"));
+        }
+        screen.note(&wording::law_note(&draft, lang));
+        wording::warnings(&draft, lang, step).iter().for_each(|line| screen.note(line));
+        if step.what != StepKind::Complaint && (step.guessed || (letter.email.is_empty() && step.address.is_empty())) {
+            let company = session.call(ShowCompany::new(draft.proceeding.addressee())).await?;
+            say_how_to_address(screen, &company.who);
+        }
+    }
+    asking::confirm_or_end(session, consent, "letter-ask").await?;
+    let mut stored = session.json(request(false, Some(&draft.proceeding.request))).await?;
+    let files = save(screen, &letter_of(&stored)?, to.as_deref())?;
+    stored["files"] = files.clone().into();
+    screen.json_or_say(&stored, msg!("letter-written", files = files.join(", ")))?;
+    if screen.is_json() || draft.over_allod {
+        Ok(())
+    } else {
+        screen.print(&wording::say(&draft, lang, &format!("letter-how-{}", how_to_send(&draft)), step.on))
+    }
+}
+
+fn letter_of(answer: &Value) -> Done<LetterJson> {
+    answers::read::<RequestJson>(answer)?.letter.ok_or_else(|| CliError::internal("the answer has no letter"))
+}
+
+fn how_to_send(view: &LetterJson) -> &'static str {
+    let (proceeding, place) = (&view.proceeding, view.proceeding.newest());
+    match &proceeding.steps[place].letter {
+        _ if standing::paper_ways(proceeding, place).is_some() => "post",
+        _ if proceeding.is_in_doubt() => "doubt",
+        Some(letter) if !letter.email.is_empty() => "mail",
+        _ => "send",
+    }
+}
+
+/// Where the newest letter is saved, and under which name. One that must be on paper is saved only as a PDF.
+fn target(LetterJson { proceeding, .. }: &LetterJson, to: Option<&Path>) -> (Option<PathBuf>, String) {
+    let place = proceeding.newest();
+    let stem = free_stem(to, &proceeding.stem(place));
+    if standing::paper_ways(proceeding, place).is_some() && to.is_none_or(is_folder) {
+        return (Some(to.unwrap_or(Path::new("")).join(format!("{stem}.pdf"))), stem);
+    }
+    (to.map(Path::to_owned), stem)
+}
+
+fn save(screen: &Screen, view: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
+    let (proceeding, place, (to, stem)) = (&view.proceeding, view.proceeding.newest(), target(view, to));
+    let none = || CliError::usage(msg!("letter-none-written", id = proceeding.reference()));
+    let letter = proceeding.steps[place].letter.as_ref().ok_or_else(none)?;
+    letter_files::save(letter, screen, to.as_deref(), &stem, &proceeding.enclosed(place))
+}
+
+fn over_allod(id: &str) -> CliError {
+    let refusal = LetterRefusal::OverAllod { id: id.to_owned() };
+    CliError::failed(refusal.code(), msg!(refusal.id(), ..refusal.facts().into()))
+}
+
+/// Handles `rights show R --to FILE`, which writes the newest letter again, or the deadline as an `.ics` file.
+pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
+    let (screen, view) = (&session.screen, by_letter(session, id).await?.ok_or_else(|| over_allod(id))?);
+    let files = if to.extension().is_some_and(|ending| ending == "ics") {
+        let none = || CliError::usage(msg!("letter-not-running", id));
+        vec![write_new(to, &wording::ics(&view, screen.lang()).ok_or_else(none)?)?]
+    } else {
+        save(screen, &view, Some(to))?
+    };
+    let answer = json!({ "request": view.proceeding.request, "files": files });
+    screen.json_or_say(&answer, msg!("letter-written", files = files.join(", ")))
+}
+
+/// Files what a company answered to a letter. Returns false for a request that goes over Allod.
+pub async fn file_answer(session: &Session, answer: &AnswerRight, options: &FilingOptions, yes: bool) -> Done<bool> {
+    let id = &answer.id;
+    let Some(view) = by_letter(session, id).await? else {
+        if !options.file.is_empty() {
+            return Err(CliError::usage("rights-takes-no-file"));
+        }
+        return if options.on.is_none() && options.reply.is_none() { Ok(false) } else { Err(over_allod(id)) };
+    };
+    if let Some(reply) = options.reply.as_ref().and_then(|id| view.proceeding.reply(id)).filter(|one| one.may_answer())
+    {
+        mail::confirm_reply(session, &view, reply, yes).await?;
+    }
+    let mut files = Vec::new();
+    for path in &options.file {
+        let bytes = std::fs::read(path).map_err(|error| CliError::file(path, &error))?;
+        files.push((path.file_name().unwrap_or_default().to_string_lossy().into_owned(), bytes.into()));
+    }
+    let what = match answer.outcome {
+        OutcomeWord::Done => StepKind::Answered,
+        OutcomeWord::Partly => StepKind::Partly,
+        OutcomeWord::Refuse => StepKind::Refused,
+        OutcomeWord::Extend => StepKind::Extended,
+    };
+    let [on, reply] = [&options.on, &options.reply].map(|typed| typed.clone().unwrap_or_default());
+    let step = AddLetterStep::new(id, what).on(on).reply(reply).lang(session.screen.lang().as_str());
+    let step = step.ground(&answer.ground).text(&answer.text).told(&answer.told);
+    let filed = letters::file(&session.client, &view.proceeding, step, files).await;
+    tell(&session.screen, &filed.map_err(|error| session.explain(error))?).map(|()| true)
+}
+
+fn tell(screen: &Screen, answer: &Value) -> Done {
+    if screen.is_json() { screen.json(answer) } else { show(screen, &letter_of(answer)?) }
+}
+
+/// Prints the state of a request, what happened so far, and what to do next.
+pub fn show(screen: &Screen, view: &LetterJson) -> Done {
+    let (LetterJson { proceeding, standing, .. }, lang) = (view, screen.lang());
+    let mut lines = vec![format!("{}  {}", proceeding.reference(), wording::subject(view, lang))];
+    for (day, what, place) in wording::history(view, lang) {
+        lines.push(format!("  {:>17}  {what}", long_date(day.0, lang)));
+        let Some(step) = place.map(|place| &proceeding.steps[place]) else { continue };
+        let mut more = vec![plain(&step.ground), plain(&step.text)];
+        if !step.told.is_empty() {
+            more.push(format!("{} {}", screen.text("rights-column-passed"), forms::texts(&step.told)));
+        }
+        for file in &step.found.files {
+            more.push(screen.text(wording::filed(file)));
+            more.extend(file.would_leave.then(|| screen.text("node-import-would-leave")));
+            let stopped = letters::stopped(file).map(|why| allod_core::failure::Failure::stopped(why, &file.name));
+            more.extend(stopped.map(|failure| screen.text(msg!(failure.id, ..failure.facts.into()))));
+        }
+        if !step.found.things.is_empty() {
+            more.push(screen.text(msg!("letter-things", things = step.found.things.join(", "))));
+        }
+        lines.extend(more.iter().filter(|line| !line.is_empty()).map(|line| format!("{:21}{line}", "")));
+    }
+    for reply in proceeding.arrived() {
+        lines.push(String::new());
+        lines.extend(mail::lines(screen, view, reply));
+        if proceeding.is_open(reply) {
+            let how = msg!("letter-how-reply", reply = &reply.reply, ..wording::facts(view, lang, standing.today));
+            lines.push(format!("  {}", screen.text(how)));
+        }
+    }
+    lines.extend(view.is_full().then(|| screen.text("letter-replies-full")));
+    lines.extend(proceeding.replies.first().map(|_| String::new()));
+    lines.push(format!("{}.", wording::title(view, lang)));
+    lines.extend(wording::mishap_note(view, lang));
+    lines.extend(wording::ending(view, lang));
+    lines.extend(wording::clock_notes(view, lang));
+    lines.extend(wording::advice(view, lang));
+    let mut hows = Vec::new();
+    match standing.next.known() {
+        Some(NextStep::Nothing) => match standing.state.known() {
+            Some(RequestState::Answered | RequestState::Partly) if !standing.missing.is_empty() => {
+                lines.push(screen.text("letter-not-found"));
+                lines.extend(standing.missing.iter().map(|asked| format!("  {}", plain(&question(lang, asked)))));
+                hows.push("missing");
+            }
+            Some(RequestState::Partly) => hows.push("missing"),
+            Some(RequestState::Refused) => hows.push("complain"),
+            _ => {}
+        },
+        Some(NextStep::Send) if proceeding.mishap().is_some() && !proceeding.is_in_doubt() => {
+            hows.extend(["correct", how_to_send(view)]);
+        }
+        Some(NextStep::Send) => hows.push(how_to_send(view)),
+        Some(NextStep::Resume) => hows.push("resume"),
+        Some(next @ (NextStep::Remind | NextStep::Complain)) if view.is_time() => {
+            hows.extend([next.as_str(), "answer"])
+        }
+        _ => hows.extend(["calendar", "answer"]),
+    }
+    if proceeding.replies.iter().any(|reply| proceeding.is_open(reply) && !reply.is_doubtful()) {
+        hows.retain(|how| *how != "answer");
+    }
+    hows.extend(wording::ending(view, lang).filter(|_| standing.state != RequestState::Draft).map(|_| "ends"));
+    let tried_on = proceeding.mishap().map_or(standing.today, |mailing| mailing.day());
+    let (on, who) = (String::from(tried_on), proceeding.addressee());
+    let facts = facts!(on, who, about = proceeding.family(), ..wording::facts(view, lang, standing.today));
+    lines.extend(hows.iter().map(|how| screen.text(msg!(format!("letter-how-{how}"), ..facts))));
+    screen.print(&lines.join("\n"))
+}

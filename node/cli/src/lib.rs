@@ -1,0 +1,139 @@
+//! The commands of `allod`. They reach a running node only through the operations of `allod-api`.
+//!
+//! [`terminal`] has what all commands share. Each other module has the commands of one feature, in a `commands!` table.
+
+#[macro_use]
+extern crate allod_messages;
+
+/// Declares a feature's commands, each as `Name(its options) => its function, its notes;`.
+macro_rules! commands {
+    ($($verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
+        #[derive(clap::Subcommand, Debug)]
+        #[allow(clippy::large_enum_variant, reason = "a process parses one command")]
+        pub enum CliCommand {
+            $($verb($options),)+
+        }
+
+        pub fn notes(verb: &str) -> Option<$crate::terminal::notes::Notes> {
+            None$(.or_else(|| verb.eq_ignore_ascii_case(stringify!($verb)).then(|| $notes)))+
+        }
+
+        impl CliCommand {
+            pub async fn run(self, session: &$crate::terminal::Session) -> $crate::terminal::error::Done {
+                match self {
+                    $(Self::$verb(options) => futures::FutureExt::boxed_local($run(session, options)),)+
+                }
+                .await
+            }
+        }
+    };
+}
+
+mod answers;
+pub mod asks;
+pub mod assistants;
+pub mod backup;
+mod bills;
+mod breaches;
+mod buying;
+mod codes;
+mod collect;
+mod companies;
+mod customer_list;
+mod customers;
+mod daily_backups;
+pub mod demo;
+mod domain;
+mod events;
+pub mod files;
+mod gateway;
+mod gifts;
+mod grants;
+mod imports;
+mod insights;
+mod letters;
+mod log;
+mod mail;
+mod market_server;
+pub mod markets;
+mod mirror;
+pub mod node;
+mod pairing;
+mod payments;
+mod peers;
+mod records;
+mod relationships;
+mod review;
+mod rights;
+mod rules;
+mod selling;
+mod store;
+pub mod terminal;
+mod terms;
+
+use self::terminal::{Session, error::Done, notes::Notes};
+
+pub use self::assistants::mcp::serve as serve_mcp;
+
+/// Joins the features' commands. `allod --help` lists them in this order.
+macro_rules! features {
+    ($($feature:ident,)+) => {
+        #[derive(clap::Subcommand, Debug)]
+        #[allow(non_camel_case_types, reason = "each variant is named after its module")]
+        pub enum CliCommand {
+            $(#[command(flatten)] $feature($feature::CliCommand),)+
+        }
+
+        impl CliCommand {
+            pub async fn run(self, session: &Session) -> Done {
+                match self {
+                    $(Self::$feature(verb) => verb.run(session).await,)+
+                }
+            }
+        }
+
+        pub fn notes(verb: &str) -> Notes {
+            let verb = verb.replace('-', "");
+            None$(.or_else(|| $feature::notes(&verb)))+.unwrap_or_default()
+        }
+    };
+}
+
+features! {
+    node,
+    records,
+    insights,
+    payments,
+    bills,
+    answers,
+    imports,
+    collect,
+    mail,
+    customer_list,
+    pairing,
+    codes,
+    peers,
+    relationships,
+    domain,
+    markets,
+    asks,
+    grants,
+    gifts,
+    companies,
+    customers,
+    selling,
+    rules,
+    breaches,
+    terms,
+    buying,
+    rights,
+    assistants,
+    mirror,
+    store,
+    gateway,
+    log,
+    events,
+    backup,
+    daily_backups,
+    review,
+}

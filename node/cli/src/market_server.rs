@@ -1,0 +1,235 @@
+//! The commands `market serve`, `ban`, `link` and `unlink`.
+
+use std::{io::ErrorKind, net::SocketAddr, sync::Arc, time::Duration};
+
+use allod_core::{
+    daemon::logging,
+    failure::{Failure, NodeRefusal},
+};
+use allod_market::{
+    Ban, Carried, Config, Internet, LinkState, Market, MarketError, Operator,
+    limits::{LINKS_MAX, ROUND_MAX},
+};
+use allod_platform::{
+    home::HomeError,
+    service,
+    signals::{Farewell, Signals},
+};
+use allod_protocol::model::{
+    address::is_domain,
+    market::{Area, Category, IntentId, MarketUrl},
+    refusal::Code,
+};
+use clap::{Args, Subcommand};
+use serde_json::json;
+use tokio::time::{Instant, sleep};
+
+use crate::terminal::{CliError, Done, Session, forms};
+
+/// How long `link` waits for the running market to try a link.
+const LINK_WAIT: Duration = Duration::from_secs(5);
+
+#[derive(Subcommand, Debug)]
+pub enum OperatorCommand {
+    Serve(Serve),
+    Ban {
+        #[arg(value_name = "DOMAIN|WISH|URL")]
+        what: Option<String>,
+        #[arg(long, requires = "what")]
+        undo: bool,
+    },
+    Link {
+        #[arg(value_name = "URL")]
+        url: Option<String>,
+    },
+    Unlink {
+        #[arg(value_name = "URL")]
+        url: String,
+    },
+}
+
+#[derive(Args, Debug)]
+pub struct Serve {
+    #[arg(long, value_name = "URL")]
+    url: String,
+    #[arg(long, value_name = "IP:PORT")]
+    listen: SocketAddr,
+    #[arg(long, value_name = "T", default_value = "10m")]
+    round: String,
+    #[arg(long, value_name = "MIB", default_value_t = 16_384, value_parser = clap::value_parser!(u32).range(1..))]
+    size: u32,
+    #[arg(long, value_name = "MULTIADDR")]
+    gossip: Option<String>,
+    #[arg(long, value_name = "COUNTRY", value_delimiter = ',')]
+    country: Vec<String>,
+    #[arg(long, value_name = "CATEGORY", value_delimiter = ',')]
+    category: Vec<String>,
+}
+
+pub async fn run(session: &Session, command: OperatorCommand) -> Done {
+    let explained = |error| explain(session, error);
+    let open = || Operator::open(&session.home).map_err(explained);
+    match command {
+        OperatorCommand::Serve(args) => serve(session, config(session, args)?).await,
+        OperatorCommand::Ban { what: Some(what), undo } => ban(session, &mut open()?, &what, undo),
+        OperatorCommand::Ban { what: None, .. } => list_bans(session, &open()?.bans().map_err(explained)?),
+        OperatorCommand::Link { url } => {
+            let (url, mut operator) = (url.as_deref().map(address).transpose()?, open()?);
+            url.map_or(Ok(()), |url| operator.link(&url)).map_err(explained)?;
+            list_links(session, &operator).await
+        }
+        OperatorCommand::Unlink { url } => {
+            let (url, mut operator) = (address(&url)?, open()?);
+            if !operator.unlink(&url).map_err(explained)? {
+                return Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-link", name = url.as_str())));
+            }
+            list_links(session, &operator).await
+        }
+    }
+}
+
+fn config(session: &Session, args: Serve) -> Done<Config> {
+    let is_round = |round: &Duration| (Duration::from_secs(1)..=ROUND_MAX).contains(round);
+    let round = forms::duration("--round", Some(&args.round))?.filter(is_round);
+    let country = |text: &String| {
+        let country = Area::parse(text).filter(|area| *area == area.country());
+        country.ok_or_else(|| CliError::usage(msg!("market-server-bad-country", name = text)))
+    };
+    let category = |text: &String| {
+        Category::parse(text).ok_or_else(|| CliError::usage(msg!("market-server-bad-category", name = text)))
+    };
+    Ok(Config {
+        home: session.home.clone(),
+        url: address(&args.url)?,
+        listen: args.listen,
+        round: round.ok_or_else(|| CliError::usage("market-server-bad-round"))?,
+        size_max_bytes: u64::from(args.size) << 20,
+        carried: Carried {
+            countries: args.country.iter().map(country).collect::<Done<_>>()?,
+            categories: args.category.iter().map(category).collect::<Done<_>>()?,
+        },
+        gossip: args.gossip,
+    })
+}
+
+async fn serve(session: &Session, config: Config) -> Done {
+    logging::start();
+    // From here on a panic goes to the log, with its location.
+    drop(std::panic::take_hook());
+    let (url, signals) = (config.url.to_string(), Signals::listen().map_err(CliError::internal)?);
+    let mut market = Market::start(config, Arc::new(Internet)).await.map_err(|error| explain(session, error))?;
+    let listen = market.address().to_string();
+    let ready = json!({ "ready": true, "url": url, "listen": listen });
+    // A closed stdout is no reason to stop.
+    let _ = session.screen.json_or_say(&ready, msg!("market-server-ready", address = listen, name = url));
+    service::report_ready();
+    let farewell = tokio::select! {
+        farewell = signals.farewell() => Some(farewell),
+        () = market.failed() => None,
+    };
+    service::report_stopping();
+    market.stop().await;
+    match farewell {
+        Some(Farewell::Interrupted) => Err(CliError::Interrupted),
+        Some(Farewell::Asked | Farewell::Terminated) => Ok(()),
+        None => Err(CliError::internal("a part of the market ended")),
+    }
+}
+
+fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> Done {
+    let (explained, typed) = (|error| explain(session, error), typed.to_ascii_lowercase());
+    let ban = if typed.contains("://") {
+        Ban::Origin(address(&typed)?)
+    } else if is_domain(&typed) {
+        Ban::Domain(typed)
+    } else if let Some(id) = IntentId::whole(&typed).or_else(|| listed_id(&typed)) {
+        Ban::Wish(id)
+    } else if typed.starts_with(IntentId::PREFIX) {
+        match operator.wishes_beginning(&typed).map_err(explained)?[..] {
+            [id] => Ban::Wish(id),
+            _ => return Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-wish", name = typed))),
+        }
+    } else {
+        return Err(CliError::usage(msg!("market-server-bad-ban", name = typed)));
+    };
+    let name = ban.to_string();
+    if !undo {
+        let removed = operator.ban(&ban).map_err(explained)?;
+        let answer = json!({ "banned": name, "removed": removed });
+        session.screen.json_or_say(&answer, msg!("market-server-banned", count = removed, name))
+    } else if operator.lift(&ban).map_err(explained)? {
+        session.screen.json_or_say(&json!({ "lifted": name }), msg!("market-server-lifted", name))
+    } else {
+        Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-ban", name)))
+    }
+}
+
+/// Reads an id as a board lists it.
+fn listed_id(hex: &str) -> Option<IntentId> {
+    data_encoding::HEXLOWER.decode(hex.as_bytes()).ok()?.try_into().ok().map(IntentId::from_bytes)
+}
+
+fn list_bans(session: &Session, bans: &[String]) -> Done {
+    if session.screen.is_json() {
+        let items: Vec<_> = bans.iter().map(|name| json!({ "banned": name })).collect();
+        session.screen.json(&json!({ "items": items }))
+    } else if bans.is_empty() {
+        session.screen.say("market-server-no-bans")
+    } else {
+        bans.iter().try_for_each(|name| session.screen.print(name))
+    }
+}
+
+/// Prints the links, once the running market has tried each.
+async fn list_links(session: &Session, operator: &Operator) -> Done {
+    let (screen, until) = (&session.screen, Instant::now() + LINK_WAIT);
+    let is_gossiping = Operator::is_gossiping(&session.home);
+    let links = loop {
+        let links = operator.links().map_err(|error| explain(session, error))?;
+        if !is_gossiping || links.iter().all(|link| link.state.is_some()) || Instant::now() >= until {
+            break links;
+        }
+        sleep(Duration::from_millis(50)).await;
+    };
+    let states = links.iter().map(|link| {
+        (link.market.as_str(), link.state.filter(|_| is_gossiping).unwrap_or(LinkState::Unreachable).as_str())
+    });
+    if screen.is_json() {
+        let items: Vec<_> = states.map(|(market, state)| json!({ "market": market, "state": state })).collect();
+        return screen.json(&json!({ "items": items }));
+    }
+    if links.is_empty() {
+        return screen.say("market-server-no-links");
+    }
+    for (market, state) in states {
+        screen.say(msg!("market-server-link", state = if is_gossiping { state } else { "idle" }, name = market))?;
+    }
+    Ok(())
+}
+
+fn address(typed: &str) -> Done<MarketUrl> {
+    MarketUrl::parse(typed).ok_or_else(|| Failure::from(NodeRefusal::BadMarket {}).into())
+}
+
+fn explain(session: &Session, error: MarketError) -> CliError {
+    let home = session.home.display();
+    let (code, message) = match error {
+        MarketError::Home(HomeError::InUse { .. }) => (Code::Conflict, msg!("market-server-running", home)),
+        MarketError::Home(error) => return Failure::from(error).into(),
+        MarketError::NodesHome => (Code::Conflict, msg!("market-server-other-home", home)),
+        MarketError::NoMarket => (Code::NotFound, msg!("market-server-no-home", home)),
+        MarketError::OtherUrl(url) => (Code::Conflict, msg!("market-server-other-url", home, name = url.as_str())),
+        MarketError::Newer => (Code::Failed, msg!("market-server-newer", home)),
+        MarketError::Database(why) => (Code::Failed, msg!("market-server-database", home, why)),
+        MarketError::Listen { address, error } if error.kind() == ErrorKind::AddrInUse => {
+            (Code::Conflict, msg!("market-server-port-taken", name = address))
+        }
+        MarketError::Listen { address, error } => {
+            (Code::Failed, msg!("market-server-not-listening", name = address, why = error.to_string()))
+        }
+        MarketError::BadGossip(address) => (Code::Usage, msg!("market-server-bad-gossip", name = address)),
+        MarketError::Itself => (Code::Usage, "market-server-itself".into()),
+        MarketError::TooManyLinks => (Code::Conflict, msg!("market-server-too-many-links", most = LINKS_MAX)),
+    };
+    CliError::failed(code, message)
+}

@@ -1,0 +1,153 @@
+//! The commands `market`, which adds and removes a market, and `markets`, which lists them.
+
+use allod_api::{AddMarket, GrantDirection, ListGrants, ListMarkets, ListPeers, MarketJson, RemoveMarket};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_messages::markets;
+use allod_protocol::model::market::MarketUrl;
+use clap::{Args, Subcommand};
+
+use crate::{
+    market_server::{self, OperatorCommand},
+    terminal::{CliError, Done, Page, Pages, Screen, Session, asking, forms, notes::Notes},
+};
+
+commands! {
+    Market(MarketArgs) => market,
+        Notes::items::<MarketJson>().example("allod market add market.example");
+    Markets(crate::terminal::Page) => markets, Notes::items::<MarketJson>();
+}
+
+#[derive(Args, Debug)]
+pub struct MarketArgs {
+    #[command(subcommand)]
+    action: Action,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Add(Add),
+    Remove {
+        #[arg(value_name = "URL")]
+        url: String,
+    },
+    #[command(flatten)]
+    Operator(OperatorCommand),
+}
+
+impl MarketArgs {
+    /// Whether this is `market serve`, which runs until a signal stops it.
+    #[must_use]
+    pub const fn is_serve(&self) -> bool {
+        matches!(self.action, Action::Operator(OperatorCommand::Serve(_)))
+    }
+}
+
+#[derive(Args, Debug)]
+struct Add {
+    #[arg(value_name = "URL")]
+    url: String,
+    #[arg(long, value_name = "CATEGORY", num_args = 1.., value_delimiter = ',')]
+    sell: Vec<String>,
+    #[arg(long, value_name = "AREA", value_delimiter = ',')]
+    area: Vec<String>,
+    #[arg(long, value_name = "URL")]
+    proxy: Option<String>,
+    #[arg(long, short)]
+    yes: bool,
+}
+
+pub async fn market(session: &Session, args: MarketArgs) -> Done {
+    match args.action {
+        Action::Add(args) => add(session, args).await,
+        Action::Operator(command) => market_server::run(session, command).await,
+        Action::Remove { url } => remove(session, &address(&url)?).await,
+    }
+}
+
+async fn remove(session: &Session, market: &str) -> Done {
+    let screen = &session.screen;
+    let remove = || session.order(RemoveMarket::new(market), msg!("markets-removed", market));
+    if screen.is_json() {
+        return remove().await;
+    }
+    // Afterwards nothing tells what the market was used for.
+    let ours = session.call(ListMarkets::new()).await?.items;
+    let peers = session.call(ListPeers::new()).await?.items;
+    let mut pages = Pages::new(session, ListGrants::new().direction(GrantDirection::Given), &Page::default());
+    let given = pages.all().await?;
+    remove().await?;
+    let cut_off = markets::only_at(&peers, market);
+    let holders = markets::holders(&cut_off, &peers, &given);
+    for (id, names) in [("markets-cut-off", cut_off), ("markets-cut-off-lent", holders)] {
+        if !names.is_empty() {
+            screen.say(msg!(id, peers = some_of(&names)))?;
+        }
+    }
+    if markets::sells_at(&ours, market) { screen.say("markets-removed-selling") } else { Ok(()) }
+}
+
+/// Joins the first ten names, since a shop may have thousands.
+fn some_of(names: &[String]) -> String {
+    const NAMED_MAX: usize = 10;
+    match names.get(..NAMED_MAX).filter(|_| names.len() > NAMED_MAX) {
+        Some(first) => format!("{}, … ({})", forms::texts(first), names.len()),
+        None => forms::texts(names),
+    }
+}
+
+async fn add(session: &Session, Add { url, sell, area, proxy, yes }: Add) -> Done {
+    let (screen, market) = (&session.screen, address(&url)?);
+    if sell.is_empty() != area.is_empty() {
+        let or = |given: &[String], example: &str| if given.is_empty() { example.to_owned() } else { given.join(",") };
+        let id = if area.is_empty() { "markets-needs-area" } else { "markets-needs-sell" };
+        return Err(CliError::usage(msg!(id, market, sell = or(&sell, "energy"), area = or(&area, "FR"))));
+    }
+    let consent = asking::consent(yes).required_by_node(session).await?;
+    screen.remark(if proxy.is_some() { "markets-sees-proxy" } else { "markets-sees" });
+    asking::confirm_or_end(session, consent, msg!("markets-add-ask", market = &market)).await?;
+    let done = if sell.is_empty() { "markets-added" } else { "markets-added-selling" };
+    session.order(AddMarket { market: market.clone(), sells: sell, areas: area, proxy }, msg!(done, market)).await
+}
+
+pub async fn markets(session: &Session, page: Page) -> Done {
+    let screen = &session.screen;
+    let mut pages = Pages::whole(session, ListMarkets::new(), &page);
+    let Some(markets) = pages.json_or().await? else { return Ok(()) };
+    // A part of the list can't tell which markets are not ours.
+    let is_whole = page.after.is_none() && pages.rest().is_none();
+    let peers = if is_whole { session.call(ListPeers::new()).await?.items } else { Vec::new() };
+    let by_invitation = markets::by_invitation(&markets, &peers);
+    if markets.is_empty() {
+        screen.say(if by_invitation.is_empty() { "markets-none" } else { "markets-none-own" })?;
+        for market in markets::shipped() {
+            screen.say(msg!("markets-suggested", market = market.as_str()))?;
+        }
+    } else {
+        table(screen, &markets)?;
+    }
+    for (market, names) in &by_invitation {
+        screen.say(msg!("markets-by-invitation", peers = some_of(names), market = forms::text(market)))?;
+    }
+    Ok(())
+}
+
+fn table(screen: &Screen, markets: &[MarketJson]) -> Done {
+    let any_sells = markets.iter().any(|market| !market.sells.is_empty());
+    let any_proxy = markets.iter().any(|market| market.proxy.is_some());
+    let row = |screen: &Screen, one: &MarketJson| {
+        let state = screen.text(if one.online { "markets-answers" } else { "markets-silent" });
+        let mut row = vec![("markets-column-market", forms::text(&one.market)), ("markets-column-state", state)];
+        if any_sells {
+            row.push(("markets-column-sells", forms::texts(&one.sells)));
+            row.push(("markets-column-areas", forms::texts(&one.areas)));
+        }
+        row.extend(any_proxy.then(|| ("markets-column-proxy", forms::text(&one.proxy))));
+        row
+    };
+    screen.table(screen.tabulate(markets, row))
+}
+
+/// The one spelling of a typed address, so that the question names what will be contacted.
+fn address(typed: &str) -> Done<String> {
+    Ok(MarketUrl::parse(typed).ok_or_else(|| Failure::from(NodeRefusal::BadMarket {}))?.to_string())
+}

@@ -1,0 +1,337 @@
+//! Creating, running, locking and checking the node itself.
+
+mod open;
+
+use std::path::PathBuf;
+
+use allod_api::{
+    CheckJson, DoctorJson, ListPeers, Lock, NodeRole, OpenedJson, Request, RunDoctor, Secret, ShowStatus, StatusJson,
+    Stop, StoppedJson, Unlock, VaultJson, VaultState,
+};
+use allod_client::ClientError;
+use allod_core::{
+    config,
+    daemon::{self, InitOptions},
+};
+use allod_formats::time_text;
+use allod_messages::Facts;
+use allod_protocol::{model::refusal::Code, step::command::NodeKind};
+use clap::{Args, Subcommand, ValueEnum};
+use serde_json::json;
+
+use crate::{
+    peers::shown,
+    terminal::{
+        CliError, Done, Screen, Session, answers,
+        arguments::{self, NoArgs},
+        asking::{self, Source, passphrase_question},
+        forms,
+        notes::Notes,
+        service,
+    },
+};
+
+commands! {
+    Init(InitArgs) => init, Notes::keys(r#"{"node","name","phrase":[24 words],"home"}"#);
+    Open(arguments::Open) => open::open, Notes::json::<OpenedJson>();
+    Run(RunArgs) => started_apart,
+        Notes::keys(r#"{"ready":true,"listen":[…],"announce"?:[…],"socket","gateway"?,"role"}"#);
+    Status(NoArgs) => status, Notes::json::<StatusJson>().reminding();
+    Stop(NoArgs) => stop, Notes::json::<StoppedJson>();
+    Lock(NoArgs) => lock, Notes::json::<VaultJson>();
+    Unlock(UnlockArgs) => unlock, Notes::json::<VaultJson>().reminding();
+    Service(arguments::Service) => service::service,
+        Notes::keys(r#"{"installed","running","file"}"#).example("allod service status");
+    Demo(DemoArgs) => started_apart, Notes::keys(r#"customer {"home","name","words":[6]}"#);
+    Doctor(DoctorArgs) => doctor, Notes::json::<DoctorJson>();
+}
+
+async fn started_apart<A>(_: &Session, _: A) -> Done {
+    unreachable!("`program::start` runs these verbs itself, since they need threads of their own")
+}
+
+/// Peers shown under `status`; `peers` shows all.
+const PEERS_SHOWN: usize = 20;
+
+#[derive(Args, Debug)]
+pub struct InitArgs {
+    #[arg(long, value_name = "NAME")]
+    pub name: Option<String>,
+    #[arg(long, value_name = "KIND", default_value = "person")]
+    pub kind: Kind,
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub no_passphrase: bool,
+}
+
+#[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Kind {
+    Person,
+    Vendor,
+}
+
+pub async fn init(session: &Session, args: InitArgs) -> Done {
+    let screen = &session.screen;
+    let home = session.home.display().to_string();
+    // This is checked before the passphrase prompt.
+    daemon::init::confirm_free(&session.home)?;
+    let kind = if args.kind == Kind::Vendor { NodeKind::Vendor } else { NodeKind::Person };
+    let name = match args.name {
+        Some(name) => name,
+        None => own_name(screen, kind).await?,
+    };
+    let passphrase = if args.no_passphrase {
+        None
+    } else {
+        let source = Source::find_new(args.passphrase_file.as_deref(), "--passphrase-file")?;
+        Some(source.read_new(screen).await?)
+    };
+    let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
+    daemon::init(options, |made| {
+        // If the phrase can't be printed, no home is made.
+        let unseen = || CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home));
+        show_new(screen, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
+            .and_then(|()| screen.still_read())
+            .map_err(|_| unseen())
+    })
+}
+
+/// Asks for the name that peers will see. Without a terminal, uses `$USER`.
+async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
+    if !asking::has_terminal() {
+        let user = allod_platform::process::user_name();
+        return user.ok_or_else(|| CliError::usage("cli-no-own-name"));
+    }
+    let question = screen.text(msg!("init-ask-name", kind = kind.as_str()));
+    loop {
+        let typed = asking::line(question.clone()).await?;
+        if let Some(name) = config::own_name(&typed) {
+            return Ok(name);
+        }
+        screen.note(&screen.text("init-ask-name-again"));
+    }
+}
+
+fn show_new(screen: &Screen, made: &daemon::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
+    let words: Vec<&str> = made.phrase.split_whitespace().collect();
+    if screen.is_json() {
+        return screen.json(&json!({ "node": made.node, "name": made.name, "phrase": words, "home": home }));
+    }
+    screen.say(msg!("init-done", name = &made.name, home))?;
+    screen.print("")?;
+    screen.say(about_words)?;
+    for (row, four) in words.chunks(4).enumerate() {
+        let numbered: Vec<String> =
+            four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1)).collect();
+        screen.print(numbered.join(" ").trim_end())?;
+    }
+    screen.print("")?;
+    screen.say("init-backup")?;
+    screen.print("")?;
+    screen.say(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" })
+}
+
+#[derive(Args, Debug)]
+pub struct RunArgs {
+    #[arg(long, value_name = "MULTIADDR")]
+    pub listen: Vec<String>,
+    #[arg(long, value_name = "MULTIADDR")]
+    pub announce: Vec<String>,
+    #[arg(long, value_name = "HOST:PORT")]
+    pub gateway: Option<String>,
+    #[arg(long, value_name = "HOST:PORT")]
+    pub gateway_announce: Option<String>,
+    #[arg(long, value_name = "FILE", requires = "tls_key")]
+    pub tls_cert: Option<PathBuf>,
+    #[arg(long, value_name = "FILE", requires = "tls_cert")]
+    pub tls_key: Option<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub locked: bool,
+    #[arg(long)]
+    pub standby: bool,
+    /// What `open` starts where there is no home yet.
+    #[arg(long, hide = true)]
+    pub first_visit: bool,
+}
+
+#[derive(Args, Debug)]
+pub struct DemoArgs {
+    #[arg(long)]
+    pub keep: bool,
+    #[command(subcommand)]
+    pub action: Option<DemoAction>,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum DemoAction {
+    Customer { invitation: String },
+}
+
+pub async fn status(session: &Session, _: NoArgs) -> Done {
+    let screen = &session.screen;
+    let Some(status) = session.answer(ShowStatus::new()).await? else { return Ok(()) };
+    let up = time_text::show_duration(std::time::Duration::from_secs(status.uptime_s), screen.lang());
+    screen.say(msg!("status-up", name = status.name, version = status.version, up))?;
+    let is_of_shard = status.store.engine == allod_store::postgres::PostgresStore::ENGINE;
+    let shard = facts!(shard = status.shard, role = status.role.as_str());
+    if let Some(since) = status.database_awaited_since {
+        screen.say(msg!("status-database-awaited", since, ..shard))?;
+    } else if is_of_shard {
+        screen.say(msg!("status-shard", ..shard))?;
+    } else if status.vault == VaultState::Sealed {
+        screen.say("status-sealed")?;
+    }
+    if !status.older_than.is_empty() {
+        forms::say_with_try(screen, msg!("doctor-peers-older", peers = forms::texts(&status.older_than)))?;
+    }
+    let problem = shown::last_problem(screen, status.last_problem.as_ref());
+    if !problem.is_empty() {
+        screen.say(msg!("status-problem", problem))?;
+    }
+    // A locked node cannot count, and those lines stay empty.
+    let counted = |id: &str, numbers: &[(&'static str, Option<u64>)]| {
+        let facts = numbers.iter().try_fold(Facts::none(), |facts, (name, number)| Some(facts.with(*name, (*number)?)));
+        facts.map(|facts| screen.text(msg!(id, ..facts))).unwrap_or_default()
+    };
+    let size = |bytes: u64| screen.text(msg!("status-store-value", kib = bytes.div_ceil(1024)));
+    let (given, held) = status.grants.map(|grants| (grants.given, grants.held)).unzip();
+    let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
+    let serves = status.role != NodeRole::Standby && status.database_awaited_since.is_none();
+    screen.properties(&[
+        ("column-addresses", forms::texts(&status.listen)),
+        ("status-announced", forms::texts(&status.announce)),
+        ("status-reach", if serves { screen.term("status-reach", status.reach.as_str()) } else { String::new() }),
+        ("gateway-label", forms::text(&status.gateway)),
+        ("status-records", counted("status-records-value", &[("records", status.records), ("fields", status.fields)])),
+        ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),
+        ("status-peers", counted("status-peers-value", &[("paired", paired), ("online", online)])),
+        ("status-due", counted("status-due-value", &[("due", status.due)])),
+        (
+            if is_of_shard { "status-store-shards" } else { "status-store" },
+            if serves { size(status.store.bytes) } else { String::new() },
+        ),
+        ("status-memory", size(status.rss_bytes)),
+        ("status-index", status.index_bytes.map(size).unwrap_or_default()),
+    ])?;
+    if paired.is_some_and(|paired| paired > 0) {
+        let peers = match session.client.call(ListPeers::new().to_call().untyped()).await {
+            Err(error) if error.wants_passphrase() => {
+                return screen.say("agent-status");
+            }
+            other => other.map_err(|error| session.explain(error))?,
+        };
+        let peers = answers::items(&peers)?;
+        screen.print("")?;
+        screen.table(screen.tabulate(&peers[..peers.len().min(PEERS_SHOWN)], crate::peers::row))?;
+    }
+    Ok(())
+}
+
+pub async fn stop(session: &Session, _: NoArgs) -> Done {
+    session.order(Stop::new(), "stop-done").await
+}
+
+pub async fn lock(session: &Session, _: NoArgs) -> Done {
+    session.order(Lock::new(), "lock-done").await
+}
+
+#[derive(Args, Debug)]
+pub struct UnlockArgs {
+    #[arg(long, value_name = "FILE")]
+    pub passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub from_phrase: bool,
+}
+
+pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
+    if args.from_phrase {
+        let phrase = asking::phrase(session, None).await?;
+        return session.order(Unlock::new().phrase(Secret::new(phrase.trim())), "unlock-done").await;
+    }
+    // Try without a passphrase first, since the home may not have one.
+    if args.passphrase_file.is_none() {
+        match session.client.call(Unlock::new().to_call().untyped()).await {
+            Err(ClientError::Answered(error)) if error.code == Code::Locked => {}
+            outcome => {
+                let answer = outcome.map_err(|error| session.explain(error))?;
+                return session.screen.json_or_say(&answer, "unlock-done");
+            }
+        }
+    }
+    let source = Source::find(args.passphrase_file.as_deref())?;
+    let passphrase = source.read(&session.screen, passphrase_question(session)).await?;
+    let client = session.client.having_read_a_file(matches!(source, Source::File(_)));
+    let answer = client.call(Unlock::new().passphrase(Secret::new(&passphrase)).to_call().untyped()).await;
+    session.screen.json_or_say(&answer.map_err(|error| session.explain(error))?, "unlock-done")
+}
+
+#[derive(Args, Debug)]
+pub struct DoctorArgs {
+    #[arg(long)]
+    pub strict: bool,
+}
+
+pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
+    let screen = &session.screen;
+    let answer = match session.client.call(RunDoctor::new().to_call().untyped()).await {
+        Err(ClientError::NotRunning) if session.has_home() => {
+            let home = session.home.clone();
+            daemon::node::blocking(move || Ok(allod_client::node::examine_offline(&home))).await?
+        }
+        other => other.map_err(|error| session.explain(error))?,
+    };
+    let checks = &answers::read::<DoctorJson>(&answer)?.checks;
+    if screen.is_json() {
+        screen.json(&answer)?;
+    } else {
+        for check in checks {
+            say_check(screen, check)?;
+        }
+    }
+    let failed: Vec<&CheckJson> = checks.iter().filter(|check| !check.ok).collect();
+    // A failed check fails the command only with `--strict`, if data is damaged, or if the database can lose a commit.
+    let loses = |check: &&CheckJson| ["doctor-replicas-behind", "doctor-replicas-no-fsync"].contains(&&*check.id);
+    let code = match failed.iter().any(|check| is_damage(check)) {
+        true => Code::Damaged,
+        false if args.strict && !failed.is_empty() || failed.iter().any(loses) => Code::Failed,
+        false => return Ok(()),
+    };
+    Err(CliError::failed(code, msg!("cli-doctor-found", count = failed.len())))
+}
+
+/// Whether a check found data that is not as it was written.
+fn is_damage(check: &CheckJson) -> bool {
+    const DAMAGE: [&str; 11] = [
+        "node-database-damaged",
+        "node-shard-went-back",
+        "node-shard-lost",
+        "doctor-shards-went-back",
+        "doctor-store-damaged",
+        "doctor-vault-bad",
+        "doctor-logs-gaps",
+        "doctor-peers-frozen",
+        "doctor-peers-older",
+        "doubt-contested",
+        "doubt-we-are-replaced",
+    ];
+    DAMAGE.contains(&check.id.as_str())
+}
+
+/// Prints a check's name, whether it passed, what was found, and what to do.
+fn say_check(screen: &Screen, check: &CheckJson) -> Done {
+    let holds = check.ok;
+    let localised = Some(&check.id).filter(|id| screen.has(id));
+    let (detail, attempt) = match localised {
+        Some(id) => screen.two_lines(msg!(id, ..Facts::of_map(&check.facts))),
+        None => (forms::text(&check.detail), forms::text(&check.r#try)),
+    };
+    let passed = if check.is_gap() || check.needs_action() { "check-absent" } else { "check-ok" };
+    screen.say(msg!(if holds { passed } else { "check-not-ok" }, name = screen.term("check", &check.name), detail))?;
+    if check.needs_action() && !attempt.is_empty() {
+        screen.print(&format!("    {}{attempt}", screen.text("label-try")))?;
+    }
+    Ok(())
+}

@@ -1,0 +1,466 @@
+//! Invitations, and the pairing of two nodes.
+
+pub(crate) mod pictures;
+
+use std::{
+    io::{self, Read},
+    path::{Path, PathBuf},
+};
+
+use allod_api::{
+    AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson, Invite, InvitedJson,
+    LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState,
+    PeerJson, PlannedAskJson, ReportMove, Request, ShowPairing, ShowPeer, ShowStatus, StatusJson, invitation_markets,
+};
+use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
+use allod_formats::qr;
+use allod_messages::Lang;
+use allod_protocol::{
+    model::refusal::{Code, Refusal},
+    peer::pairing::invitation::read_invitation,
+    step::command::Delivery,
+};
+use clap::{Args, Subcommand};
+use serde_json::{Value, json};
+use tokio::{fs::File, io::AsyncReadExt};
+
+use self::pictures::Pictures;
+use crate::{
+    peers::shown,
+    terminal::{
+        CliError, Consent, Done, Page, Pages, Screen, Session, answers, asking, error::Failure, forms, notes::Notes,
+    },
+};
+
+commands! {
+    Invite(InviteArgs) => invite,
+        Notes::keys(r#"{"invitation","expires"}, {"peer","words":[6],"emoji":[7],"confirmed"}"#);
+    Accept(AcceptArgs) => accept,
+        Notes::keys(r#"{"peer","words":[6],"emoji":[7],"confirmed"}; --moved: {"peer","addresses"}"#);
+    Invitations(InvitationsArgs) => invitations, Notes::items::<InvitationJson>();
+}
+
+#[derive(Args, Debug)]
+pub struct InviteArgs {
+    #[arg(long, value_name = "FILE")]
+    pub png: Option<PathBuf>,
+    #[arg(long, value_name = "FILE")]
+    pub svg: Option<PathBuf>,
+    #[arg(long, value_name = "DURATION")]
+    pub expires: Option<String>,
+    #[arg(long, value_name = "LABEL")]
+    pub account: Option<String>,
+    #[arg(long, value_name = "NUMBER")]
+    pub customer: Option<String>,
+    #[command(flatten)]
+    pub request: RequestArgs,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+/// The ask that goes to whoever pairs.
+#[derive(Args, Debug)]
+pub struct RequestArgs {
+    #[arg(long = "ask", value_name = "PATH", requires = "purpose")]
+    pub needed: Vec<String>,
+    #[arg(long = "optional", value_name = "PATH", requires = "purpose")]
+    pub welcome: Vec<String>,
+    #[arg(long, value_name = "PURPOSE")]
+    pub purpose: Option<String>,
+    #[arg(long, value_name = "TEXT", requires = "purpose")]
+    pub reason: Option<String>,
+    #[arg(long = "benefit", value_name = "TEXT", requires = "purpose")]
+    pub in_return: Option<String>,
+    #[arg(long = "for", value_name = "DURATION", requires = "purpose")]
+    pub lasts: Option<String>,
+    #[arg(long, value_name = "MODE", value_parser = forms::MODES, requires = "purpose")]
+    pub mode: Option<String>,
+    #[arg(long = "terms", value_name = "REF", requires = "purpose")]
+    pub own_terms: Option<String>,
+}
+
+impl RequestArgs {
+    /// The member `ask` of a request, if anything is asked.
+    pub fn json(&self) -> Done<Option<PlannedAskJson>> {
+        let Some(purpose) = &self.purpose else { return Ok(None) };
+        if self.needed.is_empty() && self.welcome.is_empty() {
+            return Err(CliError::usage("invite-nothing-asked"));
+        }
+        Ok(Some(PlannedAskJson {
+            selectors: self.needed.clone(),
+            optional: self.welcome.clone(),
+            purpose: forms::purpose(purpose)?,
+            reason: self.reason.clone(),
+            benefit: self.in_return.clone(),
+            until: None,
+            lasts_s: forms::duration("--for", self.lasts.as_deref())?.map(|lasts| lasts.as_secs()),
+            mode: self.mode.clone(),
+            terms: self.own_terms.clone(),
+        }))
+    }
+}
+
+pub async fn invite(session: &Session, args: InviteArgs) -> Done {
+    let expires_s = forms::duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
+    let request =
+        Invite { expires_s, account: args.account.clone(), customer: args.customer.clone(), ask: args.request.json()? };
+    let consent = asking::consent(args.yes).required_by_node(session).await?;
+    let status = status_for_invitation(session, consent).await?;
+    let mut for_here = status.as_ref().is_some_and(|status| !status.is_reached());
+    let reach = status.and_then(|status| status.reach.known());
+    if for_here && consent == Consent::Asked {
+        if choose_way(session).await? == Way::Accept {
+            let args = AcceptArgs { text: Vec::new(), image: None, name: None, moved: None, yes: false };
+            return accept(session, args).await;
+        }
+        for_here = !session.call(LetOthersReach::new()).await?.reachable;
+    }
+    let answer = session.json(request).await?;
+    let id = forms::text(&answers::read::<InvitedJson>(&answer)?.id);
+    give_up_on_interrupt(session, &id);
+    let unseen = |_| CliError::failed(Code::Failed, "invite-unseen");
+    let shown = show_invitation(session, &args, &answer, for_here, reach);
+    or_give_up(session, shown.and_then(|()| session.screen.still_read().map_err(unseen))).await?;
+    let view = await_stage(session, &id, PairingState::Open, None).await?;
+    compare(session, &id, view, consent).await
+}
+
+/// The status, which tells from where an invitation can be used. It is not fetched with `--yes --json`.
+async fn status_for_invitation(session: &Session, consent: Consent) -> Done<Option<StatusJson>> {
+    if consent == Consent::Given && session.screen.is_json() {
+        return Ok(None);
+    }
+    session.call(ShowStatus::new()).await.map(Some)
+}
+
+/// How to pair when this computer can't be reached.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Way {
+    /// Others may reach this computer from now on.
+    Invite,
+    /// The other side invites.
+    Accept,
+}
+
+async fn choose_way(session: &Session) -> Done<Way> {
+    let screen = &session.screen;
+    screen.note(&["invite-here", "invite-reach-none", "invite-ways"].map(|id| screen.text(id)).join("\n"));
+    loop {
+        match asking::line(screen.text("ask-way")).await?.trim() {
+            "1" => return Ok(Way::Invite),
+            "2" => return Ok(Way::Accept),
+            _ => {}
+        }
+    }
+}
+
+/// Makes Ctrl-C reject an unconfirmed pairing, so that the other side does not keep waiting.
+fn give_up_on_interrupt(session: &Session, id: &str) {
+    session.on_interrupt.replace(Some(ConfirmPairing::new(id, ConfirmRequest { same: false }).to_call().untyped()));
+}
+
+/// Rejects the pairing if `done` is an error.
+async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
+    if done.is_err() {
+        crate::terminal::give_up(session).await;
+    }
+    done
+}
+
+fn show_invitation(
+    session: &Session,
+    args: &InviteArgs,
+    json: &Value,
+    for_here: bool,
+    reach: Option<NodeReach>,
+) -> Done {
+    let (screen, answer) = (&session.screen, answers::read::<InvitedJson>(json)?);
+    let text = forms::text(&answer.invitation);
+    let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
+    if screen.is_json() {
+        return screen.json(&json!({ "invitation": text, "expires": json["expires"] }));
+    }
+    let how = screen.text(msg!("invite-how", expires = screen.time(&answer.expires)));
+    let mut said = format!("{text}\n\n{how}\n");
+    let way = reach.filter(|reach| *reach != NodeReach::Direct).map(|reach| format!("invite-reach-{}", reach.as_str()));
+    for id in for_here.then_some("invite-here").into_iter().chain(way.as_deref()) {
+        said.push_str(&screen.text(id));
+        said.push('\n');
+    }
+    pictures.show(screen, said, "invite-too-small")
+}
+
+#[derive(Args, Debug)]
+pub struct AcceptArgs {
+    /// Several where a line break or a blank came into it, or a sentence stands around it.
+    pub text: Vec<String>,
+    #[arg(long, value_name = "FILE", conflicts_with = "text")]
+    pub image: Option<PathBuf>,
+    #[arg(long, value_name = "PETNAME")]
+    pub name: Option<String>,
+    #[arg(long, value_name = "PEER", conflicts_with = "name")]
+    pub moved: Option<String>,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
+    let text = match &args.image {
+        Some(picture) => read_picture(picture).await?,
+        None => read_text(session, args.text.join(" ")).await?,
+    };
+    let consent = asking::consent(args.yes);
+    // The node gets the invitation without the message around it.
+    let text = match read_invitation(&text) {
+        Ok(scanned) => scanned.to_text(),
+        Err(refusal) if consent == Consent::Missing => return Err(refusal.into()),
+        Err(_) => text,
+    };
+    if let Some(peer) = &args.moved {
+        return find_moved(session, peer, &text, consent).await;
+    }
+    let consent = consent.required_by_node(session).await?;
+    let markets = agree_to_markets(session, &text, consent).await?;
+    let request = AcceptInvitation::new(text.trim()).name(args.name).markets(markets);
+    let view: PairingJson = answers::read(&session.json_within(request, PAIRING_DEADLINE).await?)?;
+    session.screen.remark("accept-calling");
+    let id = forms::text(&view.id);
+    give_up_on_interrupt(session, &id);
+    let view = await_stage(session, &id, PairingState::Open, Some(view)).await?;
+    if !session.screen.is_json() {
+        recall_missed(session).await;
+    }
+    compare(session, &id, view, consent).await
+}
+
+/// Names the markets of an invitation, if it has any, and asks before they are contacted.
+async fn agree_to_markets(session: &Session, text: &str, consent: Consent) -> Done<Vec<String>> {
+    let markets = read_invitation(text).map(|scanned| invitation_markets(&scanned)).unwrap_or_default();
+    if markets.is_empty() {
+        return Ok(markets);
+    }
+    let names = msg!("markets-accept-names", markets = markets.join(", "), count = markets.len());
+    if consent == Consent::Asked || !session.screen.is_json() {
+        session.screen.note(&session.screen.text(names));
+    }
+    asking::confirm_or_end(session, consent, "markets-accept-ask").await?;
+    Ok(markets)
+}
+
+/// Lists the companies that are unreachable. The list is the same whoever invites, so an inviter's choice of name
+/// cannot steer the person.
+async fn recall_missed(session: &Session) {
+    let Ok(peers) = session.call(ListPeers::new()).await else { return };
+    let missed: Vec<String> = peers.items.into_iter().filter(PeerJson::is_missed).map(|peer| peer.peer).collect();
+    if !missed.is_empty() {
+        session.screen.remark(msg!("accept-missed", peers = forms::cell(forms::texts(&missed))));
+    }
+}
+
+/// Looks for a known peer at an invitation's addresses, after the person has agreed to what this reveals to the
+/// inviter.
+async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
+    let screen = &session.screen;
+    let addresses = read_invitation(text)?.addresses();
+    let known = session.call(ShowPeer::new(name)).await?;
+    let facts = facts!(peer = &known.peer, addresses = forms::texts(&addresses));
+    if consent == Consent::Asked {
+        screen.note(&screen.text(msg!("moved-how", ..facts)));
+    }
+    asking::confirm_or_end(session, consent, msg!("moved-ask", ..facts)).await?;
+    let markets = agree_to_markets(session, text, consent).await?;
+    let answer = session.json_within(ReportMove::new(name, text).markets(markets), PAIRING_DEADLINE).await?;
+    let Some(moved) = screen.json_or::<MovedJson>(&answer)? else { return Ok(()) };
+    screen.say(msg!("moved-done", ..facts))?;
+    match moved.told.first().map(|told| told.state == Delivery::Delivered) {
+        Some(true) => screen.say(msg!("moved-caught-up", ..facts)),
+        Some(false) => forms::say_with_try(screen, msg!("moved-not-caught-up", ..facts)),
+        None => Ok(()),
+    }
+}
+
+/// Returns the invitation from the arguments, or else from a prompt or stdin. A pasted invitation may span several
+/// lines.
+async fn read_text(session: &Session, typed: String) -> Done<String> {
+    let mut text = if typed == "-" { String::new() } else { typed };
+    if asking::has_terminal() {
+        if text.is_empty() {
+            text = asking::line(session.screen.text("ask-invitation")).await?;
+        }
+        while matches!(read_invitation(&text), Err(Refusal::InvitationCut {})) {
+            match asking::line(session.screen.text("ask-invitation-rest")).await? {
+                rest if rest.trim().is_empty() => break,
+                rest => text.push_str(&rest),
+            }
+        }
+    }
+    if !text.is_empty() {
+        return Ok(text);
+    }
+    // A mail need not be in UTF-8, and the invitation in it is ASCII.
+    let mut bytes = Vec::new();
+    let mut stdin = io::stdin().lock().take(INVITATION_SEARCHED_MAX_BYTES as u64);
+    stdin.read_to_end(&mut bytes).map_err(|error| CliError::file(Path::new("-"), &error))?;
+    Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).collect::<Vec<_>>().join(" "))
+}
+
+async fn read_picture(path: &Path) -> Done<String> {
+    let file = &path.display().to_string();
+    let mut bytes = Vec::new();
+    // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
+    let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
+    let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
+    reading.await.map_err(|error| CliError::file(path, &error))?;
+    let scanned = tokio::task::spawn_blocking(move || qr::scan(&bytes)).await.map_err(CliError::internal)?;
+    let text =
+        scanned.map_err(|why| allod_core::failure::Failure::stopped(why, file))?.map_err(|error| match error {
+            qr::ReadError::NotAPicture => CliError::failed(Code::Invalid, msg!("cli-not-a-picture", file)),
+            qr::ReadError::TooManyBytes { .. } | qr::ReadError::TooLarge { .. } => {
+                CliError::failed(Code::TooLarge, msg!("cli-picture-too-large", file))
+            }
+            qr::ReadError::NoCode { width, height } => {
+                let (width, height) = (width.to_string(), height.to_string());
+                CliError::failed(Code::Invalid, msg!("cli-no-code", file, width, height))
+            }
+        })?;
+    if matches!(read_invitation(&text), Err(Refusal::NotAnInvitation { .. })) {
+        let begins: String = text.chars().take(6).collect();
+        return Err(CliError::failed(Code::Invalid, msg!("cli-other-code", begins)));
+    }
+    Ok(text)
+}
+
+/// Waits until the pairing is past the stage `seen`, and returns it. An ended pairing is an error.
+async fn await_stage(
+    session: &Session,
+    id: &str,
+    seen: PairingState,
+    mut known: Option<PairingJson>,
+) -> Done<PairingJson> {
+    loop {
+        match known {
+            Some(view) if view.stage == PairingState::Ended => {
+                return Err(Failure::from_json(&view.error.unwrap_or_default())?.into());
+            }
+            Some(view) if view.stage != seen => return Ok(view),
+            _ => known = Some(session.call(ShowPairing::new(id).seen(seen)).await?),
+        }
+    }
+}
+
+/// Shows the words, asks for confirmation, and waits until the pairing completes.
+async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Consent) -> Done {
+    let screen = &session.screen;
+    if view.stage == PairingState::Comparing {
+        if !view.by_code {
+            or_give_up(session, show_words(screen, &view, consent)).await?;
+        }
+        if consent == Consent::Asked {
+            screen.note(&introduced(session, "pairing-with", &view).await);
+            if view.by_code {
+                screen.note(&screen.text("pairing-by-code"));
+            }
+        }
+        let (question, refusal) = if view.by_code {
+            ("pairing-by-code-ask", Refusal::CodeDeclined {})
+        } else {
+            ("pairing-ask", Refusal::WordsDiffer {})
+        };
+        let same = consent == Consent::Given || or_give_up(session, asking::confirm(session, question).await).await?;
+        let answer = session.call(ConfirmPairing::new(id, ConfirmRequest { same })).await;
+        if !same {
+            return Err(refusal.into());
+        }
+        view = answer?;
+    }
+    if view.stage == PairingState::Waiting && !view.by_code {
+        screen.remark("pairing-waiting");
+    }
+    let view = await_stage(session, id, PairingState::Waiting, Some(view)).await?;
+    if screen.is_json() {
+        let emoji: Vec<&String> = view.emoji.iter().map(|each| &each.emoji).collect();
+        let mut paired = json!({
+            "peer": view.peer, "words": view.words, "emoji": emoji, "confirmed": view.confirmed,
+        });
+        if let Some(account) = view.account {
+            paired["account"] = account.into();
+        }
+        if view.by_code {
+            paired["by_code"] = true.into();
+        }
+        return screen.json(&paired);
+    }
+    let peer = forms::text(&view.peer);
+    screen.print(&introduced(session, "pairing-done", &view).await)?;
+    warn_of_others(screen, &view);
+    if view.by_code {
+        return screen.say(msg!("pairing-by-code-next", words = numbered(view.words.iter().map(forms::text)), peer));
+    }
+    screen.say(msg!("pairing-next", peer))
+}
+
+/// Returns a sentence that names the other side, and says whether that name is proven.
+async fn introduced(session: &Session, id: &str, view: &PairingJson) -> String {
+    let peer = forms::text(&view.peer);
+    let unproven = shown::unproven_of(session, &peer).await;
+    format!("{} {unproven}", session.screen.text(msg!(id, peer)))
+}
+
+fn show_words(screen: &Screen, view: &PairingJson, consent: Consent) -> Done {
+    let mut lines = vec![screen.text("pairing-compare")];
+    let words = view.words.iter();
+    lines.push(format!("  {}", numbered(words.map(forms::text))));
+    let emoji = view.emoji.iter().map(|each| {
+        let name = if screen.lang() == Lang::French { &each.name_fr } else { &each.name };
+        format!("{name} {}", forms::text(&each.emoji))
+    });
+    lines.push(format!("  {}", numbered(emoji)));
+    if view.account.is_some() {
+        lines.push(screen.text(msg!("pairing-account", account = forms::text(&view.account))));
+    }
+    let text = lines.join("\n");
+    match (screen.is_json(), consent) {
+        (false, _) => screen.print(&text)?,
+        (true, Consent::Asked) => screen.note(&text),
+        (true, _) => {}
+    }
+    warn_of_others(screen, view);
+    Ok(())
+}
+
+fn numbered(words: impl Iterator<Item = String>) -> String {
+    let numbered: Vec<String> = words.enumerate().map(|(place, word)| format!("{} {word}", place + 1)).collect();
+    numbered.join("  ")
+}
+
+fn warn_of_others(screen: &Screen, view: &PairingJson) {
+    if view.others_tried > 0 {
+        screen.remark(msg!("pairing-others", count = view.others_tried));
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct InvitationsArgs {
+    #[command(subcommand)]
+    pub action: Option<InvitationsAction>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+pub enum InvitationsAction {
+    Cancel,
+}
+
+pub async fn invitations(session: &Session, args: InvitationsArgs) -> Done {
+    if args.action.is_some() {
+        return session.order(CancelInvitations::new(), "invitations-cancelled").await;
+    }
+    let row = |screen: &Screen, item: &InvitationJson| {
+        vec![
+            ("column-expires", screen.time(&item.expires)),
+            ("column-state", screen.term("invitation-state", &item.state)),
+        ]
+    };
+    Pages::whole(session, ListInvitations::new(), &args.page).show(row, "no-invitations").await
+}

@@ -1,0 +1,162 @@
+//! The commands `get`, `list` and `history`, which show values, records and earlier versions.
+//!
+//! For a single field, `get` prints only the value, so that scripts can use it. The other details are in JSON and in
+//! `history`.
+
+use std::io::{self, IsTerminal};
+
+use allod_api::{FieldJson, Items, ListRecords, ReadFields, ReadHistory, RecordJson};
+use allod_messages::plain_lines;
+use allod_protocol::model::{
+    answer::SOURCE_COMPUTED,
+    path::{FieldPath, Kind},
+    schema::Schema,
+    value::Type,
+};
+use clap::Args;
+
+use crate::terminal::{Done, Page, Pages, Row, Screen, Session, forms};
+
+/// Fields of a record that a line of `list` names.
+const FIELDS_SHOWN: usize = 6;
+
+#[derive(Args, Debug)]
+pub struct GetArgs {
+    #[arg(required = true, value_name = "PATH")]
+    pub paths: Vec<String>,
+    #[arg(long, value_name = "PEER")]
+    pub from: Option<String>,
+    #[arg(long, value_name = "PURPOSE", requires = "from")]
+    pub purpose: Option<String>,
+    #[arg(long, value_name = "TEXT", requires = "from")]
+    pub reason: Option<String>,
+}
+
+pub async fn get(session: &Session, args: GetArgs) -> Done {
+    let request = ReadFields::new(&args.paths).from(args.from).purpose(args.purpose).reason(args.reason);
+    let Some(Items { items, .. }) = session.answer(request).await? else { return Ok(()) };
+    let screen = &session.screen;
+    if let ([path], [item]) = (&args.paths[..], &items[..])
+        && path.parse::<FieldPath>().is_ok()
+    {
+        if item.source == SOURCE_COMPUTED {
+            screen.note(&screen.text(if item.peer.is_some() { "answers-held" } else { "answers-leaving" }));
+        }
+        let value = forms::value(&item.value);
+        return screen.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
+    }
+    let is_shown = |item: &&FieldJson| {
+        let path = item.path.as_str();
+        args.paths.iter().any(|asked| asked == path) || !is_technical(path.rsplit('/').next().unwrap_or_default())
+    };
+    let shown: Vec<FieldJson> = items.iter().filter(is_shown).cloned().collect();
+    screen.table(screen.tabulate(&shown, field))?;
+    if shown.len() < items.len() {
+        screen.note(&screen.text(msg!("get-technical", count = items.len() - shown.len())));
+    }
+    Ok(())
+}
+
+/// Whether a field only records the format of an imported card.
+fn is_technical(field: &str) -> bool {
+    let about = field.rsplit_once('.').map(|(_, about)| about);
+    matches!(about, Some("property" | "media_type"))
+        || matches!(field, "vcard_version" | "prodid" | "x-abuid")
+        || ["x-abadr", "x-ms-ol-", "x-couchdb-"].iter().any(|begins| field.starts_with(begins))
+}
+
+fn field(screen: &Screen, item: &FieldJson) -> Row {
+    let source =
+        item.peer.clone().filter(|_| item.source != SOURCE_COMPUTED).unwrap_or_else(|| source(screen, &item.source));
+    vec![
+        ("column-path", forms::text(&item.path)),
+        ("column-value", in_table(screen, item)),
+        ("column-type", screen.term("type", item.r#type.as_str())),
+        ("column-at", screen.time(&item.at)),
+        ("column-source", source),
+        ("column-about", forms::about(screen, &item.about)),
+    ]
+}
+
+/// Formats a value as a table cell. Bytes show their size, and long text is cut. `get PATH` prints the whole value.
+fn in_table(screen: &Screen, item: &FieldJson) -> String {
+    let value = forms::value(&item.value);
+    if item.r#type == Type::Bytes {
+        let bytes = value.trim_end_matches('=').len() * 3 / 4;
+        return screen.text(msg!("value-of-bytes", bytes));
+    }
+    forms::cell(value)
+}
+
+/// Where a value came from: typed here, a file, a peer.
+fn source(screen: &Screen, source: &str) -> String {
+    match source.split_once(':') {
+        Some(("peer", name)) => name.to_owned(),
+        Some(("given", name)) => screen.text(msg!("source-given-by", name)),
+        Some(("import", name)) => screen.text(msg!("source-import-of", name)),
+        _ => screen.term("source", source),
+    }
+}
+
+#[derive(Args, Debug)]
+pub struct ListArgs {
+    pub prefix: Option<String>,
+    #[arg(long, value_name = "PEER")]
+    pub from: Option<String>,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn list(session: &Session, args: ListArgs) -> Done {
+    // One record is shown whole.
+    let most = if args.prefix.as_ref().is_some_and(|prefix| prefix.contains('/')) { usize::MAX } else { FIELDS_SHOWN };
+    let row = |screen: &Screen, item: &RecordJson| {
+        vec![
+            ("column-record", forms::text(&item.id)),
+            ("column-fields", field_names(screen, item, most)),
+            ("column-at", screen.time(&item.at)),
+            ("column-about", forms::about(screen, &item.about)),
+        ]
+    };
+    let empty = if args.from.is_some() { "nothing-lent-here" } else { "no-records" };
+    Pages::new(session, ListRecords::new().prefix(args.prefix).from(args.from), &args.page).show(row, empty).await
+}
+
+/// Lists a record's field names. If there are more than `most`, lists those of its schema in schema order, and counts
+/// the rest.
+fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
+    let mut names: Vec<String> = record.fields.iter().map(forms::text).collect();
+    if names.len() <= most {
+        return names.join(", ");
+    }
+    let schema = Kind::parse(&forms::text(&record.kind)).ok().and_then(|kind| Schema::of(&kind));
+    let place = |name: &String| {
+        let mut known = schema.iter().flat_map(|schema| &schema.fields);
+        known.position(|field| field.name.as_str() == name).unwrap_or(usize::MAX)
+    };
+    names.sort_by_key(place);
+    let all = names.len();
+    let known = names.iter().filter(|name| place(name) < usize::MAX).count();
+    names.truncate(if known > 0 { most.min(known) } else { most });
+    let count = all - names.len();
+    screen.text(msg!("fields-more", fields = names.join(", "), count))
+}
+
+#[derive(Args, Debug)]
+pub struct HistoryArgs {
+    pub path: String,
+    #[command(flatten)]
+    pub page: Page,
+}
+
+pub async fn history(session: &Session, args: HistoryArgs) -> Done {
+    let row = |screen: &Screen, item: &FieldJson| {
+        vec![
+            ("column-version", item.version.to_string()),
+            ("column-value", in_table(screen, item)),
+            ("column-at", screen.time(&item.at)),
+            ("column-source", source(screen, &item.source)),
+        ]
+    };
+    Pages::new(session, ReadHistory::new(args.path), &args.page).show(row, "no-versions").await
+}

@@ -1,0 +1,118 @@
+//! The commands `resume` and `forget`.
+
+use allod_api::{
+    AcceptBackup, DoubtJson, ForgetPeer, ForgottenJson, MaybeTime, PreviewGrant, ResumePeer, ResumedJson, ShowPeer,
+};
+use allod_protocol::{
+    model::refusal::Refusal,
+    step::command::{Delivery, GrantState},
+};
+use clap::Args;
+
+use crate::{
+    grants::{
+        self,
+        revoke::{open_grants, preview_grants},
+    },
+    peers::{doubts, shown},
+    terminal::{Consent, Done, Session, asking, notes::Notes},
+};
+
+commands! {
+    Forget(ForgetArgs) => forget,
+        Notes::json::<ForgottenJson>().example("allod forget 'Corner Shop'");
+    Resume(ResumeArgs) => resume,
+        Notes::json::<ResumedJson>().example("allod resume 'Corner Shop'");
+}
+
+/// Shows the exact values that resuming would send, and whom they are about.
+async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done<bool> {
+    let screen = &session.screen;
+    let suspended = open_grants(session, peer, |grant| grant.state == GrantState::Suspended).await?;
+    let unproven = shown::unproven_of(session, peer).await;
+    let whom = grants::Whom { name: peer, unproven: &unproven };
+    // The values are shown only if the person will be prompted.
+    for grant in suspended.iter().filter(|_| consent == Consent::Asked) {
+        screen.note(&screen.draw(screen.tabulate(std::slice::from_ref(grant), grants::row)));
+        let values = session.call(PreviewGrant::new(&grant.selectors).peer(peer).skip_missing(true)).await?.items;
+        let (until, mode) = (grant.until.timestamp(), Some(grant.mode.as_str()));
+        grants::show_leaving(screen, whom, &values, &grant.purpose, until, mode, Consent::Asked)?;
+    }
+    Ok(!suspended.is_empty())
+}
+
+#[derive(Args, Debug)]
+pub struct ResumeArgs {
+    pub peer: String,
+    #[arg(long, short)]
+    pub yes: bool,
+    #[arg(long)]
+    pub backup: bool,
+}
+
+/// Shows what resuming would send, and asks. If nothing is suspended or paused, there is no question.
+async fn confirm_resume(session: &Session, consent: Consent, args: &ResumeArgs) -> Done {
+    let is_suspended = !args.backup && show_suspended(session, consent, &args.peer).await?;
+    let known = session.call(ShowPeer::new(&args.peer)).await?;
+    let wanted = if args.backup { DoubtJson::BACKUP_WAITS } else { DoubtJson::PAUSED };
+    let peer = &args.peer;
+    match known.doubts.iter().find(|doubt| doubt.id == wanted) {
+        Some(doubt) => {
+            if consent == Consent::Asked {
+                session.screen.note(&session.screen.text(doubts::message(peer, doubt)));
+            }
+            asking::confirm_or_end(session, consent, msg!("resume-ask-sure", peer)).await
+        }
+        // Refuse now, so that a backup that arrives in this very moment is not accepted without confirmation.
+        None if args.backup => Err(Refusal::NoBackupWaits { peer: args.peer.clone() }.into()),
+        None if is_suspended => asking::confirm_or_end(session, consent, msg!("resume-ask", peer)).await,
+        None => Ok(()),
+    }
+}
+
+pub async fn resume(session: &Session, args: ResumeArgs) -> Done {
+    let consent = asking::consent(args.yes);
+    let peer = &args.peer;
+    if consent != Consent::Given {
+        confirm_resume(session, consent, &args).await?;
+    }
+    if args.backup {
+        return session.order(AcceptBackup::new(peer), msg!("resume-backup-done", peer)).await;
+    }
+    let Some(answer) = session.answer(ResumePeer::new(peer)).await? else { return Ok(()) };
+    session.screen.say(msg!("resume-done", count = answer.resumed.len(), peer))
+}
+
+#[derive(Args, Debug)]
+pub struct ForgetArgs {
+    pub peer: String,
+    #[arg(long, short)]
+    pub yes: bool,
+}
+
+pub async fn forget(session: &Session, args: ForgetArgs) -> Done {
+    let consent = asking::consent(args.yes);
+    let peer = &args.peer;
+    if consent != Consent::Given
+        && !preview_grants(session, consent, &args.peer, |_| true).await?
+        && consent == Consent::Asked
+    {
+        session.screen.note(&session.screen.text(msg!("no-grants-with", peer)));
+    }
+    asking::confirm_or_end(session, consent, msg!("forget-ask", peer)).await?;
+    let screen = &session.screen;
+    let Some(answer) = session.answer(ForgetPeer::new(peer)).await? else { return Ok(()) };
+    let revoked = answer.revoked.len();
+    screen.say(msg!("forget-done", count = revoked, peer))?;
+    if revoked == 0 && answer.told.first().is_some_and(|told| told.state == Delivery::Delivered) {
+        return screen.say(msg!("forget-told", peer));
+    }
+    grants::say_heard(screen, &answer.told, None)?;
+    if let Some(told) = answer.told.first().filter(|told| revoked > 0 && told.state == Delivery::Kept) {
+        // The connection has ended, so a failure to learn the day must not fail the command.
+        let known = session.call(ShowPeer::new(&told.peer)).await.ok();
+        let until = known.and_then(|peer| peer.untold).map(|untold| screen.time(&untold.readable_until));
+        screen.say(msg!("forget-readable", until = until.unwrap_or_default(), peer))?;
+    }
+    if revoked == 0 { Ok(()) } else { screen.say(msg!("revoke-limits", peer)) }
+}

@@ -1,0 +1,114 @@
+//! The `rules` command, which lists, adds and ends rules, and reports what they lent.
+
+use allod_api::{AddRule, AskFlagJson, KeepRuleLoan, ListRuleLoans, ListRules, RemoveRule, RuleAction, RuleJson};
+use clap::{Args, Subcommand};
+
+use crate::{
+    breaches::revoke_line,
+    peers::shown,
+    terminal::{Done, Page, Pages, Row, Screen, Session, forms, notes::Notes},
+};
+
+commands! {
+    Rules(RulesArgs) => rules,
+        Notes::items::<RuleJson>().example("allod rules add refuse --purpose marketing");
+}
+
+#[derive(Args, Debug)]
+pub struct RulesArgs {
+    #[command(subcommand)]
+    action: Option<Action>,
+    #[command(flatten)]
+    page: Page,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Add(AddArgs),
+    Remove { rule: String },
+    Keep { grant: String },
+}
+
+#[derive(Args, Debug)]
+struct AddArgs {
+    action: RuleAction,
+    who: Option<String>,
+    #[arg(long)]
+    purpose: Vec<String>,
+    #[arg(long, value_name = "PATH")]
+    what: Vec<String>,
+}
+
+pub async fn rules(session: &Session, args: RulesArgs) -> Done {
+    match args.action {
+        None => list(session, &args.page).await,
+        Some(Action::Add(args)) => add(session, args).await,
+        Some(Action::Remove { rule }) => session.order(RemoveRule::new(rule), "rules-ended").await,
+        Some(Action::Keep { grant }) => session.order(KeepRuleLoan::new(grant), "rules-kept").await,
+    }
+}
+
+async fn add(session: &Session, AddArgs { action, who, purpose, what }: AddArgs) -> Done {
+    let screen = &session.screen;
+    let Some(rule) = session.answer(AddRule { action, who, purposes: purpose, what }).await? else { return Ok(()) };
+    screen.properties(&row(screen, &rule)[..5])?;
+    if let Some(who) = rule.who.filter(|_| rule.action == RuleAction::Lend) {
+        screen.print(&shown::unproven_of(session, &who).await)?;
+        screen.say("rules-limits")?;
+    }
+    screen.say(msg!("rules-added", id = rule.rule))?;
+    for waiting in &rule.waiting {
+        screen.say(msg!("rules-waiting", peer = &waiting.peer, id = forms::short(&waiting.ask)))?;
+    }
+    Ok(())
+}
+
+fn row(screen: &Screen, rule: &RuleJson) -> Row {
+    let or = |text: String, id| if text.is_empty() { screen.text(id) } else { text };
+    let (does, things, no_things, no_purpose) = match rule.action {
+        RuleAction::Refuse => ("rules-refuses", &rule.what, "rules-anything", "rules-any-purpose"),
+        RuleAction::Lend => ("rules-lends", &rule.selectors, "rules-nothing", "rules-same-purpose"),
+    };
+    vec![
+        ("rules-column-rule", forms::text(&rule.rule)),
+        ("rules-column-does", screen.text(does)),
+        (
+            "column-peer",
+            or(forms::text(&rule.who), if rule.relationship.is_some() { "rules-stranger" } else { "rules-anybody" }),
+        ),
+        ("column-what", or(forms::things(screen, things), no_things)),
+        (
+            "column-purpose",
+            or(rule.purposes.iter().map(|purpose| screen.purpose(purpose)).collect::<Vec<_>>().join(", "), no_purpose),
+        ),
+        ("rules-column-answered", rule.answered.to_string()),
+    ]
+}
+
+async fn list(session: &Session, page: &Page) -> Done {
+    let screen = &session.screen;
+    if !screen.is_json() {
+        for loan in session.call(ListRuleLoans::new()).await?.items {
+            let facts = facts!(
+                peer = &loan.peer,
+                things = forms::things(screen, &loan.selectors),
+                when = loan.at,
+                line = revoke_line(&loan.peer, &loan.selectors),
+                id = forms::short(&loan.grant)
+            );
+            screen.say(msg!("rules-lent", ..facts))?;
+            screen.say(msg!(if loan.active { "watching-take-back" } else { "rules-loan-over" }, ..facts))?;
+            screen.say(msg!("rules-keep", ..facts))?;
+            screen.print("")?;
+        }
+    }
+    Pages::whole(session, ListRules::new(), page).show(row, "rules-none").await
+}
+
+/// Prints a warning for each unusual part of an ask.
+pub fn note_flags(screen: &Screen, flags: &[AskFlagJson]) {
+    for flag in flags {
+        let things = forms::things(screen, &flag.selectors);
+        screen.note(&screen.text(msg!(format!("rules-beyond-{}", flag.beyond), things)));
+    }
+}

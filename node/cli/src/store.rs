@@ -1,0 +1,143 @@
+//! The `store` command. The work happens in this process, since no node runs in the home.
+
+use std::path::PathBuf;
+
+use allod_core::{
+    config::PostgresSettings,
+    daemon::{
+        database::{self, joining, moving::Move, restoring::Unserved},
+        node::blocking,
+        vault_file::Key,
+    },
+    failure::{Failure, NodeRefusal},
+};
+use clap::{Args, Subcommand};
+use serde_json::json;
+
+use crate::terminal::{
+    Consent, Done, Session,
+    asking::{self, Source, passphrase_question},
+    notes::Notes,
+};
+
+commands! {
+    Store(StoreArgs) => store,
+        Notes::keys(r#"move {"shard","rows"}; join {"shard"}; restored {"shard","other_shards":[]}"#)
+            .example("allod store move --url-file db.url --secret-file store.secret");
+}
+
+#[derive(Args, Debug)]
+pub struct StoreArgs {
+    #[command(subcommand)]
+    action: Action,
+}
+
+#[derive(Subcommand, Debug)]
+enum Action {
+    Move {
+        #[command(flatten)]
+        files: Files,
+        #[arg(long, value_name = "FILE")]
+        passphrase_file: Option<PathBuf>,
+    },
+    Join {
+        #[command(flatten)]
+        files: Files,
+        #[arg(long, value_name = "N|new", value_parser = wanted)]
+        shard: Wanted,
+    },
+    Restored {
+        #[arg(long, short)]
+        yes: bool,
+    },
+}
+
+#[derive(Args, Debug)]
+struct Files {
+    #[arg(long, value_name = "FILE")]
+    url_file: PathBuf,
+    #[arg(long, value_name = "FILE")]
+    secret_file: PathBuf,
+}
+
+/// A shard's number, or none for a new one.
+#[derive(Clone, Copy, Debug)]
+struct Wanted(Option<u8>);
+
+fn wanted(text: &str) -> Result<Wanted, std::num::ParseIntError> {
+    (text != "new").then(|| text.parse()).transpose().map(Wanted)
+}
+
+pub async fn store(session: &Session, args: StoreArgs) -> Done {
+    match args.action {
+        Action::Move { files, passphrase_file } => move_in(session, files, passphrase_file).await,
+        Action::Join { files, shard } => join(session, files, shard).await,
+        Action::Restored { yes } => restored(session, asking::consent(yes)).await,
+    }
+}
+
+/// Checks both files, and warns if other users can read one.
+async fn checked(session: &Session, Files { url_file, secret_file }: Files) -> Done<PostgresSettings> {
+    let home = session.home.clone();
+    let files = blocking(move || database::lasting(&home, &url_file, &secret_file)).await?;
+    for path in database::open_to_others(&files.url_file, &files.secret_file) {
+        session.screen.remark(msg!("store-file-open", path = path.display()));
+    }
+    Ok(files)
+}
+
+async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBuf>) -> Done {
+    let (screen, home, to) = (&session.screen, session.home.clone(), checked(session, files).await?);
+    let secret = to.secret_file.display().to_string();
+    let prepared = blocking(move || Move::prepare(&home, to)).await?;
+    let has_passphrase = prepared.needs_passphrase()?;
+    let key = if has_passphrase {
+        Key::Passphrase(Source::find(passphrase_file.as_deref())?.read(screen, passphrase_question(session)).await?)
+    } else {
+        Key::None
+    };
+    let rows = blocking(move || prepared.finish(&key)).await?;
+    if screen.is_json() {
+        return screen.json(&json!({ "shard": 0, "rows": rows }));
+    }
+    screen.say(msg!("store-moved", rows))?;
+    if has_passphrase {
+        screen.say("store-moved-passphrase")?;
+    }
+    screen.say(msg!("store-moved-secret", secret))?;
+    screen.say("store-moved-next")
+}
+
+async fn join(session: &Session, files: Files, Wanted(wanted): Wanted) -> Done {
+    let (screen, home, files) = (&session.screen, session.home.clone(), checked(session, files).await?);
+    let (shard, name) = blocking(move || joining::join(&home, &files, wanted)).await?;
+    if screen.is_json() {
+        return screen.json(&json!({ "shard": shard }));
+    }
+    screen.say(msg!("store-joined", shard, home = session.home.display(), name))?;
+    screen.say(if wanted.is_some() { "store-joined-standby" } else { "store-joined-new" })
+}
+
+async fn restored(session: &Session, consent: Consent) -> Done {
+    let (screen, home) = (&session.screen, session.home.clone());
+    let unserved = blocking(move || Unserved::find(&home)).await?;
+    let shard = u64::from(unserved.number());
+    if !unserved.is_noticed() {
+        if consent == Consent::Missing {
+            return Err(Failure::from(NodeRefusal::ShardNotBehind { shard }).into());
+        }
+        asking::confirm_or_end(session, consent, msg!("store-restored-ask", shard)).await?;
+    }
+    let others = blocking(move || unserved.restore()).await?;
+    if screen.is_json() {
+        return screen.json(&json!({ "shard": shard, "other_shards": others }));
+    }
+    for line in ["store-restored", "store-restored-pause", "store-restored-lost", "store-restored-systems"] {
+        screen.say(msg!(line, shard))?;
+    }
+    if !others.is_empty() {
+        let numbers = Vec::from_iter(others.iter().map(u8::to_string));
+        screen.say(msg!("store-restored-others", shards = numbers.join(", ")))?;
+    }
+    screen.say("store-restored-next")
+}

@@ -1,0 +1,130 @@
+//! The parts that all commands of the command line share.
+//!
+//! A command is a function that takes its arguments and a [`Session`], and returns [`Done`]. It reaches the node
+//! through the session's `Client`, and the person through its [`Screen`]. Every error goes through one printer,
+//! including usage errors and panics. All commands talk to the running node, except `init`, `restore`, `run`, `demo`,
+//! `store` and the offline parts of `passphrase` and `doctor`.
+
+pub(crate) mod answers;
+pub(crate) mod arguments;
+pub mod asking;
+pub mod error;
+pub(crate) mod forms;
+pub(crate) mod letter_files;
+mod listing;
+pub(crate) mod new_file;
+pub(crate) mod notes;
+pub(crate) mod progress;
+pub mod screen;
+pub(crate) mod service;
+
+use std::{cell::RefCell, path::PathBuf, time::Duration};
+
+use allod_api::{Call, Request};
+use allod_client::{ANSWER_DEADLINE, Client, ClientError, shards::listed};
+use allod_messages::{Facts, Message};
+use allod_protocol::model::refusal::Code;
+use futures::future::LocalBoxFuture;
+use serde_json::Value;
+
+use self::{answers::Answer, error::Failure};
+
+pub use self::{
+    arguments::Page,
+    asking::Consent,
+    error::{CliError, Done},
+    listing::{Pages, Row},
+    screen::{Screen, Table},
+};
+
+/// How long a cancelled command may take to tell the node so.
+const CLEANUP_DEADLINE: Duration = Duration::from_secs(1);
+
+/// The context of a running command.
+pub struct Session {
+    pub home: PathBuf,
+    pub screen: Screen,
+    pub client: Client,
+    /// The request to send if the command is interrupted.
+    pub on_interrupt: RefCell<Option<Call<Value>>>,
+}
+
+impl Session {
+    /// Sends a request whose answer is not printed as JSON.
+    pub async fn call<R: Request<Answer: Answer>>(&self, request: R) -> Done<R::Answer> {
+        answers::read(&self.json(request).await?)
+    }
+
+    /// Sends a request. For a program it prints the answer, and for a person it returns it, to be put into words.
+    pub async fn answer<R: Request<Answer: Answer>>(&self, request: R) -> Done<Option<R::Answer>> {
+        self.screen.json_or(&self.json(request).await?)
+    }
+
+    /// Sends a request, then prints the answer for a program, or the sentence `done` for a person.
+    pub async fn order(&self, request: impl Request, done: impl Into<Message>) -> Done {
+        self.screen.json_or_say(&self.json(request).await?, done)
+    }
+
+    /// Sends a request, and returns its answer as the node wrote it.
+    pub fn json(&self, request: impl Request) -> LocalBoxFuture<'_, Done<Value>> {
+        self.json_within(request.to_call().untyped(), ANSWER_DEADLINE)
+    }
+
+    /// The same with another timeout.
+    pub fn json_within(&self, request: impl Request, deadline: Duration) -> LocalBoxFuture<'_, Done<Value>> {
+        let answer = self.client.call_within(request.to_call().untyped(), deadline);
+        Box::pin(async { answer.await.map_err(|error| self.explain(error)) })
+    }
+
+    /// Says which shards the answers so far have left out, if any.
+    pub fn remark_missing(&self) {
+        self.take_missing().iter().for_each(|facts| self.screen.remark(msg!("shards-missing", ..facts)));
+    }
+
+    /// Fails with this message if an answer has left a shard out. It ends a command that has to reach everybody.
+    pub fn fail_if_missing(&self, id: &'static str) -> Done {
+        self.take_missing().map_or(Ok(()), |facts| Err(CliError::failed(Code::Unreachable, msg!(id, ..facts))))
+    }
+
+    fn take_missing(&self) -> Option<Facts> {
+        let missing = self.client.missing().take();
+        let facts = || facts!(count = missing.len(), shards = listed(&missing));
+        (!missing.is_empty()).then(facts)
+    }
+
+    /// Whether any part of a home exists, even a damaged one. Then `init` would be bad advice.
+    pub fn has_home(&self) -> bool {
+        ["vault", "config.toml", "store"].iter().any(|part| self.home.join(part).exists())
+    }
+
+    /// Converts a client error into the error that the user sees.
+    pub fn explain(&self, error: ClientError) -> CliError {
+        let home = facts!(home = self.home.display().to_string());
+        match error {
+            ClientError::Answered(error) => Failure::from(*error).into(),
+            ClientError::NotRunning if self.has_home() => {
+                CliError::failed(Code::NotRunning, msg!("cli-not-running", ..home))
+            }
+            ClientError::NotRunning => CliError::failed(Code::NotRunning, msg!("cli-no-node-here", ..home)),
+            ClientError::Refused(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {
+                CliError::failed(Code::Declined, msg!("cli-not-yours", ..home))
+            }
+            ClientError::Refused(error) => {
+                CliError::failed(Code::NotRunning, msg!("cli-socket-failed", why = error.to_string(), ..home))
+            }
+            ClientError::Silent(waited) => {
+                CliError::failed(Code::Failed, msg!("cli-node-silent", seconds = waited.as_secs(), ..home))
+            }
+            ClientError::Broken(why) => CliError::failed(Code::Failed, msg!("cli-node-broke-off", why, ..home)),
+        }
+    }
+}
+
+/// Sends the request that cancels an interrupted command, if there is one.
+pub async fn give_up(session: &Session) {
+    let told = session.on_interrupt.take();
+    if let Some(call) = told {
+        // The command ends whatever the node answers.
+        let _ = session.client.call_within(call, CLEANUP_DEADLINE).await;
+    }
+}

@@ -1,0 +1,212 @@
+//! The error type of all commands.
+//!
+//! A failure is printed on stderr, as two lines for people (what happened and what to try) or as one JSON object for
+//! programs. Its code alone decides the exit code. The node's errors come with their message id and facts, so that they
+//! are printed in the reader's language. JSON keeps the English sentences that the node sent.
+
+use std::{io, path::Path};
+
+use allod_api::ErrorBody;
+use allod_core::failure::Failure as NodeFailure;
+use allod_messages::{Facts, Lang, Message, Messages};
+use allod_protocol::model::{
+    id::abridged,
+    refusal::{Code, Refusal},
+};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+/// The result of a command.
+pub type Done<T = ()> = Result<T, CliError>;
+
+/// Why a command ends early.
+#[derive(Debug)]
+pub enum CliError {
+    /// A failure that has not been printed yet.
+    Failed(Box<Failure>),
+    /// The command has printed its failures itself, and ends with this exit code.
+    Reported(u8),
+    /// Ctrl-C.
+    Interrupted,
+    /// A signal ended the command, with this exit code.
+    Terminated(u8),
+    /// The reader of a read-only command has gone, as in `allod list | head`. The command ends silently with 0.
+    PipeClosed,
+}
+
+/// A failure's code, message id and facts.
+#[derive(Debug)]
+pub struct Failure {
+    code: Code,
+    id: String,
+    facts: Facts,
+    /// The English lines as the node wrote them.
+    sent: Option<(String, String)>,
+    /// How the node understood a table that it refused for a guess.
+    table: Option<Value>,
+}
+
+impl Failure {
+    /// Creates a failure with this message.
+    #[must_use]
+    pub fn new(code: Code, id: impl Into<String>, facts: Facts) -> Self {
+        Self { code, id: id.into(), facts, sent: None, table: None }
+    }
+
+    /// The failure that stands in a pairing's `error`.
+    pub fn from_json(error: &Value) -> Done<Self> {
+        ErrorBody::deserialize(error).map(Self::from).map_err(CliError::internal)
+    }
+
+    /// Its message's id.
+    #[must_use]
+    pub fn id(&self) -> &str {
+        &self.id
+    }
+
+    /// The table that it is about, if any.
+    #[must_use]
+    pub const fn table(&self) -> Option<&Value> {
+        self.table.as_ref()
+    }
+
+    /// The code, which decides the exit code.
+    #[must_use]
+    pub const fn code(&self) -> Code {
+        self.code
+    }
+
+    /// Formats both lines in this language. A newer node's message that the catalogue lacks stays English.
+    #[must_use]
+    pub fn two_lines(&self, lang: Lang) -> (String, String) {
+        let (what, attempt) = self.with_whole_ids(lang);
+        (abridged(&what), abridged(&attempt))
+    }
+
+    fn with_whole_ids(&self, lang: Lang) -> (String, String) {
+        match &self.sent {
+            Some(sent) if lang == Lang::English || !Messages::of(lang).has(&self.id) => sent.clone(),
+            _ => Messages::of(lang).two_lines(msg!(self.id, ..self.facts)),
+        }
+    }
+
+    /// The JSON object that `--json` prints.
+    #[must_use]
+    pub fn json(&self) -> Value {
+        let (message, attempt) = self.with_whole_ids(Lang::English);
+        let mut error = json!({ "code": self.code.as_str(), "message": message, "try": attempt });
+        if let Some(table) = &self.table {
+            error["table"] = table.clone();
+        }
+        json!({ "error": error })
+    }
+}
+
+impl CliError {
+    /// Creates an error with this message.
+    #[must_use]
+    pub fn failed(code: Code, message: impl Into<Message>) -> Self {
+        let Message { id, facts } = message.into();
+        Self::Failed(Box::new(Failure::new(code, id, facts)))
+    }
+
+    /// Wrong usage.
+    #[must_use]
+    pub fn usage(message: impl Into<Message>) -> Self {
+        Self::failed(Code::Usage, message)
+    }
+
+    /// A file that could not be read or written.
+    #[must_use]
+    pub fn file(path: &Path, error: &io::Error) -> Self {
+        let facts = facts!(path = path.display().to_string());
+        match error.kind() {
+            io::ErrorKind::NotFound => Self::failed(Code::NotFound, msg!("cli-no-such-file", ..facts)),
+            // Windows says this of a pattern that no file fits.
+            io::ErrorKind::InvalidFilename if path.to_string_lossy().contains('*') => {
+                Self::failed(Code::NotFound, msg!("cli-no-such-file", ..facts))
+            }
+            io::ErrorKind::AlreadyExists => Self::failed(Code::AlreadyExists, msg!("cli-file-exists", ..facts)),
+            io::ErrorKind::StorageFull => Self::failed(Code::Failed, msg!("cli-no-space", ..facts)),
+            _ => Self::failed(Code::Failed, msg!("cli-file-failed", why = error.to_string(), ..facts)),
+        }
+    }
+
+    /// A fault of this program or of the system around it.
+    #[must_use]
+    pub fn internal(why: impl ToString) -> Self {
+        Self::failed(Code::Failed, msg!("cli-fault", why = why.to_string()))
+    }
+
+    /// The process's exit code.
+    #[must_use]
+    pub const fn exit(&self) -> u8 {
+        match self {
+            Self::Failed(failure) => failure.code().exit(),
+            Self::Interrupted => 130,
+            Self::Terminated(code) | Self::Reported(code) => *code,
+            Self::PipeClosed => 0,
+        }
+    }
+}
+
+impl From<ErrorBody> for Failure {
+    fn from(ErrorBody { code, message, r#try, id, facts, table }: ErrorBody) -> Self {
+        let (code, facts) = (code.known().unwrap_or(Code::Failed), Facts::of_map(&facts));
+        Self { code, id, facts, sent: Some((message, r#try)), table: table.map(|table| *table) }
+    }
+}
+
+impl From<Failure> for CliError {
+    fn from(failure: Failure) -> Self {
+        Self::Failed(Box::new(failure))
+    }
+}
+
+impl From<Refusal> for CliError {
+    fn from(refusal: Refusal) -> Self {
+        Failure::new(refusal.code(), refusal.id(), refusal.facts().into()).into()
+    }
+}
+
+impl From<NodeFailure> for CliError {
+    fn from(failure: NodeFailure) -> Self {
+        Failure::new(failure.code, failure.id, failure.facts.into()).into()
+    }
+}
+
+/// Our own output failed, as when the disk behind it is full.
+impl From<io::Error> for CliError {
+    fn from(error: io::Error) -> Self {
+        match error.kind() {
+            io::ErrorKind::Interrupted => Self::Interrupted,
+            _ => Self::failed(Code::Failed, msg!("cli-output-failed", why = error.to_string())),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_the_node_says_is_printed_in_the_readers_language_and_stays_english_in_json() {
+        let error = json!({
+            "code": "not_found", "id": "no-peer", "facts": { "name": "acme" },
+            "message": "You are not connected with anyone called \"acme\".", "try": "allod peers",
+        });
+        let failure = Failure::from_json(&error).unwrap();
+        assert_eq!(failure.two_lines(Lang::French).0, "Aucune relation ne s’appelle «\u{a0}acme\u{a0}».");
+        assert_eq!(failure.json()["error"]["message"], "You are not connected with anyone called \"acme\".");
+        assert_eq!(CliError::from(failure).exit(), 4);
+    }
+
+    #[test]
+    fn a_message_that_this_program_does_not_know_is_printed_as_it_came() {
+        let error =
+            json!({ "code": "later_code", "id": "of-2031", "message": "Something new.", "try": "a newer allod" });
+        let failure = Failure::from_json(&error).unwrap();
+        assert_eq!(failure.two_lines(Lang::French), ("Something new.".to_owned(), "a newer allod".to_owned()));
+        assert_eq!(failure.code(), Code::Failed);
+    }
+}

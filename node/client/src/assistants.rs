@@ -1,0 +1,4 @@
+//! Finds assistants' sockets, and words what they are denied.
+
+pub mod denied;
+pub mod folders;

@@ -1,0 +1,84 @@
+//! Lets a client address one shard, and records which shards are missing from its answers.
+
+use std::{
+    collections::BTreeSet,
+    sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError},
+};
+
+use hyper::{HeaderMap, http::request::Builder};
+
+use crate::Client;
+
+/// The header of a request that one shard answers alone, with its number.
+pub const SHARD: &str = "allod-shard";
+/// The header of an answer that leaves shards out, with their numbers.
+pub const MISSING: &str = "allod-missing";
+
+/// The shards that answers have left out. Clones share them.
+#[derive(Clone, Default)]
+pub struct Missing(Arc<Mutex<BTreeSet<u8>>>);
+
+impl Missing {
+    pub fn add(&self, shard: u8) {
+        self.shards().insert(shard);
+    }
+
+    /// Their numbers, in order.
+    #[must_use]
+    pub fn all(&self) -> Vec<u8> {
+        self.shards().iter().copied().collect()
+    }
+
+    /// The same, for a caller that reports them itself. They are then forgotten.
+    #[must_use]
+    pub fn take(&self) -> Vec<u8> {
+        std::mem::take(&mut *self.shards()).into_iter().collect()
+    }
+
+    fn shards(&self) -> MutexGuard<'_, BTreeSet<u8>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Shards' numbers as a header or a sentence has them: `1, 3`.
+#[must_use]
+pub fn listed(shards: &[u8]) -> String {
+    Vec::from_iter(shards.iter().map(u8::to_string)).join(", ")
+}
+
+/// The shard that a client keeps to, if any, and those that its answers have left out.
+#[derive(Clone, Default)]
+pub struct Scope {
+    shard: OnceLock<u8>,
+    missing: Missing,
+}
+
+impl Scope {
+    pub fn name_in(&self, request: Builder) -> Builder {
+        self.shard.get().into_iter().fold(request, |request, shard| request.header(SHARD, u16::from(*shard)))
+    }
+
+    pub fn note(&self, answer: &HeaderMap) {
+        let listed = answer.get(MISSING).and_then(|value| value.to_str().ok()).unwrap_or_default();
+        listed.split(", ").filter_map(|shard| shard.parse().ok()).for_each(|shard| self.missing.add(shard));
+    }
+}
+
+impl Client {
+    /// The same client, for the whole company, and with no shard missing yet.
+    #[must_use]
+    pub fn afresh(&self) -> Self {
+        Self { scope: Scope::default(), ..self.clone() }
+    }
+
+    /// Has this shard alone answer each further request. Clones that were made before do not.
+    pub fn keep_to(&self, shard: u8) {
+        self.scope.shard.get_or_init(|| shard);
+    }
+
+    /// The shards that the answers so far have left out.
+    #[must_use]
+    pub const fn missing(&self) -> &Missing {
+        &self.scope.missing
+    }
+}

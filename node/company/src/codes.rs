@@ -1,0 +1,83 @@
+//! Routes under `/v1/codes`, which make, list and withdraw counter codes.
+
+use allod_api::{AddCode, CodeJson, CodeReach, CodeRisk, Items, ListCodes, RemoveCode, Time, WithdrawnCodeJson};
+use allod_app::{
+    pairing::routes::read_planned_ask,
+    server::{Api, Reply, Routes},
+};
+use allod_core::{config::announced, daemon::ways, failure::Failure};
+use allod_network::{any_public, only_here};
+use allod_protocol::{
+    model::address::{any_is_open_to_all, by_place},
+    peer::pairing::code,
+    step::command::{self, CodeAt, CodeView},
+};
+use allod_store::postgres::Member;
+
+pub fn routes() -> Routes {
+    routes!("codes", [add_code, codes, remove_code])
+}
+
+/// `members` are the company's shards, if it has any.
+fn described(code: CodeView, members: &[Member]) -> CodeJson {
+    let gives_out = |member: &Member, address: &String| member.row.notice.addresses.contains(address);
+    let is_ours = |address: &String| {
+        code.is_front || code.still_ours.contains(address) || members.iter().any(|one| gives_out(one, address))
+    };
+    let is_named = |member: &&Member| !code.is_front && code.addresses.iter().any(|one| gives_out(member, one));
+    let named = Vec::from_iter(members.iter().filter(is_named));
+    let reach = match &Vec::from_iter(code.addresses.iter().filter(|address| is_ours(address)).cloned())[..] {
+        ours if !code.markets.is_empty() && !any_is_open_to_all(ours) => CodeReach::Market,
+        [] => CodeReach::Nowhere,
+        ours if any_public(ours) => CodeReach::Internet,
+        ours if only_here(ours) => CodeReach::Computer,
+        _ => CodeReach::Network,
+    };
+    let is_lacking = |place: &Vec<String>| !place.iter().any(|address| code.addresses.contains(address));
+    let risk = match named[..] {
+        _ if reach == CodeReach::Market && members.len() > 1 => Some(CodeRisk::Market),
+        [] => None,
+        _ if named.iter().all(|member| !member.is_up) => Some(CodeRisk::Down),
+        [_] if members.len() > 1 => Some(CodeRisk::OneShard),
+        [only] if by_place(&only.row.notice.addresses).iter().any(is_lacking) => Some(CodeRisk::OneComputer),
+        _ => None,
+    };
+    CodeJson {
+        id: code.id.long(),
+        front: code.is_front,
+        shards: named.iter().map(|member| member.row.shard).collect(),
+        risk: risk.map(Into::into),
+        code: code.text,
+        made: Time(code.made),
+        addresses: code.addresses,
+        markets: code.markets.iter().map(ToString::to_string).collect(),
+        reach: reach.into(),
+        ask: code.ask.map(Into::into),
+    }
+}
+
+pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
+    let ask = request.ask.map(read_planned_ask).transpose()?;
+    let members = api.node().shards_with_addresses()?;
+    let at = code_at(&request.front, members.clone())?;
+    Ok(described(api.run(command::AddCode { ask, at }).await?.0, &members))
+}
+
+fn code_at(front: &[String], mut members: Vec<Member>) -> Result<CodeAt, Failure> {
+    // A code holds few addresses, and a scanner of an earlier release takes the first that answers.
+    members.sort_by_key(|member| (!member.is_up, member.row.notice.customers));
+    Ok(match (front, members.len()) {
+        ([], 0 | 1) => CodeAt::Here,
+        ([], _) => CodeAt::Shards(ways::across(&members)),
+        _ => CodeAt::Front(announced(front)?),
+    })
+}
+
+pub async fn codes(api: Api, _: ListCodes) -> Reply<Items<CodeJson>> {
+    let (members, (codes, _)) = (api.node().shards_with_addresses()?, api.run(command::Codes {}).await?);
+    Ok(Items::all(Vec::from_iter(codes.into_iter().map(|code| described(code, &members)))))
+}
+
+pub async fn remove_code(api: Api, RemoveCode { id: code }: RemoveCode) -> Reply<WithdrawnCodeJson> {
+    Ok(WithdrawnCodeJson { id: api.run(code::RemoveCode { code }).await?.0.long() })
+}

@@ -1,0 +1,161 @@
+//! Routes under `/v1/downloads`. Each shard records its own customers' part of a file, under the same id.
+
+use allod_api::{
+    CustomerFileJson, DoneJson, DownloadCustomers, DownloadJson, DownloadRequest, DownloadRows, ForgetDownload, Items,
+    ListDownloads, ListedCustomerJson, ShowCustomerOrder, Time, WrittenFileJson,
+};
+use allod_app::{
+    server::{Api, Reply, Routes, bad_parameter},
+    shards::{Others, away},
+};
+use allod_client::ClientError;
+use allod_core::failure::Failure;
+use allod_messages::{Lang, locale::Locale};
+use allod_protocol::{
+    model::{
+        id::{RelationshipId, some_of},
+        refusal::Refusal,
+    },
+    sharing::downloads::{self, BeginDownload, DOWNLOADS_MAX, DownloadId, DownloadView},
+    step::command::Usage,
+};
+use serde::de::IgnoredAny;
+
+use super::{
+    file::Sheet,
+    merged,
+    roster::{self, Wanted},
+    rows::{now, row, wanted},
+};
+
+/// Values of one column in a row of a file.
+const COLUMN_WRITTEN: usize = 10_000;
+/// People whose values are in memory at once while a file is made.
+const WRITTEN_AT_ONCE: usize = 50;
+
+pub fn routes() -> Routes {
+    routes!("customers", [download_customers, download_rows, list_downloads, forget_download])
+}
+
+async fn download_customers(
+    api: Api,
+    others: Others,
+    DownloadCustomers { body: request }: DownloadCustomers,
+) -> Reply<CustomerFileJson> {
+    let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
+    let wanted = wanted(search, purpose)?;
+    let lang = Lang::ALL.into_iter().find(|lang| lang.as_str() == request.lang.as_deref().unwrap_or("en"));
+    let locale = Locale::new(lang.ok_or_else(|| bad_parameter("lang", "is not en or fr"))?);
+    let found = roster::current(&api).await?.find(&wanted, now(&api));
+    let mut elsewhere = others.get(|_| Some(ShowCustomerOrder::new().search(search).purpose(purpose))).await;
+    elsewhere.retain(|(_, order)| order.found > 0);
+    let missing = others.missing().first().copied();
+    if found.is_empty() && elsewhere.is_empty() {
+        return Err(missing.map_or_else(|| Refusal::NothingToDownload {}.into(), away).into());
+    }
+    let id = DownloadId::random(&mut allod_platform::rng());
+    let file = request.file.filter(|file| !file.is_empty()).unwrap_or_else(|| {
+        let stem = if missing.is_some() { "customers-file-stem-incomplete" } else { "customers-file-stem" };
+        format!("{}-{}-{}.csv", locale.text(stem), locale.day_ahead(0), id.short())
+    });
+    let mut sheet = Sheet::new(locale);
+    record(&api, id, &file, &wanted, &found, |row| sheet.add(&row)).await?;
+    let part = DownloadRows::new(id.long(), DownloadRequest { file: Some(file.clone()), lang: None, ..request });
+    for (shard, _) in elsewhere {
+        let rows = others.call(shard, &part).await.map_err(|error| match error {
+            ClientError::Answered(error) if error.id == "downloads-too-many" => {
+                Refusal::TooManyDownloads { most: DOWNLOADS_MAX as u64 }.into()
+            }
+            _ => away(shard),
+        })?;
+        rows.items.iter().for_each(|row| sheet.add(row));
+    }
+    let recorded = WrittenFileJson { download: id.long(), file, rows: sheet.rows() };
+    Ok(CustomerFileJson { recorded, csv: sheet.written() })
+}
+
+async fn download_rows(api: Api, DownloadRows { id, body: request }: DownloadRows) -> Reply<Items<ListedCustomerJson>> {
+    let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
+    let is_new = |id: &DownloadId, known: &[DownloadView]| known.iter().all(|view| view.download.id != *id);
+    let (known, _) = api.run(downloads::ListDownloads).await?;
+    let id = DownloadId::whole(&id).filter(|id| is_new(id, &known));
+    let id = id.ok_or_else(|| bad_parameter("id", "is not the whole id of a new download"))?;
+    let (found, mut rows) = (roster::current(&api).await?.find(&wanted, now(&api)), Vec::new());
+    record(&api, id, &request.file.unwrap_or_default(), &wanted, &found, |row| rows.push(row)).await?;
+    Ok(Items::all(rows))
+}
+
+/// Records that these people are in a file, and passes on the row of each.
+async fn record(
+    api: &Api,
+    id: DownloadId,
+    file: &str,
+    wanted: &Wanted,
+    found: &[RelationshipId],
+    mut add: impl FnMut(ListedCustomerJson),
+) -> Result<(), Failure> {
+    if !found.is_empty() {
+        api.run(BeginDownload { id, file: file.to_owned(), purpose: wanted.purpose.clone() }).await?;
+    }
+    for people in found.chunks(WRITTEN_AT_ONCE) {
+        let purposes = Vec::from_iter(wanted.purpose.clone());
+        let mut views = roster::read(api, people, Some(purposes), &Usage::Downloaded(id)).await?;
+        if wanted.purpose.is_none() {
+            views = roster::read(api, people, None, &Usage::NoValues).await?;
+        }
+        let roster = roster::current(api).await?;
+        views.iter().filter(|view| wanted.fits(view)).for_each(|view| add(row(&roster, view, COLUMN_WRITTEN)));
+    }
+    Ok(())
+}
+
+async fn list_downloads(api: Api, others: Others, _: ListDownloads) -> Reply<Items<DownloadJson>> {
+    let parts = parts(&api, &others).await?.into_iter().map(|(_, part)| part);
+    Ok(Items::all(merged::downloads(parts)))
+}
+
+/// What each shard has recorded, with its number.
+async fn parts(api: &Api, others: &Others) -> Result<Vec<(u8, DownloadJson)>, Failure> {
+    let theirs = others.get(|_| Some(ListDownloads::new())).await;
+    let theirs = theirs.into_iter().flat_map(|(shard, page)| page.items.into_iter().map(move |part| (shard, part)));
+    let (views, _) = api.run(downloads::ListDownloads).await?;
+    let roster = roster::current(api).await?;
+    let shown = |DownloadView { download, due_for, is_cut }| DownloadJson {
+        download: download.id.long(),
+        file: download.file,
+        at: Time(download.at),
+        purpose: download.purpose.map(|purpose| purpose.to_string()),
+        rows: download.people,
+        delete_for: due_for.into_iter().map(|id| roster.who(id)).collect(),
+        more: is_cut,
+    };
+    Ok(views.into_iter().map(|view| (others.own(), shown(view))).chain(theirs).collect())
+}
+
+async fn forget_download(api: Api, mut others: Others, ForgetDownload { id }: ForgetDownload) -> Reply<DoneJson> {
+    if !others.is_empty() {
+        let mut parts = parts(&api, &others).await?;
+        parts.retain(|(_, part)| id.len() > DownloadId::PREFIX.len() && part.download.starts_with(&id));
+        let has_part = |shard| parts.iter().any(|(known, _)| *known == shard);
+        if parts.iter().any(|(_, part)| part.download != parts[0].1.download) {
+            let fits = some_of(parts.iter().map(|(_, part)| part.download.clone()));
+            return Err(Refusal::Ambiguous { beginning: id, fits }.into());
+        }
+        others.retain(has_part);
+        let is_forgotten = !others.repeat::<IgnoredAny>().await.is_empty();
+        match others.missing().first() {
+            _ if has_part(others.own()) => {}
+            _ if is_forgotten => return Ok(DoneJson::done()),
+            Some(shard) => return Err(away(*shard).into()),
+            None => {}
+        }
+    }
+    let own = api.clone();
+    // A download that was forgotten by half would miss revocations, so this goes on if the caller hangs up.
+    let forgotten = api.node().to_its_end(|_| async move {
+        while !own.run(downloads::ForgetDownload(id.clone())).await?.0 {}
+        Ok(())
+    });
+    forgotten.await?;
+    Ok(DoneJson::done())
+}

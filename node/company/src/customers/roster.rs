@@ -1,0 +1,350 @@
+//! What the table, the search and Today need to know of each customer. It is in memory alone, and dropped by `lock`.
+//!
+//! It follows the feed, so that no screen reads all relationships. It holds no lent value: only hashes of their words,
+//! under a key that is drawn anew for each roster. The engine has the last word on whatever is shown.
+
+use std::{
+    cmp::Reverse,
+    collections::{HashMap, HashSet},
+    hash::{BuildHasher, RandomState},
+    sync::Arc,
+    time::Duration,
+};
+
+use allod_api::CustomerNameJson;
+use allod_app::server::Api;
+use allod_core::{config::KindWord, daemon::node::reached, failure::Failure};
+use allod_protocol::{
+    exchanges::rights::{Request, RequestId},
+    model::{
+        codec::Coded,
+        id::{AskId, RelationshipId},
+        path::Selector,
+        purpose::Purpose,
+        time::Timestamp,
+    },
+    peer::{
+        case::{Case, Shelf},
+        chosen::Chosen,
+        relationship::Relationship,
+    },
+    sharing::{
+        ask::Ask,
+        feed::{self, Activity, Cursor, Deed, ReadFeed},
+        terms::Proposal,
+    },
+    step::{
+        command::{self, AskDirection, LoanView, PeerState, PersonView, Usage},
+        table::Table,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+use tokio::sync::{Mutex, OwnedMutexGuard};
+use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
+
+/// People that are read in one step, which then takes a few milliseconds.
+const READ_AT_ONCE: usize = 50;
+/// Most words of one customer that can be found, and most purposes. A customer alone decides how much is lent, and
+/// this keeps each below 4 KiB.
+const WORDS_MAX: usize = 256;
+const PURPOSES_MAX: usize = 16;
+/// The pause after following the feed, so that a customer's changes in quick succession are read once.
+const PAUSE: Duration = Duration::from_millis(250);
+
+/// All customers of a company.
+#[derive(Default)]
+pub struct Roster {
+    cursor: Option<Cursor>,
+    key: RandomState,
+    /// They are boxed, since a table that grows has room for three times as many for a moment.
+    pub people: HashMap<RelationshipId, Box<Customer>>,
+    /// What the last deeds were about. Most customers lend the same, and a list each would double the roster.
+    selections: HashSet<Arc<[Selector]>>,
+}
+
+/// One customer.
+pub struct Customer {
+    name: Box<str>,
+    number: Option<Box<str>>,
+    /// Both, as the search compares them.
+    searched: Box<str>,
+    pub state: PeerState,
+    /// When the last deed happened, or else the pairing.
+    pub changed: Timestamp,
+    last: Option<(Deed, Arc<[Selector]>)>,
+    /// What is lent for, each with the time when the last such loan ends.
+    purposes: Box<[(Purpose, Timestamp)]>,
+    /// The hashes of each word with its purpose.
+    words: Box<[u64]>,
+    pub standing: Standing,
+}
+
+/// What is known of a customer besides the loans.
+#[derive(Debug)]
+pub struct Standing {
+    is_named: bool,
+    pub is_doubted: bool,
+    /// The open rights requests, each with its deadline.
+    pub requests: Vec<(Timestamp, RequestId)>,
+    /// One of the customer's open asks.
+    pub ask: Option<AskId>,
+    /// Whether terms that the customer proposed wait for an answer.
+    pub proposes: bool,
+}
+
+#[derive(Debug)]
+struct ReadStandings(Vec<RelationshipId>);
+
+impl Task for ReadStandings {
+    /// Each with the last deed.
+    type Output = Vec<(Standing, Option<Activity>)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let mut all = Vec::new();
+        let cases = [Request::prefix(Shelf::Open), Ask::prefix(Shelf::Open), Proposal::prefix(Shelf::Open)];
+        tx.prefetch(cases.into_iter().chain([Table::Listed.into()]), self.0.iter().copied())?;
+        for id in self.0 {
+            let (chosen, peer) = (Chosen::of(tx, id)?, Relationship::find(tx, id)?);
+            let peer = peer.filter(|peer| peer.state != PeerState::Closed);
+            let requests = Request::open_with(tx, id)?.into_iter().filter(|request| !request.is_ours);
+            let ask = Ask::open_with(tx, id)?.into_iter().find(|ask| ask.direction == AskDirection::Incoming);
+            let standing = Standing {
+                is_named: chosen.name.is_some(),
+                is_doubted: peer
+                    .as_ref()
+                    .is_some_and(|peer| peer.doubts.shown(tx.wall()).any(|doubt| doubt.id != "doubt-we-are-paused")),
+                proposes: peer.is_some() && Proposal::open_with(tx, id)?.iter().any(Proposal::is_our_turn),
+                requests: requests.map(|request| (request.answer_due(), request.shown)).collect(),
+                ask: ask.filter(|_| peer.is_some()).map(|ask| ask.shown),
+            };
+            all.push((standing, feed::last_deed(tx, id)?));
+        }
+        Ok(all)
+    }
+}
+
+impl Customer {
+    /// The purposes that the customer lends for at this time.
+    pub fn purposes(&self, now: Timestamp) -> impl Iterator<Item = &Purpose> {
+        self.purposes.iter().filter(move |(_, ends)| now < *ends).map(|(purpose, _)| purpose)
+    }
+}
+
+/// What is looked for.
+pub struct Wanted {
+    words: Vec<String>,
+    /// Only those who lend for it are wanted, and the words are also looked for in what they lend for it.
+    pub purpose: Option<Purpose>,
+}
+
+impl Wanted {
+    pub fn new(search: &str, purpose: Option<Purpose>) -> Self {
+        let mut words = words(search);
+        // Signs alone find nobody, rather than everybody.
+        words.extend((words.is_empty() && !search.trim().is_empty()).then(|| search.to_owned()));
+        Self { words, purpose }
+    }
+
+    /// Whether a customer fits by what the engine has just read.
+    pub fn fits(&self, view: &PersonView) -> bool {
+        let searched = searched(&view.name, view.customer.as_deref());
+        let is_lent = |word: &String| view.loans.iter().flat_map(lent_words).any(|lent| lent == *word);
+        (self.purpose.is_none() || !view.loans.is_empty())
+            && self.words.iter().all(|word| searched.contains(word.as_str()) || is_lent(word))
+    }
+}
+
+/// The words of a text, in lower case and without accents.
+fn words(text: &str) -> Vec<String> {
+    let plain: String = text.nfkd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase).collect();
+    plain.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+}
+
+fn searched(name: &str, number: Option<&str>) -> String {
+    [words(name), words(number.unwrap_or_default())].concat().join(" ")
+}
+
+fn lent_words(loan: &LoanView) -> impl Iterator<Item = String> {
+    loan.records.iter().flat_map(|(_, fields)| fields).flat_map(|(_, value)| words(&value.to_string()))
+}
+
+impl Roster {
+    /// Who this is. Somebody who has just joined may still be unknown.
+    pub fn who(&self, id: RelationshipId) -> CustomerNameJson {
+        let known = self.people.get(&id);
+        CustomerNameJson {
+            person: id.long(),
+            name: known.map_or_else(|| id.short(), |known| known.name.to_string()),
+            self_named: known.is_some_and(|known| !known.standing.is_named),
+            customer: known.and_then(|known| known.number.as_deref().map(str::to_owned)),
+        }
+    }
+
+    /// What a customer did last.
+    pub fn last_deed(&self, person: RelationshipId) -> Option<Activity> {
+        let known = self.people.get(&person)?;
+        let (deed, selectors) = known.last.as_ref()?;
+        Some(Activity { person, deed: *deed, selectors: selectors.to_vec(), at: known.changed })
+    }
+
+    /// The customers that fit, those who did something last first. A word fits a part of a name or of a customer
+    /// number, or a whole word of a value.
+    pub fn find(&self, wanted: &Wanted, now: Timestamp) -> Vec<RelationshipId> {
+        let hash = |word: &String| wanted.purpose.as_ref().map(|purpose| self.hash(purpose, word));
+        let words = Vec::from_iter(wanted.words.iter().map(|word| (word.as_str(), hash(word))));
+        let fits = |one: &Customer| {
+            wanted.purpose.as_ref().is_none_or(|wanted| one.purposes(now).any(|purpose| purpose == wanted))
+                && words.iter().all(|(word, hash)| {
+                    one.searched.contains(word) || hash.is_some_and(|hash| one.words.contains(&hash))
+                })
+        };
+        let found = self.people.iter().filter(|(_, one)| fits(one));
+        let mut found = Vec::from_iter(found.map(|(id, one)| (Reverse(one.changed), *id)));
+        found.sort_unstable();
+        found.into_iter().map(|(_, id)| id).collect()
+    }
+
+    fn hash(&self, purpose: &Purpose, word: &str) -> u64 {
+        self.key.hash_one((purpose.as_str(), word))
+    }
+
+    fn put(&mut self, mut view: PersonView, (standing, last): (Standing, Option<Activity>)) {
+        // Small loans come first, so that a long column can't keep an address from being found.
+        view.loans.sort_by_key(|loan| loan.records.len());
+        let (mut purposes, mut words) = (Vec::<(Purpose, Timestamp)>::new(), Vec::new());
+        for loan in &view.loans {
+            let ends = loan.ends.unwrap_or(Timestamp::NEVER);
+            match purposes.iter_mut().find(|(purpose, _)| *purpose == loan.purpose) {
+                Some((_, known)) => *known = ends.max(*known),
+                None => purposes.push((loan.purpose.clone(), ends)),
+            }
+            words.extend(lent_words(loan).take(WORDS_MAX - words.len()).map(|word| self.hash(&loan.purpose, &word)));
+        }
+        purposes.truncate(PURPOSES_MAX);
+        let customer = Customer {
+            searched: searched(&view.name, view.customer.as_deref()).into(),
+            changed: last.as_ref().map_or(view.since, |last| last.at),
+            last: last.map(|last| (last.deed, self.shared(last.selectors))),
+            name: view.name.into(),
+            number: view.customer.map(Into::into),
+            state: view.state,
+            purposes: purposes.into(),
+            words: words.into(),
+            standing,
+        };
+        let former = self.people.insert(view.id, Box::new(customer)).and_then(|former| former.last);
+        // The set holds the only other reference.
+        if let Some((_, unused)) = former.filter(|(_, selection)| Arc::strong_count(selection) == 2) {
+            self.selections.remove(&unused);
+        }
+    }
+
+    fn shared(&mut self, selectors: Vec<Selector>) -> Arc<[Selector]> {
+        let selection = self.selections.get(&selectors[..]).cloned().unwrap_or_else(|| selectors.into());
+        self.selections.insert(Arc::clone(&selection));
+        selection
+    }
+
+    /// Reads the feed to its end. If this is cut short, the roster is still right up to its cursor.
+    async fn catch_up(&mut self, api: &Api) -> Result<(), Failure> {
+        loop {
+            let (page, _) = api.run(ReadFeed { after: self.cursor, limit: READ_AT_ONCE }).await?;
+            if page.is_restarted {
+                self.people.clear();
+                self.selections.clear();
+            }
+            let people = Vec::from_iter(page.people.into_iter().map(|(id, _)| id));
+            if !people.is_empty() {
+                let views = read(api, &people, None, &Usage::Indexed).await?;
+                let (standings, _) = api.run(ReadStandings(people.clone())).await?;
+                views.into_iter().zip(standings).for_each(|(view, standing)| self.put(view, standing));
+            }
+            self.cursor = Some(page.cursor);
+            if people.len() < READ_AT_ONCE {
+                return Ok(());
+            }
+        }
+    }
+}
+
+/// Reads all these people from the engine, in their order, with at most 512 KiB of the values of each.
+pub async fn read(
+    api: &Api,
+    people: &[RelationshipId],
+    purposes: Option<Vec<Purpose>>,
+    usage: &Usage,
+) -> Result<Vec<PersonView>, Failure> {
+    let mut views = Vec::new();
+    while views.len() < people.len() {
+        let people = people[views.len()..].iter().take(READ_AT_ONCE).copied().collect();
+        let command = command::ReadPeople { people, purposes: purposes.clone(), usage: usage.clone() };
+        views.extend(api.run(command).await?.0.into_iter().map(trimmed));
+    }
+    Ok(views)
+}
+
+/// Leaves out the values beyond what a row can show, since any stranger can lend megabytes.
+fn trimmed(mut view: PersonView) -> PersonView {
+    const PERSON_MAX_BYTES: usize = 512 * 1024;
+    /// What a value takes in memory besides its own bytes.
+    const OVERHEAD_BYTES: usize = 64;
+    let mut spent_bytes = 0;
+    for loan in &mut view.loans {
+        loan.records.retain_mut(|(_, fields)| {
+            fields.retain(|(_, value)| {
+                spent_bytes += value.encode().len() + OVERHEAD_BYTES;
+                spent_bytes <= PERSON_MAX_BYTES
+            });
+            !fields.is_empty()
+        });
+        loan.records.shrink_to_fit();
+    }
+    view.is_cut |= spent_bytes > PERSON_MAX_BYTES;
+    view
+}
+
+/// The roster as it is now. Others wait while it is held.
+///
+/// # Errors
+/// The node is locked, or a person's.
+pub async fn current(api: &Api) -> Result<OwnedMutexGuard<Roster>, Failure> {
+    let mut roster = kept(api).lock_owned().await;
+    roster.catch_up(api).await?;
+    Ok(roster)
+}
+
+fn kept(api: &Api) -> Arc<Mutex<Roster>> {
+    api.kept()
+}
+
+/// Drops the roster. The engine must be locked already, or it could be filled again.
+pub async fn forget(api: &Api) {
+    *kept(api).lock().await = Roster::default();
+}
+
+/// Brings a company's roster up to date, as after unlocking.
+pub async fn prepare(api: Api) {
+    if api.node().settings().kind == KindWord::Vendor {
+        // Whoever needs the roster meets the same failure, and reports it.
+        let _ = current(&api).await;
+    }
+}
+
+/// Keeps the roster up to date until the node stops, so that no screen has much to catch up with.
+pub async fn follow(api: Api) {
+    let mut moved = api.event_buffer().changes.feed();
+    let following = async {
+        loop {
+            prepare(api.clone()).await;
+            if moved.changed().await.is_err() {
+                return;
+            }
+            tokio::time::sleep(PAUSE).await;
+        }
+    };
+    tokio::select! {
+        () = following => {}
+        () = reached(api.stopping()) => {}
+    }
+}

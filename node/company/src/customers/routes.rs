@@ -1,0 +1,205 @@
+//! Routes under `/v1/customers`. They are for a company, cover all its shards, and none reads all relationships.
+
+use std::{cmp::Reverse, collections::BTreeSet};
+
+use allod_api::{
+    CustomerDeedJson, CustomerNewsJson, CustomerOrderJson, CustomerTableJson, DueRequestJson, HeldPurgesJson,
+    ListCustomers, ShowCustomerNews, ShowCustomerOrder, Time,
+};
+use allod_app::{
+    server::{Api, Reply, Routes, input::rows_to_skip, page},
+    shards::{Others, Positions},
+};
+use allod_core::failure::Failure;
+use allod_protocol::{
+    model::{id::RelationshipId, purpose::Purpose, time::Timestamp},
+    sharing::{
+        feed::RecentActivity,
+        systems::{System, WaitingPurges},
+    },
+    step::{
+        command::{Page, PeerState, Usage},
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+use futures::future::join;
+
+use super::{
+    merged::{self, NAMED},
+    roster::{self, Wanted},
+    rows::{now, row, wanted},
+};
+
+/// Values of one column in a row of the table.
+const COLUMN_LISTED: usize = 5;
+
+pub fn routes() -> Routes {
+    routes!("customers", [customer_table, customer_order, customer_news])
+        .merge(super::downloads::routes())
+        .merge(super::shards::routes())
+}
+
+async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Reply<CustomerTableJson> {
+    let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
+    let Page { limit, after } = page(request.limit, request.after.clone())?;
+    let at = Positions::read(after.as_deref().filter(|_| !others.is_empty()));
+    let skipped = if at.0.is_empty() { rows_to_skip(after.as_deref())? as usize } else { 0 };
+    Ok(if others.is_empty() {
+        own_table(&api, &wanted, skipped, limit).await?
+    } else {
+        whole_table(&api, &others, &request, &wanted, at, (skipped, limit)).await?
+    })
+}
+
+async fn own_table(api: &Api, wanted: &Wanted, skipped: usize, limit: usize) -> Result<CustomerTableJson, Failure> {
+    let (roster, now) = (roster::current(api).await?, now(api));
+    let found = roster.find(wanted, now);
+    let people = Vec::from_iter(found.iter().skip(skipped).take(limit).copied());
+    let usage = if wanted.purpose.is_some() { Usage::Counted { reason: String::new() } } else { Usage::NoValues };
+    let views = roster::read(api, &people, wanted.purpose.clone().map(|purpose| vec![purpose]), &usage).await?;
+    let fitting = views.iter().filter(|view| wanted.fits(view));
+    let items = Vec::from_iter(fitting.map(|view| row(&roster, view, COLUMN_LISTED)));
+    let end = skipped + people.len();
+    Ok(CustomerTableJson {
+        next: (end < found.len()).then(|| end.to_string()),
+        found: found.len() - (people.len() - items.len()),
+        purposes: purposes(roster.people.values().flat_map(|one| one.purposes(now)).map(Purpose::as_str)),
+        items,
+    })
+}
+
+/// A page of all shards' customers, so many rows after `at`. The order is settled before any value is read, so that
+/// only those who are shown are told of a use.
+async fn whole_table(
+    api: &Api,
+    others: &Others,
+    request: &ListCustomers,
+    wanted: &Wanted,
+    mut at: Positions,
+    (skipped, limit): (usize, usize),
+) -> Result<CustomerTableJson, Failure> {
+    let start = |shard: u8| at.0.get(&shard).and_then(|at| at.parse::<u32>().ok()).unwrap_or(0) as usize;
+    let (own, first) = (others.own(), skipped + limit);
+    let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
+    let order_of =
+        |shard| Some(ShowCustomerOrder::new().search(search).purpose(purpose).after(start(shard)).first(first));
+    let (order, mut orders) = join(own_order(api, wanted, start(own), first), others.get(order_of)).await;
+    orders.push((own, order?));
+    let shares = merged::shares(&orders, skipped, limit);
+    let share = |shard: u8| {
+        let (before, on_it) = shares.get(&shard).copied().unwrap_or_default();
+        (start(shard) + before, on_it)
+    };
+    let rows_of = |shard| {
+        let (after, limit) = share(shard);
+        (limit > 0).then(|| ListCustomers::new().search(search).purpose(purpose).after(after.to_string()).limit(limit))
+    };
+    let (after, count) = share(own);
+    let (table, mut tables) = join(own_table(api, wanted, after, count), others.get(rows_of)).await;
+    tables.push((own, table?));
+    let missing = others.missing();
+    orders.retain(|(shard, _)| !missing.contains(shard));
+    let ends = Vec::from_iter(orders.iter().map(|(shard, order)| (*shard, share(*shard).0 + share(*shard).1, order)));
+    at.0.extend(ends.iter().map(|(shard, end, _)| (*shard, end.to_string())));
+    let found_on = |(shard, order): &(u8, CustomerOrderJson)| {
+        tables.iter().find(|(known, _)| known == shard).map_or(order.found, |(_, table)| table.found)
+    };
+    let found = orders.iter().map(found_on).sum();
+    let mut items = Vec::from_iter(tables.into_iter().flat_map(|(_, table)| table.items));
+    items.sort_by_key(|one| Reverse(one.last.as_ref().map_or(one.since, |last| last.at)));
+    Ok(CustomerTableJson {
+        next: ends.iter().any(|(_, end, order)| *end < order.found).then(|| at.written()),
+        purposes: purposes(orders.iter().flat_map(|(_, order)| &order.purposes).map(String::as_str)),
+        found,
+        items,
+    })
+}
+
+/// Each of these purposes once. A customer can make one up, and nothing can be read for such a one.
+fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
+    let lent_for = lent_for.fold(BTreeSet::new(), |mut all, purpose| {
+        all.insert(purpose);
+        all
+    });
+    Purpose::all().filter(|purpose| lent_for.contains(purpose)).map(str::to_owned).collect()
+}
+
+async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerOrderJson> {
+    let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
+    Ok(own_order(&api, &wanted, request.after.unwrap_or(0), request.first.unwrap_or(0)).await?)
+}
+
+async fn own_order(api: &Api, wanted: &Wanted, skipped: usize, first: usize) -> Result<CustomerOrderJson, Failure> {
+    let (roster, now) = (roster::current(api).await?, now(api));
+    let found = roster.find(wanted, now);
+    Ok(CustomerOrderJson {
+        found: found.len(),
+        purposes: purposes(roster.people.values().flat_map(|one| one.purposes(now)).map(Purpose::as_str)),
+        changed: found.iter().skip(skipped).take(first).map(|id| roster.people[id].changed.as_millis()).collect(),
+    })
+}
+
+/// Finds out who keeps confirmations of purges waiting.
+#[derive(Debug)]
+struct WhoHoldsPurges;
+
+impl Task for WhoHoldsPurges {
+    /// How many people wait, since when, and for which systems.
+    type Output = Option<(usize, Timestamp, Vec<String>)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        const LOOKED_AT: usize = 100;
+        let (mut waiting, mut systems) = (WaitingPurges.run(tx)?, Vec::new());
+        waiting.sort_unstable_by_key(|(_, since)| *since);
+        for system in System::all(tx)? {
+            for (person, _) in waiting.iter().take(LOOKED_AT) {
+                if !system.has_followed(tx, *person)? {
+                    systems.push(system.name);
+                    break;
+                }
+            }
+        }
+        Ok(waiting.first().filter(|_| !systems.is_empty()).map(|(_, since)| (waiting.len(), *since, systems)))
+    }
+}
+
+async fn customer_news(api: Api, others: Others, _: ShowCustomerNews) -> Reply<CustomerNewsJson> {
+    let (own, theirs) = join(own_news(&api), others.repeat()).await;
+    Ok(theirs.into_iter().fold(own?, merged::news))
+}
+
+async fn own_news(api: &Api) -> Result<CustomerNewsJson, Failure> {
+    let (activity, _) = api.run(RecentActivity).await?;
+    let (purges, _) = api.run(WhoHoldsPurges).await?;
+    let (roster, now) = (roster::current(api).await?, now(api));
+    let (mut connected, mut lending, mut requests, mut asks, mut doubted) = (0, 0, Vec::new(), Vec::new(), Vec::new());
+    for (id, one) in &roster.people {
+        connected += usize::from(one.state != PeerState::Closed);
+        lending += usize::from(one.purposes(now).next().is_some());
+        requests.extend(one.standing.requests.iter().map(|(due, request)| (*due, *request, *id)));
+        asks.extend(one.standing.ask);
+        doubted.extend(one.standing.is_doubted.then_some(*id));
+    }
+    requests.sort_unstable();
+    asks.sort_unstable();
+    doubted.sort_unstable();
+    let due = requests.iter().take(NAMED).map(|(due, request, id)| DueRequestJson {
+        request: request.long(),
+        who: roster.who(*id),
+        due: Time(*due),
+        shard: None,
+    });
+    Ok(CustomerNewsJson {
+        connected,
+        lending,
+        deeds: activity.iter().map(|one| CustomerDeedJson { who: roster.who(one.person), did: one.into() }).collect(),
+        requests: requests.len(),
+        due: due.collect(),
+        proposing: roster.people.values().filter(|one| one.standing.proposes).count(),
+        asks: asks.iter().take(NAMED).map(ToString::to_string).collect(),
+        doubted: doubted.iter().take(NAMED).map(RelationshipId::long).collect(),
+        others: asks.len().saturating_sub(NAMED) + doubted.len().saturating_sub(NAMED),
+        purges: purges.map(|(people, since, systems)| HeldPurgesJson { people, since: Time(since), systems }),
+    })
+}

@@ -1,0 +1,77 @@
+//! Routes under `/v1/shards`, which name a company's shards and find the one that has a customer's id.
+
+use allod_api::{FindShard, ListShards, ShardsJson, WhereJson};
+use allod_app::{
+    server::{Api, Reply, Routes},
+    shards::{Others, away},
+};
+use allod_client::shards::listed;
+use allod_gateway::shards::homes_of;
+use allod_protocol::{
+    exchanges::rights::{Request, RequestId},
+    model::{
+        id::{AskId, GrantId, RelationshipId},
+        refusal::{Code, Refusal},
+    },
+    peer::{case::Case, relationship::Relationship},
+    sharing::{ask::Ask, grant::Grant, terms},
+    step::{
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+
+/// The prefix of an id, and its 26 letters.
+const WHOLE_LENGTH: usize = 28;
+
+pub fn routes() -> Routes {
+    routes!("customers", [list_shards, find_shard])
+}
+
+async fn list_shards(api: Api, _: ListShards) -> Reply<ShardsJson> {
+    let Some(known) = api.shards() else { return Ok(ShardsJson { shard: 0, shards: vec![0] }) };
+    let shards = Vec::from_iter(known.members().iter().map(|member| member.row.shard));
+    if shards.is_empty() { Err(known.unknown().into()) } else { Ok(ShardsJson { shard: known.own(), shards }) }
+}
+
+/// Refuses unless this shard has an id that begins so.
+#[derive(Debug)]
+struct Find(String);
+
+impl Task for Find {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+        match self.0.get(..2).unwrap_or_default() {
+            RelationshipId::PREFIX => Relationship::named(tx, &self.0).map(drop),
+            RequestId::PREFIX => Request::named(tx, &self.0).map(drop),
+            AskId::PREFIX => Ask::named(tx, &self.0).map(drop),
+            GrantId::PREFIX => Grant::named(tx, &self.0).map(drop),
+            _ => terms::Show(self.0).run(tx).map(drop),
+        }
+    }
+}
+
+async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -> Reply<WhereJson> {
+    let mut found = match api.run(Find(id.clone())).await {
+        Err(failure) if failure.code == Code::NotFound => Vec::new(),
+        // The call that follows says that several ids of this shard fit.
+        Err(failure) if failure.code != Code::Usage => return Err(failure.into()),
+        _ => vec![others.own()],
+    };
+    let is_whole = id.len() == WHOLE_LENGTH;
+    if let Some((person, shards)) = RelationshipId::whole(&id).zip(api.shards()) {
+        let homes = homes_of(person.as_bytes(), &shards.members());
+        others.retain(|shard| homes.contains(&shard));
+    }
+    if found.is_empty() || !is_whole {
+        found.extend(others.repeat::<WhereJson>().await.into_iter().filter_map(|(_, answer)| answer.shard));
+    }
+    match (&found[..], others.missing().first()) {
+        ([], Some(shard)) => Err(away(*shard).into()),
+        ([_, _, ..], _) if !is_whole => {
+            Err(Refusal::Ambiguous { beginning: id, fits: format!("shards {}", listed(&found)) }.into())
+        }
+        _ => Ok(WhereJson { shard: found.first().copied() }),
+    }
+}

@@ -1,0 +1,82 @@
+//! The gateway's calls that invite a customer, follow the pairing, and ask.
+
+use std::time::Duration;
+
+use allod_api::{
+    AskDelivery, AskedJson, CustomerInvitedJson, GatewayAsk, GatewayConfirm, GatewayInvite, GatewayPairing,
+    InvitedJson, PairingJson, Time,
+};
+use allod_app::{
+    pairing::routes::{pairing_json, read_planned_ask},
+    server::{Api, Reply, bad_parameter, internal},
+};
+use allod_core::{daemon::limits::LONG_POLL, failure::Failure};
+use allod_formats::qr;
+use allod_protocol::{
+    model::{id::InvitationId, limits::INVITATION_LIFETIME, refusal::Refusal},
+    step::command::{self, Asking, Delivery, Lending, PairingView, WordsAre},
+};
+use tokio::time::timeout;
+
+use super::caller::person;
+
+pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJson> {
+    let GatewayInvite { customer, account, ask, expires_s, svg } = request;
+    if customer.trim().is_empty() {
+        return Err(bad_parameter("customer", "is empty").into());
+    }
+    let lifetime = expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
+    let (customer, ask) = (Some(customer), ask.map(read_planned_ask).transpose()?);
+    let ((id, invitation, expires), _) = api.run(command::InviteCustomer { lifetime, account, customer, ask }).await?;
+    let svg = svg.then(|| picture(&invitation)).transpose()?;
+    let invited = InvitedJson { id: id.long(), invitation, expires: Time(expires) };
+    Ok(CustomerInvitedJson { invited, svg })
+}
+
+/// The QR code of a text, without the XML declaration, so that it can stand inside a web page.
+fn picture(text: &str) -> Result<String, Failure> {
+    let svg = qr::Code::of(text).map_err(|_| internal("qr"))?.svg();
+    Ok(svg[svg.find("<svg").unwrap_or(0)..].to_owned())
+}
+
+/// Looks at the pairing of an invitation for a customer. Those that the company's people began themselves, by
+/// accepting or inviting, are not found.
+async fn look(api: &Api, id: &str) -> Result<PairingView, Failure> {
+    let id = InvitationId::whole(id).ok_or(Refusal::NoSuchPairing {})?;
+    let (view, _) = api.run(command::Pairing { id }).await?;
+    if view.customer.is_some() { Ok(view) } else { Err(Refusal::NoSuchPairing {}.into()) }
+}
+
+/// A pairing with the customer's id in place of their name, which a key may have no right to.
+fn unnamed(mut view: PairingView) -> Reply<PairingJson> {
+    view.peer = view.person.map(|person| person.long());
+    if let Some(Refusal::PairingUnheard { peer }) = &mut view.ended {
+        *peer = view.customer.clone().unwrap_or_default();
+    }
+    Ok(pairing_json(view))
+}
+
+pub async fn pairing(api: Api, GatewayPairing { id, seen }: GatewayPairing) -> Reply<PairingJson> {
+    let view = look(&api, &id).await?;
+    let Some(seen) = seen.map(Into::into) else { return unnamed(view) };
+    match timeout(LONG_POLL, api.run(command::AwaitPairing { id: view.id, seen })).await {
+        Ok(answer) => unnamed(answer?.0),
+        Err(_) => unnamed(look(&api, &id).await?),
+    }
+}
+
+pub async fn confirm(api: Api, GatewayConfirm { id, body: request }: GatewayConfirm) -> Reply<PairingJson> {
+    let words = if request.same { WordsAre::TheSame } else { WordsAre::Different };
+    unnamed(api.run(command::Confirm { id: look(&api, &id).await?.id, words }).await?.0)
+}
+
+pub async fn ask(api: Api, request: GatewayAsk) -> Reply<AskedJson> {
+    let Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms } =
+        *read_planned_ask(request.body)?;
+    let until = until.into_iter().chain(lasts.map(|lasts| api.node().clock().now().wall.after(lasts))).min();
+    let lending =
+        Lending { peer: person(&api, request.person).await?.long(), selectors: required, purpose, until, mode, terms };
+    let (ask, told) = api.run(command::Ask { lending, optional, reason, benefit }).await?;
+    let is_sent = told.first().is_some_and(|told| told.state == Delivery::Delivered);
+    Ok(AskedJson { ask, state: if is_sent { AskDelivery::Sent } else { AskDelivery::Queued }.into() })
+}

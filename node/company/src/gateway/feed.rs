@@ -1,0 +1,98 @@
+//! The gateway's calls that list people, read the feed and confirm it.
+
+use std::time::Duration;
+
+use allod_api::{
+    ChangedPersonJson, FeedConfirmedJson, FeedJson, GatewayDone, GatewayListPeople, GatewayReadFeed, Items,
+    ListedPersonJson,
+};
+use allod_app::server::{Api, Parameters, Reply, bad_parameter, page};
+use allod_core::{daemon::node::reached, failure::Failure};
+use allod_protocol::{
+    model::{id::RelationshipId, refusal::Refusal},
+    sharing::{
+        api_keys::UseKey,
+        feed::{self, ListPeople, ReadFeed, positions::Positions},
+        systems::Done,
+    },
+};
+use tokio::time::{Instant, sleep_until};
+
+use super::caller::Caller;
+
+/// The longest wait for the feed to move. Proxies rarely allow more.
+pub const WAIT_MAX_S: u64 = 60;
+
+/// The parameters of `GET /v1/feed`.
+pub struct Wanted {
+    pub after: Option<Positions>,
+    pub limit: usize,
+    pub wait: Duration,
+}
+
+impl Wanted {
+    pub fn read(request: GatewayReadFeed) -> Result<Self, Failure> {
+        let after = request.after.map(|text| text.parse()).transpose()?;
+        let limit = if request.limit.is_none() { feed::PAGE_MAX } else { page(request.limit, None)?.limit };
+        Ok(Self { after, limit, wait: waiting_time(request.wait)? })
+    }
+}
+
+pub async fn list_people(api: Api, query: Parameters, request: GatewayListPeople) -> Reply<Items<ListedPersonJson>> {
+    // The operation takes an empty number for none, but a caller whose variable is empty must not get everybody.
+    let (customer, page) = (query.read("customer", "a text")?, page(request.limit, request.after)?);
+    let read =
+        |id: &str| RelationshipId::whole(id).ok_or_else(|| bad_parameter("after", "is not the `next` of a page"));
+    let after = page.after.as_deref().map(read).transpose()?;
+    let (mut people, _) = api.run(ListPeople { customer, after, limit: page.limit + 1 }).await?;
+    let next = (people.len() > page.limit).then(|| people[page.limit - 1].0.long());
+    people.truncate(page.limit);
+    let items = people.into_iter().map(|(id, customer, state)| ListedPersonJson {
+        person: id.long(),
+        customer,
+        state: state.into(),
+    });
+    Ok(Items { items: items.collect(), next })
+}
+
+pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Reply<FeedJson> {
+    let Wanted { after, limit, wait } = Wanted::read(request)?;
+    // A home that was restored from one shard's backup gets the cursors of the whole company.
+    let is_of_shards = after.as_ref().is_some_and(|after| after.single().is_none());
+    let after = after.and_then(|after| after.single());
+    let (mut moved, until) = (api.event_buffer().changes.feed(), Instant::now() + wait);
+    loop {
+        let (page, _) = api.run(ReadFeed { after, limit }).await?;
+        let restarted = page.is_restarted || is_of_shards;
+        let has_moved = page.people.is_empty()
+            && !restarted
+            && tokio::select! {
+                biased;
+                () = sleep_until(until) => false,
+                () = reached(api.stopping()) => false,
+                changed = moved.changed() => changed.is_ok(),
+            };
+        if !has_moved {
+            let items = page.people.into_iter().map(|(id, customer)| ChangedPersonJson { person: id.long(), customer });
+            let cursor = page.cursor.to_string();
+            return Ok(FeedJson { items: items.collect(), cursor, restarted, missing: Vec::new() });
+        }
+        // The key may have ended while the call waited.
+        api.run(UseKey(caller.hash)).await?;
+    }
+}
+
+/// How long a call wants to wait for news.
+pub fn waiting_time(seconds: Option<u64>) -> Result<Duration, Failure> {
+    match seconds.unwrap_or(0) {
+        seconds @ ..=WAIT_MAX_S => Ok(Duration::from_secs(seconds)),
+        _ => Err(bad_parameter("wait", &format!("is more than {WAIT_MAX_S} seconds"))),
+    }
+}
+
+pub async fn done(api: Api, caller: Caller, request: GatewayDone) -> Reply<FeedConfirmedJson> {
+    let system = caller.system()?;
+    let cursor = request.cursor.parse::<Positions>()?.single().ok_or(Refusal::OldCursor {})?;
+    api.run(Done { system: system.clone(), cursor, except: Vec::new() }).await?;
+    Ok(FeedConfirmedJson { system, missing: Vec::new() })
+}

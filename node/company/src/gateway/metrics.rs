@@ -1,0 +1,174 @@
+//! The gateway's `/metrics`, which holds counts and never a name.
+//!
+//! A node on PostgreSQL also tells how it holds its shard. Without the lease it tells only that, which is when an
+//! operator needs it most.
+
+use std::{
+    collections::VecDeque,
+    sync::atomic::Ordering,
+    time::{Duration, Instant},
+};
+
+use allod_api::GatewayMetrics;
+use allod_app::server::{Api, Reply, locked};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_gateway::{
+    metrics::{CONTENT_TYPE, Metrics},
+    mirror::{Mirror, State},
+    webhook::Attempts,
+};
+use allod_protocol::{
+    exchanges::rights::{Request, Right},
+    model::time::Timestamp,
+    peer::case::Case,
+    sharing::systems::{ListSystems, MIRROR, WaitingPurges},
+    step::{
+        command,
+        task::Task,
+        tx::{StepError, Tx},
+    },
+};
+use axum::{
+    http::{HeaderMap, HeaderValue, header::AUTHORIZATION},
+    response::{IntoResponse, Response},
+};
+use tokio::sync::Mutex;
+
+/// Counting reads all that waits. An answer is reused for this many times as long as it took, so that a scraper can
+/// take only that small a share of the engine's time.
+const REUSED_FOR: u32 = 50;
+/// An answer is never older than this, however long it waited for a busy engine.
+const AGE_MAX: Duration = Duration::from_secs(30);
+
+/// How long after its last checked call a key still reads a shard's own metrics, if nobody can check it.
+const READER_KNOWN_FOR: Duration = Duration::from_secs(3_600);
+/// The most keys that are remembered for that.
+const READERS_MAX: usize = 16;
+
+/// The hashes of the keys that read the metrics last, the newest first.
+#[derive(Default)]
+struct Readers(std::sync::Mutex<VecDeque<([u8; 32], Instant)>>);
+
+/// The last answer, and until when it is reused.
+#[derive(Default)]
+struct Last(Mutex<Option<(Instant, String)>>);
+
+/// Lists the right and the deadline of each open request to this company.
+#[derive(Debug)]
+struct OpenRights;
+
+impl Task for OpenRights {
+    type Output = Vec<(Right, Timestamp)>;
+
+    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+        let theirs = Request::all_open(tx)?.into_iter().filter(|request| !request.is_ours);
+        Ok(theirs.map(|request| (request.body.right, request.answer_due())).collect())
+    }
+}
+
+pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<Response> {
+    let lease = &api.node().lease;
+    if lease.is_of_shard() {
+        let hash = key_hash(&headers);
+        let readers = api.kept::<Readers>();
+        let mut readers = locked(&readers.0);
+        readers.retain(|(known, _)| *known != hash);
+        readers.push_front((hash, Instant::now()));
+        readers.truncate(READERS_MAX);
+    }
+    let counts = tokio::select! {
+        biased;
+        _ = lease.lapsed() => None,
+        counts = recent_counts(&api) => Some(counts?).filter(|_| lease.confirm().is_ok()),
+    };
+    let own = of_shard(&api);
+    Ok(answer(counts.map_or_else(|| own.text(), |counts| own.text_before(&counts))))
+}
+
+/// The answer to a key that can't be checked now, if it has read the metrics lately.
+pub fn for_known_reader(api: &Api, headers: &HeaderMap) -> Option<Response> {
+    let hash = key_hash(headers);
+    let is_known = |(known, at): &([u8; 32], Instant)| *known == hash && at.elapsed() < READER_KNOWN_FOR;
+    let is_known = locked(&api.kept::<Readers>().0).iter().any(is_known);
+    is_known.then(|| answer(of_shard(api).text()))
+}
+
+fn key_hash(headers: &HeaderMap) -> [u8; 32] {
+    allod_crypto::sha256(&[b"allod/metrics-reader", headers.get(AUTHORIZATION).map_or(&[], HeaderValue::as_bytes)])
+}
+
+fn answer(text: String) -> Response {
+    ([("content-type", CONTENT_TYPE), ("cache-control", "no-store")], text).into_response()
+}
+
+/// How this node holds its shard. It reads no row, and is empty on a local store.
+fn of_shard(api: &Api) -> Metrics {
+    let (mut all, lease) = (Metrics::default(), &api.node().lease);
+    let Some(shard) = &api.node().shard else { return all };
+    let roles = ["writer", "standby"].map(|role| (role, u64::from(lease.role() == role)));
+    all.gauges("role", "1 for what this node is", "role", &roles);
+    all.gauge("shard", "The number of its shard", shard.number().into());
+    all.gauge("serving", "1 if it is the writer and holds its lease", lease.confirm().is_ok().into());
+    let help = "The time since a writer's last confirmed commit began, or since a standby's last answer";
+    all.gauge("store_silent_seconds", help, lease.silent_for().unwrap_or_default().as_secs());
+    let calls = shard.calls();
+    all.total("store_commits", "Confirmed commits, with the heartbeats", calls.commits.load(Ordering::Relaxed));
+    all.total("store_reads", "Reads that the cache could not answer", calls.reads.load(Ordering::Relaxed));
+    all.total("store_retries", "Statements that were sent again", calls.retries.load(Ordering::Relaxed));
+    let members = shard.members().into_iter().map(|member| (member.row.shard, member.is_up.into()));
+    all.shard_gauges("shard_up", "1 if its writer has committed within five seconds", members);
+    all
+}
+
+async fn recent_counts(api: &Api) -> Result<String, Failure> {
+    let last = api.kept::<Last>();
+    let mut last = last.0.lock().await;
+    let began = Instant::now();
+    let (until, text) = match last.take().filter(|(until, _)| began < *until) {
+        Some(fresh) => fresh,
+        None => {
+            let text = count(api).await?.text();
+            (began + (began.elapsed() * REUSED_FOR).min(AGE_MAX), text)
+        }
+    };
+    *last = Some((until, text.clone()));
+    Ok(text)
+}
+
+async fn count(api: &Api) -> Result<Metrics, Failure> {
+    let (mut all, now) = (Metrics::default(), api.node().clock().now().wall);
+    let age_s = |since: Option<Timestamp>| since.map_or(0, |since| now.since(since).as_secs());
+
+    let (status, _) = api.run(command::Status {}).await?;
+    all.gauges("peers", "Relationships that run", "state", &[("paired", status.peers_paired)]);
+    all.gauge("sessions", "Customers who are connected now", status.peers_online);
+    let grants = [("held", status.grants_held), ("given", status.grants_given)];
+    all.gauges("grants", "Loans and gifts that run", "direction", &grants);
+    let store = api.node().engine().store().await.ok_or(NodeRefusal::Stopping {})?;
+    all.gauge("store_bytes", "The size of the store", store.size_bytes);
+
+    let (purges, _) = api.run(WaitingPurges).await?;
+    all.gauge("purges_waiting", "People who wait to hear that their copies were dropped", purges.len() as u64);
+    let oldest = age_s(purges.iter().map(|(_, since)| *since).min());
+    all.gauge("purge_oldest_seconds", "How long the first of them has waited", oldest);
+
+    let (systems, _) = api.run(ListSystems).await?;
+    let others = Vec::from_iter(systems.iter().filter(|view| view.system.name != MIRROR));
+    let behind = others.iter().map(|view| view.behind).max().unwrap_or(0);
+    all.gauge("systems_due", "People whom the slowest system has not confirmed", behind);
+    let oldest = age_s(others.iter().filter_map(|view| view.oldest).min());
+    all.gauge("systems_lag_seconds", "The age of the oldest change that a system has not confirmed", oldest);
+    if let Some(mirror) = api.kept::<Mirror>().status(api.node()).await? {
+        all.gauge("mirror_up", "0 if its database does not work", u64::from(!matches!(mirror.state, State::Down(_))));
+        all.gauge("mirror_due", "People whom the mirror has not written", mirror.due);
+        all.gauge("mirror_lag_seconds", "The age of the oldest change that it lacks", mirror.lag.as_secs());
+    }
+    all.totals("webhook_attempts", "Attempts to deliver a webhook", "outcome", &api.kept::<Attempts>().counts());
+
+    let (rights, _) = api.run(OpenRights).await?;
+    let open = Right::ALL.map(|right| (right.word(), rights.iter().filter(|(one, _)| *one == right).count() as u64));
+    all.gauges("rights_open", "Requests that wait for an answer", "right", &open);
+    let overdue = rights.iter().filter(|(_, due)| *due < now).count();
+    all.gauge("rights_overdue", "Requests whose deadline has passed", overdue as u64);
+    Ok(all)
+}

@@ -1,0 +1,80 @@
+//! The gateway's calls about one customer: what they lend, their number, a use, and a record for them.
+
+use allod_api::{
+    ChangedPersonJson, GatewayGiveRecord, GatewayReadPerson, GatewaySetCustomer, GatewayUsed, GivenJson,
+    LentRecordJson, PersonJson, Time,
+};
+use allod_app::{
+    records::give,
+    server::{
+        Api, Reply, bad_parameter,
+        input::{field_path, read_purpose},
+        internal,
+    },
+};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::json;
+use allod_messages::Lang;
+use allod_protocol::{
+    peer::{naming::SetCustomer, petname::EVERYBODY},
+    sharing::api_keys::Scope,
+    step::command::{self, LoanView, PersonView, Usage},
+};
+
+use super::caller::{Caller, person, told_to};
+
+async fn read(api: &Api, command: command::ReadPeople) -> Result<PersonView, Failure> {
+    api.run(command).await?.0.pop().ok_or_else(|| internal("people"))
+}
+
+fn lent(loan: LoanView) -> impl Iterator<Item = LentRecordJson> {
+    let LoanView { grant, purpose, as_of, ends, readable_until, records, .. } = loan;
+    records.into_iter().map(move |(record, fields)| LentRecordJson {
+        grant: grant.clone(),
+        purpose: purpose.to_string(),
+        record: record.to_string(),
+        fields: fields.iter().map(|(name, value)| (name.to_string(), json::to_json(value))).collect(),
+        as_of: as_of.and_then(Time::unless_never),
+        ends: ends.and_then(Time::unless_never),
+        readable_until: readable_until.and_then(Time::unless_never),
+    })
+}
+
+pub async fn read_person(api: Api, caller: Caller, request: GatewayReadPerson) -> Reply<PersonJson> {
+    let usage = match (&caller.key.system, request.reason) {
+        (None, reason) => Usage::Counted { reason: reason.unwrap_or_default() },
+        (Some(_), None) => Usage::Kept,
+        (Some(_), Some(_)) => return Err(bad_parameter("reason", "is not for a system, which calls `used`").into()),
+    };
+    let (people, purposes) = (vec![person(&api, request.person).await?], Some(caller.key.purposes()));
+    let PersonView { id, customer, state, loans, is_cut, .. } =
+        read(&api, command::ReadPeople { people, purposes, usage }).await?;
+    let lent = loans.into_iter().flat_map(lent).collect();
+    Ok(PersonJson { person: id.long(), customer, state: state.into(), lent, cut: is_cut })
+}
+
+pub async fn set_customer(api: Api, request: GatewaySetCustomer) -> Reply<ChangedPersonJson> {
+    let (id, _) =
+        api.run(SetCustomer { peer: person(&api, request.person).await?.long(), customer: request.customer }).await?;
+    let again = command::ReadPeople { people: vec![id], purposes: Some(Vec::new()), usage: Usage::NoValues };
+    Ok(ChangedPersonJson { person: id.long(), customer: read(&api, again).await?.customer })
+}
+
+pub async fn used(api: Api, caller: Caller, request: GatewayUsed) -> Reply<GivenJson> {
+    let purpose = read_purpose(&request.purpose)?;
+    let needed = Scope::Read(purpose.clone());
+    if !caller.key.scopes.contains(&needed) {
+        return Err(NodeRefusal::LacksScope { scope: needed.to_string() }.into());
+    }
+    let paths = request.paths.iter().map(|path| field_path(path)).collect::<Result<_, _>>()?;
+    let id = person(&api, request.person).await?;
+    let ((), told) = api.run(command::ReportUse { peer: id.long(), paths, purpose, reason: request.reason }).await?;
+    Ok(GivenJson { told: told_to(id, told) })
+}
+
+pub async fn give_record(api: Api, request: GatewayGiveRecord) -> Reply<GivenJson> {
+    let GatewayGiveRecord { person: whom, kind, id, fields } = request;
+    let to = if whom == EVERYBODY { None } else { Some(person(&api, whom.clone()).await?) };
+    let told = give::give(&api, whom, &format!("{kind}/{id}"), fields, Lang::English).await?;
+    Ok(GivenJson { told: to.map(|to| told_to(to, told)).unwrap_or_default() })
+}

@@ -1,0 +1,67 @@
+//! The gateway's calls by which a pricing program reads wishes and makes offers. They name customers only by their ids.
+
+use allod_api::{
+    GatewayListIntents, GatewayListOffers, GatewayMakeQuote, GatewayPublishOffer, GatewayShowOffer,
+    GatewayWithdrawOffer, IntentsJson, Items, ListIntents, OwnOfferJson,
+};
+use allod_app::server::{Api, Reply, page};
+use allod_core::failure::Failure;
+use allod_protocol::{
+    model::{
+        market::{IntentId, OfferId},
+        refusal::{Fact, Refusal},
+    },
+    sharing::api_keys::UseKey,
+};
+use tokio::time::Instant;
+
+use super::{caller::Caller, feed::waiting_time};
+use crate::selling::{
+    intents::{self, Wanted},
+    own::{self, Reader},
+};
+
+pub async fn list_intents(api: Api, caller: Caller, request: GatewayListIntents) -> Reply<IntentsJson> {
+    let GatewayListIntents { category, area, from, limit, after, wait } = request;
+    let until = Instant::now() + waiting_time(wait)?;
+    let wanted = Wanted::read(ListIntents { category, area, from, limit, after, ..ListIntents::new() })?;
+    let mut listing = intents::await_list(&api, &wanted, until).await?;
+    // The key may have ended while the call waited.
+    api.run(UseKey(caller.hash)).await?;
+    listing.items.iter_mut().for_each(|wish| wish.peer = wish.who.take().map(|who| who.person));
+    Ok(listing)
+}
+
+pub async fn make_quote(api: Api, GatewayMakeQuote { id, body: request }: GatewayMakeQuote) -> Reply<OwnOfferJson> {
+    IntentId::whole(&id).ok_or_else(|| unknown(&id, "intents"))?;
+    Ok(own::quote(&api, &id, request, Reader::Program).await.map_err(nameless)?)
+}
+
+pub async fn list_offers(api: Api, request: GatewayListOffers) -> Reply<Items<OwnOfferJson>> {
+    Ok(own::list(&api, page(request.limit, request.after)?, Reader::Program).await?)
+}
+
+pub async fn publish_offer(api: Api, GatewayPublishOffer { body: file }: GatewayPublishOffer) -> Reply<OwnOfferJson> {
+    Ok(own::publish(&api, &file, Reader::Program).await?)
+}
+
+pub async fn show_offer(api: Api, GatewayShowOffer { id }: GatewayShowOffer) -> Reply<OwnOfferJson> {
+    OfferId::whole(&id).ok_or_else(|| unknown(&id, "offers"))?;
+    Ok(own::show(&api, &id, Reader::Program).await?)
+}
+
+pub async fn withdraw_offer(api: Api, GatewayWithdrawOffer { id }: GatewayWithdrawOffer) -> Reply<OwnOfferJson> {
+    OfferId::whole(&id).ok_or_else(|| unknown(&id, "offers"))?;
+    Ok(own::withdraw(&api, id, Reader::Program).await.map_err(nameless)?)
+}
+
+fn unknown(id: &str, verb: &str) -> Refusal {
+    Refusal::NoSuchCase { id: id.chars().take(64).collect(), verb: verb.to_owned() }
+}
+
+/// These paths name no customer, so the door can't put the id in the place of the name.
+fn nameless(mut failure: Failure) -> Failure {
+    let names = failure.facts.iter_mut().filter(|(name, _)| *name == "peer");
+    names.for_each(|(_, name)| *name = Fact::Text("this customer".to_owned()));
+    failure
+}

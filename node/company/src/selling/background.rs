@@ -1,0 +1,45 @@
+//! The background task that reads boards, posts offers and takes choices at a company's markets.
+
+use allod_app::{markets, server::Api};
+use allod_core::{config::KindWord, daemon::node::reached};
+use allod_protocol::exchanges::offers::SELLING_SHARD;
+use futures::future::join_all;
+
+use super::{choices, following, intents, posting};
+
+/// Works at a company's markets until the node stops. All begins anew when they change, and rests while it is locked.
+pub async fn keep_selling(api: Api) {
+    if api.node().settings().kind != KindWord::Vendor || !works_at_markets(&api) {
+        return;
+    }
+    let mut changes = markets::ours::changes(&api);
+    loop {
+        changes.mark_unchanged();
+        tokio::select! {
+            () = work(&api) => {}
+            _ = changes.changed() => {}
+            () = reached(api.stopping()) => return,
+        }
+    }
+}
+
+/// Whether this node reads boards, posts and takes choices. Of a company's shards only one does.
+pub fn works_at_markets(api: &Api) -> bool {
+    api.shards().is_none_or(|shards| shards.own() == SELLING_SHARD)
+}
+
+async fn work(api: &Api) {
+    api.kept::<posting::Outbox>().forget();
+    let Ok(mut ours) = markets::ours::clients(api).await else {
+        intents::forget(api).await;
+        api.kept::<following::Following>().follow(&[]);
+        // An unlock ends this pause. It passes by itself only if the engine was busy.
+        return tokio::time::sleep(posting::LOOK_EVERY).await;
+    };
+    ours.retain(|(market, _)| !market.sells.is_empty());
+    api.kept::<following::Following>().follow(&ours);
+    let at_markets = ours.iter().map(|(_, client)| async {
+        tokio::join!(following::keep_following(api, client), choices::keep_taking(api, client))
+    });
+    tokio::join!(join_all(at_markets), posting::keep_posting(api));
+}

@@ -1,0 +1,67 @@
+//! Routes under `/v1/intents` and `/v1/offers`, by which a company sees wishes and makes offers.
+
+use allod_api::{
+    IntentJson, IntentsJson, Items, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson, PublishOffer, SellingJson,
+    ShowIntent, ShowOwnOffer, ShowSelling, WithdrawOffer,
+};
+use allod_app::server::{Api, Reply, Routes, internal, page};
+
+use super::{
+    following,
+    intents::{self, Wanted},
+    own::{self, Reader},
+};
+
+pub fn routes() -> Routes {
+    routes!(
+        "offers",
+        [
+            list_intents,
+            show_intent,
+            make_quote,
+            list_own_offers,
+            publish_offer,
+            show_own_offer,
+            withdraw_offer,
+            selling
+        ]
+    )
+}
+
+async fn list_intents(api: Api, request: ListIntents) -> Reply<IntentsJson> {
+    intents::only_companies(&api)?;
+    let (is_offline, wanted) = (request.offline, Wanted::read(request)?);
+    if !is_offline && wanted.begins_with_markets() {
+        following::ask(&api).await?;
+    }
+    Ok(intents::list(&api, &wanted).await?)
+}
+
+async fn show_intent(api: Api, ShowIntent { id }: ShowIntent) -> Reply<IntentJson> {
+    let open = intents::named(&api, &id).await?;
+    Ok(intents::described(&api, vec![open]).await?.pop().ok_or_else(|| internal("describing a wish"))?)
+}
+
+async fn make_quote(api: Api, MakeQuote { id, body: request }: MakeQuote) -> Reply<OwnOfferJson> {
+    Ok(own::quote(&api, &id, request, Reader::Owner).await?)
+}
+
+async fn list_own_offers(api: Api, request: ListOwnOffers) -> Reply<Items<OwnOfferJson>> {
+    Ok(own::list(&api, page(request.limit, request.after)?, Reader::Owner).await?)
+}
+
+async fn publish_offer(api: Api, PublishOffer { body: file }: PublishOffer) -> Reply<OwnOfferJson> {
+    Ok(own::publish(&api, &file, Reader::Owner).await?)
+}
+
+async fn show_own_offer(api: Api, ShowOwnOffer { id }: ShowOwnOffer) -> Reply<OwnOfferJson> {
+    Ok(own::show(&api, &id, Reader::Owner).await?)
+}
+
+async fn withdraw_offer(api: Api, WithdrawOffer { id }: WithdrawOffer) -> Reply<OwnOfferJson> {
+    Ok(own::withdraw(&api, id, Reader::Owner).await?)
+}
+
+async fn selling(api: Api, _: ShowSelling) -> Reply<SellingJson> {
+    Ok(own::selling(&api).await?)
+}

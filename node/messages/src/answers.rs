@@ -1,0 +1,122 @@
+//! Describes computed answers for people, on the page and in the terminal alike.
+
+use allod_core::computed::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH};
+use allod_protocol::model::{
+    market::{Area, ComputedAnswer},
+    value::{Scalar, Value},
+};
+use serde_json::Value as Json;
+
+use crate::{Lang, Message, Messages, plain};
+
+/// The end of the ids of an answer's messages, such as `age-band`.
+#[must_use]
+pub fn key(answer: ComputedAnswer) -> String {
+    answer.as_str().trim_start_matches("answer/").replace('/', "-")
+}
+
+/// What an answer is about, such as "Electricity used".
+#[must_use]
+pub fn label(lang: Lang, answer: ComputedAnswer) -> String {
+    Messages::of(lang).text(format!("answers-label-{}", key(answer)))
+}
+
+/// The label for a place where an answer stands among other things. It adds that the answer is not proven.
+#[must_use]
+pub fn unproven_label(lang: Lang, answer: ComputedAnswer) -> String {
+    Messages::of(lang).text(msg!("answers-unproven-label", label = label(lang, answer)))
+}
+
+/// An answer as a sentence names it.
+#[must_use]
+pub fn mention(lang: Lang, answer: ComputedAnswer) -> String {
+    Messages::of(lang).text(msg!("answers-mention", label = label(lang, answer)))
+}
+
+/// A value in words, such as "About 3,000 kWh a year". It is plain text, which a screen has to escape.
+#[must_use]
+pub fn value(lang: Lang, answer: ComputedAnswer, value: &Scalar) -> String {
+    json_value(lang, answer, &allod_formats::json::to_json(&Value::Scalar(value.clone())))
+}
+
+/// Like [`value`], for a value as the API gives it. A stranger may send any value, which is then shown as it is.
+#[must_use]
+pub fn json_value(lang: Lang, answer: ComputedAnswer, value: &Json) -> String {
+    match sentence(lang, answer, value) {
+        Some(message) => Messages::of(lang).text(message),
+        None => plain(&value.as_str().map_or_else(|| value.to_string(), str::to_owned)),
+    }
+}
+
+fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message> {
+    Some(match answer {
+        ComputedAnswer::Over18 => Message::from(if value.as_bool()? { "answers-adult" } else { "answers-minor" }),
+        ComputedAnswer::AgeBand => {
+            let lower = value.as_u64()?;
+            let bands = AGE_BANDS.map(|band| u64::from(band.unsigned_abs()));
+            match bands.get(bands.iter().position(|band| *band == lower)? + 1) {
+                _ if lower == 0 => "answers-minor".into(),
+                Some(next) => msg!("answers-band", number = lower, last = next - 1),
+                None => msg!("answers-band-last", number = lower),
+            }
+        }
+        ComputedAnswer::HomeArea => {
+            let area = Area::parse(value.as_str()?)?;
+            let (country, start) = area.as_str().split_once('-')?;
+            msg!("answers-area", country, start)
+        }
+        // Zero stands for all that is below half of the step to which an answer is rounded.
+        ComputedAnswer::EnergyYearly => match value.as_u64()? {
+            0 => msg!("answers-yearly-least", number = 250_u64),
+            kwh if kwh == YEARLY_MAX_KWH.unsigned_abs() => msg!("answers-yearly-most", number = kwh),
+            kwh => msg!("answers-yearly", number = kwh),
+        },
+        ComputedAnswer::NightShare => match value.as_u64()? {
+            0 => msg!("answers-night-least", number = 5_u64),
+            percent => msg!("answers-night", number = percent),
+        },
+        ComputedAnswer::SpendMonthly | ComputedAnswer::IncomeMonthly => {
+            let (amount, currency) = value.as_str()?.split_once(' ').filter(|(_, currency)| currency.len() == 3)?;
+            let (id, amount) = match amount.parse::<u64>().ok()? {
+                0 => ("answers-monthly-least", if answer == ComputedAnswer::SpendMonthly { 125 } else { 250 }),
+                amount if amount == MONTHLY_MAX.unsigned_abs() => ("answers-monthly-most", amount),
+                amount => ("answers-monthly", amount),
+            };
+            let currency = if currency == NO_CURRENCY { "" } else { currency };
+            let [before, after] = crate::currency::around(lang, currency);
+            msg!(id, number = amount, currency, before, after)
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn values_read_as_words_and_a_strangers_value_as_it_is() {
+        for (answer, value, expected) in [
+            (ComputedAnswer::Over18, json!(true), "Over 18"),
+            (ComputedAnswer::AgeBand, json!(35), "35 to 49 years"),
+            (ComputedAnswer::AgeBand, json!(65), "65 years or older"),
+            (ComputedAnswer::EnergyYearly, json!(3_000), "About 3,000 kWh a year"),
+            (ComputedAnswer::SpendMonthly, json!("10000 EUR"), "About €10,000 a month, or more"),
+            (ComputedAnswer::SpendMonthly, json!("250 XXX"), "About 250 a month, in an unknown currency"),
+            (ComputedAnswer::SpendMonthly, json!("0 EUR"), "Less than €125 a month"),
+            (ComputedAnswer::IncomeMonthly, json!("0 EUR"), "Less than €250 a month"),
+            (ComputedAnswer::EnergyYearly, json!(0), "Less than 250 kWh a year"),
+            (ComputedAnswer::NightShare, json!(0), "Less than 5% from 22:00 to 06:00"),
+            (ComputedAnswer::Over18, json!("proven"), "proven"),
+            (ComputedAnswer::AgeBand, json!(41), "41"),
+        ] {
+            assert_eq!(json_value(Lang::English, answer, &value), expected);
+        }
+        for answer in ComputedAnswer::ALL {
+            for family in ["label", "from"] {
+                assert!(Messages::of(Lang::French).has(&format!("answers-{family}-{}", key(answer))));
+            }
+        }
+    }
+}

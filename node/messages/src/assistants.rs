@@ -1,0 +1,4 @@
+//! What is said to assistants, and about setting them up.
+
+pub mod setup;
+pub mod text;

@@ -1,0 +1,26 @@
+//! What passes between an assistant and the person: its limits, and the text that both see.
+
+use serde_json::Value;
+
+use crate::plain;
+
+/// Fields in one ask or read: as many as a person still checks one by one.
+pub const FIELDS_MAX: usize = 20;
+pub const REASON_MAX_CHARS: usize = 200;
+/// The limit for one value, about a page of text.
+pub const VALUE_MAX_CHARS: usize = 2_000;
+
+/// Returns the text on one line, without characters that a model reads but a person cannot see.
+pub fn visible(text: &str) -> String {
+    let is_hidden = |c| allod_protocol::peer::petname::is_unseen(c) || matches!(c, '\u{fe00}'..='\u{fe0f}');
+    plain(text).replace(is_hidden, "")
+}
+
+/// Formats a value as an assistant receives it. The person previews the same text.
+pub fn handed(value: &Value) -> String {
+    let text = visible(&allod_api::value_text(value));
+    match text.char_indices().nth(VALUE_MAX_CHARS) {
+        Some(_) => text.chars().take(VALUE_MAX_CHARS - 1).chain(['…']).collect(),
+        None => text,
+    }
+}

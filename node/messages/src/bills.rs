@@ -1,0 +1,255 @@
+//! Puts a document into words and reads typed corrections, for the page and the command line.
+
+use std::ops::Deref;
+
+use allod_api::{
+    ACCOUNT_SEPARATOR, BillState, BillWarning, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson, Url,
+    is_shared_sender,
+};
+use allod_core::finance::days_between;
+use allod_protocol::model::value::Type;
+use jiff::civil::Date;
+use maud::{Markup, html};
+
+use crate::{
+    Argument, Lang, Message,
+    insights::figures::number,
+    locale::{Locale, bdi, late, time},
+};
+
+/// Nobody is about to pay a bill that came, was written and fell due longer ago than this.
+const OLD_DAYS: i64 = 365;
+
+/// A document in the reader's language.
+#[derive(Clone, Copy)]
+pub struct Worded<'w> {
+    json: &'w DocumentJson,
+    pub locale: &'w Locale,
+}
+
+impl Deref for Worded<'_> {
+    type Target = DocumentJson;
+
+    fn deref(&self) -> &DocumentJson {
+        self.json
+    }
+}
+
+impl<'w> Worded<'w> {
+    pub const fn new(json: &'w DocumentJson, locale: &'w Locale) -> Self {
+        Self { json, locale }
+    }
+
+    /// The address of its screen.
+    pub fn path(&self) -> String {
+        Url::new("/documents").part(self.id()).as_str().to_owned()
+    }
+
+    fn is_late(&self) -> bool {
+        self.due_day().is_some_and(|due| due < self.locale.day_ahead(0))
+    }
+
+    /// Whether it has a warning and the person may still pay it. A date in the past does not make a new mail old.
+    pub fn is_alarming(&self) -> bool {
+        let came = time(&self.received).and_then(|at| self.locale.local_date(at));
+        let written = self.date.as_ref().and_then(|date| date.parse::<Date>().ok());
+        let last = [came, written, self.due_day()].into_iter().flatten().max();
+        let is_old = last.is_some_and(|day| days_between(day, self.locale.day_ahead(0)) > OLD_DAYS);
+        let is_paid =
+            self.state == BillState::Paid && (self.marked_paid || self.is_settled() || !self.is_guessed("payable"));
+        let is_credit = self.category == DOCUMENT_CATEGORIES[1];
+        !(self.warnings.is_empty() || is_old || is_paid || is_credit)
+    }
+
+    /// The value of a field as people read it, marked if it is a guess.
+    pub fn shown(&self, name: &str) -> Option<String> {
+        let value = self.value(name)?;
+        let shown = match name {
+            "amount" | "payable" => self.locale.money(number(value), self.currency.as_deref().unwrap_or_default()),
+            "date" | "due" => self.locale.date_text(value.parse().ok()?),
+            "iban" => {
+                let grouped =
+                    |one: &str| Vec::from_iter(one.as_bytes().chunks(4).map(String::from_utf8_lossy)).join(" ");
+                Vec::from_iter(value.split(ACCOUNT_SEPARATOR).map(grouped)).join(ACCOUNT_SEPARATOR)
+            }
+            "category" if DOCUMENT_CATEGORIES.contains(&value) => {
+                self.locale.text(format!("documents-category-{value}"))
+            }
+            _ => value.to_owned(),
+        };
+        Some(if self.is_guessed(name) { self.locale.text(msg!("documents-guessed", value = shown)) } else { shown })
+    }
+
+    /// The message that says where it stands, if it is a bill.
+    pub fn state_id(&self) -> Option<&'static str> {
+        Some(match self.state {
+            BillState::None => return None,
+            BillState::Paid if self.is_settled() => "documents-paid-on",
+            BillState::Paid if self.marked_paid => "documents-paid-marked",
+            BillState::Paid => "documents-paid-itself",
+            BillState::Due if self.direct_debit => "documents-debited",
+            BillState::Due if self.is_late() => "documents-was-due",
+            BillState::Due => "documents-due",
+            BillState::Open if self.direct_debit && self.is_late() => "documents-was-debited",
+            BillState::Open if self.direct_debit => "documents-open-debited",
+            BillState::Open => "documents-open",
+        })
+    }
+
+    /// The messages that say where it stands, and which payment may have settled it.
+    pub fn standing_ids(&self) -> Vec<&'static str> {
+        let is_partly_paid = self.state == BillState::Due && self.payable.is_some() && self.payable != self.amount;
+        let more = [(is_partly_paid, "documents-left"), (self.is_guessed("paid_by"), "documents-maybe-paid")];
+        self.state_id().into_iter().chain(more.into_iter().filter_map(|(is, id)| is.then_some(id))).collect()
+    }
+
+    /// The message that says why a bill with a due day is not called due.
+    pub fn why_not_due_id(&self) -> Option<&'static str> {
+        match self.state {
+            BillState::Open if self.due_withheld => Some("documents-not-due-unconfirmed"),
+            BillState::Open if self.due.is_some() && self.amount.is_none() => Some("documents-not-due-no-amount"),
+            BillState::Open if self.is_late() && !self.direct_debit => Some("documents-not-due-old"),
+            _ => None,
+        }
+    }
+
+    /// Its warnings in two or three words each.
+    pub fn short_warnings(&self) -> String {
+        let ids = self.warnings.iter().map(|warning| match warning {
+            BillWarning::UnconfirmedSender => "documents-short-unconfirmed",
+            BillWarning::NeverPaid => "documents-short-never-paid",
+            BillWarning::UnknownSender => "documents-short-unknown-sender",
+            BillWarning::LookAlike => "documents-short-look-alike",
+            BillWarning::UnknownAccount => "documents-short-unknown-account",
+            BillWarning::AccountChanged if self.iban.is_none() => "documents-short-no-account",
+            BillWarning::AccountChanged => "documents-short-account",
+        });
+        Vec::from_iter(ids.map(|id| self.locale.text(id))).join(", ")
+    }
+
+    pub fn warning_ids(&self) -> impl Iterator<Item = &'static str> {
+        self.warnings.iter().map(|warning| match warning {
+            BillWarning::LookAlike => "documents-warning-look-alike",
+            BillWarning::UnknownAccount if self.sender.is_some() => "documents-warning-new-account",
+            BillWarning::UnknownAccount => "documents-warning-unknown-account",
+            BillWarning::AccountChanged if self.iban.is_none() => "documents-warning-no-account",
+            BillWarning::UnconfirmedSender => "documents-warning-unconfirmed",
+            BillWarning::NeverPaid => "documents-warning-never-paid",
+            BillWarning::UnknownSender => "documents-warning-unknown-sender",
+            BillWarning::AccountChanged => "documents-warning-account",
+        })
+    }
+
+    /// The message that says what confirming it vouches for.
+    pub fn confirming_id(&self) -> &'static str {
+        match &self.sender {
+            Some(sender) if !is_shared_sender(sender) => "documents-confirm-sender",
+            _ => "documents-confirm-bill",
+        }
+    }
+
+    fn message(&self, id: &str) -> Message {
+        let shown = |name| self.shown(name).unwrap_or_default();
+        let paid_on = self.payment.as_ref().and_then(|payment| payment.date.parse().ok());
+        let payee = self.payment.as_ref().map_or("", |payment| &payment.payee);
+        let name = || match self.company.as_ref().or(self.author.as_ref()) {
+            Some(name) => Argument::from(name),
+            None => self.locale.text("documents-no-seller").into(),
+        };
+        msg!(
+            id,
+            name = name(),
+            sender = self.sender.as_ref().map_or_else(name, Argument::from),
+            category = self.category.clone(),
+            due = shown("due"),
+            payable = shown("payable"),
+            account = shown("iban"),
+            accounts = u64::from(self.iban.is_some()),
+            paid = paid_on.map(|day| self.locale.date_text(day)).unwrap_or_default(),
+            guesses = u64::from(self.is_guessed("direct_debit")),
+            payee,
+            payees = u64::from(!payee.is_empty())
+        )
+    }
+
+    pub fn say(&self, id: &str) -> Markup {
+        self.locale.say(self.message(id))
+    }
+
+    pub fn text(&self, id: &str) -> String {
+        self.locale.text(self.message(id))
+    }
+
+    /// Renders "Bill from X", or the title of another paper.
+    pub fn heading(&self) -> Markup {
+        let has_name = self.company.is_some() || self.author.is_some();
+        if self.is_bill_or_credit() && has_name { self.say("documents-from") } else { bdi(&self.title) }
+    }
+
+    /// Renders its warnings, and then where it stands.
+    pub fn line(&self) -> Markup {
+        html! {
+            @if self.is_alarming() {
+                @for id in self.warning_ids() { (late(self.say(id))) " " }
+            } @else if !self.warnings.is_empty() {
+                span.soft { "(" (self.short_warnings()) ")" } " "
+            }
+            @for id in self.standing_ids() { (self.say(id)) " " }
+        }
+    }
+}
+
+/// The id of a document that is named as `document/ID` or by its id alone.
+pub fn id_of(document: &str) -> &str {
+    document.rsplit('/').next().unwrap_or_default()
+}
+
+/// A field's name and its value as the API takes it. An amount or a day may be typed in the reader's way.
+/// Returns `None` for an amount that can't be read.
+pub fn as_taken(name: &str, typed: &str, lang: Lang) -> Option<(String, String)> {
+    let of = DOCUMENT_FIELDS.into_iter().find(|(known, _)| *known == name).map(|(_, of)| of);
+    let written = match of {
+        Some(Type::Decimal) if !typed.trim().is_empty() => amount(typed, lang)?,
+        _ => of.and_then(|of| crate::typed::written(of, typed, lang)).unwrap_or_else(|| typed.to_owned()),
+    };
+    Some((name.to_owned(), written))
+}
+
+/// Reads an amount as a bill prints it. In another language's form, three digits after a mark would be ambiguous.
+fn amount(typed: &str, lang: Lang) -> Option<String> {
+    let typed = typed.trim();
+    let (sign, rest) = typed.strip_prefix(['-', '\u{2212}']).map_or(("", typed), |rest| ("-", rest));
+    let is_code = |word: &str| word.len() == 3 && word.bytes().all(|letter| letter.is_ascii_uppercase());
+    let rest = rest.rsplit_once(char::is_whitespace).filter(|(_, last)| is_code(last)).map_or(rest, |(rest, _)| rest);
+    let number =
+        format!("{sign}{}", rest.trim_matches(|letter: char| letter.is_whitespace() || "€$£".contains(letter)));
+    crate::typed::written(Type::Decimal, &number, lang).or_else(|| {
+        let french = match number.rsplit_once(['.', ',']) {
+            Some((whole, cents)) if cents.len() <= 2 => format!("{},{cents}", whole.replace(['.', ','], " ")),
+            Some(_) => return None,
+            None => number.clone(),
+        };
+        crate::typed::written(Type::Decimal, &french, Lang::French)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_amount_is_read_in_each_usual_form_and_never_guessed() {
+        for lang in [Lang::English, Lang::French] {
+            for typed in ["1120,45", "1120.45", "1 120,45 €", "€1,120.45", "1.120,45 EUR"] {
+                assert_eq!(amount(typed, lang).as_deref(), Some("1120.45"), "{typed}");
+            }
+            for written in ["-1120.45", "0.125"] {
+                assert_eq!(amount(&Locale::new(lang).amount(written), lang).as_deref(), Some(written));
+            }
+            for typed in ["much", "3€50", "12k", "1,2,3", "€"] {
+                assert_eq!(amount(typed, lang), None, "{typed}");
+            }
+        }
+        assert_eq!(amount("1.120", Lang::French), None);
+    }
+}

@@ -1,0 +1,49 @@
+//! Puts wishes and offers into words for the page, the terminal and letters.
+
+use std::{cmp::Ordering, fmt::Display};
+
+use allod_api::{ComparedJson, FieldJson, OfferAmount, value_text};
+use allod_protocol::model::market::ComputedAnswer;
+use rust_decimal::Decimal;
+use serde_json::Value;
+
+use crate::{Lang, Message, answers, locale::Locale, plain};
+
+pub use crate::selling::category;
+
+/// What an answer is about, and its value in words.
+pub fn answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
+    match ComputedAnswer::parse(path) {
+        Some(answer) => (answers::label(lang, answer), answers::json_value(lang, answer, value)),
+        None => (plain(path), plain(&value_text(value))),
+    }
+}
+
+/// A number with the decimal sign of the reader's language.
+pub fn figure(lang: Lang, number: impl Display) -> String {
+    number.to_string().replace('.', if lang == Lang::French { "," } else { "." })
+}
+
+/// How an offer compares with what the user pays now.
+pub fn saving(locale: &Locale, offer: &ComparedJson) -> Option<Message> {
+    let OfferAmount { number, currency } = offer.saves.as_ref()?;
+    let saves = locale.money(number.abs(), currency);
+    Some(match number.cmp(&Decimal::ZERO) {
+        Ordering::Less => msg!("wishes-offer-dearer", saves),
+        Ordering::Equal => "wishes-offer-same".into(),
+        Ordering::Greater => msg!("wishes-offer-saves", saves),
+    })
+}
+
+/// The messages that say whether later changes to these values leave too.
+pub fn later_changes(values: &[FieldJson]) -> impl Iterator<Item = &'static str> {
+    let kinds = [("wishes-lends-changes", false), ("wishes-lends-once", true)].into_iter();
+    let has = |is_computed| values.iter().any(|field| ComputedAnswer::parse(&field.path).is_some() == is_computed);
+    kinds.filter_map(move |(id, is_computed)| has(is_computed).then_some(id))
+}
+
+/// Adds the zone to hours that are not by her own clock.
+pub fn with_zone(lang: Lang, when: String, zone: Option<&str>) -> String {
+    let Some(zone) = zone else { return when };
+    format!("{when}, {} {}", crate::Messages::of(lang).text("wishes-price-zone"), plain(zone))
+}

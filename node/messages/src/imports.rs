@@ -1,0 +1,209 @@
+//! Questions about how to read a table, and its rows in words.
+//!
+//! The terminal and the page ask the same questions, and the answers form a map.
+
+use allod_formats::import::{Column, ColumnSample, Payment, TableMap, Topic, Understood};
+use allod_protocol::model::value::Decimal;
+
+use crate::{Lang, Messages, letter_format::long_date, locale::Locale, plain};
+
+/// The node's refusal of a table that it cannot read without a guess.
+pub const UNSURE: &str = "node-import-unsure";
+/// The answer that names no column.
+const NONE: &str = "0";
+/// The length of a column's example cell, in characters.
+const EXAMPLE_MAX: usize = 24;
+
+/// One question, in the reader's language.
+pub struct Question {
+    pub topic: Topic,
+    pub text: String,
+    /// Each answer and its label. An answer is a word, a column's position, or a value of the direction column.
+    pub options: Vec<(String, String)>,
+    /// The answers by which the table is read now.
+    pub chosen: Vec<String>,
+}
+
+impl Question {
+    /// Whether the answer is a column. A wrong column is obvious from the rows, so the guess may be offered as the
+    /// default.
+    pub const fn is_column(&self) -> bool {
+        self.topic.words().is_empty() && !matches!(self.topic, Topic::Out)
+    }
+}
+
+/// The map that says how a table was understood, guesses included.
+pub fn map_of(table: &Understood) -> TableMap {
+    TableMap::parse(&table.map).unwrap_or_default()
+}
+
+/// Whether the rows of a table are taken for payments.
+pub fn is_payments(map: &TableMap) -> bool {
+    map.kind.as_ref().is_some_and(|kind| kind.as_str() == "transaction")
+}
+
+/// The column that answers a topic now.
+fn column_of(table: &Understood, map: &TableMap, topic: Topic) -> Option<usize> {
+    let of = |field: &str| table.index(map.column(field)?);
+    match topic {
+        Topic::Amount => of("amount").or_else(|| of("debit")),
+        Topic::Counterparty => of("counterparty").or_else(|| of("description")),
+        other => of(&other.key()),
+    }
+}
+
+/// A column as a person finds it in the file: by its title, or else by its position.
+pub fn column_name(index: usize, column: &ColumnSample, lang: Lang) -> String {
+    if column.title.is_empty() {
+        return Messages::of(lang).text(msg!("table-column", number = index + 1));
+    }
+    plain(&column.title)
+}
+
+/// Returns all questions that apply to the table as it is read now.
+pub fn questions(table: &Understood, lang: Lang) -> Vec<Question> {
+    let (map, messages) = (map_of(table), Messages::of(lang));
+    let question = |topic: Topic| {
+        let (options, chosen) = match topic {
+            Topic::Out => {
+                let values = &table.columns[column_of(table, &map, Topic::Direction)?].values;
+                (values.iter().map(|value| (value.clone(), plain(value))).collect(), map.out.clone()?)
+            }
+            _ if topic.words().is_empty() => columns(table, &map, topic, lang)?,
+            _ => {
+                let labels = messages.text(format!("table-answers-{}", topic.key()));
+                let options = topic.words().iter().zip(labels.lines());
+                (options.map(|(word, label)| ((*word).to_owned(), label.to_owned())).collect(), vec![map.word(topic)?])
+            }
+        };
+        Some(Question { topic, text: messages.text(format!("table-ask-{}", topic.key())), options, chosen })
+    };
+    Topic::ALL.into_iter().filter_map(question).filter(|question| !question.options.is_empty()).collect()
+}
+
+type Answers = (Vec<(String, String)>, Vec<String>);
+
+/// The columns that could answer a topic, if there is a choice.
+fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Option<Answers> {
+    let (chosen, amount) = (column_of(table, map, topic), column_of(table, map, Topic::Amount));
+    let any = |holds: &str| table.columns.iter().any(|column| column.holds == holds);
+    let fits = |index: usize, column: &ColumnSample| match (topic, column.holds.as_str()) {
+        _ if chosen == Some(index) => true,
+        (Topic::Credit | Topic::Direction, _) if amount == Some(index) => false,
+        (Topic::Date, holds) => holds == "days" || !any("days") && holds != "nothing",
+        (Topic::Amount, "nothing") => false,
+        (Topic::Amount | Topic::Credit, holds) => holds == "numbers" || !any("numbers"),
+        (Topic::Direction, holds) => {
+            !column.values.is_empty()
+                && holds != "days"
+                && holds != "currencies"
+                && (holds != "numbers" || column.values.len() <= 2)
+                && !map.has_column("credit")
+        }
+        (Topic::Currency, holds) => holds == "currencies",
+        (_, holds) => holds == "text",
+    };
+    let label = |index: usize, column: &ColumnSample| {
+        let example =
+            column.cells.iter().min_by_key(|cell| (cell.is_empty(), cell.trim_matches(['0', '.', ',']).is_empty()));
+        let example = example.filter(|cell| !cell.is_empty());
+        let example = example.map(|cell| format!(" ({})", plain(cell).chars().take(EXAMPLE_MAX).collect::<String>()));
+        column_name(index, column, lang) + &example.unwrap_or_default()
+    };
+    let all = table.columns.iter().enumerate().filter(|(index, column)| fits(*index, column));
+    let mut options: Vec<_> = all.map(|(index, column)| ((index + 1).to_string(), label(index, column))).collect();
+    if !is_payments(map) || options.len() < if topic == Topic::Currency { 2 } else { 1 } {
+        return None;
+    }
+    if !matches!(topic, Topic::Date | Topic::Amount) {
+        options.insert(0, (NONE.to_owned(), Messages::of(lang).text("table-no-column")));
+    }
+    Some((options, vec![chosen.map_or(0, |index| index + 1).to_string()]))
+}
+
+/// Writes an answer into the map, and clears what depended on the previous answer so that it is detected again.
+pub fn answer(table: &Understood, map: &mut TableMap, topic: Topic, answers: &[&str]) {
+    let (first, shown) = (answers.first().copied().unwrap_or_default(), map_of(table));
+    let is_same = |topic| column_of(table, map, topic) == column_of(table, &shown, topic);
+    match topic {
+        Topic::Kind if map.word(topic).as_deref() != Some(first) => {
+            *map = TableMap { header: map.header, separator: map.separator, ..TableMap::default() };
+            map.set_word(topic, first);
+        }
+        Topic::Out if is_same(Topic::Direction) => {
+            let Some(index) = column_of(table, map, Topic::Direction) else { return };
+            let (out, into) =
+                table.columns[index].values.iter().cloned().partition(|value| answers.contains(&value.as_str()));
+            (map.out, map.r#in) = (Some(out), Some(into));
+        }
+        Topic::Out => {}
+        Topic::Signs if first.is_empty() || map.has_column("credit") || map.has_column("direction") => map.signs = None,
+        _ if topic.words().is_empty() => {
+            answer_column(table, map, topic, first.parse::<usize>().ok().and_then(|position| position.checked_sub(1)))
+        }
+        _ => map.set_word(topic, first),
+    }
+}
+
+fn answer_column(table: &Understood, map: &mut TableMap, topic: Topic, index: Option<usize>) {
+    let amount = column_of(table, map, Topic::Amount);
+    let index = index.filter(|index| topic == Topic::Amount || amount != Some(*index));
+    if index == column_of(table, map, topic) || !is_payments(map) {
+        return;
+    }
+    let column = Some(index.map_or(Column::NONE, |index| table.name(index)));
+    match topic {
+        Topic::Date => map.days = None,
+        Topic::Amount | Topic::Credit | Topic::Direction => {
+            (map.signs, map.credits, map.out, map.r#in, map.unit, map.fee) = (None, None, None, None, None, None);
+        }
+        _ => {}
+    }
+    match topic {
+        Topic::Amount | Topic::Credit => {
+            let (out, into) =
+                if topic == Topic::Amount { (index, column_of(table, map, Topic::Credit)) } else { (amount, index) };
+            let into = into.filter(|into| out != Some(*into));
+            let [out, into] = [out, into].map(|index| index.map(|index| table.name(index)));
+            let (single, debit) = if into.is_some() { (None, out) } else { (out, None) };
+            if into.is_some() {
+                map.set_column("direction", None);
+            }
+            map.set_column("amount", single);
+            map.set_column("debit", debit);
+            map.set_column("credit", into.or(Some(Column::NONE)));
+            if topic == Topic::Amount {
+                map.set_column("currency", None);
+            }
+        }
+        Topic::Direction if map.has_column("credit") => {}
+        Topic::Counterparty => {
+            if index.is_none() || map.column("description") == column.as_ref() {
+                map.set_column("description", None);
+            }
+            map.set_column("counterparty", column);
+        }
+        _ => map.set_column(&topic.key(), column),
+    }
+}
+
+/// A payment in words: `12 March 2026`, `Bakery`, `you paid €4.20`.
+pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
+    let messages = Messages::of(lang);
+    let day = payment.date.parse().map_or_else(|_| messages.text("table-no-day"), |day| long_date(day, lang));
+    let what = Decimal::parse(&payment.amount).map_or_else(
+        || messages.text("table-no-amount"),
+        |amount| {
+            let size = payment.amount.trim_start_matches('-');
+            let written = size.parse().map(|size| Locale::new(lang).money(size, &payment.currency));
+            let id = if amount.is_negative() { "table-paid" } else { "table-received" };
+            messages.text(msg!(id, amount = written.unwrap_or_else(|_| plain(size))))
+        },
+    );
+    [day, plain(&payment.payee), what]
+}
+
+/// How many payments go each way, as a sentence.
+pub fn counts(table: &Understood, lang: Lang) -> String {
+    Messages::of(lang).text(msg!("table-counts", paid = table.paid, received = table.received))
+}

@@ -1,0 +1,5 @@
+//! Words sums, periods and what an import found.
+
+pub mod figures;
+pub mod found;
+pub mod period;

@@ -1,0 +1,291 @@
+//! Formats and groups sums for the page and the terminal.
+
+use std::{cmp::Reverse, collections::BTreeMap};
+
+use allod_api::{CancelledJson, ContractJson, IN_BED, MeterJson, PaymentsTotalJson, SumJson, Url};
+use allod_core::finance::{days_between, row};
+use allod_formats::import::health::KIND;
+use jiff::{Span, civil::Date};
+use maud::{Markup, html};
+use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
+
+use super::period::Period;
+use crate::{
+    locale::{Locale, bdi},
+    plain,
+};
+
+/// Larger figures are left out, so that no sum can overflow.
+pub const FIGURE_MAX: u32 = 1_000_000;
+
+pub fn number(text: &str) -> Decimal {
+    text.parse().unwrap_or_default()
+}
+
+pub fn day(text: &str) -> Date {
+    text.parse().unwrap_or_default()
+}
+
+pub fn months_before(day: Date, months: i64) -> Date {
+    day.saturating_sub(Span::new().months(months))
+}
+
+/// Scales `part` so that `whole` equals `steps`.
+pub fn share(part: Decimal, whole: Decimal, steps: usize) -> usize {
+    (part * Decimal::from(steps)).checked_div(whole).and_then(|share| share.round().to_usize()).unwrap_or(0)
+}
+
+/// Formats a quantity, such as `212 kWh`. Below 100 it keeps one decimal, as in `7.4 kWh`. Hours are written with
+/// their minutes.
+pub fn measure(locale: &Locale, amount: Decimal, unit: &str) -> String {
+    if unit == "h" && amount >= Decimal::ZERO {
+        let minutes = share(amount, Decimal::ONE, 60);
+        return format!("{}\u{a0}h\u{a0}{:02}\u{a0}min", minutes / 60, minutes % 60);
+    }
+    let rounded = amount.round_dp_with_strategy((amount.abs() < Decimal::ONE_HUNDRED).into(), MidpointAwayFromZero);
+    let unit = if unit == "steps" { locale.text("insights-unit-steps") } else { plain(unit) };
+    format!("{}\u{a0}{unit}", locale.amount(&rounded.normalize().to_string())).trim_end().to_owned()
+}
+
+/// Joins the two texts that a bank gives a payment.
+pub fn label([counterparty, description]: [String; 2]) -> String {
+    let joined =
+        if description.contains(&counterparty) { description } else { format!("{counterparty} {description}") };
+    row::label(joined.trim()).to_owned()
+}
+
+/// The name of a category, or of what a meter counts.
+pub fn group_name(locale: &Locale, group: &str) -> String {
+    let id = format!("insights-group-{}", group.replace('_', "-"));
+    if locale.has(&id) { locale.text(&id) } else { plain(group) }
+}
+
+/// A month's name from one of the catalogue's lists.
+pub fn month_name(locale: &Locale, list: &str, day: Date) -> String {
+    locale.text(list).split('|').nth(usize::from(day.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
+}
+
+/// Formats a month, such as `December 2026`.
+pub fn month(locale: &Locale, day: Date) -> String {
+    format!("{} {}", month_name(locale, "page-months", day), day.year())
+}
+
+/// Sums that may be added up and drawn in one chart.
+pub struct Series<'s> {
+    pub unit: &'s str,
+    /// Empty if the series mixes groups.
+    pub group: &'s str,
+    /// The sums, oldest first. There is at least one.
+    pub sums: Vec<&'s SumJson>,
+}
+
+impl<'s> Series<'s> {
+    /// Returns one series for each unit, the most used first.
+    pub fn by_unit(sums: &'s [SumJson]) -> Vec<Self> {
+        Self::split(sums, |_| "")
+    }
+
+    /// Returns one series for each unit and group.
+    pub fn by_group(sums: &'s [SumJson]) -> Vec<Self> {
+        Self::split(sums, |sum| &sum.group)
+    }
+
+    fn split(sums: &'s [SumJson], group: fn(&SumJson) -> &str) -> Vec<Self> {
+        let mut parts: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for sum in sums {
+            parts.entry((sum.unit.as_str(), group(sum))).or_default().push(sum);
+        }
+        let mut all: Vec<Self> = parts.into_iter().map(|((unit, group), sums)| Self { unit, group, sums }).collect();
+        all.sort_by_key(|series| Reverse(series.count()));
+        all
+    }
+
+    pub fn count(&self) -> u64 {
+        self.sums.iter().map(|sum| sum.count).sum()
+    }
+
+    pub fn total(&self) -> Decimal {
+        self.sums.iter().map(|sum| number(&sum.value)).sum()
+    }
+
+    /// The first day of the last period.
+    pub fn last(&self) -> Date {
+        self.sums.last().map(|sum| day(&sum.from)).unwrap_or_default()
+    }
+
+    /// The total of each period, by its first day.
+    pub fn periods(&self) -> BTreeMap<Date, Decimal> {
+        let mut periods = BTreeMap::new();
+        for sum in &self.sums {
+            *periods.entry(day(&sum.from)).or_default() += number(&sum.value);
+        }
+        periods
+    }
+
+    /// The total of each group from a day on, the largest first.
+    pub fn groups(&self, since: Date) -> Vec<(&'s str, Decimal)> {
+        let mut groups: BTreeMap<&str, Decimal> = BTreeMap::new();
+        for sum in self.sums.iter().filter(|sum| day(&sum.from) >= since) {
+            *groups.entry(&sum.group).or_default() += number(&sum.value);
+        }
+        let mut groups: Vec<_> = groups.into_iter().collect();
+        groups.sort_by_key(|(_, total)| Reverse(*total));
+        groups
+    }
+}
+
+/// The day of a contract's next payment. A day that has passed is named as such, since the statements may be old.
+pub fn expected(locale: &Locale, contract: &ContractJson) -> String {
+    let text = locale.date_text(day(&contract.to));
+    if day(&contract.to) < locale.day_ahead(0) { locale.text(msg!("insights-was-expected", day = text)) } else { text }
+}
+
+/// The screen of a contract's payments.
+pub fn payments_url(contract: &ContractJson) -> Url {
+    Url::new("/payments").with("contract", &contract.record)
+}
+
+/// Renders the bank's text that tells a contract from the payee's other contracts, if there are any.
+pub fn hint(contract: &ContractJson) -> Markup {
+    html! { @if let Some(label) = &contract.label { " " span.hint { (bdi(label)) } } }
+}
+
+/// The payee's name with that text, for the terminal.
+pub fn full_name(contract: &ContractJson) -> String {
+    match &contract.label {
+        Some(label) => plain(&format!("{} ({label})", contract.group)),
+        None => plain(&contract.group),
+    }
+}
+
+/// Formats the price, such as `€26.99 a month`.
+pub fn price(locale: &Locale, contract: &ContractJson) -> String {
+    let amount = locale.money(number(&contract.value), &contract.unit);
+    locale.text(match contract.months {
+        0 => msg!("insights-price-weeks", amount, weeks = contract.weeks),
+        1 if contract.per_year < 12 => msg!("insights-price-paused", amount, count = contract.per_year),
+        months => msg!("insights-price", amount, months),
+    })
+}
+
+/// Whether a contract runs for a quarter or longer, and renews within `days`.
+pub fn renews_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool {
+    contract.cancelled.is_none()
+        && contract.months >= 3
+        && (0..=days).contains(&days_between(locale.day_ahead(0), day(&contract.to)))
+}
+
+pub fn rose_within(locale: &Locale, contract: &ContractJson, days: i64) -> bool {
+    contract.cancelled.is_none() && contract.since.as_ref().is_some_and(|since| day(since) >= locale.day_ahead(-days))
+}
+
+/// Returns a title such as "You used 8% less electricity than in 2025", and the figures behind it. Returns `None`
+/// without an earlier year.
+pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)> {
+    let (value, before, year) = (number(&meter.value), number(&meter.before), day(&meter.last).year());
+    if before <= Decimal::ZERO {
+        return None;
+    }
+    let title = msg!(
+        "insights-against",
+        group = meter.group.clone(),
+        what = group_name(locale, &meter.group),
+        percent = share((value - before).abs(), before, 100),
+        way = if value < before { "less" } else { "more" },
+        year = (year - 1).to_string()
+    );
+    let line = msg!(
+        "insights-against-line",
+        amount = measure(locale, value, &meter.unit),
+        before = measure(locale, before, &meter.unit),
+        year = year.to_string(),
+        days = meter.days
+    );
+    Some((locale.text(title), locale.text(line)))
+}
+
+/// Returns a sentence such as "You used 212 kWh of electricity in December 2026".
+pub fn used(locale: &Locale, group: &str, amount: String, day: jiff::civil::Date) -> String {
+    if let Some(so_far) = Period::month(day).so_far(locale, group, &amount) {
+        return so_far;
+    }
+    let (what, month) = (group_name(locale, group), month(locale, day));
+    locale.text(msg!("insights-used", group, what, amount, month))
+}
+
+/// Returns a text such as "You have paid €26.99 a month since 5 January. Before, it was €23.99."
+pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
+    Some(locale.text(msg!(
+        "insights-dearer-why",
+        price = price(locale, contract),
+        day = locale.date_text(day(contract.since.as_ref()?)),
+        before = locale.money(number(contract.before.as_ref()?), &contract.unit)
+    )))
+}
+
+/// Says that a payment followed, if one did.
+pub fn warning(locale: &Locale, cancelled: &CancelledJson) -> Option<String> {
+    let debit = cancelled.debit.as_ref()?;
+    let id = if cancelled.last_day.is_some() { "insights-debit-late" } else { "insights-debit-since" };
+    let amount = locale.money(number(&debit.amount), &debit.currency);
+    Some(locale.text(msg!(id, name = &cancelled.company, amount, day = locale.date_text(day(&debit.date)))))
+}
+
+/// Returns a text such as "12 payments and one refund".
+pub fn counted(locale: &Locale, total: &PaymentsTotalJson) -> String {
+    locale.text(msg!("payments-counted", count = total.count, refunds = total.refunds))
+}
+
+/// What to call a record of one day's figure, such as `26 December · 10,879 steps`. `text` gives a field as it is
+/// stored. Returns `None` for any other record.
+pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> Option<String> {
+    let (group, field, unit) = match (kind, text("measure").as_str()) {
+        ("steps", _) => ("steps", "count", "steps"),
+        ("sleep", _) if text("hours_asleep").is_empty() => (IN_BED, "hours_in_bed", "h"),
+        ("sleep", _) => ("sleep", "hours_asleep", "h"),
+        (KIND, "steps") => ("steps", "sum", "steps"),
+        (KIND, "sleep") => ("sleep", "sum", "h"),
+        (KIND, IN_BED) => (IN_BED, "sum", "h"),
+        (KIND, "weight") => ("weight", "mean", "kg"),
+        (KIND, "pulse") => ("pulse", "mean", "bpm"),
+        _ => return None,
+    };
+    let is_plausible = |value: &Decimal| (Decimal::ZERO..Decimal::from(FIGURE_MAX)).contains(value);
+    let value = text(field).parse::<Decimal>().ok().filter(is_plausible)?;
+    if kind == KIND && text("unit") != unit {
+        return None;
+    }
+    let (day, amount) = (locale.date_text(text("date").parse().ok()?), measure(locale, value, unit));
+    Some(locale.text(msg!("insights-day-title", day, group, amount)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Lang;
+
+    #[test]
+    fn the_running_month_is_told_as_unfinished() {
+        let locale = Locale::new(Lang::English);
+        let said = |days| used(&locale, "steps", "9 steps".into(), locale.day_ahead(days));
+        assert!(said(0).starts_with("You have walked 9 steps so far in "));
+        assert!(said(-31).starts_with("You walked 9 steps in "));
+    }
+
+    #[test]
+    fn a_day_is_called_by_its_figure() {
+        let title = |kind: &str, fields: &[(&str, &str)]| {
+            let text = |name: &str| {
+                let found = fields.iter().chain(&[("date", "2020-03-02")]).find(|(known, _)| *known == name);
+                found.map(|(_, value)| (*value).to_owned()).unwrap_or_default()
+            };
+            day_title(&Locale::new(Lang::French), kind, text).map(|title| title.replace(['\u{a0}', '\u{202f}'], " "))
+        };
+        assert_eq!(title("steps", &[("count", "10879")]).unwrap(), "2 mars 2020 · 10 879 pas");
+        assert_eq!(title("sleep", &[("hours_asleep", "7.5")]).unwrap(), "2 mars 2020 · 7 h 30 min de sommeil");
+        let in_bed = [("measure", IN_BED), ("unit", "h"), ("sum", "8")];
+        assert_eq!(title(KIND, &in_bed).unwrap(), "2 mars 2020 · 8 h 00 min au lit");
+        assert_eq!(title(KIND, &[("measure", "weight"), ("unit", "lb"), ("mean", "154")]), None);
+        assert_eq!(title("sleep", &[("hours_asleep", &Decimal::MAX.to_string())]), None);
+    }
+}

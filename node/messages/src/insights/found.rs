@@ -1,0 +1,58 @@
+//! Summarises an imported statement: its contracts, what they cost a month, and which prices went up.
+
+use std::cmp::Reverse;
+
+use allod_api::ContractJson;
+use rust_decimal::Decimal;
+
+use super::figures::{rise, rose_within};
+use crate::locale::Locale;
+
+/// The most expensive contracts that are named.
+pub const NAMED: usize = 8;
+/// A higher price is told for this many days.
+pub const RISE_DAYS: i64 = 365;
+
+/// The contracts of some payments. There is at least one.
+pub struct Found<'c> {
+    pub locale: &'c Locale,
+    /// By currency, and then the most expensive first.
+    pub contracts: Vec<&'c ContractJson>,
+}
+
+impl<'c> Found<'c> {
+    pub fn of(locale: &'c Locale, contracts: &'c [ContractJson]) -> Option<Self> {
+        let mut contracts: Vec<_> = contracts.iter().filter(|contract| contract.cancelled.is_none()).collect();
+        contracts.sort_by_key(|contract| (&contract.unit, Reverse(contract.yearly(&contract.value))));
+        (!contracts.is_empty()).then_some(Self { locale, contracts })
+    }
+
+    /// What they cost a month, in each currency.
+    pub fn monthly(&self) -> String {
+        let total = |same: &[&ContractJson]| {
+            let yearly: Decimal = same.iter().map(|contract| contract.yearly(&contract.value)).sum();
+            self.locale.money((yearly / Decimal::from(12)).round_dp(2), &same[0].unit)
+        };
+        let totals: Vec<String> = self.contracts.chunk_by(|one, other| one.unit == other.unit).map(total).collect();
+        totals.join(&format!(" {} ", self.locale.text("page-and")))
+    }
+
+    /// Returns a title such as "Allod found 17 regular payments, about €1,234.00 a month".
+    pub fn title(&self) -> String {
+        self.locale.text(msg!("insights-found", count = self.contracts.len(), amount = self.monthly()))
+    }
+
+    /// Those whose price rose, the latest first, each with the sentence that says so.
+    pub fn risen(&self) -> Vec<(&'c ContractJson, String)> {
+        let risen = self.contracts.iter().filter(|contract| rose_within(self.locale, contract, RISE_DAYS));
+        let mut risen: Vec<_> = risen.filter_map(|contract| Some((*contract, rise(self.locale, contract)?))).collect();
+        risen.sort_by_key(|(contract, _)| Reverse(&contract.since));
+        risen.truncate(NAMED);
+        risen
+    }
+
+    pub fn others(&self) -> Option<String> {
+        let count = self.contracts.len().checked_sub(NAMED).filter(|count| *count > 0)?;
+        Some(self.locale.text(msg!("insights-found-others", count)))
+    }
+}

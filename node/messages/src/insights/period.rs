@@ -1,0 +1,133 @@
+//! The days that a figure covers, in words and in the address of its payments.
+
+use allod_api::{ListPayments, ListSums, NO_CURRENCY, SumJson, Url};
+use jiff::civil::Date;
+use maud::{Markup, Render, html};
+
+use super::figures::{day, group_name, month, months_before};
+use crate::{letter_format::long_date, locale::Locale};
+
+/// A span of days, both ends included. An end that is `None` is open.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct Period {
+    pub since: Option<Date>,
+    pub until: Option<Date>,
+}
+
+impl Period {
+    pub const fn between(since: Date, until: Date) -> Self {
+        Self { since: Some(since), until: Some(until) }
+    }
+
+    pub fn month(day: Date) -> Self {
+        Self::between(day.first_of_month(), day.last_of_month())
+    }
+
+    pub fn year(day: Date) -> Self {
+        Self::between(day.first_of_year(), day.last_of_year())
+    }
+
+    pub fn of(sum: &SumJson) -> Self {
+        Self::between(day(&sum.from), day(&sum.to))
+    }
+
+    pub fn contains(self, day: Date) -> bool {
+        self.since.is_none_or(|since| since <= day) && self.until.is_none_or(|until| day <= until)
+    }
+
+    /// The month or the year that is `steps` earlier, if this is a month or a year.
+    pub fn earlier(self, steps: i64) -> Option<Self> {
+        match self.since? {
+            first if self == Self::month(first) => Some(Self::month(months_before(first, steps))),
+            first if self == Self::year(first) => Some(Self::year(months_before(first, steps * 12))),
+            _ => None,
+        }
+    }
+
+    /// Its name, such as `December 2026` or `2026`, if it is a month or a year.
+    pub fn name(self, locale: &Locale) -> Option<String> {
+        match self.since? {
+            first if self == Self::month(first) => Some(month(locale, first)),
+            first if self == Self::year(first) => Some(first.year().to_string()),
+            _ => None,
+        }
+    }
+
+    /// The end of a sentence about it, such as "in December 2026".
+    pub fn words(self, locale: &Locale) -> String {
+        let on = |day| long_date(day, locale.lang());
+        match (self.name(locale), self.since, self.until) {
+            (Some(name), ..) => locale.text(msg!("insights-when-in", name)),
+            (_, Some(since), Some(until)) if since == until => locale.text(msg!("insights-when-on", day = on(since))),
+            (_, Some(since), Some(until)) => {
+                locale.text(msg!("insights-when-between", since = on(since), until = on(until)))
+            }
+            (_, Some(since), None) => locale.text(msg!("insights-when-since", day = on(since))),
+            (_, None, Some(until)) => locale.text(msg!("insights-when-until", day = on(until))),
+            (_, None, None) => locale.text("insights-when-ever"),
+        }
+    }
+
+    /// Whether it is the present month or year.
+    pub fn is_running(self, locale: &Locale) -> bool {
+        self.name(locale).is_some() && self.contains(locale.day_ahead(0))
+    }
+
+    /// Returns a title such as "You have walked 900 steps so far in December 2026", if it is still running.
+    pub fn so_far(self, locale: &Locale, group: &str, amount: &str) -> Option<String> {
+        let (what, when) = (group_name(locale, group), self.words(locale));
+        self.is_running(locale).then(|| locale.text(msg!("insights-used-so-far", group, what, amount, when)))
+    }
+
+    /// Returns a title such as "You spent €12.00 in December 2026". `figure` has no sign.
+    pub fn spent(self, locale: &Locale, figure: Markup, is_negative: bool) -> Markup {
+        let id = match self.is_running(locale) {
+            _ if is_negative => "insights-got-back",
+            true => "insights-spent-so-far",
+            false => "insights-spent",
+        };
+        locale.say(msg!(id, amount = figure, when = self.words(locale)))
+    }
+
+    fn ends(self) -> [Option<String>; 2] {
+        [self.since, self.until].map(|end| end.map(|day| day.to_string()))
+    }
+
+    /// The request for its sums.
+    pub fn list_sums(self) -> ListSums {
+        let [since, until] = self.ends();
+        ListSums::new().since(since).until(until)
+    }
+
+    /// The request for its payments.
+    pub fn list_payments(self) -> ListPayments {
+        let [since, until] = self.ends();
+        ListPayments::new().since(since).until(until)
+    }
+
+    /// Adds its ends to an address.
+    pub fn on(self, url: Url) -> Url {
+        let [since, until] = self.ends();
+        url.with_some("since", since.as_deref()).with_some("until", until.as_deref())
+    }
+
+    /// Insights of this month or year, or else of the newest month.
+    pub fn insights(self) -> Url {
+        let url = Url::new("/insights");
+        match self.since {
+            Some(day) if self == Self::month(day) => url.with("month", &format!("{}-{:02}", day.year(), day.month())),
+            Some(day) if self == Self::year(day) => url.with("year", &day.year().to_string()),
+            _ => url,
+        }
+    }
+
+    /// The screen of its spending in one currency. `category` or `payee` may be added.
+    pub fn payments(self, currency: &str) -> Url {
+        self.on(Url::new("/payments")).with("currency", if currency.is_empty() { NO_CURRENCY } else { currency })
+    }
+}
+
+/// Renders a figure as a link to its payments.
+pub fn opens(payments: &Url, figure: impl Render) -> Markup {
+    html! { a.figure href=(payments.as_str()) { (figure) } }
+}

@@ -1,0 +1,166 @@
+//! Renders a letter in the person's name as plain text, PDF, mail or HTML.
+
+mod pdf;
+
+use allod_api::{Letter, Url};
+use allod_protocol::model::time::Timestamp;
+use axum::{
+    http::header::{CONTENT_DISPOSITION, CONTENT_TYPE},
+    response::{IntoResponse, Response},
+};
+use jiff::civil::Date;
+use mail_builder::{MessageBuilder, headers::raw::Raw};
+use maud::{Markup, html};
+
+use crate::{Lang, Messages, plain};
+
+/// The file extensions in which a letter can be saved.
+pub const FORMATS: [&str; 3] = ["pdf", "eml", "txt"];
+
+/// The characters that the PDF's font lacks. The PDF shows each as its number, `[U+4E2D]`.
+pub fn missing(letter: &Letter) -> String {
+    pdf::missing(&letter.text())
+}
+
+/// The letter as HTML, with the details about the sender highlighted.
+pub fn markup(letter: &Letter) -> Markup {
+    let lines = |lines: &[String]| {
+        html! {
+            @for (place, line) in lines.iter().enumerate() { @if place > 0 { br; } (plain(line)) }
+        }
+    };
+    html! {
+        article.letter lang=(letter.lang) aria-label=(plain(&letter.subject)) {
+            p { @for line in &letter.from { mark { (plain(line)) } br; } }
+            p.right { (lines(&letter.to)) }
+            p.right { (letter.dated) }
+            p { b { (plain(&letter.subject)) } }
+            @for paragraph in letter.paragraphs() { p { (lines(paragraph)) } }
+            p { mark { (plain(&letter.name)) } }
+        }
+    }
+}
+
+/// The letter and its enclosures as one file in one of the [`FORMATS`].
+pub fn file(letter: &Letter, format: &str, enclosed: &[Letter]) -> Vec<u8> {
+    let all: Vec<&Letter> = std::iter::once(letter).chain(enclosed).collect();
+    match format {
+        "pdf" => pdf::write(&all),
+        "eml" => draft(letter, &all[1..]),
+        _ => all.iter().map(|letter| letter.text()).collect::<Vec<_>>().join("\n----------\n\n").into_bytes(),
+    }
+}
+
+/// A link that opens the letter, without its enclosures, in the person's mail program (RFC 6068).
+pub fn mailto(letter: &Letter) -> String {
+    let to = Url::new("").part(if is_email(&letter.email) { &letter.email } else { "" });
+    let link = Url::new(&format!("mailto:{}", to.as_str()[1..].replace("%40", "@")));
+    link.with("subject", &plain(&letter.subject)).with("body", &letter.text().replace('\n', "\r\n")).as_str().to_owned()
+}
+
+/// `X-Unsent` makes a mail program open the file as a draft.
+fn draft(letter: &Letter, enclosed: &[&Letter]) -> Vec<u8> {
+    message(letter, MessageBuilder::new().header("X-Unsent", Raw::new("1")), enclosed)
+}
+
+/// The mail that Allod sends. Its Message-ID is given with its angle brackets.
+pub fn mail(letter: &Letter, enclosed: &[Letter], from: &str, message_id: &str, at: Timestamp) -> Vec<u8> {
+    let head = MessageBuilder::new()
+        .from((plain(&letter.name), from.to_owned()))
+        .message_id(message_id.trim_matches(['<', '>']))
+        .date(at.as_millis() / 1_000);
+    message(letter, head, &Vec::from_iter(enclosed))
+}
+
+fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[&Letter]) -> Vec<u8> {
+    let mut mail = head.subject(plain(&letter.subject)).text_body(letter.text());
+    if !letter.email.is_empty() {
+        mail = mail.to(plain(&letter.email).replace([' ', ',', ';', '<', '>'], ""));
+    }
+    if !enclosed.is_empty() {
+        let name = if letter.lang == "fr" { "copies.pdf" } else { "enclosures.pdf" };
+        mail = mail.attachment("application/pdf", name, pdf::write(enclosed));
+    }
+    mail.write_to_vec().expect("writing to memory does not fail")
+}
+
+/// A response that makes a browser save the letter in one of the [`FORMATS`].
+pub fn download(letter: &Letter, stem: &str, format: &str, enclosed: &[Letter]) -> Response {
+    let (ending, media) = match format {
+        "pdf" => ("pdf", "application/pdf"),
+        "eml" => ("eml", "message/rfc822"),
+        _ => ("txt", "text/plain; charset=utf-8"),
+    };
+    attachment(&format!("{stem}.{ending}"), media, file(letter, format, enclosed))
+}
+
+/// A response that a browser saves as a file instead of showing it.
+pub fn attachment(name: &str, media: &str, bytes: impl IntoResponse) -> Response {
+    let name = name.replace(|letter: char| !letter.is_ascii_alphanumeric() && letter != '.', "-");
+    ([(CONTENT_TYPE, media.to_owned()), (CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))], bytes)
+        .into_response()
+}
+
+/// Whether this is one mail address, with nothing that could add a recipient or a header.
+pub fn is_email(text: &str) -> bool {
+    let is_plain = |part: &str| !part.is_empty() && part.chars().all(|c| c.is_alphanumeric() || ".-_+'&=".contains(c));
+    text.split_once('@').is_some_and(|(local, host)| is_plain(local) && is_plain(host) && host.contains('.'))
+}
+
+pub fn month_name(date: Date, lang: Lang) -> String {
+    let months = Messages::of(lang).text("page-months");
+    months.split('|').nth(usize::from(date.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
+}
+
+/// Formats a date as `1 February 2027` or `1er février 2027`.
+pub fn long_date(date: Date, lang: Lang) -> String {
+    let month = month_name(date, lang);
+    let first = if lang == Lang::French && date.day() == 1 { "er" } else { "" };
+    format!("{}{first} {month} {}", date.day(), date.year())
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::Write;
+
+    use mailparse::MailHeaderMap;
+
+    use super::*;
+
+    #[test]
+    fn a_pdf_gives_back_every_letter_of_europe_and_names_those_that_it_lacks() {
+        let names = "Škoda Doğan Łukasz Țiriac Þór Ħal Ελένη Їжак Արամ ნინო";
+        let mut body = vec![names.to_owned(), "Zoe\u{308} 中".to_owned(), "w".repeat(300)];
+        body.extend((0..80).map(|number| format!("Paragraph {number}.")));
+        let letter = Letter { body, ..Letter::default() };
+        assert_eq!(missing(&letter), "中");
+        let backwards = Letter { body: vec!["\u{5d0}\u{628}".to_owned()], ..Letter::default() };
+        assert_eq!(missing(&backwards), "\u{5d0}\u{628}");
+        let mut file = tempfile::NamedTempFile::new().unwrap();
+        file.write_all(&super::file(&letter, "pdf", &[])).unwrap();
+        let Ok(read) = std::process::Command::new("pdftotext").arg(file.path()).arg("-").output() else {
+            return eprintln!("skipped: pdftotext is not installed");
+        };
+        let text = String::from_utf8(read.stdout).unwrap();
+        assert_eq!(String::from_utf8_lossy(&read.stderr), "");
+        assert!(text.contains(names) && text.contains("Zoë [U+4E2D]"), "{text}");
+        assert_eq!(
+            (text.matches('w').count(), text.matches("Paragraph").count()),
+            (300, 80),
+            "nothing runs off a page"
+        );
+    }
+
+    #[test]
+    fn a_name_or_an_address_cannot_add_a_recipient_to_a_mail_draft() {
+        let extra = "\r\nBcc: spy@evil.example";
+        let letter =
+            Letter { email: format!("a@shop.example{extra}"), subject: format!("Doğan{extra}"), ..Letter::default() };
+        let draft = file(&letter, "eml", &[]);
+        let mail = mailparse::parse_mail(&draft).unwrap();
+        assert_eq!(mail.headers.get_first_value("Bcc"), None);
+        assert!(mail.headers.get_first_value("Subject").unwrap().starts_with("Doğan"));
+        let link = mailto(&Letter { email: "a&bcc=spy@shop.example".to_owned(), ..letter });
+        assert!(link.starts_with("mailto:a%26bcc%3Dspy@shop.example?subject=Do") && link.matches('&').count() == 1);
+    }
+}

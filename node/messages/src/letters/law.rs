@@ -1,0 +1,145 @@
+//! The laws under which letters are written, read from the dated files in `node/letters`.
+
+use std::{collections::BTreeMap, sync::LazyLock};
+
+use allod_api::{Day, Law, RightWord};
+use serde::Deserialize;
+
+use super::calendar::{Holidays, Period};
+use crate::{Lang, french_spaces};
+
+/// The content of `laws.toml`, which explains its keys.
+#[derive(Deserialize)]
+pub struct Laws {
+    pub as_of: Day,
+    pub post_days: i64,
+    pub reminder: Period,
+    laws: BTreeMap<Law, Rules>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Rules {
+    like: Option<Law>,
+    needs_text: Vec<RightWord>,
+    questions: Vec<String>,
+    clocks: BTreeMap<String, Clock>,
+    authorities: BTreeMap<String, Authority>,
+}
+
+/// The periods of one right under one law.
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Clock {
+    pub confirm: Option<Period>,
+    pub answer: Period,
+    pub extended: Option<Period>,
+    pub escalation: Option<Period>,
+    pub report: Option<Period>,
+    pub binds_from: Option<Day>,
+    #[serde(default)]
+    pub pauses: bool,
+    #[serde(default)]
+    pub courtesy: bool,
+}
+
+/// The authority that hears a complaint. If it has no name, the letter describes it, and `web` helps to find it.
+#[derive(Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct Authority {
+    pub name: String,
+    pub address: String,
+    pub web: String,
+}
+
+#[derive(Deserialize)]
+struct Countries {
+    countries: Vec<Country>,
+}
+
+#[derive(Deserialize)]
+struct Country {
+    law: Law,
+    names: Vec<String>,
+    /// The first and last postcode, if the law applies in only a part of the country.
+    postcodes: Option<[String; 2]>,
+    authority: Option<Authority>,
+}
+
+#[derive(Deserialize)]
+struct HolidayFile {
+    laws: BTreeMap<Law, Holidays>,
+}
+
+macro_rules! data {
+    ($file:literal) => {
+        LazyLock::new(|| toml::from_str(include_str!(concat!("../../../letters/", $file))).expect("a test reads it"))
+    };
+}
+
+pub static LAWS: LazyLock<Laws> = data!("laws.toml");
+static COUNTRIES: LazyLock<Countries> = data!("countries.toml");
+static HOLIDAYS: LazyLock<HolidayFile> = data!("holidays.toml");
+static ENGLISH: LazyLock<toml::Table> = data!("en.toml");
+static FRENCH: LazyLock<toml::Table> = data!("fr.toml");
+
+fn country(name: &str) -> Option<&'static Country> {
+    let name = name.trim().to_lowercase();
+    COUNTRIES.countries.iter().find(|country| country.names.contains(&name))
+}
+
+/// The law to propose. The person sees it and can choose another.
+pub fn proposed(country_name: &str, postcode: &str, lang: Lang) -> Law {
+    // The other French-speaking countries of Europe have postcodes of four digits.
+    let seems_french = country_name.is_empty() && lang == Lang::French && postcode.len() == 5;
+    known(country_name, postcode).unwrap_or(if seems_french { Law::Fr } else { Law::Eu })
+}
+
+/// The law of a place, if Allod has its texts.
+pub fn known(country_name: &str, postcode: &str) -> Option<Law> {
+    let is_inside = |[first, last]: &[String; 2]| (first.as_str()..=last.as_str()).contains(&postcode);
+    country(country_name).filter(|country| country.postcodes.as_ref().is_none_or(is_inside)).map(|country| country.law)
+}
+
+fn rules(law: Law) -> &'static Rules {
+    &LAWS.laws[&law]
+}
+
+pub fn holidays(law: Law) -> &'static Holidays {
+    &HOLIDAYS.laws[&law]
+}
+
+pub fn clock(law: Law, right: RightWord) -> &'static Clock {
+    let clocks = &rules(law).clocks;
+    clocks.get(right.word()).unwrap_or(&clocks["data"])
+}
+
+/// Whether the letter makes no sense without the person's own words.
+pub fn needs_text(law: Law, right: RightWord) -> bool {
+    rules(law).needs_text.contains(&right)
+}
+
+/// Returns the questions that an answer is checked against. The first is the copy of the data.
+pub fn questions(law: Law, right: RightWord) -> &'static [String] {
+    match right {
+        RightWord::Access => &rules(law).questions,
+        RightWord::Port => &rules(law).questions[..1],
+        _ => &[],
+    }
+}
+
+pub fn authority(law: Law, right: RightWord, country_name: &str) -> &'static Authority {
+    let national = country(country_name).filter(|country| country.law == law && right.family() == "data");
+    national.and_then(|country| country.authority.as_ref()).unwrap_or(&rules(law).authorities[right.family()])
+}
+
+/// A text from the first of these tables that has it. A law's own texts come before those that it shares.
+pub fn text(law: Law, lang: Lang, tables: &[&str], key: &str) -> Option<String> {
+    let file: &toml::Table = if lang == Lang::French { &FRENCH } else { &ENGLISH };
+    let laws = [Some(law.word()), rules(law).like.map(Law::word), Some("any")];
+    let text = laws.into_iter().flatten().filter_map(|law| file.get(law)).find_map(|law| {
+        let tables = tables.iter().filter_map(|table| law.get(*table));
+        tables.chain([law]).find_map(|table| table.get(key)?.as_str())
+    })?;
+    Some(if lang == Lang::French { french_spaces(text).into_owned() } else { text.to_owned() })
+}

@@ -1,0 +1,354 @@
+//! Localised text for the page: catalogue messages filled with names, values, numbers and dates.
+//!
+//! A message may contain `<b>` and `<mark>`, since it is built in. Its arguments are escaped first. Names from
+//! elsewhere are also isolated, so that a right-to-left name cannot reorder the text around it.
+
+mod parts;
+
+use allod_api::MaybeTime;
+use allod_formats::time_text;
+use allod_protocol::model::time::Timestamp;
+use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
+use maud::{Markup, PreEscaped, Render, html};
+use rust_decimal::Decimal;
+
+use crate::{
+    Argument, Lang, Message, Messages,
+    letter_format::{long_date, month_name},
+    plain,
+};
+
+/// One reader's language, time zone and current time.
+#[derive(Clone)]
+pub struct Locale {
+    lang: Lang,
+    now: ZonedDateTime,
+    /// Whether the screen is about a person. If so, a message's `-person` variant is used where it exists.
+    pub of_person: bool,
+    /// Whether the reader is a company. If so, a message's `-shop` variant is used where it exists.
+    pub for_company: bool,
+}
+
+impl Locale {
+    /// Creates a locale for this language, with the system's time and time zone.
+    #[must_use]
+    pub fn new(lang: Lang) -> Self {
+        Self { lang, now: ZonedDateTime::now(), of_person: false, for_company: false }
+    }
+
+    /// The reader's language.
+    #[must_use]
+    pub const fn lang(&self) -> Lang {
+        self.lang
+    }
+
+    fn messages(&self) -> &'static Messages {
+        Messages::of(self.lang)
+    }
+
+    fn variant(&self, is_wanted: bool, id: &str, ending: &str) -> Option<String> {
+        is_wanted.then(|| format!("{id}-{ending}")).filter(|form| self.has(form))
+    }
+
+    /// Whether the catalogue has such a sentence.
+    #[must_use]
+    pub fn has(&self, id: &str) -> bool {
+        self.messages().has(id)
+    }
+
+    /// Renders a message.
+    #[must_use]
+    pub fn say(&self, message: impl Into<Message>) -> Markup {
+        PreEscaped(self.fill(message.into(), true))
+    }
+
+    /// Returns a message as plain text, for titles, labels that are read aloud, and notifications.
+    #[must_use]
+    pub fn text(&self, message: impl Into<Message>) -> String {
+        self.fill(message.into(), false)
+    }
+
+    fn fill(&self, Message { id, mut facts }: Message, is_html: bool) -> String {
+        for (_, argument) in &mut facts.0 {
+            *argument = match argument {
+                Argument::Text(text) if is_html => allod_protocol::model::id::abridged(text).render().into(),
+                Argument::Name(name) if is_html => bdi(name).into(),
+                Argument::Time(time) => self.date(*time).into(),
+                _ => continue,
+            };
+        }
+        let of_person = || self.variant(self.of_person && is_html, &id, "person");
+        let id = self.variant(self.for_company, &id, "shop").or_else(of_person).unwrap_or(id);
+        self.messages().text(Message { id, facts })
+    }
+
+    /// A sentence about one company.
+    pub fn about(&self, id: &str, peer: &str) -> Markup {
+        self.say(msg!(id, peer))
+    }
+
+    /// A sentence about several companies.
+    pub fn about_all(&self, id: &str, peers: &[&str]) -> Markup {
+        let names = self.some_of(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
+        self.say(msg!(id, peers = names, count = peers.len()))
+    }
+
+    /// Returns the first line of one of the terminal's messages as plain text, if the catalogue has it.
+    #[must_use]
+    pub fn terminal(&self, message: impl Into<Message>) -> Option<String> {
+        let message = message.into();
+        self.has(&message.id).then(|| allod_protocol::model::id::abridged(&self.messages().two_lines(message).0))
+    }
+
+    /// Why a file was given up, and what to try, as plain text.
+    #[must_use]
+    pub fn stopped(&self, file: &str, why: allod_platform::sandbox::Stopped) -> (String, String) {
+        let failure = allod_core::failure::Failure::stopped(why, file);
+        self.messages().two_lines(msg!(failure.id, ..failure.facts.into()))
+    }
+
+    /// Joins parts as in "a, b and c".
+    #[must_use]
+    pub fn list(&self, parts: &[Markup]) -> Markup {
+        let and = self.messages().text("page-and");
+        html! {
+            @for (place, part) in parts.iter().enumerate() {
+                @if place > 0 { @if place + 1 == parts.len() { " " (and) " " } @else { ", " } }
+                (part)
+            }
+        }
+    }
+
+    /// Works like [`Locale::list`], but shortens a long list to "a, b, c, d and 26 others".
+    #[must_use]
+    pub fn some_of(&self, parts: &[Markup]) -> Markup {
+        const NAMED: usize = 4;
+        if parts.len() <= NAMED + 1 {
+            return self.list(parts);
+        }
+        self.list(&[&parts[..NAMED], &[self.say(msg!("page-others", count = parts.len() - NAMED))]].concat())
+    }
+
+    /// Formats a decimal such as `-1234.50` with the separators of the reader's language.
+    #[must_use]
+    pub fn amount(&self, written: &str) -> String {
+        let (sign, digits) = written.strip_prefix('-').map_or(("", written), |digits| ("\u{2212}", digits));
+        let (thousands, point) = if self.lang == Lang::French { ('\u{202f}', ",") } else { (',', ".") };
+        let (whole, fraction) = digits.split_at(digits.find('.').unwrap_or(digits.len()));
+        let mut shown = sign.to_owned();
+        for (place, digit) in whole.char_indices() {
+            if place > 0 && (whole.len() - place).is_multiple_of(3) {
+                shown.push(thousands);
+            }
+            shown.push(digit);
+        }
+        shown + &fraction.replace('.', point)
+    }
+
+    /// Formats an amount of money, such as `−€1,234.50` or `−1 234,50 €`. The currency may be empty.
+    #[must_use]
+    pub fn money(&self, amount: Decimal, currency: &str) -> String {
+        let places = amount.normalize().scale().max(if currency == "JPY" { 0 } else { 2 }) as usize;
+        let minus = if amount < Decimal::ZERO { "\u{2212}" } else { "" };
+        // Decimal's own padding has room for 32 characters only, and a record may hold a longer number.
+        let digits = amount.abs().normalize().to_string();
+        let (whole, fraction) = digits.split_once('.').unwrap_or((&digits, ""));
+        let digits = self.amount(format!("{whole}.{fraction:0<places$}").trim_end_matches('.'));
+        let [before, after] = crate::currency::around(self.lang, currency);
+        format!("{minus}{before}{digits}{after}")
+    }
+
+    /// Formats a month as `January`, or `January 2025` in another year.
+    #[must_use]
+    pub fn month(&self, time: Timestamp) -> String {
+        let Some(local) = self.local(time) else { return String::new() };
+        let month = month_name(local.date(), self.lang);
+        if local.year() == self.now.year() { month } else { format!("{month} {}", local.year()) }
+    }
+
+    /// Formats a start as `since 09:12 today` or `since 3 March`.
+    #[must_use]
+    pub fn since(&self, time: Timestamp) -> String {
+        if self.local_date(time) == Some(self.now.date()) {
+            self.text(msg!("page-since-time", time = self.clock(time)))
+        } else {
+            self.text(msg!("page-since", day = time))
+        }
+    }
+
+    fn local(&self, time: Timestamp) -> Option<ZonedDateTime> {
+        let millis = i64::try_from(time.as_millis()).ok()?;
+        Some(jiff::Timestamp::from_millisecond(millis).ok()?.to_zoned_datetime(self.now.time_zone().clone()))
+    }
+
+    /// The day of a time in the reader's zone.
+    #[must_use]
+    pub fn local_date(&self, time: Timestamp) -> Option<Date> {
+        self.local(time).map(|time| time.date())
+    }
+
+    /// Formats a date. The year is shown only if it is not the current one and the date is more than 300 days away.
+    #[must_use]
+    pub fn date_text(&self, date: Date) -> String {
+        let long = long_date(date, self.lang);
+        let away = (date.duration_since(self.now.date()).as_hours() / 24).abs();
+        let with_year = date.year() != self.now.year() && away > 300;
+        if with_year { long } else { long.rsplit_once(' ').unwrap_or_default().0.to_owned() }
+    }
+
+    /// Formats the local date as `3 March` or `3 March 2028`.
+    #[must_use]
+    pub fn date(&self, time: Timestamp) -> String {
+        self.local(time).map_or_else(String::new, |time| self.date_text(time.date()))
+    }
+
+    /// Works like [`Locale::date`] for a time in an answer. It is empty if there is none.
+    pub fn day(&self, text: &(impl MaybeTime + ?Sized)) -> String {
+        time(text).map_or_else(String::new, |time| self.date(time))
+    }
+
+    /// Formats the time of day as `09:12` or `9 h 12`.
+    #[must_use]
+    pub fn clock(&self, time: Timestamp) -> String {
+        let Some(time) = self.local(time) else { return String::new() };
+        match self.lang {
+            Lang::English => format!("{:02}:{:02}", time.hour(), time.minute()),
+            Lang::French => format!("{}\u{a0}h\u{a0}{:02}", time.hour(), time.minute()),
+        }
+    }
+
+    /// Formats a past time as `Today, 09:12`, `Yesterday`, `Saturday` or `3 March`.
+    #[must_use]
+    pub fn moment(&self, time: Timestamp) -> String {
+        let Some(local) = self.local(time) else { return String::new() };
+        let days = self.now.date().duration_since(local.date()).as_hours() / 24;
+        let words = self.messages();
+        match days {
+            0 => format!("{}, {}", words.text("page-today-word"), self.clock(time)),
+            1 => words.text("page-yesterday-word"),
+            2..=6 => self.weekday(&local),
+            _ => self.date_text(local.date()),
+        }
+    }
+
+    /// Works like [`Locale::moment`] for a time in an answer. It is empty if there is none.
+    pub fn when(&self, at: &impl MaybeTime) -> String {
+        time(at).map_or_else(String::new, |at| self.moment(at))
+    }
+
+    fn weekday(&self, time: &ZonedDateTime) -> String {
+        let names = self.messages().text("page-weekdays");
+        let place = usize::from(time.weekday().to_monday_zero_offset().unsigned_abs());
+        names.split('|').nth(place).unwrap_or_default().to_owned()
+    }
+
+    /// Formats today's date, such as `Monday 11 January`.
+    #[must_use]
+    pub fn today(&self) -> String {
+        format!("{} {}", self.weekday(&self.now), self.date_text(self.now.date()))
+    }
+
+    /// Whether it is morning, day or evening.
+    #[must_use]
+    pub fn part_of_day(&self) -> &'static str {
+        match self.now.hour() {
+            4..12 => "morning",
+            12..18 => "day",
+            _ => "evening",
+        }
+    }
+
+    /// Renders `until 3 March` with the day in bold, or `with no end`.
+    #[must_use]
+    pub fn until(&self, time: Option<Timestamp>) -> Markup {
+        let Some(time) = time else { return self.say("page-no-end") };
+        if self.local_date(time) == Some(self.now.date()) {
+            self.say(msg!("page-until-time", time = self.clock(time)))
+        } else {
+            self.say(msg!("page-until", day = time))
+        }
+    }
+
+    /// Returns the date that is `days` from today.
+    #[must_use]
+    pub fn day_ahead(&self, days: i64) -> Date {
+        self.now.date().saturating_add(jiff::Span::new().days(days))
+    }
+
+    /// The end of a day that was chosen in a form, as the API takes it.
+    #[must_use]
+    pub fn end_of_day(&self, day: &str) -> Option<String> {
+        let zone: &TimeZone = self.now.time_zone();
+        time_text::parse_time(day, time_text::Meaning::Until, time_text::now(), zone).map(time_text::rfc3339)
+    }
+}
+
+/// The time in an answer, if it has one.
+pub fn time(text: &(impl MaybeTime + ?Sized)) -> Option<Timestamp> {
+    text.timestamp()
+}
+
+/// Renders an untrusted name, escaped, isolated, and without characters that could reorder text.
+#[must_use]
+pub fn bdi(name: &str) -> Markup {
+    html! { bdi { (plain(name)) } }
+}
+
+/// A sentence that says what failed.
+pub fn late(said: impl Render) -> Markup {
+    html! { span.late { (said) } }
+}
+
+/// Highlights something that a company has or would get.
+#[must_use]
+pub fn marked(text: impl Render) -> Markup {
+    html! { mark { (text) } }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn locale(lang: Lang) -> Locale {
+        let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
+        let now: jiff::Timestamp = "2027-01-11T09:00:00Z".parse().unwrap();
+        Locale { lang, now: now.to_zoned_datetime(zone), of_person: false, for_company: false }
+    }
+
+    fn time(text: &str) -> Timestamp {
+        time_text::parse_rfc3339(text).unwrap()
+    }
+
+    #[test]
+    fn days_read_as_people_say_them() {
+        let (english, french) = (locale(Lang::English), locale(Lang::French));
+        for (at, en, fr) in [
+            ("2027-01-11T08:12:00Z", "Today, 09:12", "Aujourd’hui, 9\u{a0}h\u{a0}12"),
+            ("2027-01-10T20:00:00Z", "Yesterday", "Hier"),
+            ("2027-01-09T10:00:00Z", "Saturday", "Samedi"),
+            ("2026-12-01T10:00:00Z", "1 December", "1er décembre"),
+            ("2025-03-03T10:00:00Z", "3 March 2025", "3 mars 2025"),
+        ] {
+            assert_eq!((english.moment(time(at)).as_str(), french.moment(time(at)).as_str()), (en, fr));
+        }
+        assert_eq!(english.today(), "Monday 11 January");
+    }
+
+    #[test]
+    fn amounts_have_the_signs_of_the_language() {
+        assert_eq!(locale(Lang::English).amount("-1234.50"), "\u{2212}1,234.50");
+        assert_eq!(locale(Lang::French).amount("1234567.5"), "1\u{202f}234\u{202f}567,5");
+        assert_eq!(locale(Lang::French).amount("120"), "120");
+        let money = |lang, amount: &str, currency| locale(lang).money(amount.parse().unwrap(), currency);
+        assert_eq!(money(Lang::English, "-29", "EUR"), "\u{2212}€29.00");
+        assert_eq!(money(Lang::French, "-29", "EUR"), "\u{2212}29,00\u{a0}€");
+        assert_eq!(money(Lang::English, "1200", "JPY"), "1,200\u{a0}JPY");
+        assert_eq!(money(Lang::English, "0.125", ""), "0.125");
+    }
+
+    #[test]
+    fn a_name_cannot_be_markup_and_cannot_turn_a_sentence_around() {
+        let said = locale(Lang::English).say(msg!("page-company-asks", peer = "<b>\u{202e}X</b>", count = 1usize));
+        assert!(said.0.contains("<bdi>&lt;b&gt;X&lt;/b&gt;</bdi>"), "{}", said.0);
+    }
+}

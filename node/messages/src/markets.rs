@@ -1,0 +1,42 @@
+//! Which connections a market carries and which markets are suggested, for the commands and the page.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use allod_api::{GrantJson, MarketJson, PeerJson};
+use allod_protocol::{model::market::MarketUrl, step::command::GrantState};
+
+/// The markets that serve single connections because an invitation named them, each with those peers' names.
+pub fn by_invitation(ours: &[MarketJson], peers: &[PeerJson]) -> BTreeMap<String, Vec<String>> {
+    let mut named: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for peer in peers {
+        for market in peer.markets.iter().filter(|market| ours.iter().all(|own| own.market != **market)) {
+            named.entry(market.clone()).or_default().push(peer.peer.clone());
+        }
+    }
+    named
+}
+
+/// Whether we sell at this market.
+pub fn sells_at(ours: &[MarketJson], market: &str) -> bool {
+    ours.iter().any(|own| own.market == market && !own.sells.is_empty())
+}
+
+/// The names of the peers with whom we share this market and no other.
+pub fn only_at(peers: &[PeerJson], market: &str) -> Vec<String> {
+    let alone = peers.iter().filter(|peer| matches!(peer.markets.as_slice(), [only] if only == market));
+    alone.map(|peer| peer.peer.clone()).collect()
+}
+
+/// Those of `names` who hold something of ours, or have not heard that it was taken back.
+pub fn holders(names: &[String], peers: &[PeerJson], given: &[GrantJson]) -> Vec<String> {
+    let open =
+        given.iter().filter(|grant| matches!(grant.state.known(), Some(GrantState::Active | GrantState::Suspended)));
+    let untold = peers.iter().filter(|peer| peer.untold.is_some()).map(|peer| peer.peer.as_str());
+    let holding: BTreeSet<&str> = open.map(|grant| grant.peer.as_str()).chain(untold).collect();
+    names.iter().filter(|name| holding.contains(name.as_str())).cloned().collect()
+}
+
+/// The markets that come with Allod as suggestions. None is contacted before a person adds it.
+pub fn shipped() -> impl Iterator<Item = MarketUrl> {
+    include_str!("shipped_markets.txt").lines().filter_map(MarketUrl::parse)
+}

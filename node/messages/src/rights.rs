@@ -1,0 +1,37 @@
+//! Links to a request and wording for its state, shared by several screens.
+
+use std::time::Duration;
+
+use allod_api::{RequestJson, Url};
+
+use crate::{Lang, Messages, letters::wording, locale::Locale};
+
+/// What is asked, in a few words.
+pub fn subject(request: &RequestJson, lang: Lang) -> String {
+    let of_letter = request.letter.as_ref().map(|letter| wording::subject(letter, lang));
+    of_letter.unwrap_or_else(|| Messages::of(lang).text(request.right.message("right")))
+}
+
+/// The state of a request in one line.
+pub fn standing(locale: &Locale, request: &RequestJson) -> String {
+    if let Some(letter) = &request.letter {
+        return wording::title(letter, locale.lang());
+    }
+    let id = format!("page-request-is-{}", request.state);
+    locale.text(msg!(id, peer = &request.who, day = last_day(locale, request)))
+}
+
+/// Formats the deadline, which is a day in UTC. Its noon is used, since that has the same date in local time.
+pub fn last_day(locale: &Locale, request: &RequestJson) -> String {
+    request.due.known().map(|due| locale.date(due.before(Duration::from_secs(12 * 3_600)))).unwrap_or_default()
+}
+
+/// The screen of a request.
+pub fn path(id: &str) -> String {
+    Url::new("/requests").part(id).as_str().to_owned()
+}
+
+/// Returns the path of the screen that sends a company the correct values of a record.
+pub fn correct_path(who: &str, record: &str) -> String {
+    Url::new("/requests/correct").with("who", who).with("record", record).as_str().to_owned()
+}

@@ -1,0 +1,372 @@
+//! Labels, groups and formats fields for people.
+//!
+//! The page shows "Address" for `contact/me/street` and two other fields, and "17 April 1991" for `1991-04-17`.
+
+use allod_api::{FieldJson, Text};
+use allod_protocol::{
+    model::{
+        market::ComputedAnswer,
+        path::{FieldName, Kind, Selector},
+        schema::Schema,
+        value::Type,
+    },
+    sharing::summary::Summary,
+};
+use maud::Markup;
+use serde_json::Value;
+
+use crate::{
+    Lang, answers,
+    letter_format::long_date,
+    locale::{Locale, bdi, time},
+    plain,
+};
+
+/// The record of the person's own details.
+pub const ME: &str = "contact/me";
+/// Record ids that people use for their own card in place of `me`.
+pub const ALSO_ME: [&str; 8] = ["moi", "ich", "self", "myself", "yo", "io", "eu", "ik"];
+/// The fields of an address, in the order in which they are written.
+const ADDRESS: [&str; 7] = ["street", "address_extra", "post_office_box", "postcode", "city", "region", "country"];
+
+/// A field, or a group of fields that people see as one, such as an address.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Thing {
+    pub label: String,
+    /// The fields or selectors behind it.
+    pub selectors: Vec<String>,
+    /// Empty where there is none yet.
+    pub value: String,
+}
+
+impl Thing {
+    /// Whether it must not be preselected, nor named in a notification.
+    #[must_use]
+    pub fn is_delicate(&self) -> bool {
+        self.selectors.iter().any(|selector| selector.parse().as_ref().is_ok_and(Selector::is_delicate))
+    }
+}
+
+/// The parts of `kind/id/field`.
+#[must_use]
+pub fn parts(selector: &str) -> (&str, &str, &str) {
+    let mut parts = selector.splitn(3, '/');
+    (parts.next().unwrap_or_default(), parts.next().unwrap_or_default(), parts.next().unwrap_or_default())
+}
+
+/// Whether this is a field of the person's own details.
+#[must_use]
+pub fn is_mine(selector: &str) -> bool {
+    selector.strip_prefix(ME).is_some_and(|rest| rest.starts_with('/'))
+}
+
+pub fn schema(kind: &str) -> Option<&'static Schema> {
+    Schema::of(&Kind::parse(kind).ok()?)
+}
+
+/// Returns a field's label from its schema, or else from its name. `phone_2` is the second phone.
+#[must_use]
+pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
+    if let Some(concluded) = field.strip_suffix(allod_protocol::exchanges::rights::CONCLUDED) {
+        return locale.text(msg!("page-answer-criteria-of", thing = field_label(locale, kind, concluded)));
+    }
+    let worded = format!("page-label-{kind}-{field}");
+    if locale.has(&worded) {
+        return locale.text(&worded);
+    }
+    let (base, number) = match field.rsplit_once('_') {
+        Some((base, number)) if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() => (base, number),
+        _ => (field, ""),
+    };
+    let known = |name: &str| {
+        // A company's own kinds, such as `invoice`, mostly use the English names of a payment's fields.
+        let like = || schema("transaction").filter(|_| locale.lang() == Lang::French);
+        let field = schema(kind).or_else(like)?.field(&FieldName::parse(name).ok()?)?;
+        Some(if locale.lang() == Lang::French { field.fr.clone() } else { field.en.clone() })
+    };
+    match known(base) {
+        Some(label) if number.is_empty() => label,
+        Some(label) => format!("{label} {number}"),
+        None if field == "their_id" => locale.text("page-answer-their-id"),
+        None if field == allod_protocol::operations::customer_list::NUMBER => locale.text("customer-list-number"),
+        None => as_words(field),
+    }
+}
+
+/// Sorts fields in the order of their kind's schema. Unknown fields come last.
+#[must_use]
+pub fn in_order(fields: &[FieldJson]) -> Vec<FieldJson> {
+    let mut fields = fields.to_vec();
+    fields.sort_by_key(|field| place(&field.path));
+    fields
+}
+
+/// Where a field stands in its kind's schema. Unknown fields come last.
+#[must_use]
+pub fn place(selector: &str) -> usize {
+    let (kind, _, name) = parts(selector);
+    let known = schema(kind).and_then(|schema| schema.fields.iter().position(|field| field.name.as_str() == name));
+    known.unwrap_or(usize::MAX)
+}
+
+/// What a kind of records is called.
+#[must_use]
+pub fn kind_label(locale: &Locale, kind: &str) -> String {
+    let id = format!("page-kind-{kind}");
+    if locale.has(&id) {
+        return locale.text(&id);
+    }
+    match schema(kind) {
+        Some(schema) if locale.lang() == Lang::French => schema.fr.clone(),
+        Some(schema) => schema.en.clone(),
+        None => as_words(kind),
+    }
+}
+
+/// Turns `chloé-besson` into `Chloé Besson`. A given record's id means nothing, so its kind is used instead.
+fn as_name(locale: &Locale, kind: &str, id: &str) -> String {
+    if id.starts_with("given-") {
+        return kind_label(locale, kind);
+    }
+    id.split('-').map(as_words).collect::<Vec<_>>().join(" ")
+}
+
+fn as_words(name: &str) -> String {
+    let words = name.replace(['_', '-', '.'], " ");
+    let mut letters = words.chars();
+    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+}
+
+/// Returns a selector's label. Unless it is one of the person's own details, the label also names the record or kind.
+#[must_use]
+pub fn selector_label(locale: &Locale, selector: &str) -> String {
+    if let Some(answer) = ComputedAnswer::parse(selector) {
+        return answers::unproven_label(locale.lang(), answer);
+    }
+    match selector.parse().ok().as_ref().and_then(Summary::at) {
+        Some(Summary::Regular) => return locale.text("agent-label-regular"),
+        Some(Summary::Months) => return locale.text("agent-label-months"),
+        Some(Summary::Month { year, month }) => {
+            let name = crate::letter_format::month_name(jiff::civil::date(year, month, 1), locale.lang());
+            return locale.text(msg!("agent-label-month", month = format!("{name} {year}")));
+        }
+        None => {}
+    }
+    let (kind, id, field) = parts(selector);
+    let label = if field == "id" { locale.text("page-thing-exists") } else { field_label(locale, kind, field) };
+    match id {
+        _ if format!("{kind}/{id}") == ME => label,
+        "*" => locale.text(msg!("page-thing-all", thing = label, kind = kind_label(locale, kind))),
+        _ => locale.text(msg!("page-thing-of", thing = label, record = as_name(locale, kind, id))),
+    }
+}
+
+/// Words one of the person's own details for a sentence, such as "your address".
+#[must_use]
+pub fn yours(locale: &Locale, label: &str) -> String {
+    locale.text(msg!("page-your", thing = in_sentence(label)))
+}
+
+/// Words one of the other side's own details for a sentence, such as "their address".
+#[must_use]
+pub fn theirs(locale: &Locale, label: &str) -> String {
+    locale.text(msg!("page-their", thing = in_sentence(label)))
+}
+
+fn in_sentence(label: &str) -> String {
+    let mut letters = label.chars();
+    letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
+}
+
+/// A field's value as people read it.
+#[must_use]
+pub fn value(locale: &Locale, field: &FieldJson) -> String {
+    written(locale, &field.path, field.r#type.as_str(), &field.value)
+}
+
+/// The type and the value of one field, out of the fields of a record as the search index gives them by name.
+#[must_use]
+pub fn named<'f>(fields: &'f Value, name: &str) -> (&'f str, &'f Value) {
+    (fields[name]["type"].as_text(), &fields[name]["value"])
+}
+
+/// The value of such a field as people read it. It is empty if the record lacks the field.
+#[must_use]
+pub fn value_named(locale: &Locale, fields: &Value, name: &str) -> String {
+    let (of_type, value) = named(fields, name);
+    written(locale, "", of_type, value)
+}
+
+/// A field that holds words of the page in place of a value.
+#[must_use]
+pub fn text_field(text: String) -> FieldJson {
+    FieldJson { value: text.into(), ..FieldJson::default() }
+}
+
+/// A value of this type at this path, as people read it.
+#[must_use]
+pub fn written(locale: &Locale, path: &str, of_type: &str, value: &Value) -> String {
+    if let Some(answer) = ComputedAnswer::parse(path) {
+        return answers::json_value(locale.lang(), answer, value);
+    }
+    match (Type::parse(of_type), value) {
+        (Some(Type::Date), Value::String(written)) => {
+            written.parse().map_or_else(|_| written.clone(), |date| long_date(date, locale.lang()))
+        }
+        (Some(Type::Decimal), _) if matches!(parts(path), ("transaction" | "document", _, "amount" | "balance")) => {
+            money(locale, value)
+        }
+        (Some(Type::Decimal), written) => locale.amount(&read(locale, written)),
+        (Some(Type::Instant), written) => match time(written) {
+            Some(at) => format!("{}, {}", locale.date(at), locale.clock(at)),
+            None => plain(written.as_text()),
+        },
+        (Some(Type::Bytes), Value::String(base64)) => {
+            locale.text(msg!("page-file-size", kib = (base64.len() * 3 / 4).div_ceil(1024)))
+        }
+        _ => read(locale, value),
+    }
+}
+
+/// Formats an amount of money, with two digits of cents if it has any.
+#[must_use]
+pub fn money(locale: &Locale, decimal: &Value) -> String {
+    let written = read(locale, decimal);
+    let is_short = written.split_once('.').is_some_and(|(_, cents)| cents.len() == 1);
+    locale.amount(&if is_short { written + "0" } else { written })
+}
+
+/// The beginning of a value, for a list.
+#[must_use]
+pub fn shortened(value: &str) -> String {
+    value.char_indices().nth(200).map_or_else(|| value.to_owned(), |(end, _)| format!("{}…", &value[..end]))
+}
+
+/// A value as people read it, where its type is not known.
+#[must_use]
+pub fn read(locale: &Locale, value: &Value) -> String {
+    match value {
+        Value::Null => String::new(),
+        Value::Bool(yes) => locale.text(if *yes { "page-yes" } else { "page-no" }),
+        Value::String(text) => plain(text),
+        Value::Array(items) => items.iter().map(|item| read(locale, item)).collect::<Vec<_>>().join(", "),
+        Value::Object(pairs) => {
+            pairs.iter().map(|(name, item)| format!("{name}: {}", read(locale, item))).collect::<Vec<_>>().join(", ")
+        }
+        Value::Number(number) => number.to_string(),
+    }
+}
+
+/// Groups selectors and their values into things. Several fields of one address become one thing.
+#[must_use]
+pub fn gather(locale: &Locale, fields: Vec<(&str, Option<&FieldJson>)>) -> Vec<Thing> {
+    type Parts = Vec<(usize, String)>;
+    let mut things: Vec<(String, Thing, Parts)> = Vec::new();
+    for (selector, field) in fields {
+        let value = field.map_or_else(String::new, |field| value(locale, field));
+        let (kind, id, name) = parts(selector);
+        let line = ADDRESS.iter().position(|part| *part == name).filter(|_| id != "*");
+        let group = line.map_or_else(|| selector.to_owned(), |_| format!("{kind}/{id}/address"));
+        if let Some((_, thing, lines)) = things.iter_mut().find(|(known, ..)| *known == group) {
+            thing.selectors.push(selector.to_owned());
+            lines.extend(line.map(|line| (line, value)));
+            continue;
+        }
+        let lines = line.map(|line| (line, value.clone())).into_iter().collect();
+        let thing = Thing { label: selector_label(locale, selector), selectors: vec![selector.to_owned()], value };
+        things.push((group, thing, lines));
+    }
+    things
+        .into_iter()
+        .map(|(group, thing, lines)| if lines.len() > 1 { address(locale, &group, thing, lines) } else { thing })
+        .collect()
+}
+
+/// Whether a selector names a line of an address.
+#[must_use]
+pub fn is_of_address(selector: &str) -> bool {
+    ADDRESS.contains(&parts(selector).2)
+}
+
+/// The things that these fields of the API make up.
+pub fn of_fields<'f>(locale: &Locale, fields: impl IntoIterator<Item = &'f FieldJson>) -> Vec<Thing> {
+    gather(locale, fields.into_iter().map(|field| (field.path.as_str(), Some(field))).collect())
+}
+
+/// The things that these selectors name, without values.
+pub fn of_selectors(locale: &Locale, selectors: &[impl AsRef<str>]) -> Vec<Thing> {
+    gather(locale, selectors.iter().map(|selector| (selector.as_ref(), None)).collect())
+}
+
+/// Owned texts as the borrowed ones that sentences take.
+#[must_use]
+pub fn texts(texts: &[String]) -> Vec<&str> {
+    texts.iter().map(String::as_str).collect()
+}
+
+/// The selectors behind these things.
+pub fn selectors_of<'t>(things: impl IntoIterator<Item = &'t Thing>) -> Vec<&'t str> {
+    things.into_iter().flat_map(|thing| &thing.selectors).map(String::as_str).collect()
+}
+
+fn address(locale: &Locale, group: &str, thing: Thing, mut lines: Vec<(usize, String)>) -> Thing {
+    lines.retain(|(_, line)| !line.is_empty());
+    lines.sort();
+    let mut written = String::new();
+    let mut last = None;
+    for (place, line) in &lines {
+        // The postcode and the city share a line.
+        written.push_str(match last {
+            None => "",
+            Some(3) if *place == 4 => " ",
+            Some(_) => ", ",
+        });
+        written.push_str(line);
+        last = Some(*place);
+    }
+    let (kind, id, _) = parts(group);
+    let mut label = locale.text("page-thing-address");
+    if format!("{kind}/{id}") != ME && kind != "address" {
+        label = locale.text(msg!("page-thing-of", thing = label, record = as_name(locale, kind, id)));
+    }
+    Thing { label, value: written, ..thing }
+}
+
+/// Words the purpose as the end of a sentence, such as "to deliver your order".
+#[must_use]
+pub fn purpose(locale: &Locale, purpose: &str) -> Markup {
+    let id = format!("page-for-{purpose}");
+    if locale.has(&id) { locale.say(&id) } else { bdi(purpose) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_address_is_one_thing_and_a_lone_city_is_a_city() {
+        let locale = Locale::new(Lang::English);
+        let value = |text: &str| text_field(text.to_owned());
+        let (street, postcode, city, phone) = (value("8 rue des Glycines"), value("69003"), value("Lyon"), value("06"));
+        let fields = vec![
+            ("contact/me/city", Some(&city)),
+            ("contact/me/phone", Some(&phone)),
+            ("contact/me/street", Some(&street)),
+            ("contact/me/postcode", Some(&postcode)),
+        ];
+        let things = gather(&locale, fields);
+        let said: Vec<_> = things.iter().map(|thing| (thing.label.as_str(), thing.value.as_str())).collect();
+        assert_eq!(said, [("Address", "8 rue des Glycines, 69003 Lyon"), ("Phone", "06")]);
+        assert_eq!(things[0].selectors.len(), 3);
+        assert_eq!(gather(&locale, vec![("contact/me/city", Some(&city))])[0].label, "City");
+    }
+
+    #[test]
+    fn names_without_a_schema_read_as_words() {
+        let locale = Locale::new(Lang::French);
+        assert_eq!(field_label(&locale, "contact", "phone_2"), "Téléphone 2");
+        assert_eq!(field_label(&locale, "stamp", "year_of_issue"), "Year of issue");
+        assert_eq!(field_label(&locale, "stamp", "amount"), "Montant");
+        assert_eq!(yours(&locale, "Téléphone"), "votre téléphone");
+    }
+}

@@ -1,0 +1,94 @@
+//! Suggests which companies to write to: those that send the most ads, and those that are no longer used.
+
+use std::cmp::Reverse;
+
+use allod_api::{CompanyJson, Url};
+use allod_formats::time_text::parse_rfc3339;
+use allod_protocol::model::time::Timestamp;
+use maud::{Markup, html};
+
+use super::link;
+use crate::framework::{Locale, bdi};
+
+/// Each list shows this many companies, and folds away the others up to the second number.
+const SHOWN: usize = 3;
+const LISTED_MAX: usize = 20;
+/// Fewer ads than this are not worth a letter.
+const ADS_MIN: u64 = 10;
+/// A yearly bill may be late, so a company counts as unused only after more than a year without a payment.
+const UNPAID_DAYS: u64 = 400;
+/// A company that is known only by its mail may write rarely.
+const SILENT_DAYS: u64 = 730;
+const DAY_MILLIS: u64 = 86_400_000;
+
+fn last_payment(one: &CompanyJson) -> Option<Timestamp> {
+    parse_rfc3339(&one.bank.as_ref()?.last)
+}
+
+fn last_mail(one: &CompanyJson) -> Option<Timestamp> {
+    one.mail.iter().filter_map(|sender| parse_rfc3339(&sender.last)).max()
+}
+
+/// Renders who writes most and who is no longer used. Those to which the person has written already are left out.
+pub fn suggestions(locale: &Locale, list: &[CompanyJson]) -> Markup {
+    let open = || list.iter().filter(|one| one.requests == 0);
+    let ads = |one: &CompanyJson| one.mail.iter().map(|sender| u64::from(sender.ads)).sum::<u64>();
+    let mut writing: Vec<_> = open().filter(|one| ads(one) >= ADS_MIN).collect();
+    writing.sort_by_key(|one| Reverse(ads(one)));
+    let say_ads = |one| (one, locale.say(msg!("page-register-ads", count = ads(one))));
+    let writing: Vec<_> = writing.into_iter().take(LISTED_MAX).map(say_ads).collect();
+
+    // Time is counted back from where the files end, since an old statement does not show that anything has stopped.
+    // A sender can write any date, so none counts beyond today.
+    let now = allod_formats::time_text::now();
+    let [paid_until, read_until] =
+        [last_payment, last_mail].map(|last| list.iter().filter_map(last).max().min(Some(now)));
+    let since = |last: Timestamp, until: Option<Timestamp>, days: u64| {
+        Some(last).filter(|last| until.is_some_and(|until| until.as_millis() > last.as_millis() + days * DAY_MILLIS))
+    };
+    let unused = |one: &CompanyJson| match last_payment(one) {
+        Some(last) => Some((since(last, paid_until, UNPAID_DAYS)?, "page-register-unpaid-since")),
+        None => Some((since(last_mail(one)?, read_until, SILENT_DAYS)?, "page-register-silent-since")),
+    };
+    let mut unused: Vec<_> =
+        open().filter(|one| !one.holds.is_empty()).filter_map(|one| Some((one, unused(one)?))).collect();
+    unused.sort_by_key(|(one, (last, _))| (Reverse(one.holds.iter().filter(|hold| hold.sure).count()), *last));
+    let say_since = |(one, (last, id)): (_, (_, &str))| (one, locale.say(msg!(id, month = locale.month(last))));
+    let unused: Vec<_> = unused.into_iter().take(LISTED_MAX).map(say_since).collect();
+    html! {
+        (part(locale, ["page-register-writes-most", "object", "page-register-stop-ads"], &writing))
+        (part(locale, ["page-register-unused", "erase", "page-register-ask-to-delete"], &unused))
+    }
+}
+
+/// Renders companies, each with the reason and a link to the letter that uses `right`.
+fn part(locale: &Locale, [title, right, action]: [&str; 3], all: &[(&CompanyJson, Markup)]) -> Markup {
+    let ledger = |some: &[(&CompanyJson, Markup)]| {
+        html! {
+            ul.ledger { @for (one, why) in some { li {
+                div.row {
+                    h3.name { (link(one)) }
+                    a.end href=(Url::new("/requests/new").with("who", &one.who.handle).with("right", right).as_str()) {
+                        (locale.say(action)) span.unseen { " " (bdi(&one.who.company)) }
+                    }
+                }
+                p { (why) }
+            } } }
+        }
+    };
+    let (first, rest) = all.split_at(all.len().min(SHOWN));
+    html! {
+        @if !first.is_empty() {
+            section.part {
+                h2 { (locale.say(title)) }
+                (ledger(first))
+                @if !rest.is_empty() {
+                    details {
+                        summary { (locale.say(msg!("page-register-more", count = rest.len()))) }
+                        div.opened { (ledger(rest)) }
+                    }
+                }
+            }
+        }
+    }
+}

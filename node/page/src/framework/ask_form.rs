@@ -1,0 +1,168 @@
+//! The form in which a company says what it asks its customers for: which things, what for, why, and for how long.
+//!
+//! A screen puts [`fields`] into its own `form`, and gives what comes back to [`Wish::read`].
+
+use allod_messages::{
+    answers,
+    locale::Locale,
+    things::{ME, of_selectors},
+};
+use allod_protocol::model::{limits::TEXT_MAX_BYTES, market::ComputedAnswer};
+use maud::{Markup, html};
+
+use super::{form::Choice, form_data::FormData};
+
+/// The things that are offered, each with its name in the form and its fields of the person's own details.
+const THINGS: [(&str, &[&str]); 6] = [
+    ("name", &["name"]),
+    ("address", &["street", "postcode", "city"]),
+    ("email", &["email"]),
+    ("phone", &["phone"]),
+    ("birthday", &["birthday"]),
+    ("organisation", &["organisation"]),
+];
+
+/// Everything that can be asked for, each with its name in the form and its selectors. Computed answers come last.
+pub fn offered() -> Vec<(String, Vec<String>)> {
+    let things = THINGS.iter().map(|(name, fields)| ((*name).to_owned(), selectors(fields)));
+    things.chain(ComputedAnswer::ALL.map(|one| (answers::key(one), vec![one.as_str().to_owned()]))).collect()
+}
+
+/// The purposes that are offered, the usual ones first.
+pub const PURPOSES: [&str; 11] = [
+    "DeliveryOfGoods",
+    "CustomerOrderManagement",
+    "RequestedServiceProvision",
+    "PaymentManagement",
+    "CustomerCare",
+    "CustomerClaimsManagement",
+    "PersonalisedBenefits",
+    "ProvideProductRecommendations",
+    "DirectMarketing",
+    "AgeVerification",
+    "LegalCompliance",
+];
+
+/// How long a loan may last, in days. 0 means until it is taken back.
+const DAYS: [u32; 4] = [30, 365, 1_095, 0];
+const USUAL_DAYS: &str = "365";
+/// The longest reason, in UTF-16 units as a browser counts them. Each takes at most three bytes.
+const REASON_MAX: usize = TEXT_MAX_BYTES / 4;
+
+/// What a company asks for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Wish {
+    /// What is needed, such as `contact/me/city`.
+    pub selectors: Vec<String>,
+    /// What the person may leave out.
+    pub optional: Vec<String>,
+    /// A term such as `DeliveryOfGoods`.
+    pub purpose: String,
+    pub reason: Option<String>,
+    /// How long the loan lasts. `None` means until it is taken back.
+    pub days: Option<u32>,
+}
+
+impl Wish {
+    /// Reads the form that [`fields`] rendered.
+    ///
+    /// # Errors
+    /// The id of the sentence that says what is missing.
+    pub fn read(sent: &FormData) -> Result<Self, &'static str> {
+        let chosen = |answer: &str| -> Vec<String> {
+            offered().into_iter().filter(|(name, _)| sent.one(name) == answer).flat_map(|thing| thing.1).collect()
+        };
+        let (selectors, optional) = (chosen("needed"), chosen("optional"));
+        if selectors.is_empty() && optional.is_empty() {
+            return Err("page-asking-no-thing");
+        }
+        let purpose = sent.some("purpose").ok_or("page-asking-no-purpose")?.to_owned();
+        let days = DAYS.into_iter().find(|days| days.to_string() == sent.one("days")).ok_or("page-asking-no-days")?;
+        let reason = sent.some("reason").map(str::to_owned);
+        Ok(Self { selectors, optional, purpose, reason, days: (days > 0).then_some(days) })
+    }
+
+    /// The end of a loan that is asked for today.
+    #[must_use]
+    pub fn until(&self, locale: &Locale) -> Option<String> {
+        locale.end_of_day(&locale.day_ahead(self.days?.into()).to_string())
+    }
+}
+
+fn selectors(fields: &[&str]) -> Vec<String> {
+    fields.iter().map(|field| format!("{ME}/{field}")).collect()
+}
+
+/// Renders the questions, filled in as `sent` says. With an empty `sent` nothing is asked for.
+#[must_use]
+pub fn fields(locale: &Locale, sent: &FormData) -> Markup {
+    let offered = offered();
+    let (things, answers) = offered.split_at(THINGS.len());
+    html! {
+        fieldset.part {
+            legend { (locale.say("page-asking-what")) }
+            p.soft { (locale.say("page-asking-what-how")) }
+            div.wanted { @for (name, selectors) in things { (thing(locale, sent, name, selectors)) } }
+            details open[answers.iter().any(|(name, _)| matches!(sent.one(name), "needed" | "optional"))] {
+                summary { span { (locale.say("answers-asking")) } }
+                div.opened {
+                    p.soft { (locale.say("answers-asking-how")) }
+                    div.wanted { @for (name, selectors) in answers { (thing(locale, sent, name, selectors)) } }
+                }
+            }
+        }
+        div.part {
+            div.field {
+                label for="purpose" { (locale.hinted("page-asking-purpose", "page-asking-purpose-how")) }
+                select #purpose name="purpose" required {
+                    option value="" { (locale.say("page-asking-purpose-choose")) }
+                    @for purpose in PURPOSES {
+                        option value=(purpose) selected[sent.one("purpose") == purpose] {
+                            (locale.say(format!("purpose-{purpose}")))
+                        }
+                    }
+                }
+            }
+            div.field {
+                label for="reason" { (locale.hinted("page-asking-reason", "page-asking-reason-how")) }
+                input #reason type="text" name="reason" autocomplete="off" maxlength=(REASON_MAX)
+                    value=(sent.one("reason"));
+            }
+        }
+        fieldset.part {
+            legend { (locale.say("page-asking-days")) }
+            div.choices {
+                @for days in DAYS {
+                    @let (id, value) = (format!("days{days}"), days.to_string());
+                    (Choice::new("radio", "days", &id, &value)
+                        .checked(sent.some("days").unwrap_or(USUAL_DAYS) == value)
+                        .label(locale.say(format!("page-asking-days-{days}"))))
+                }
+            }
+        }
+    }
+}
+
+fn thing(locale: &Locale, sent: &FormData, name: &str, selectors: &[String]) -> Markup {
+    let things = of_selectors(locale, selectors);
+    html! {
+        fieldset {
+            legend.label { @for thing in &things { (thing.label) } }
+            div {
+                @for answer in ["no", "needed", "optional"] {
+                    (Choice::new("radio", name, &format!("{name}_{answer}"), answer)
+                        .checked(sent.some(name).unwrap_or("no") == answer)
+                        .label(locale.say(format!("page-asking-is-{answer}"))))
+                }
+            }
+        }
+    }
+}
+
+/// Renders the answers as hidden inputs, for a screen that asks for a confirmation.
+#[must_use]
+pub fn hidden(sent: &FormData) -> Markup {
+    let offered = offered();
+    let names = offered.iter().map(|(name, _)| name.as_str()).chain(["purpose", "reason", "days"]);
+    html! { @for name in names { input type="hidden" name=(name) value=(sent.one(name)); } }
+}

@@ -1,0 +1,123 @@
+//! A screen's calls to the control API. An error becomes the screen that explains it, but the `try_` calls and
+//! `call_proved` return it.
+
+use allod_api::{FieldJson, Items, OptionalWord, PeerJson, PreviewGrant, ReadFields, Request, ShowPeer};
+use allod_client::{Client, ClientError, Pending, Typed, read};
+use allod_protocol::{model::refusal::Code, step::command::NodeKind};
+use serde::de::DeserializeOwned;
+
+use super::{auth::PageContext, frame::PageError};
+
+impl PageContext {
+    pub fn try_call<R: Typed>(&self, request: R) -> Pending<'static, R::Answer> {
+        send(self.client.clone().speaking(self.locale.lang()), request.to_call())
+    }
+
+    pub async fn call<R: Typed>(&self, request: R) -> Result<R::Answer, PageError> {
+        self.try_call(request).await.map_err(|error| self.trouble(&error))
+    }
+
+    pub async fn try_call_or_none<R: Typed>(&self, request: R) -> Result<Option<R::Answer>, ClientError> {
+        match self.try_call(request).await {
+            Err(ClientError::Answered(error)) if error.code == Code::NotFound => Ok(None),
+            other => other.map(Some),
+        }
+    }
+
+    /// Returns `None` for "not found".
+    pub async fn call_or_none<R: Typed>(&self, request: R) -> Result<Option<R::Answer>, PageError> {
+        self.try_call_or_none(request).await.map_err(|error| self.trouble(&error))
+    }
+
+    /// Asks for something that the screen can do without. Only an answer that does not fit is an error.
+    pub async fn call_if_any<R: Typed>(&self, request: R) -> Result<Option<R::Answer>, PageError> {
+        self.try_call(request.to_call().untyped())
+            .await
+            .ok()
+            .map(read)
+            .transpose()
+            .map_err(|error| self.trouble(&error))
+    }
+
+    /// Sends a request that requires the passphrase each time.
+    pub fn call_proved<R: Typed>(&self, request: R, passphrase: &str) -> Pending<'static, R::Answer> {
+        let client = self.client.clone();
+        client.prove(passphrase);
+        send(client, request.to_call())
+    }
+
+    /// The items of the first page of a listing.
+    pub async fn items<T: DeserializeOwned + 'static>(
+        &self,
+        request: impl Request<Answer = Items<T>>,
+    ) -> Result<Vec<T>, PageError> {
+        Ok(self.call(request).await?.items)
+    }
+
+    /// The same for a listing that the screen can do without.
+    pub async fn items_if_any<T: DeserializeOwned + 'static>(
+        &self,
+        request: impl Request<Answer = Items<T>>,
+    ) -> Result<Vec<T>, PageError> {
+        Ok(self.call_if_any(request).await?.map(|page| page.items).unwrap_or_default())
+    }
+
+    /// The items of all pages of a listing.
+    pub async fn all<T: DeserializeOwned + 'static>(
+        &self,
+        request: impl Request<Answer = Items<T>>,
+    ) -> Result<Vec<T>, PageError> {
+        self.at_least(usize::MAX, request).await
+    }
+
+    /// The items of as many pages as it takes to get `count`.
+    pub async fn at_least<T: DeserializeOwned + 'static>(
+        &self,
+        count: usize,
+        request: impl Request<Answer = Items<T>>,
+    ) -> Result<Vec<T>, PageError> {
+        all(&self.client, request.to_call(), count).await.map_err(|error| self.trouble(&error))
+    }
+
+    pub async fn peer(&self, name: &str) -> Result<PeerJson, PageError> {
+        self.call(ShowPeer::new(name)).await
+    }
+
+    /// Adapts the context to a screen about this peer, so that a person is not called "it".
+    pub async fn about(mut self, peer: &str) -> Self {
+        self.locale.of_person = self.peer(peer).await.is_ok_and(|peer| peer.kind.is(NodeKind::Person));
+        self
+    }
+
+    /// The fields of a record, or none if it does not exist.
+    pub async fn fields_or_none(&self, record: &str) -> Result<Vec<FieldJson>, PageError> {
+        let found = self.call_or_none(ReadFields::new([record])).await?;
+        Ok(found.map(|page| page.items).unwrap_or_default())
+    }
+
+    /// The values that a peer gets under these selectors.
+    pub async fn preview(&self, peer: &str, selectors: &[&str]) -> Result<Vec<FieldJson>, PageError> {
+        self.items(PreviewGrant::new(selectors).peer(peer).skip_missing(true).as_lent(true)).await
+    }
+}
+
+/// Fetches the items of a listing page by page, until it ends or at least `most` are fetched.
+pub async fn all<T: DeserializeOwned + 'static>(
+    client: &Client,
+    call: allod_api::Call<Items<T>>,
+    most: usize,
+) -> Result<Vec<T>, ClientError> {
+    let (mut found, mut after) = (Vec::new(), None::<String>);
+    loop {
+        let page = client.call(call.to_call().page(1_000, after.as_deref())).await?;
+        found.extend(page.items);
+        after = page.next;
+        if after.is_none() || found.len() >= most {
+            return Ok(found);
+        }
+    }
+}
+
+fn send<A: DeserializeOwned + 'static>(client: Client, call: allod_api::Call<A>) -> Pending<'static, A> {
+    Box::pin(async move { client.call(call).await })
+}

@@ -1,0 +1,71 @@
+//! The HTML document around a screen, and the screens for a visitor who is not signed in.
+
+use allod_core::failure::Failure;
+use allod_messages::{Lang, locale::Locale, plain};
+use axum::{
+    http::{Method, StatusCode, header::CONTENT_TYPE},
+    response::{IntoResponse, Response},
+};
+use maud::{DOCTYPE, Markup, PreEscaped, html};
+
+use super::Page;
+
+pub const LOGO: &str = concat!(
+    r#"<svg viewBox="0 0 24 24" aria-hidden="true"><path class="lent" d="M12.6 2.5 21.5 4l-.9 7.6-9.1-1.2z"/>"#,
+    r#"<path class="land" d="M2.5 3.6 21.5 4l-1.2 17.4-17-.9zM12.6 3.8l-1.9 17M2.9 9.5l17.9 2.1"/></svg>"#,
+);
+
+/// Wraps `body` in a complete HTML document.
+pub fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, body: &Markup) -> Response {
+    let page = html! {
+        (DOCTYPE)
+        html lang=(lang.as_str()) {
+            head {
+                meta charset="utf-8";
+                meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
+                title { @if title != "Allod" { (plain(title)) " · " } "Allod" }
+                link rel="stylesheet" href="/style.css";
+                link rel="icon" href="/icon.svg" type="image/svg+xml";
+            }
+            body class=(body_class) { (body) }
+        }
+    };
+    (status, [(CONTENT_TYPE, "text/html; charset=utf-8")], page.into_string()).into_response()
+}
+
+/// Renders a screen without navigation, for the first visit, a locked node, or a visitor without a session.
+pub fn bare(locale: &Locale, status: StatusCode, title: &str, content: &Markup) -> Response {
+    let body = html! {
+        a.skip href="#page" { (locale.say("page-skip")) }
+        header.rail { span.brand { (PreEscaped(LOGO)) "Allod" } }
+        main #page tabindex="-1" { (content) }
+    };
+    document(status, locale.lang(), title, "frame asking", &body)
+}
+
+/// Answers a request without a session. It explains how to sign in, and shows nothing personal.
+pub fn come_in_first(page: &Page) -> Response {
+    let locale = Locale::new(page.lang());
+    let content = html! {
+        (locale.heading("page-come-in", "page-come-in-how"))
+        pre.code { "allod open" }
+    };
+    bare(&locale, StatusCode::FORBIDDEN, &locale.text("page-come-in"), &content)
+}
+
+/// Says why a node on PostgreSQL does not serve now.
+pub fn not_serving(page: &Page, failure: &Failure, method: &Method) -> Response {
+    let locale = page.locale();
+    let id = match failure.id {
+        "node-standby" => "page-standby",
+        "node-database-awaited" => "page-database-awaited",
+        _ => "page-shard-left",
+    };
+    let next = if allod_client::lease::is_of_lease(failure) { "page-trouble-safe" } else { "page-trouble-unsure" };
+    let content = html! {
+        (locale.heading(id, format!("{id}-lead")))
+        @if !method.is_safe() { p { (locale.say(next)) } }
+        div.actions { a.button href=(if method.is_safe() { "" } else { "/" }) { (locale.say("page-try-now")) } }
+    };
+    bare(&locale, StatusCode::SERVICE_UNAVAILABLE, &locale.text(id), &content)
+}

@@ -1,0 +1,310 @@
+//! The frame around each screen, error screens, and small pieces of shared markup.
+
+use allod_api::{ErrorBody, Url};
+use allod_client::ClientError;
+use allod_messages::{
+    Facts,
+    locale::{Locale, bdi},
+};
+use allod_protocol::model::refusal::Code;
+use axum::{
+    http::{
+        StatusCode, Uri,
+        header::{CONTENT_TYPE, REFRESH},
+    },
+    response::{IntoResponse, Redirect, Response},
+};
+use maud::{Markup, PreEscaped, Render, html};
+
+use super::{
+    auth::{IDLE_MAX, PageContext},
+    document::{LOGO, document},
+    late,
+    shards::{AWAY, leading_to},
+};
+
+/// The names below `/companies` that are screens, and not companies.
+const SCREENS: [&str; 4] = ["find", "found", "search", "add"];
+
+/// The tabs of the main navigation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Tab {
+    Today,
+    Data,
+    /// On a company's page, this stands for Customers or Requests.
+    Companies,
+    Customers,
+    Offers,
+    Requests,
+    Buy,
+    Settings,
+}
+
+impl Tab {
+    const OF_A_PERSON: &[(Self, &str, &str)] = &[
+        (Self::Today, "/", "page-place-today"),
+        (Self::Data, "/data", "page-place-data"),
+        (Self::Companies, "/companies", "page-place-companies"),
+        (Self::Buy, "/buy", "page-place-buy"),
+        (Self::Settings, "/settings", "page-place-settings"),
+    ];
+    const OF_A_COMPANY: &[(Self, &str, &str)] = &[
+        (Self::Today, "/", "page-place-today"),
+        (Self::Customers, "/customers", "page-place-customers"),
+        (Self::Offers, "/shop/offers", "offers-place"),
+        (Self::Requests, "/requests", "page-place-requests"),
+        (Self::Data, "/data", "page-place-data"),
+        (Self::Settings, "/settings", "page-place-settings"),
+    ];
+}
+
+/// The response that is sent instead of a screen that failed.
+pub struct PageError(Box<Response>);
+
+impl IntoResponse for PageError {
+    fn into_response(self) -> Response {
+        *self.0
+    }
+}
+
+impl From<Response> for PageError {
+    fn from(response: Response) -> Self {
+        Self(Box::new(response))
+    }
+}
+
+/// The return type of a screen's function.
+pub type PageResult = Result<Response, PageError>;
+
+/// Renders the "not found" screen.
+pub async fn nothing_there(context: PageContext) -> Response {
+    let locale = &context.locale;
+    let content = html! {
+        div.top { h1 { (locale.say("page-nothing-there")) } }
+        div.actions { a.button href="/" { (locale.say("page-back-today")) } }
+    };
+    (StatusCode::NOT_FOUND, context.screen(Tab::Today, &locale.text("page-nothing-there"), &content)).into_response()
+}
+
+impl PageContext {
+    fn framed(&self, room: Tab, class: &str, title: &str, content: &Markup) -> Response {
+        let locale = &self.locale;
+        let (tabs, room) = match room {
+            _ if !self.is_company() => (Tab::OF_A_PERSON, room),
+            Tab::Companies if self.here.path().starts_with("/requests") => (Tab::OF_A_COMPANY, Tab::Requests),
+            Tab::Companies => (Tab::OF_A_COMPANY, Tab::Customers),
+            _ => (Tab::OF_A_COMPANY, room),
+        };
+        let body = html! {
+            a.skip href="#page" { (locale.say("page-skip")) }
+            header.rail {
+                a.brand href="/" aria-label=(locale.text("page-home")) { (PreEscaped(LOGO)) "Allod" }
+                nav.places aria-label=(locale.text("page-places")) {
+                    ul {
+                        @for &(each, path, id) in tabs {
+                            li { a href=(path) aria-current=[(each == room).then_some("page")] { (locale.say(id)) } }
+                        }
+                    }
+                }
+                @if !self.page.is_of_shard() {
+                    form.lock method="post" action=(self.to("/lock")) { button.plain { (locale.say("page-lock")) } }
+                }
+            }
+            main #page tabindex="-1" data-stopped=(locale.text("page-stopped")) {
+                @if let Some(said) = &self.said { div.said #said role="status" { (said) } }
+                (self.missing_note())
+                (leading_to(self.shard, content))
+            }
+            script src="/page.js" {}
+        };
+        // This makes the browser leave the screen when the session times out, even with scripts off.
+        let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, self.opening());
+        ([(REFRESH, closes)], document(StatusCode::OK, locale.lang(), title, class, &body)).into_response()
+    }
+
+    /// Renders a screen with the main navigation.
+    pub fn screen(&self, room: Tab, title: &str, content: &Markup) -> Response {
+        self.framed(room, "frame", title, content)
+    }
+
+    /// Renders a screen that asks one thing. On a phone, the navigation is hidden.
+    pub fn question(&self, room: Tab, title: &str, content: &Markup) -> Response {
+        self.framed(room, "frame asking", title, content)
+    }
+
+    /// Returns a form's action, with the session's token that every change requires.
+    #[must_use]
+    pub fn to(&self, path: &str) -> String {
+        format!("{path}{}token={}", if path.contains('?') { '&' } else { '?' }, self.token)
+    }
+
+    /// Redirects to a screen that begins with this sentence.
+    pub fn tell(&self, path: &str, said: Markup) -> Response {
+        self.say_next(said);
+        go(path)
+    }
+
+    /// Redirects to a screen that begins by saying what succeeded.
+    pub fn done(&self, path: &str, said: Markup) -> Response {
+        self.tell(path, html! { span.best { (said) } })
+    }
+
+    /// Renders an error screen that says what went wrong, what is safe, and what to do.
+    pub fn trouble(&self, error: &ClientError) -> PageError {
+        let locale = &self.locale;
+        let (id, status, why) = match error {
+            ClientError::Answered(error) if error.code == Code::Locked => {
+                return go(&self.opening()).into();
+            }
+            ClientError::Answered(error) if error.id == AWAY => return self.shard_away(error),
+            ClientError::Answered(error) => {
+                let code = error.code.known().unwrap_or(Code::Failed);
+                let id = match code {
+                    _ if error.id == "node-outcome-unknown" => "page-trouble-stopped",
+                    Code::NotFound => "page-trouble-gone",
+                    Code::Unreachable => "page-trouble-away",
+                    Code::Damaged | Code::Forked => "page-trouble-damaged",
+                    _ => "page-trouble-refused",
+                };
+                // The title is enough for something that is gone. The terminal's sentence would only add ids.
+                (id, allod_client::status(code), (code != Code::NotFound).then(|| self.reason(error)))
+            }
+            ClientError::NotRunning if self.page.0.first.is_under_way() => {
+                return go("/first").into();
+            }
+            ClientError::NotRunning | ClientError::Refused(_) => {
+                ("page-trouble-stopped", StatusCode::BAD_GATEWAY, None)
+            }
+            ClientError::Silent(_) | ClientError::Broken(_) => ("page-trouble-silent", StatusCode::BAD_GATEWAY, None),
+        };
+        let outcome = match error {
+            ClientError::Answered(error) if error.id == "node-import-cut-short" => None,
+            ClientError::Answered(error) if may_have_changed(error) => Some("page-trouble-unsure"),
+            ClientError::Silent(_) | ClientError::Broken(_) => Some("page-trouble-unsure"),
+            _ => Some("page-trouble-safe"),
+        };
+        let content = html! {
+            div.top { h1 { (locale.say(id)) } }
+            div.note.bad role="alert" {
+                @if let Some(why) = why { p { b { (bdi(&why)) } } }
+                @if let Some(outcome) = outcome { p { (locale.say(outcome)) } }
+            }
+            div.actions { a.button href="/" { (locale.say("page-back-today")) } }
+        };
+        (status, self.screen(Tab::Today, &locale.text(id), &content)).into_response().into()
+    }
+
+    /// Renders the screen of a customer whose shard does not answer. It looks again by itself.
+    fn shard_away(&self, error: &ErrorBody) -> PageError {
+        let (locale, shard) = (&self.locale, error.facts.get("shard").and_then(serde_json::Value::as_u64));
+        let shards = Vec::from_iter(shard.and_then(|shard| u8::try_from(shard).ok()));
+        let content = html! {
+            div.top { h1 { (locale.say("page-shards-away")) } }
+            div.note.bad role="alert" {
+                p { b { (locale.say("page-shards-away-why")) } " " (self.tell_operator(&shards)) }
+                // The shard may have gone in the middle of a form.
+                @if self.here == Uri::default() { p { (locale.say("page-shards-away-unsure")) } }
+            }
+            div.actions { a.button href="/customers" { (locale.say("customers-see")) } }
+        };
+        let screen = self.screen(Tab::Customers, &locale.text("page-shards-away"), &content);
+        (StatusCode::SERVICE_UNAVAILABLE, screen).into_response().into()
+    }
+
+    /// Returns the first of the terminal's two error lines, which says what happened.
+    #[must_use]
+    pub fn reason(&self, error: &ErrorBody) -> String {
+        let known = self.locale.terminal(msg!(error.id, ..Facts::of_map(&error.facts)));
+        known.unwrap_or_else(|| error.message.clone())
+    }
+
+    /// Why the node refused a form, to be shown beside it. Any other error gets a screen of its own.
+    pub fn refusal(&self, error: &ClientError) -> Result<String, PageError> {
+        match error {
+            ClientError::Answered(error) if is_refusal(error) => Ok(self.reason(error)),
+            error => Err(self.trouble(error)),
+        }
+    }
+
+    /// Redirects to a screen that begins by saying why the node refused.
+    pub fn refused(&self, path: &str, error: &ClientError) -> PageError {
+        self.refusal(error).map_or_else(|trouble| trouble, |why| self.tell(path, late(why)).into())
+    }
+}
+
+/// Whether the node turned a request down and changed nothing, so that its form can be shown again.
+pub fn is_refusal(error: &ErrorBody) -> bool {
+    error.code != Code::Locked && error.id != AWAY && !may_have_changed(error)
+}
+
+/// Whether the node failed in the middle of a request.
+fn may_have_changed(error: &ErrorBody) -> bool {
+    matches!(
+        error.id.as_str(),
+        "node-outcome-unknown" | "node-import-cut-short" | "node-engine-fault" | "node-stopping" | "damaged"
+    )
+}
+
+/// Redirects to a screen.
+pub fn go(path: &str) -> Response {
+    IntoResponse::into_response(Redirect::to(path))
+}
+
+/// Renders the link back to the previous screen.
+pub fn back(path: &str, name: impl Render) -> Markup {
+    html! { a.back href=(path) { (name) } }
+}
+
+/// Renders the navigation within one tab.
+pub fn local(locale: &Locale, label: &str, here: &str, places: &[(&str, &str)]) -> Markup {
+    html! {
+        nav.local aria-label=(locale.text(label)) {
+            @for (path, id) in places {
+                a href=(path) aria-current=[(*path == here).then_some("page")] { (locale.say(id)) }
+            }
+        }
+    }
+}
+
+/// A row of a `dl.record` with a value that a company has or would get.
+pub fn lent_row(label: &str, value: &str) -> Markup {
+    html! { div { dt { (bdi(label)) } dd.value { mark { (value) } } } }
+}
+
+/// Renders a tally mark for each thing that a company has, up to eight.
+pub fn tally(count: usize) -> Markup {
+    html! { span.tally aria-hidden="true" { @for _ in 0..count.min(8) { i {} } } }
+}
+
+/// A company's name as a link to its page.
+pub fn company(peer: &str) -> Markup {
+    html! { a href=(company_path(peer)) { (bdi(peer)) } }
+}
+
+/// The page of a company.
+#[must_use]
+pub fn company_path(peer: &str) -> String {
+    // A browser treats `.` and `..` as path steps, and a few names are screens. These get a leading space, which no
+    // name has and which `route` removes again.
+    let is_taken = matches!(peer, "." | "..") || SCREENS.contains(&peer);
+    let name = if is_taken { format!(" {peer}") } else { peer.to_owned() };
+    Url::new("/companies").part(&name).as_str().to_owned()
+}
+
+/// The page of what one payee charged. Some names get a leading space, as in [`company_path`].
+#[must_use]
+pub fn charges_path(payee: &str) -> String {
+    let is_taken = matches!(payee, "." | ".." | "renews" | "energy");
+    let name = if is_taken { format!(" {payee}") } else { payee.to_owned() };
+    Url::new("/insights").part(&name).as_str().to_owned()
+}
+
+/// Serves the stylesheet, the script and the icon, which contain nothing personal.
+pub async fn asset(uri: Uri) -> Response {
+    let (kind, text) = match uri.path() {
+        "/style.css" => ("text/css; charset=utf-8", include_str!("style.css")),
+        "/page.js" => ("text/javascript; charset=utf-8", include_str!("page.js")),
+        _ => ("image/svg+xml", include_str!("icon.svg")),
+    };
+    ([(CONTENT_TYPE, kind)], text).into_response()
+}

@@ -1,0 +1,117 @@
+//! The active and suspended grants, grouped by company.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use allod_api::{GrantDirection, GrantJson, ListGrants};
+use allod_messages::{locale::time, things::parts};
+use allod_protocol::{
+    model::time::Timestamp,
+    step::command::{GrantState, Mode},
+};
+
+use super::{auth::PageContext, frame::PageError};
+
+/// What is lent to whom now.
+pub struct Lent {
+    pub grants: Vec<Arc<GrantJson>>,
+}
+
+/// What one company has.
+pub struct Holding {
+    pub peer: String,
+    pub selectors: Vec<String>,
+    /// The latest end of its grants, or `None` if one has no end.
+    pub until: Option<Timestamp>,
+}
+
+impl Lent {
+    /// All that a person lends. For a company this is empty, since it would read all customers. Its screens must
+    /// therefore never conclude from it that something is not lent.
+    pub async fn all(context: &PageContext) -> Result<Self, PageError> {
+        if context.is_company() {
+            return Ok(Self { grants: Vec::new() });
+        }
+        let overview = context.overview().await?;
+        let grants = overview.companies.values().flat_map(|company| &company.grants);
+        let running = grants.filter(|grant| is_running(grant));
+        Ok(Self { grants: running.cloned().collect() })
+    }
+
+    /// All that is lent to one company.
+    pub async fn to(context: &PageContext, peer: &str) -> Result<Self, PageError> {
+        if context.is_company() {
+            let grants = context.all(ListGrants::new().direction(GrantDirection::Given).peer(peer)).await?.into_iter();
+            return Ok(Self { grants: grants.filter(is_running).map(Arc::new).collect() });
+        }
+        let mut lent = Self::all(context).await?;
+        lent.grants.retain(|grant| grant.peer == peer);
+        Ok(lent)
+    }
+
+    /// Returns the grants that are kept up to date. Their companies get a new value, and the others keep the old one.
+    #[must_use]
+    pub fn following(&self) -> Self {
+        let follows = |grant: &&Arc<GrantJson>| {
+            grant.state == GrantState::Active && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference))
+        };
+        Self { grants: self.grants.iter().filter(follows).cloned().collect() }
+    }
+
+    /// Returns the companies that hold a selector matching `is_wanted`.
+    pub fn having(&self, is_wanted: impl Fn(&str) -> bool) -> Vec<Holding> {
+        let mut holdings = self.by_company();
+        holdings.retain(|holding| holding.selectors.iter().any(|selector| is_wanted(selector)));
+        holdings
+    }
+
+    /// Groups the grants by company, in order of name.
+    #[must_use]
+    pub fn by_company(&self) -> Vec<Holding> {
+        let mut holdings: BTreeMap<&str, Holding> = BTreeMap::new();
+        for grant in &self.grants {
+            let (peer, until) = (grant.peer.as_str(), time(&grant.until));
+            let holding = holdings.entry(peer);
+            let holding = holding.and_modify(|known| known.until = known.until.zip(until).map(|(a, b)| a.max(b)));
+            let holding = holding.or_insert_with(|| Holding { peer: peer.to_owned(), selectors: Vec::new(), until });
+            for selector in &grant.selectors {
+                if !holding.selectors.contains(selector) {
+                    holding.selectors.push(selector.to_owned());
+                }
+            }
+        }
+        holdings.into_values().collect()
+    }
+
+    /// Who has this field, and until when.
+    #[must_use]
+    pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {
+        let mut holders: Vec<(&str, Option<Timestamp>)> = Vec::new();
+        for grant in &self.grants {
+            if !grant.selectors.iter().any(|selector| covers(selector, path)) {
+                continue;
+            }
+            let (peer, until) = (grant.peer.as_str(), time(&grant.until));
+            // The grants of one company are adjacent.
+            match holders.last_mut().filter(|(known, _)| *known == peer) {
+                Some((_, known)) => *known = known.zip(until).map(|(a, b)| a.max(b)),
+                None => holders.push((peer, until)),
+            }
+        }
+        holders
+    }
+}
+
+/// Whether a grant has not ended.
+pub fn is_running(grant: &GrantJson) -> bool {
+    matches!(grant.state.known(), Some(GrantState::Active | GrantState::Suspended))
+}
+
+/// Whether a selector covers a field.
+#[must_use]
+pub fn covers(selector: &str, path: &str) -> bool {
+    selector == path
+        || selector.contains('*') && {
+            let ((kind, id, field), (path_kind, _, path_field)) = (parts(selector), parts(path));
+            (kind, id, field) == (path_kind, "*", path_field)
+        }
+}

@@ -1,0 +1,87 @@
+//! The addresses of screens that many others link to, and the tabs between them.
+
+use allod_api::Url;
+use allod_messages::{locale::Locale, things::parts};
+use maud::Markup;
+
+use super::frame::local;
+
+const COMPANY_PLACES: &[(&str, &str)] = &[
+    ("/companies", "page-companies-all"),
+    ("/requests", "page-requests"),
+    ("/terms", "terms-page"),
+    ("/rules", "page-rules"),
+    ("/connect", "page-companies-connect"),
+];
+
+const CUSTOMER_PLACES: &[(&str, &str)] = &[
+    ("/customers", "page-companies-all"),
+    ("/code", "page-place-code"),
+    ("/connect", "page-companies-connect"),
+    ("/ask-all", "page-place-ask-all"),
+    ("/customer-list", "page-place-customer-list"),
+    ("/downloads", "page-place-downloads"),
+];
+
+/// Renders the navigation within Companies, or within Customers on a company's page. Its Requests have none.
+#[must_use]
+pub fn company_places(locale: &Locale, here: &str) -> Markup {
+    match here {
+        _ if !locale.for_company => local(locale, "page-place-companies", here, COMPANY_PLACES),
+        "/requests" => Markup::default(),
+        _ => local(locale, "page-place-customers", here, CUSTOMER_PLACES),
+    }
+}
+
+/// Where a company is sent from a screen that is only for a person.
+pub fn instead_for_a_company(path: &str) -> Option<&'static str> {
+    Some(match Vec::from_iter(path.split('/').skip(1))[..] {
+        ["companies"] | ["companies", "find" | "found" | "search" | "add"] => "/customers",
+        ["terms"] | ["terms", "choose" | "letter"] => "/shop/terms",
+        ["requests", "new" | "correct"] => "/requests",
+        ["import", "how", _] | ["mail", ..] => "/import",
+        [
+            "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move" | "rules" | "happened",
+            ..,
+        ]
+        | ["documents", ..]
+        | ["first", "details"] => "/",
+        _ => return None,
+    })
+}
+
+/// The screen of a company's customer, by the id of the relationship.
+#[must_use]
+pub fn customer_path(id: &str) -> String {
+    Url::new("/customers").part(id).as_str().to_owned()
+}
+
+const DATA_PLACES: [(&str, &str); 5] = [
+    ("/data", "page-data-records"),
+    ("/documents", "documents-place"),
+    ("/answers", "answers-place"),
+    ("/insights", "insights-place"),
+    ("/import", "page-data-import"),
+];
+
+/// Renders the navigation within My data.
+#[must_use]
+pub fn data_places(locale: &Locale, here: &str) -> Markup {
+    let [records, .., import] = DATA_PLACES;
+    let of_a_company = [records, import];
+    local(locale, "page-place-data", here, if locale.for_company { &of_a_company } else { &DATA_PLACES })
+}
+
+/// Returns the path of the screen that revokes these selectors, or everything if there are none.
+#[must_use]
+pub fn take_back_path(peer: &str, selectors: &[String]) -> String {
+    let url = Url::new("/take-back").with("from", peer);
+    selectors.iter().fold(url, |url, selector| url.with("what", selector)).as_str().to_owned()
+}
+
+/// The page of a record.
+#[must_use]
+pub fn record_path(record: &str) -> String {
+    let (kind, id, _) = parts(record);
+    Url::new("/data").part(kind).part(id).as_str().to_owned()
+}

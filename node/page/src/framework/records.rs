@@ -1,0 +1,36 @@
+//! Fetches the user's own records for several screens.
+
+use allod_api::FieldJson;
+use allod_client::Typed;
+use allod_messages::things::{self, ME};
+use maud::html;
+
+use super::{
+    auth::PageContext,
+    frame::{PageError, Tab},
+    places::record_path,
+};
+
+/// How long a page waits for the search index.
+const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
+
+/// Calls a route that needs the search index. If the index is still being built, after unlocking or a large import,
+/// returns a waiting screen instead.
+pub async fn indexed<R: Typed>(context: &PageContext, request: R) -> Result<R::Answer, PageError> {
+    tokio::time::timeout(INDEX_AWAITED, context.call(request)).await.unwrap_or_else(|_| {
+        let locale = &context.locale;
+        let content = html! {
+            (locale.heading("page-data-reading", "page-data-reading-how"))
+            div.actions data-wait {
+                a.button href=(context.here.to_string()) { (locale.say("page-look-again")) }
+                (locale.link(record_path(ME), "page-about-me"))
+            }
+        };
+        Err(context.screen(Tab::Data, &locale.text("page-place-data"), &content).into())
+    })
+}
+
+/// The person's own details, by field name; empty where there are none.
+pub async fn own_details(context: &PageContext) -> Result<Vec<FieldJson>, PageError> {
+    Ok(things::in_order(&context.fields_or_none(ME).await?))
+}

@@ -1,0 +1,121 @@
+//! Screen and news items that ask whether a gift counts as the person's own.
+
+use std::cmp::Reverse;
+
+use allod_api::{AcceptGift, FieldJson, GiftJson, ListGifts, RefuseGift, ShowGift, Url};
+use allod_client::ClientError;
+use allod_messages::things::{self, field_label, kind_label, parts};
+use axum::Router;
+use maud::{Markup, html};
+
+use crate::{
+    domain::identity,
+    framework::{
+        FormData, Item, Locale, Page, PageContext, PageResult, Rank, Reader, Tab, back, bdi, company_path, get_post,
+        indexed, record_path,
+    },
+};
+
+/// How many questions about one giver Today shows at a time. The giver chooses how many kinds it gives.
+const ASKED_AT_ONCE: usize = 3;
+/// Values that are shown of each example.
+const VALUES_SHOWN: usize = 6;
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/gifts/{peer}/{kind}", get_post(question, decide))
+}
+
+/// Returns the path of a gift's screen. It uses the giver's id, which survives a rename.
+fn path(gift: &GiftJson) -> String {
+    Url::new("/gifts").part(&gift.id).part(&gift.kind).as_str().to_owned()
+}
+
+fn say(locale: &Locale, id: &str, gift: &GiftJson) -> Markup {
+    let kind = bdi(&kind_label(locale, &gift.kind));
+    locale.say(msg!(id, peer = &gift.peer, kind, count = gift.records))
+}
+
+/// The gifts that wait for a yes or a no, the largest of each giver first.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let (mut waiting, locale) = (reader.items(ListGifts::new()).await?, &reader.locale);
+    waiting.retain(GiftJson::waits);
+    waiting.sort_by_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
+    let item = |gift: &GiftJson| {
+        let notice = locale.text(msg!("page-gifts-notice", peer = &gift.peer));
+        Item::new(Rank::Waits, say(locale, "page-gifts-gave", gift), path(gift), locale.say("page-gifts-apart"))
+            .actions(html! { a.button href=(path(gift)) { (locale.say("page-gifts-look")) } })
+            .notice(notice, locale.text("page-gifts-apart"))
+    };
+    let by_giver = waiting.chunk_by(|one, other| one.id == other.id);
+    Ok(by_giver.flat_map(|gifts| gifts.iter().take(ASKED_AT_ONCE)).map(item).collect())
+}
+
+async fn question(context: PageContext, named: String) -> PageResult {
+    let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
+    let gift = indexed(&context, ShowGift::new(peer, kind)).await?;
+    let giver = context.peer(&gift.id).await?;
+    let mut examples = Vec::new();
+    for record in &gift.newest {
+        examples.push(example(&context.locale, record, &context.fields_or_none(record).await?));
+    }
+    let locale = &context.locale;
+    let title = match (gift.accepted, gift.waits()) {
+        (true, _) => "page-gifts-is-accepted",
+        (false, true) => "page-gifts-question",
+        (false, false) => "page-gifts-is-refused",
+    };
+    let (may_accept, may_refuse) = (!gift.accepted && !gift.is_reserved(), !gift.refused);
+    let content = html! {
+        (back("/", locale.say("page-place-today")))
+        div.top {
+            h1 { (say(locale, title, &gift)) }
+            p.lead { (say(locale, "page-gifts-came", &gift)) }
+            p.soft { (identity(locale, &giver)) }
+        }
+        @if !examples.is_empty() {
+            section.part {
+                h2 {
+                    (locale.say(if gift.records > examples.len() as u64 {
+                        "page-gifts-some"
+                    } else {
+                        "page-gifts-all"
+                    }))
+                }
+                ul.ledger { @for example in &examples { (example) } }
+            }
+        }
+        @if may_accept { p { (say(locale, "page-gifts-if-yes", &gift)) } }
+        @if may_refuse { p { (say(locale, "page-gifts-if-no", &gift)) } }
+        form.actions method="post" action=(context.to(&path(&gift))) {
+            @if may_accept { button.second name="answer" value="yes" { (locale.say("page-gifts-yes")) } }
+            @if may_refuse { button.second name="answer" value="no" { (locale.say("page-gifts-no")) } }
+        }
+        @if gift.records > 0 { p { (locale.link(company_path(&gift.peer), "page-gifts-to-remove")) } }
+    };
+    Ok(context.question(Tab::Today, &locale.text(msg!("page-gifts-notice", peer = &gift.peer)), &content))
+}
+
+/// A record's first values in one line.
+fn example(locale: &Locale, record: &str, fields: &[FieldJson]) -> Markup {
+    html! {
+        li {
+            a.yours href=(record_path(record)) {
+                @for (place, field) in things::in_order(fields).iter().take(VALUES_SHOWN).enumerate() {
+                    @let (kind, _, name) = parts(&field.path);
+                    @if place > 0 { " · " }
+                    @let value = &things::shortened(&things::value(locale, field));
+                    (locale.say(msg!("page-gifts-value", label = &field_label(locale, kind, name), value)))
+                }
+            }
+        }
+    }
+}
+
+async fn decide(context: PageContext, named: String, sent: FormData) -> PageResult {
+    let (peer, kind) = named.rsplit_once('/').unwrap_or_default();
+    let (gift, done) = match sent.one("answer") {
+        "yes" => (context.call(AcceptGift::new(peer, kind)).await?, "page-gifts-accepted"),
+        _ => (context.call(RefuseGift::new(peer, kind)).await?, "page-gifts-refused"),
+    };
+    Ok(context.done("/", say(&context.locale, done, &gift)))
+}

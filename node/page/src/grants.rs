@@ -1,0 +1,183 @@
+//! Screens that confirm a revocation and show its progress.
+
+pub(crate) mod gift;
+
+use allod_api::{
+    FieldJson, GrantDirection, GrantJson, ListUses, ReadHistory, RevokePeer, ShowGrant, Text, Url, UsedJson,
+};
+use allod_messages::things::{gather, selectors_of, text_field};
+use allod_protocol::step::command::{Delivery, Purge};
+use axum::Router;
+use maud::{Markup, html};
+
+use crate::framework::{
+    FormData, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company_path, covers, get,
+    get_post, go, mention, mention_own, texts, time,
+};
+
+pub fn routes() -> Router<Page> {
+    gift::routes().route("/take-back", get_post(first, take_back)).route("/taken-back", get(taken_back))
+}
+
+/// Says what a company downloaded, if it did, and that the file may remain.
+pub fn downloads<'u>(locale: &Locale, peer: &str, used: impl IntoIterator<Item = &'u UsedJson>) -> Markup {
+    let lines =
+        Vec::from_iter(used.into_iter().filter(|used| used.downloaded && used.direction == GrantDirection::Given));
+    let Some(last) = lines.last() else { return Markup::default() };
+    let paths = Vec::from_iter(std::collections::BTreeSet::from_iter(lines.iter().map(|used| used.path.as_str())));
+    let downloaded = msg!("page-downloaded", peer, things = mention_own(locale, &paths), day = locale.day(&last.to));
+    html! {
+        div.note #downloaded {
+            p { b { (locale.say(downloaded)) } }
+            p { (locale.say("page-downloaded-remains")) }
+        }
+    }
+}
+
+async fn used_by(context: &PageContext, peer: &str) -> Result<Vec<UsedJson>, PageError> {
+    context.all(ListUses::new().peer(peer)).await
+}
+
+async fn first(context: PageContext, asked: FormData) -> PageResult {
+    let (peer, what) = (asked.one("from"), asked.all("what"));
+    let lent = Lent::to(&context, peer).await?;
+    let values = values(&context, &lent).await?;
+    let context = context.about(peer).await;
+    let locale = &context.locale;
+    let is_taken = |selector: &str| what.is_empty() || what.iter().any(|path| covers(selector, path));
+    let values = values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref()));
+    let (taken, kept) = values.partition(|(selector, _)| is_taken(selector));
+    let (taken, kept) = (gather(locale, taken), gather(locale, kept));
+    if taken.is_empty() {
+        return Ok(go(&company_path(peer)));
+    }
+    let (selectors, used) = (selectors_of(&taken), used_by(&context, peer).await?);
+    let title = locale.say(msg!("page-take-back-title", things = mention_own(locale, &selectors), peer));
+    let mut hidden = vec![("from", peer)];
+    hidden.extend(selectors.iter().filter(|_| !what.is_empty()).map(|selector| ("what", *selector)));
+    let ends = |is_gift: bool| {
+        let mut grants = lent.grants.iter().filter(|grant| grant.is_gift() == is_gift);
+        grants.any(|grant| texts(&grant.selectors).into_iter().any(is_taken))
+    };
+    let content = html! {
+        (back(&company_path(peer), bdi(peer)))
+        div.top {
+            h1 { (title) }
+            @for thing in taken.iter().filter(|thing| !thing.value.is_empty()).take(12) {
+                p.lead { mark.yours { (thing.value) } }
+            }
+        }
+        ul.terms {
+            li { span { (locale.say("page-take-back-nothing-new")) } }
+            @if ends(false) { li { span { (locale.say("page-take-back-drop")) } } }
+            @if ends(true) { li { span { (locale.about("page-gift-stays", peer)) } } }
+            li { span { (locale.say("page-may-remember")) } }
+        }
+        (downloads(locale, peer, used.iter().filter(|used| selectors.contains(&used.path.as_str()))))
+        @if !kept.is_empty() {
+            p { (locale.say(msg!("page-take-back-keeps", peer, things = mention(locale, &selectors_of(&kept))))) }
+        }
+        (context.confirm(
+            "/take-back",
+            &hidden,
+            locale.say("page-take-back-do"),
+            &company_path(peer),
+            "page-take-back-leave",
+        ))
+    };
+    Ok(context.question(Tab::Companies, &locale.text("page-take-back"), &content))
+}
+
+async fn take_back(context: PageContext, sent: FormData) -> PageResult {
+    let (peer, what) = (sent.one("from"), sent.all("what"));
+    let answer = context.call(RevokePeer::new(peer).selectors(what)).await?;
+    let until = answer.lease_until.map(|until| until.to_string());
+    let mut url = Url::new("/taken-back").with("from", peer).with_some("until", until.as_deref());
+    url = url.with_some("kept", answer.told.iter().any(|told| told.state == Delivery::Kept).then_some("yes"));
+    for revoked in &answer.revoked {
+        url = url.with("grant", &revoked.grant).with("at", &revoked.at.to_string());
+        url = revoked.selectors.iter().fold(url, |url, selector| url.with("what", selector));
+    }
+    Ok(go(url.as_str()))
+}
+
+/// Shows the three steps of a revocation: revoked here, received by the peer, and dropped by the peer.
+async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
+    let (peer, what) = (asked.one("from"), asked.all("what"));
+    let mut grants = Vec::new();
+    for id in asked.all("grant") {
+        grants.push(context.call(ShowGrant::new(id)).await?.grant);
+    }
+    let (view, used) = (context.peer(peer).await?, used_by(&context, peer).await?);
+    let context = context.about(peer).await;
+    let locale = &context.locale;
+    let dropped = grants.iter().all(|grant| grant.purge != Purge::Awaited);
+    let heard = dropped && grants.iter().all(|grant| !grant.is_gift()) || view.queued == 0;
+    let at = time(asked.one("at")).map(|at| locale.moment(at)).unwrap_or_default();
+    let until = time(asked.one("until")).map(|until| locale.date(until));
+    let say = |id| locale.about(id, peer);
+    let until = until.filter(|_| !dropped).map(|until| locale.say(msg!("page-taken-until", day = until)));
+    let why = crate::framework::concerns::unconfirmed(locale, &grants).or(until).unwrap_or_default();
+    let mut steps = [
+        (true, locale.say("page-taken-you"), locale.say(msg!("page-taken-you-at", at))),
+        match heard {
+            true => (true, say("page-taken-heard"), html! {}),
+            false if asked.some("kept").is_some() => (false, say("page-markets-taken"), say("page-markets-taken-how")),
+            false => (false, say("page-taken-unheard"), say("page-taken-away")),
+        },
+        (dropped, say(if dropped { "page-taken-dropped" } else { "page-taken-waiting" }), why),
+    ];
+    if grants.iter().all(GrantJson::is_gift) && !grants.is_empty() {
+        steps[2] = (true, locale.about("page-gift-stays", peer), html! {});
+    }
+    let done = steps.iter().take_while(|(done, ..)| *done).count();
+    let title = if what.is_empty() { "page-taken-title-all" } else { "page-taken-title" };
+    let title = locale.say(msg!(title, things = mention_own(locale, &what)));
+    let content = html! {
+        div.top { h1 { (title) } }
+        ol.way aria-live="polite" {
+            @for (place, (_, said, more)) in steps.iter().enumerate() {
+                li.now[place + 1 == done && done < steps.len()].ahead[place >= done] {
+                    b { (said) } span.soft { (more) }
+                }
+            }
+        }
+        (downloads(locale, peer, used.iter().filter(|used| what.is_empty() || what.contains(&used.path.as_str()))))
+        div.actions {
+            a.button href=(company_path(peer)) { span { (locale.about("page-back-company", peer)) } }
+            @if !dropped { (locale.link(context.here.to_string(), "page-look-again")) }
+        }
+    };
+    Ok(context.question(Tab::Companies, &locale.text("page-take-back"), &content))
+}
+
+/// The values that a company has, with the selector under which it has them.
+pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, Option<FieldJson>)>, PageError> {
+    let selectors: Vec<String> = lent.by_company().into_iter().flat_map(|holding| holding.selectors).collect();
+    let is_column = |selector: &str| selector.contains("/*/");
+    let single: Vec<&str> = selectors.iter().map(String::as_str).filter(|selector| !is_column(selector)).collect();
+    let mut fields = Vec::new();
+    for some in single.chunks(LINES) {
+        fields.extend(context.preview(&lent.grants[0].peer, some).await?);
+    }
+    let following = lent.following();
+    let said = |id| Some(text_field(context.locale.text(id)));
+    let mut values = Vec::new();
+    for selector in selectors {
+        let field = fields.iter().find(|field| field.selector.as_text() == selector);
+        let grants = lent.grants.iter().filter(|grant| grant.selectors.contains(&selector));
+        let lent_at = grants.map(|grant| grant.from).max();
+        let value = match field {
+            _ if is_column(&selector) => said("page-column-all"),
+            // A value that was lent once stays as it was then, even if it has changed here.
+            Some(field) if Some(field.at) > lent_at && following.holders(&selector).is_empty() => {
+                let history = context.all(ReadHistory::new(&selector)).await?;
+                let then = history.into_iter().filter(|version| Some(version.at) <= lent_at);
+                then.max_by_key(|version| version.version).or_else(|| Some(field.clone()))
+            }
+            field => field.cloned(),
+        };
+        values.push((selector, value));
+    }
+    Ok(values)
+}

@@ -1,0 +1,328 @@
+//! The spending and the income of one month or year, by category and by company. Each figure leads to its payments.
+
+use std::{cmp::Reverse, collections::BTreeSet};
+
+use allod_api::{LEFT_OUT, ListSums, SumGroup, SumJson, SumPeriod, Url};
+use allod_core::finance::{CARD, FUTURE, sums::INCOME};
+use allod_messages::insights::{
+    figures::{Series, day, group_name, month, month_name, months_before, number, share},
+    period::{Period, opens},
+};
+use jiff::civil::Date;
+use maud::{Markup, Render, html};
+use rust_decimal::Decimal;
+
+use super::{
+    chart::{Chart, Column, table},
+    titles,
+};
+use crate::framework::{LINES, Locale, PageContext, PageError, bdi};
+
+/// The companies that are shown until the person asks for all.
+const LARGEST: usize = 10;
+
+/// The days that the screen is about.
+struct View {
+    /// A month or a year.
+    chosen: Period,
+    /// What the tables show beside it: the chart's months, or the year before.
+    beside: Period,
+    /// The first day of the chart's last month.
+    last: Date,
+}
+
+impl View {
+    /// Reads `month=2026-11` or `year=2026`. Without them it shows the month `newest`.
+    fn read(context: &PageContext, newest: Date) -> Self {
+        let first = |name, rest| format!("{}{rest}", context.query.one(name)).parse::<Date>().ok();
+        if let Some(first) = first("year", "-01-01") {
+            let (chosen, beside) = (Period::year(first), Period::year(months_before(first, 12)));
+            return Self { chosen, beside, last: months_before(first, -11) };
+        }
+        let first = first("month", "-01").unwrap_or(newest);
+        let is_recent = (months_before(newest, 11)..=newest).contains(&first);
+        let last = if is_recent { newest } else { first.last_of_year().first_of_month() };
+        let beside = Period::between(months_before(last, 11), last.last_of_month());
+        Self { chosen: Period::month(first), beside, last }
+    }
+
+    fn first(&self) -> Date {
+        self.chosen.since.unwrap_or(self.last)
+    }
+
+    fn is_year(&self) -> bool {
+        self.chosen == Period::year(self.first())
+    }
+
+    fn heads(&self, locale: &Locale, first: &str) -> [String; 3] {
+        let name = |period: Period| period.name(locale).unwrap_or_else(|| locale.text("insights-column-twelve"));
+        [locale.text(first), name(self.chosen), name(self.beside)]
+    }
+}
+
+/// All sums of the screen. Each pair holds those of the chosen period, and those of the one beside it.
+pub(super) struct Spending {
+    view: View,
+    /// The first days of all months in which anything moved.
+    months: BTreeSet<Date>,
+    by_month: Vec<SumJson>,
+    future: Vec<SumJson>,
+    categories: [Vec<SumJson>; 2],
+    income: [Vec<SumJson>; 2],
+    left_out: [Vec<SumJson>; 2],
+    payees: Vec<SumJson>,
+    payers: Vec<SumJson>,
+}
+
+impl Spending {
+    pub(super) async fn read(context: &PageContext) -> Result<Self, PageError> {
+        let monthly = |of: &str, group: SumGroup| context.items(ListSums::new().of(of).group(group));
+        let by_month = monthly("spend", SumGroup::None).await?;
+        let earned = monthly(INCOME, SumGroup::None).await?;
+        let others = monthly(LEFT_OUT, SumGroup::Category).await?;
+        let (future, others): (Vec<_>, Vec<_>) = others.into_iter().partition(|sum| sum.group == FUTURE);
+        let months: BTreeSet<Date> = by_month.iter().chain(&earned).chain(&others).map(|sum| day(&sum.from)).collect();
+        let view = View::read(context, months.last().copied().unwrap_or(context.locale.day_ahead(0).first_of_month()));
+        let whole =
+            |period: Period, of: &str, group: SumGroup| period.list_sums().of(of).group(group).by(SumPeriod::Whole);
+        let pair = async |of| {
+            let chosen = context.items(whole(view.chosen, of, SumGroup::Category)).await?;
+            Ok::<_, PageError>([chosen, context.items(whole(view.beside, of, SumGroup::Category)).await?])
+        };
+        let (categories, income, mut left_out) = (pair("spend").await?, pair(INCOME).await?, pair(LEFT_OUT).await?);
+        left_out.iter_mut().for_each(|sums| sums.retain(|sum| sum.group != FUTURE));
+        // One more tells whether there are others, and one more may be the payments without a payee.
+        let wanted = shown_payees(context).end + 2;
+        let payees = context.items(whole(view.chosen, "spend", SumGroup::Payee).largest(wanted)).await?;
+        let payers = context.items(whole(view.chosen, INCOME, SumGroup::Payee).largest(LARGEST)).await?;
+        Ok(Self { view, months, by_month, future, categories, income, left_out, payees, payers })
+    }
+
+    pub(super) fn is_empty(&self) -> bool {
+        self.months.is_empty()
+    }
+
+    /// `question` follows the figures in the main currency.
+    pub(super) fn render(&self, context: &PageContext, question: &Markup) -> Markup {
+        let locale = &context.locale;
+        let all = [&self.categories, &self.income, &self.left_out];
+        let all: Vec<&SumJson> = all.into_iter().flatten().flatten().collect();
+        let mut currencies = Vec::from_iter(BTreeSet::from_iter(all.iter().map(|sum| sum.unit.as_str())));
+        let count = |unit: &str| all.iter().filter(|sum| sum.unit == unit).map(|sum| sum.count).sum::<u64>();
+        currencies.sort_by_cached_key(|unit| Reverse(count(unit)));
+        html! {
+            @if !self.is_empty() {
+                (self.choice(locale))
+                @if currencies.is_empty() {
+                    p { (locale.say(msg!("insights-nothing-then", when = self.view.chosen.words(locale)))) }
+                }
+            }
+            @for (place, unit) in currencies.iter().enumerate() {
+                (self.in_currency(context, unit, place == 0))
+                @if place == 0 { (question) }
+            }
+            @for series in Series::by_unit(&self.future) {
+                @let payments = Period::default().payments(series.unit).with("category", FUTURE);
+                @let amount = opens(&payments, locale.money(series.total(), series.unit));
+                p { (locale.say(msg!("insights-future", count = series.count(), amount))) }
+            }
+        }
+    }
+
+    /// Renders links to each year, and to the months of the chosen one.
+    fn choice(&self, locale: &Locale) -> Markup {
+        let (view, first) = (&self.view, self.view.first());
+        let years: BTreeSet<Date> = self.months.iter().map(|month| month.first_of_year()).collect();
+        html! {
+            nav.periods aria-label=(locale.text("insights-choose")) {
+                div.local {
+                    @for year in years {
+                        a href=(Period::year(year).insights().as_str())
+                            aria-current=[(year.year() == first.year()).then_some("true")]
+                        { (year.year()) }
+                    }
+                }
+                div.months {
+                    @for one in (0..12).map(|later| months_before(first.first_of_year(), -later)) {
+                        @let short = month_name(locale, "insights-months", one);
+                        @if self.months.contains(&one) {
+                            a href=(Period::month(one).insights().as_str())
+                                aria-current=[(view.chosen == Period::month(one)).then_some("page")]
+                            { (short) span.unseen { " " (one.year()) } }
+                        } @else {
+                            span.soft aria-hidden="true" { (short) }
+                        }
+                    }
+                    a href=(Period::year(first).insights().as_str()) aria-current=[view.is_year().then_some("page")] {
+                        (locale.say("insights-whole-year"))
+                    }
+                }
+            }
+        }
+    }
+
+    fn in_currency(&self, context: &PageContext, unit: &str, is_first: bool) -> Markup {
+        let (locale, view) = (&context.locale, &self.view);
+        let total = |sums: &[SumJson]| of_unit(sums, unit).map(|sum| number(&sum.value)).sum::<Decimal>();
+        let has = |pair: &[Vec<SumJson>]| pair.iter().any(|sums| of_unit(sums, unit).next().is_some());
+        // A rare currency would otherwise have a title about nothing.
+        let side = usize::from(!is_first && !has(&self.categories[..1]) && has(&self.categories));
+        let (period, amount) = ([view.chosen, view.beside][side], total(&self.categories[side]));
+        let figure = opens(&period.payments(unit), locale.money(amount.abs(), unit));
+        let earned = view.chosen.payments(unit).with("category", INCOME);
+        let earned = opens(&earned, locale.money(total(&self.income[0]), unit));
+        let when = view.chosen.words(locale);
+        let has_card = self.categories.iter().any(|sums| of_unit(sums, unit).any(|sum| sum.group == CARD));
+        let groups = |pair, caption, head| self.by_group(locale, pair, unit, [caption, head]);
+        html! {
+            section.part {
+                h2 { (period.spent(locale, figure, amount < Decimal::ZERO)) }
+                @if has(&self.income[..1]) {
+                    p { (locale.say(msg!("insights-came-in", amount = earned, when))) }
+                }
+                @if unit.is_empty() { p { (locale.say("insights-no-currency")) } }
+                (self.chart(locale, unit))
+            }
+            div.tables {
+                @if has(&self.categories) {
+                    div.part {
+                        (groups(&self.categories, "insights-by-category", "insights-column-category"))
+                        p.soft.small {
+                            (locale.say("insights-guessed")) " " (locale.say("insights-open-to-correct"))
+                            @if has_card { " " (locale.say("insights-card")) }
+                        }
+                    }
+                }
+                (self.companies(context, unit))
+                @if has(&self.left_out) {
+                    div.part {
+                        (groups(&self.left_out, "insights-left-out", "insights-column-why"))
+                        p.soft.small { (locale.say("insights-left-out-guessed")) }
+                    }
+                }
+                @if has(&self.income) {
+                    div.part {
+                        (groups(&self.income, "insights-income", "insights-column-category"))
+                        (self.by_payee(locale, &named(&self.payers, unit), Some(INCOME)))
+                    }
+                }
+            }
+        }
+    }
+
+    fn chart(&self, locale: &Locale, unit: &str) -> Markup {
+        let periods = Series { unit, group: "", sums: of_unit(&self.by_month, unit).collect() }.periods();
+        let firsts = (0..12).rev().map(|ago| months_before(self.view.last, ago));
+        let firsts: Vec<Date> = firsts.skip_while(|first| !periods.contains_key(first)).collect();
+        if firsts.len() < 2 {
+            return Markup::default();
+        }
+        // The newest month may be incomplete, so the average leaves it out.
+        let is_whole = |first: &&Date| self.months.last() != Some(first);
+        let whole: Vec<Decimal> =
+            firsts.iter().filter(is_whole).filter_map(|first| periods.get(first)).copied().collect();
+        let average =
+            (whole.len() > 1).then(|| (whole.iter().sum::<Decimal>() / Decimal::from(whole.len())).round_dp(2));
+        let written = |amount| locale.money(amount, unit);
+        let column = |first: &Date| Column {
+            short: month_name(locale, "insights-months", *first),
+            long: month(locale, *first),
+            values: vec![periods.get(first).copied()],
+        };
+        let note =
+            if firsts.iter().all(|first| is_whole(&first)) { "insights-average-all" } else { "insights-average" };
+        let chart = Chart {
+            caption: locale.text("insights-by-month"),
+            titles: titles(locale, &["month", "spent"]),
+            columns: firsts.iter().map(column).collect(),
+            average,
+            note: average.map(|average| locale.text(msg!(note, amount = written(average)))),
+            written: &written,
+        };
+        let links: Vec<Url> = firsts.iter().map(|first| Period::month(*first).payments(unit)).collect();
+        chart.draw_linked(locale, &links, &|place| self.view.chosen.contains(firsts[place]))
+    }
+
+    /// Renders each group's sum in the chosen period and in the one beside it, the largest first.
+    fn by_group(&self, locale: &Locale, pair: &[Vec<SumJson>; 2], unit: &str, [caption, head]: [&str; 2]) -> Markup {
+        let amounts = |group: &str| {
+            pair.each_ref().map(|sums| of_unit(sums, unit).find(|sum| sum.group == group).map(|sum| number(&sum.value)))
+        };
+        let groups: BTreeSet<&str> = pair.iter().flat_map(|sums| of_unit(sums, unit)).map(|sum| &*sum.group).collect();
+        let mut groups: Vec<_> = groups.into_iter().map(|group| (group, amounts(group))).collect();
+        groups.sort_by_key(|(_, amounts)| Reverse(*amounts));
+        let most = groups.first().filter(|_| groups.len() > 1).and_then(|(_, amounts)| amounts[0]).unwrap_or_default();
+        let row = |(group, amounts): &(&str, [Option<Decimal>; 2])| {
+            let periods = [self.view.chosen, self.view.beside];
+            let links = periods.map(|period| period.payments(unit).with("category", group));
+            let cell = |(amount, link): (&Option<Decimal>, &Url)| {
+                amount.map_or_else(|| "–".render(), |amount| opens(link, locale.money(amount, unit)))
+            };
+            let link = &links[usize::from(amounts[0].is_none())];
+            let name = html! { a href=(link.as_str()) { (group_name(locale, group)) } };
+            (with_share(&name, amounts[0].unwrap_or_default(), most), amounts.iter().zip(&links).map(cell).collect())
+        };
+        table(&locale.text(caption), &self.view.heads(locale, head), groups.iter().map(row).collect())
+    }
+
+    fn companies(&self, context: &PageContext, unit: &str) -> Markup {
+        let (locale, all, shown) = (&context.locale, named(&self.payees, unit), shown_payees(context));
+        let page = all.get(shown.start..shown.end.min(all.len())).unwrap_or_default();
+        html! {
+            @if !page.is_empty() {
+                div.part {
+                    (self.by_payee(locale, page, None))
+                    @if context.query.some("companies").is_some() {
+                        (context.pager(all.len()))
+                    } @else if all.len() > LARGEST {
+                        p {
+                            a href=(self.view.chosen.insights().with("companies", "all").as_str()) {
+                                (locale.say("insights-all-companies"))
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    /// Renders who got the chosen period's spending, or who paid it with the category of income.
+    fn by_payee(&self, locale: &Locale, sums: &[&SumJson], category: Option<&str>) -> Markup {
+        let Some(most) = sums.first().map(|sum| number(&sum.value)) else { return Markup::default() };
+        let row = |sum: &&SumJson| {
+            let link = self.view.chosen.payments(&sum.unit).with("payee", &sum.group).with_some("category", category);
+            let (name, amount) = (html! { a.yours href=(link.as_str()) { (bdi(&sum.group)) } }, number(&sum.value));
+            let most = if sums.len() > 1 { most } else { Decimal::ZERO };
+            (with_share(&name, amount, most), vec![opens(&link, locale.money(amount, &sum.unit))])
+        };
+        let [caption, head] = match category {
+            None => ["insights-by-company", "insights-column-company"],
+            Some(_) => ["insights-by-payer", "insights-column-payer"],
+        };
+        table(&locale.text(caption), &self.view.heads(locale, head)[..2], sums.iter().map(row).collect())
+    }
+}
+
+/// The places of the companies on this page.
+fn shown_payees(context: &PageContext) -> std::ops::Range<usize> {
+    if context.query.some("companies").is_some() { context.skipped()..context.skipped() + LINES } else { 0..LARGEST }
+}
+
+fn of_unit<'s>(sums: &'s [SumJson], unit: &'s str) -> impl Iterator<Item = &'s SumJson> {
+    sums.iter().filter(move |sum| sum.unit == unit)
+}
+
+/// The sums of the payees that have a name.
+fn named<'s>(sums: &'s [SumJson], unit: &'s str) -> Vec<&'s SumJson> {
+    of_unit(sums, unit).filter(|sum| !sum.group.is_empty()).collect()
+}
+
+/// Renders a name above a stroke whose length shows its part of the largest amount.
+fn with_share(name: &Markup, amount: Decimal, most: Decimal) -> Markup {
+    html! {
+        (name)
+        @if amount > Decimal::ZERO && most > Decimal::ZERO {
+            svg.share aria-hidden="true" { rect width={ (share(amount, most, 100).max(1)) "%" } height="4" rx="2" {} }
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! News items and notifications about replies, deadlines and letters that wait.
+
+use std::time::Duration;
+
+use allod_api::{LetterJson, LetterReply, ListRights, NextStep, ReplyKind, RequestDirection, RequestJson};
+use allod_client::ClientError;
+use allod_formats::time_text::now;
+use allod_messages::{
+    letters::wording,
+    rights::{path, standing},
+};
+use maud::{Render, html};
+
+use crate::framework::{
+    Locale, bdi,
+    news::{Item, NEAR, Rank, Reader},
+};
+
+/// For how long an automatic reply is news.
+const AUTOMATIC_NEWS_DAYS: i64 = 7;
+
+/// The news of the most telling reply that the person has not dealt with.
+fn reply_news(locale: &Locale, view: &LetterJson) -> Option<Item> {
+    let (proceeding, lang) = (&view.proceeding, locale.lang());
+    // Some help desks mark a clerk's answer as automatic, so those are mentioned too, for a while.
+    let is_news = |reply: &&LetterReply| {
+        let is_fresh = view.standing.today.since(reply.day()) <= AUTOMATIC_NEWS_DAYS;
+        let is_automatic = reply.kind == ReplyKind::Automatic && reply.may_answer() && !reply.aside;
+        let is_awaited = view.standing.next == NextStep::Remind && !proceeding.has_filed(reply);
+        proceeding.is_open(reply) || (is_automatic && is_fresh && is_awaited)
+    };
+    let open = proceeding.arrived().into_iter().filter(is_news);
+    let reply = open.max_by_key(|reply| (reply.kind == ReplyKind::Reply, reply.sure))?;
+    let id = match reply.kind {
+        _ if !reply.sure => "letter-news-unsure",
+        ReplyKind::Reply => "letter-news-reply",
+        _ => "letter-news-automatic",
+    };
+    let (rank, line) = match reply.kind {
+        ReplyKind::Reply => (
+            // A stranger must not push a bill out of sight.
+            if reply.is_doubtful() { Rank::Waits } else { Rank::Mail },
+            if view.standing.next == NextStep::Remind { "letter-news-running" } else { "letter-news-read" },
+        ),
+        _ => (Rank::NewCompany, "letter-news-stands"),
+    };
+    let (title, line) = (wording::say(view, lang, id, reply.day()), wording::say(view, lang, line, reply.day()));
+    let link = format!("{}#replies", path(&proceeding.request));
+    let item = Item::new(rank, title.render(), link, line.render());
+    Some(if reply.kind == ReplyKind::Reply { item.notice(title, line) } else { item })
+}
+
+/// Returns news items for replies, for the answers that companies owe and for the letters that wait.
+pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
+    let mut requests = reader.all(ListRights::new().direction(RequestDirection::Out)).await?;
+    requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on));
+    let (locale, now) = (&reader.locale, now());
+    let is_unsent = |request: &RequestJson| {
+        request
+            .letter
+            .as_ref()
+            .is_some_and(|view| view.standing.next == NextStep::Send && view.proceeding.mishap().is_none())
+    };
+    let unsent: Vec<&RequestJson> = requests.iter().filter(|request| is_unsent(request)).collect();
+    // Several drafts share one line, so that they do not bury the news.
+    let drafts = (unsent.len() > 1).then(|| {
+        let names: Vec<_> = unsent.iter().map(|request| bdi(&request.who)).collect();
+        let title = locale.say(msg!("letter-drafts", count = unsent.len()));
+        Item::new(Rank::Waits, title, "/requests".to_owned(), html! { (locale.some_of(&names)) "." })
+    });
+    let item = |request: &RequestJson, has_mail: bool| {
+        let next = request.next.as_ref()?;
+        let (on, letter) = (next.on.known()?, request.letter.as_ref());
+        let is_late = letter.map_or(on < now, LetterJson::is_time);
+        let rank = match next.what.known() {
+            Some(NextStep::Send | NextStep::Resume) => Rank::Waits,
+            // An authority reports directly to the person, who has nothing to note here. Once late, it is shown for a
+            // month.
+            Some(NextStep::Inquire) if !is_late || on.after(Duration::from_secs(30 * 86_400)) < now => return None,
+            _ if is_late => Rank::Overdue,
+            _ if on < now.after(NEAR) => Rank::Due,
+            _ => Rank::Ends,
+        };
+        let title = standing(locale, request);
+        if let Some(note) = letter.and_then(|letter| wording::mishap_note(letter, locale.lang())) {
+            let item = Item::new(Rank::Overdue, title.render(), path(&request.request), note.render());
+            return Some(item.notice(title, locale.text("letter-next-send")));
+        }
+        let line = letter
+            .filter(|_| is_late || next.what != NextStep::Remind)
+            .and_then(|letter| wording::advice(letter, locale.lang()));
+        let silence = if has_mail { "letter-news-unfiled" } else { "page-notice-no-answer" };
+        let line = line.unwrap_or_else(|| locale.text(silence));
+        let item = Item::new(rank, title.render(), path(&request.request), line.render());
+        // A title is notified only once, so the steps after a reminder need their own titles.
+        Some(match rank {
+            Rank::Overdue if next.what != NextStep::Remind => item.notice(line, title),
+            Rank::Overdue if letter.is_some() => item.notice(title, line),
+            Rank::Due if next.what == NextStep::Remind => item.notice(title, line),
+            _ => item,
+        })
+    };
+    let news = |request: &RequestJson| {
+        let reply = request.letter.as_ref().and_then(|view| reply_news(locale, view));
+        let own = item(request, reply.is_some()).filter(|_| unsent.len() < 2 || !is_unsent(request));
+        // A reply takes the place of a far deadline. A near or late one stays in sight whatever mail comes.
+        [own.filter(|own| reply.is_none() || own.rank != Rank::Ends), reply]
+    };
+    Ok(requests.iter().flat_map(news).flatten().chain(drafts).collect())
+}

@@ -1,0 +1,312 @@
+//! Screens for reading a letter, choosing how to send it, and noting when it was sent.
+
+use allod_api::{Letter, LetterJson, LetterStep, Medium, NextStep, Proceeding, RequestState, StepKind};
+use allod_messages::{
+    letter_format::{self, FORMATS},
+    letters::{contracts, standing, wording},
+    rights::path,
+};
+use axum::{Router, response::Response};
+use maud::{Markup, Render, html};
+
+use super::{hinted, load, mail, step_of};
+use crate::framework::{
+    Choice, Field, FormData, Page, PageContext, PageResult, Tab, back, bdi, get, get_post, nothing_there,
+};
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/requests/{id}/letter/{place}", get(read))
+        .route("/requests/{id}/write", get_post(preview, preview))
+        .route("/requests/{id}/sent", get(sending))
+}
+
+fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
+    let letter = proceeding.steps[place].letter.clone().unwrap_or_default();
+    letter_format::download(&letter, &proceeding.stem(place), format, &proceeding.enclosed(place))
+}
+
+async fn read(context: PageContext, named: String, wanted: FormData) -> PageResult {
+    let (id, place) = named.rsplit_once('/').unwrap_or_default();
+    let view = load(&context, id).await?;
+    let is_letter = |place: &usize| view.proceeding.steps.get(*place).is_some_and(|step| step.letter.is_some());
+    Ok(match (place.parse().ok().filter(is_letter), wanted.some("format")) {
+        (Some(place), Some(format)) => download(&view.proceeding, place, format),
+        (Some(place), None) => stored(&context, &view, place),
+        (None, _) => nothing_there(context).await,
+    })
+}
+
+/// Shows a stored letter, with the ways to send it if it has not been sent yet.
+pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Response {
+    let (proceeding, locale) = (&view.proceeding, &context.locale);
+    let (home, step) = (path(&proceeding.request), &proceeding.steps[place]);
+    let sendable = view.outgoing.as_ref().filter(|outgoing| !outgoing.from.is_empty());
+    let change = match step.what {
+        StepKind::Request => format!("/requests/new?draft={}", proceeding.request),
+        StepKind::Reminder => format!("{home}/write?what=reminder"),
+        _ => format!("{home}/write?what=complaint"),
+    };
+    let by_hand = html! {
+        form.stack.unprinted action={ (home) "/sent" } {
+            @if sendable.is_none() { (cautions(context, view, step)) }
+            (ways(context, view, step))
+            div.actions {
+                button { (locale.say("letter-get-ready")) }
+                a href=(change) { (locale.say("letter-change")) }
+            }
+        }
+    };
+    let below = html! {
+        @if view.standing.next == NextStep::Send && place == proceeding.newest() {
+            @if let Some(outgoing) = sendable {
+                (mail::send_form(context, view, outgoing, &cautions(context, view, step)))
+                details.unprinted { summary { (locale.say("letter-mail-yourself")) } div.opened { (by_hand) } }
+            } @else {
+                (by_hand)
+                @if view.outgoing.is_some() {
+                    p.unprinted { (locale.link("/mail", "letter-mail-connect")) }
+                }
+            }
+            @if place == 0 {
+                form.actions method="post" action=(context.to(&format!("{home}/step"))) {
+                    button.plain name="what" value="withdrawn" { (locale.say("letter-discard")) }
+                }
+            }
+        } @else {
+            (downloads(context, proceeding, place, ""))
+        }
+    };
+    screen(context, view, place, &format!("letter-title-{}", step.what.word()), &below)
+}
+
+/// Previews a reminder or a complaint. Nothing is stored until the person confirms it.
+async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let (asked, home) = (step_of(&context, &id, &sent).dry_run(true), path(&id));
+    let draft = context.try_call(&asked).await.map_err(|error| context.refused(&home, &error))?;
+    let Some(view) = draft.request.letter.filter(|_| asked.what.is_letter()) else {
+        return Ok(nothing_there(context).await);
+    };
+    let (locale, place) = (&context.locale, view.proceeding.newest());
+    if !sent.one("format").is_empty() {
+        return Ok(download(&view.proceeding, place, sent.one("format")));
+    }
+    let (step, again) = (&view.proceeding.steps[place], context.to(&format!("{home}/write")));
+    let below = html! {
+        // A change is shown in the letter before it can be stored.
+        details.unprinted open[step.what == StepKind::Complaint] {
+            summary { (locale.say("letter-change")) }
+            form.opened method="post" action=(again) {
+                div.field {
+                    label for="text" { (locale.say("letter-own-words")) }
+                    textarea #text name="text" maxlength="4000" { (asked.text) }
+                }
+                @if step.what == StepKind::Complaint && view.proceeding.family() == "data" {
+                    div.choice {
+                        input #named type="checkbox" name="named" checked[asked.named];
+                        label for="named" { (hinted(&context, "letter-named")) }
+                    }
+                }
+                div.actions { button.second name="what" value=(asked.what.word()) { (locale.say("letter-update")) } }
+            }
+        }
+        form.stack.unprinted method="post"
+            action=(if view.over_allod { again.clone() } else { context.to(&format!("{home}/step")) })
+        {
+            @for name in ["what", "text", "named"] { input type="hidden" name=(name) value=(sent.one(name)); }
+            (cautions(&context, &view, step))
+            (ways(&context, &view, step))
+            div.actions {
+                @if view.over_allod {
+                    @for format in FORMATS {
+                        button.second name="format" value=(format) { (locale.say(format!("letter-as-{format}"))) }
+                    }
+                } @else {
+                    button { (locale.say("letter-get-ready")) }
+                }
+                a href=(home) { (locale.say("page-not-now")) }
+            }
+        }
+    };
+    Ok(screen(&context, &view, place, &format!("letter-offer-{}", step.what.word()), &below))
+}
+
+fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, below: &Markup) -> Response {
+    let (proceeding, locale, lang) = (&view.proceeding, &context.locale, context.locale.lang());
+    let (step, enclosed) = (&proceeding.steps[place], proceeding.enclosed(place));
+    let (title, letter) = (wording::say(view, lang, title, step.on), step.letter.clone().unwrap_or_default());
+    let missing = letter_format::missing(&letter);
+    let content = html! {
+        @if view.standing.state == RequestState::Draft { (back("/requests", locale.say("page-requests"))) }
+        @else { (back(&path(&proceeding.request), locale.say("letter-back"))) }
+        div.top.unprinted data-still {
+            h1 { (title) }
+            @if place > 0 && view.standing.state == RequestState::Overdue {
+                p.late { (wording::title(view, lang)) "." }
+            }
+            @let lead = if step.what == StepKind::Complaint { "letter-complaint-lead" } else { "letter-lead" };
+            p { (wording::say(view, lang, lead, step.on)) }
+        }
+        @if place == proceeding.newest() { (mail::mishap(context, view)) }
+        @if view.standing.state == RequestState::Draft { (mail::replies(context, view)) }
+        (letter_format::markup(&letter))
+        p.soft.unprinted { (wording::law_note(view, lang)) }
+        @if !missing.is_empty() { p.note.unprinted { (locale.say(msg!("letter-font-lacks", letters = missing))) } }
+        @if !enclosed.is_empty() {
+            section.part.unprinted {
+                h2 { (locale.say(msg!("letter-enclosed", count = enclosed.len()))) }
+                @for copy in &enclosed {
+                    details open[view.outgoing.is_some()] { summary { (copy.subject) } (letter_format::markup(copy)) }
+                }
+            }
+        }
+        (below)
+    };
+    context.question(Tab::Companies, &title, &content)
+}
+
+/// Renders what the person must know before the letter goes out.
+fn cautions(context: &PageContext, view: &LetterJson, step: &LetterStep) -> Markup {
+    let (lang, notice) =
+        (context.locale.lang(), view.proceeding.notice.as_ref().filter(|_| step.what == StepKind::Request));
+    html! {
+        @if let Some(notice) = notice { p { (contracts::rule_note(notice, lang)) } }
+        @for warning in wording::warnings(view, lang, step) { p.note { (warning) } }
+    }
+}
+
+/// Renders a choice for each known way to send the letter.
+fn ways(context: &PageContext, view: &LetterJson, step: &LetterStep) -> Markup {
+    let (locale, email) = (&context.locale, step.letter.as_ref().map_or("", |letter| &letter.email));
+    let mut ways = vec![("email", email), ("post", &step.address), ("form", &step.web)];
+    ways.retain(|(by, to)| !to.is_empty() || *by == "form");
+    if step.what == StepKind::Complaint {
+        ways.reverse();
+    }
+    let paper = standing::paper_ways(&view.proceeding, view.proceeding.newest());
+    if let Some(paper) = paper {
+        ways = paper.iter().map(|by| (by.word(), step.address.as_str())).collect();
+    }
+    html! {
+        fieldset.part {
+            legend { (locale.say("letter-how-out")) }
+            div.choices {
+                @for (place, (by, to)) in ways.iter().enumerate() {
+                    @let id = way_id(by, paper.is_some());
+                    @let title = locale.text(msg!(id, to = to.replace('\n', ", ")));
+                    (Choice::new("radio", "by", by, by)
+                        .checked(place == 0)
+                        .titled(title.render(), locale.say(format!("{id}-hint"))))
+                }
+            }
+        }
+    }
+}
+
+/// The id of the sentence about a way. A notice that must be on paper goes by registered post.
+fn way_id(by: &str, is_paper: bool) -> String {
+    format!("letter-by-{}", if is_paper && by == "post" { "registered" } else { by })
+}
+
+/// A text to select, which the script gives a button that copies it.
+fn to_copy(context: &PageContext, id: &str, text: &str, lang: &str) -> Markup {
+    let locale = &context.locale;
+    html! {
+        div.field data-copy=(locale.text("letter-do-copy")) data-copied=(locale.text("letter-copied")) {
+            label for=(id) { (locale.say(format!("letter-{id}"))) }
+            textarea id=(id) readonly rows=(if text.contains('\n') { 12 } else { 2 }) lang=(lang) { (text) }
+        }
+    }
+}
+
+/// Opens the letter in the mail program, or has it copied into webmail.
+fn by_email(context: &PageContext, letter: &Letter, has_enclosures: bool) -> Markup {
+    let locale = &context.locale;
+    html! {
+        div.part {
+            div.actions { a.button href=(letter_format::mailto(letter)) { (locale.say("letter-open-mail")) } }
+            p.soft { (locale.say(if has_enclosures { "letter-open-mail-enclosed" } else { "letter-open-mail-hint" })) }
+            details {
+                summary { (locale.say("letter-webmail")) }
+                div.opened {
+                    (to_copy(context, "copy-to", &letter.email, &letter.lang))
+                    (to_copy(context, "copy-subject", &letter.subject, &letter.lang))
+                    (to_copy(context, "copy", &letter.text(), &letter.lang))
+                }
+            }
+        }
+    }
+}
+
+fn downloads(context: &PageContext, proceeding: &Proceeding, place: usize, best: &str) -> Markup {
+    let mut formats = FORMATS.to_vec();
+    formats.retain(|format| *format == "pdf" || standing::paper_ways(proceeding, place).is_none());
+    formats.sort_by_key(|format| *format != best);
+    html! {
+        div.actions {
+            @for format in formats {
+                a.button[format == best] href={ (path(&proceeding.request)) "/letter/" (place) "?format=" (format) } {
+                    (context.locale.say(format!("letter-as-{format}")))
+                }
+            }
+        }
+    }
+}
+
+/// Offers the newest letter in the chosen format, and asks when it was sent.
+async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let view = load(&context, &id).await?;
+    let (proceeding, locale, home) = (&view.proceeding, &context.locale, path(&id));
+    let place = proceeding.newest();
+    let (step, before) = (&proceeding.steps[place], proceeding.sent(place));
+    let by = step_of(&context, &id, &sent).by.or(before.and_then(|step| step.by)).unwrap_or(Medium::Email);
+    let (paper, letter) = (standing::paper_ways(proceeding, place), step.letter.clone().unwrap_or_default());
+    let by = paper.filter(|ways| !ways.contains(&by)).map_or(by, |ways| ways[0]);
+    let is_printed = matches!(by, Medium::Post | Medium::Hand);
+    let on = String::from(before.map_or(view.standing.today, |step| step.on));
+    let received = before.and_then(|step| step.received).map(String::from).unwrap_or_default();
+    let title = locale.text(if before.is_some() { "letter-when" } else { "letter-send-now" });
+    let content = html! {
+        (back(&format!("{home}/letter/{place}"), locale.say("letter-read")))
+        div.top data-still {
+            h1 { (title) }
+            @if before.is_none() && !by.needs_no_letter() {
+                p.lead { (locale.say(format!("{}-hint", way_id(by.word(), paper.is_some())))) }
+            }
+        }
+        @if before.is_none() {
+            @if by == Medium::Form {
+                (to_copy(&context, "copy", &letter.text(), &letter.lang))
+                @if step.web.starts_with("https://") {
+                    p { a href=(step.web) target="_blank" rel="noreferrer" { (bdi(&step.web)) } }
+                }
+            }
+            @if by == Medium::Email { (by_email(&context, &letter, !proceeding.enclosed(place).is_empty())) }
+            @if is_printed && place == 0 && letter.from.len() < 3 {
+                p.note {
+                    (locale.say("letter-no-return")) " "
+                    a href={ "/requests/new?return=yes&draft=" (proceeding.request) } { (locale.say("letter-return")) }
+                }
+            }
+            (downloads(&context, proceeding, place, if is_printed { "pdf" } else { "" }))
+        }
+        form.part method="post" action=(context.to(&format!("{home}/step"))) {
+            @if before.is_none() { h2 { (locale.say("letter-when")) } }
+            p { (locale.say("letter-when-why")) }
+            input type="hidden" name="by" value=(by.word());
+            (Field { name: "on", label: locale.say("letter-sent-on"), kind: "date", complete: "off", value: &on })
+            @if by == Medium::Post || before.is_some() {
+                @let label = html! {
+                    (locale.say("letter-came-on")) " "
+                    span.hint { (wording::say(&view, locale.lang(), "letter-came-on-hint", step.on)) }
+                };
+                (Field { name: "received", label, kind: "date", complete: "off", value: &received })
+            }
+            div.actions {
+                button name="what" value="sent" { (locale.say("letter-i-sent")) }
+                (locale.link("/requests", "page-not-now"))
+            }
+        }
+    };
+    Ok(context.question(Tab::Companies, &title, &content))
+}

@@ -1,0 +1,90 @@
+//! Notes and actions on the page for doubts about who restored a backup.
+
+pub(crate) mod untold;
+
+use allod_api::{AcceptBackup, DoubtJson, PeerJson};
+use axum::Router;
+use maud::{Markup, html};
+
+use crate::framework::{Field, Locale, Page, PageContext, PageError, PageResult, company_path, post};
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/companies/{peer}/accept-backup", post(accept_backup))
+}
+
+/// The sentence of a company's first doubt, for lists.
+pub fn first(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
+    peer.doubts.first().map(|doubt| sentence(locale, &peer.peer, doubt))
+}
+
+fn sentence(locale: &Locale, name: &str, doubt: &DoubtJson) -> Markup {
+    let at = locale.day(&doubt.at);
+    locale.say(msg!(format!("page-{}", doubt.id), peer = name, at))
+}
+
+/// A note for each doubt, with what the person can do about it.
+pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
+    let (locale, name) = (&context.locale, &peer.peer);
+    let path = |action: &str| format!("{}/{action}", company_path(name));
+    let yes = |action: &str| {
+        html! {
+            form.actions method="post" action=(context.to(&path(action))) {
+                button.second { span { (locale.about("page-doubt-yes", name)) } }
+            }
+        }
+    };
+    html! {
+        @for doubt in &peer.doubts {
+            div.note {
+                p { (sentence(locale, name, doubt)) }
+                @match doubt.id.as_str() {
+                    DoubtJson::PAUSED => { (yes("resume")) }
+                    DoubtJson::BACKUP_WAITS => { (yes("accept-backup")) }
+                    "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
+                    _ => { p { (locale.link(path("end"), "page-doubt-end")) } }
+                }
+            }
+        }
+    }
+}
+
+/// Renders the notes of the first few doubted companies for Today.
+pub async fn of_all(context: &PageContext) -> Result<Markup, PageError> {
+    const SHOWN: usize = 3;
+    let overview = context.overview().await?;
+    let doubted = overview.companies.iter().filter(|(_, company)| company.is_doubted);
+    let names: Vec<&str> = doubted.map(|(name, _)| name.as_str()).take(SHOWN).collect();
+    let peers = views(context, &names).await?;
+    Ok(html! { @for peer in &peers { (notes(context, peer)) } })
+}
+
+async fn accept_backup(context: PageContext, name: String) -> PageResult {
+    context.call(AcceptBackup::new(&name)).await?;
+    Ok(context.done(&company_path(&name), context.locale.about("page-doubt-accepted", &name)))
+}
+
+/// Fetches the current state of these peers.
+pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<PeerJson>, PageError> {
+    /// Concurrent requests are limited, because the control socket has other callers too.
+    const AT_ONCE: usize = 10;
+    let mut views = Vec::new();
+    for some in names.chunks(AT_ONCE) {
+        views.extend(futures::future::try_join_all(some.iter().map(|name| context.peer(name))).await?);
+    }
+    Ok(views)
+}
+
+/// The field for a peer's name. On a company's node it never starts with a name that the peer chose.
+pub fn name_field(locale: &Locale, peer: &PeerJson) -> Markup {
+    let label = locale.say("page-company-call");
+    html! {
+        @if let Some(account) = &peer.account {
+            p { (locale.say(msg!("page-company-account", account))) }
+        }
+        @if peer.self_named {
+            (Field::text("chosen", html! { (label) " " span.hint { (locale.say("page-company-self-named")) } }, ""))
+        } @else {
+            (Field::text("name", label, &peer.peer))
+        }
+    }
+}

@@ -1,0 +1,182 @@
+//! Screens that list the person's requests, start a new one, and show the progress of one.
+
+mod outcome;
+mod probable;
+pub(crate) mod queue;
+
+use allod_api::{
+    ExplanationJson, ListRights, RequestDirection, RequestJson, RequestState, ShowRight, Time, WithdrawRight,
+};
+use allod_client::{ClientError, failure::error_json};
+use allod_core::failure::NodeRefusal;
+use allod_messages::{
+    rights::{last_day, path, standing, subject},
+    things::{kind_label, parts},
+};
+use axum::Router;
+use maud::{Markup, html};
+use serde::de::DeserializeOwned;
+
+use crate::{
+    companies::OpenRequest,
+    framework::{
+        Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company_places, get, get_post, go,
+        mention_own, post,
+    },
+    letters::{self, choosing},
+};
+
+/// The most requests that the list loads.
+const LISTED_MAX: usize = 10_000;
+
+pub fn routes() -> Router<Page> {
+    letters::routes()
+        .route("/requests", get_post(all, choosing::send))
+        .route("/requests/new", get(choosing::new))
+        .route("/requests/{id}", get(one))
+        .route("/requests/{id}/withdraw", post(withdraw))
+        .merge(outcome::routes())
+        .merge(queue::routes())
+}
+
+/// The person's requests that no company has answered yet.
+pub async fn open_requests(context: &PageContext) -> Result<Vec<OpenRequest>, PageError> {
+    let mut all = context.all(ListRights::new().direction(RequestDirection::Out)).await?;
+    all.retain(|request| request.state.is_running() || request.state == RequestState::Overdue);
+    let open = |request: RequestJson| OpenRequest {
+        id: request.request,
+        right: request.right.word(),
+        due: request.due,
+        is_overdue: request.state == RequestState::Overdue,
+        who: request.who,
+        addressee: request.letter.map(|letter| letter.proceeding.addressee()),
+    };
+    Ok(all.into_iter().map(open).collect())
+}
+
+async fn all(context: PageContext) -> PageResult {
+    if context.is_company() {
+        return queue::queue(context).await;
+    }
+    let mut requests = context.at_least(LISTED_MAX, ListRights::new().direction(RequestDirection::Out)).await?;
+    requests.reverse();
+    // A draft that was dropped was never a request.
+    requests.retain(|one| {
+        one.state != RequestState::Withdrawn || one.letter.iter().all(|letter| !letter.proceeding.posted().is_empty())
+    });
+    // Open requests come first, the most urgent on top.
+    requests.sort_by_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on)));
+    let (locale, open) = (
+        &context.locale,
+        requests.iter().filter(|request| request.next.is_some() && request.state != RequestState::Draft).count(),
+    );
+    let content = html! {
+        div.top {
+            h1 { (locale.say(msg!("page-requests-title", count = open))) } (company_places(locale, "/requests"))
+        }
+        @if requests.is_empty() { p { (locale.say("page-requests-none")) } }
+        @for group in context.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
+            section.part {
+                @if group[0].next.is_none() { h2 { (locale.say("letter-list-closed")) } }
+                ul.ledger {
+                    @for request in group {
+                        @let link = html! { a href=(path(&request.request)) { (subject(request, locale.lang())) } };
+                        li {
+                            @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
+                            p.late[request.state == RequestState::Overdue] { (standing(locale, request)) }
+                        }
+                    }
+                }
+            }
+        }
+        (context.pager(requests.len()))
+        div.actions { a.button href="/requests/new" { (locale.say("page-request-new")) } }
+    };
+    Ok(context.screen(Tab::Companies, &locale.text("page-requests"), &content))
+}
+
+async fn one(context: PageContext, id: String) -> PageResult {
+    let request = context.call(ShowRight::new(&id)).await?;
+    if !request.is_ours() {
+        return queue::one(&context, &request, None).await;
+    }
+    if let Some(letter) = &request.letter {
+        return Ok(letters::one(&context, letter));
+    }
+    let (locale, is_open) = (&context.locale, request.next.is_some());
+    let say = |id: &str| locale.say(msg!(id, peer = &request.who, day = last_day(locale, &request)));
+    let day = |at: &Time| html! { span.soft { (locale.day(at)) } };
+    let quoted = |words: &str| html! { @if !words.is_empty() { p { q { (bdi(words)) } } } };
+    let explained = |one: &ExplanationJson| {
+        html! {
+            (day(&one.at)) (quoted(&one.ground)) (quoted(&one.text))
+            @if !one.passed_to.is_empty() {
+                p { (locale.say("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) }
+            }
+        }
+    };
+    let content = html! {
+        (back("/requests", locale.say("page-requests")))
+        div.top {
+            h1 { (standing(locale, &request)) }
+            p.lead { (locale.say(request.right.message("right"))) }
+            @if !request.paths.is_empty() {
+                p { (locale.say(msg!("rights-only", paths = in_words(locale, &request.paths)))) }
+            }
+        }
+        ol.way {
+            li { b { (say("page-request-sent")) } (day(&request.asked)) (quoted(&request.text)) }
+            @if let Some(at) = &request.received { li { b { (say("page-request-received")) } (day(at)) } }
+            @if let Some(extension) = &request.extension {
+                li { b { (say("page-request-longer")) } (explained(extension)) }
+            }
+            @if let Some(answer) = &request.answer {
+                li { b { (standing(locale, &request)) } (explained(answer)) }
+            } @else {
+                li.now {
+                    b { (say("page-request-today")) }
+                    @if request.received.is_none() { span.soft { (say("rights-no-receipt")) } }
+                }
+                @let is_late = request.state == RequestState::Overdue;
+                li.ahead { b { (say(if is_late { "rights-late" } else { "page-request-last-day" })) } }
+            }
+        }
+        (outcome::outcome(&context, &request).await?)
+        @if request.state.is_unsatisfied() {
+            (letters::follow_ups(&context, &request.request, false))
+        }
+        @if is_open {
+            @let what = html! { p { (say("page-request-withdraw-what")) } };
+            (context.drawer(
+                say("page-request-withdraw"),
+                &format!("{}/withdraw", path(&request.request)),
+                "page-request-withdraw-do",
+                what,
+            ))
+        }
+    };
+    Ok(context.screen(Tab::Companies, &locale.text(request.right.message("right")), &content))
+}
+
+/// Names the paths of the person's request in words.
+fn in_words(locale: &Locale, paths: &[String]) -> Markup {
+    let named = paths.iter().map(|path| match parts(path) {
+        (kind, "" | "*" | "me", "") => bdi(&kind_label(locale, kind)),
+        (kind, id, "") => bdi(&format!("{} ({id})", kind_label(locale, kind))),
+        _ => mention_own(locale, &[path.as_str()]),
+    });
+    locale.list(&named.collect::<Vec<_>>())
+}
+
+async fn withdraw(context: PageContext, id: String) -> PageResult {
+    context.call(WithdrawRight::new(&id)).await?;
+    Ok(go(&path(&id)))
+}
+
+/// Reads a form's choice. A word that the form does not offer gets the node's own refusal.
+pub fn chosen<T: DeserializeOwned>(word: &str) -> Result<T, ClientError> {
+    serde_json::from_value(word.into()).map_err(|error| {
+        let refusal = NodeRefusal::BadBody { why: error.to_string() };
+        ClientError::Answered(Box::new(error_json(&refusal.into()).error))
+    })
+}

@@ -1,0 +1,518 @@
+//! Screens that list the companies, and show what one of them holds, uses and lends.
+
+use std::collections::BTreeMap;
+
+use allod_api::{
+    AskJson, FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, ListUses, OptionalWord, PeerJson,
+    ReadFields, RenamePeer, ResumePeer, ShowPeer, Text, Time, Url, UsedJson,
+};
+use allod_formats::import::mail::key;
+use allod_messages::things::{self, gather, of_fields, of_selectors};
+use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed};
+use axum::Router;
+use maud::{Markup, html};
+
+use crate::{
+    asks::{needs, things as asked_things},
+    assistants, bills, companies,
+    framework::{
+        FormData, Holding, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company,
+        company_path, company_places, concerns, covers, get, get_post, go, happened, lent::is_running, marked,
+        mention_own, post, search_form, take_back_path, tally, texts, time, usual,
+    },
+    grants::values,
+    peers::{untold, views},
+    rights::open_requests,
+};
+
+/// How many of one company's values its page shows.
+const VALUES_SHOWN: usize = 200;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/companies", get(all))
+        .route("/companies/{peer}", get(one))
+        .route("/companies/{peer}/name", post(rename))
+        .route("/companies/{peer}/resume", post(resume))
+        .route("/companies/{peer}/end", get_post(end_first, end))
+}
+
+fn count_things(locale: &Locale, holding: &Holding) -> usize {
+    of_selectors(locale, &holding.selectors).len()
+}
+
+/// Renders a tally and a text such as "4 things until 3 March".
+pub fn things_until(locale: &Locale, holding: &Holding) -> Markup {
+    let count = count_things(locale, holding);
+    html! {
+        (tally(count))
+        (locale.say(msg!("page-things-until", count, until = locale.until(holding.until))))
+    }
+}
+
+/// Lists the companies. `q` filters by name, and `has` by a thing that they hold, such as `address` or a path.
+async fn all(context: PageContext, wanted: FormData) -> PageResult {
+    if let Some(what) = wanted.some("has") {
+        return companies::having(&context, what).await;
+    }
+    let (overview, lent) = (context.overview().await?, Lent::all(&context).await?);
+    let (asks, words) = (&overview.asks, wanted.one("q").to_lowercase());
+    let locale = &context.locale;
+    let holdings: BTreeMap<String, Holding> =
+        lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)).collect();
+    let mut names: Vec<&str> =
+        overview.companies.iter().filter(|(_, company)| !company.is_closed).map(|(name, _)| name.as_str()).collect();
+    let agents = assistants::all(&context).await?;
+    names.retain(|name| agents.iter().all(|agent| agent.agent != *name));
+    let lent_to = holdings.len() - agents.iter().filter(|agent| holdings.contains_key(&agent.agent)).count();
+    let (has_agents, agents) = (!agents.is_empty(), assistants::section(&context, &agents).await?);
+    let mut others = companies::without_allod(&context).await?;
+    let known = names.len() + others.len();
+    let sought = key(&words);
+    others.retain(|other| sought.is_empty() || key(&other.who.company).contains(&sought));
+    let requests = if others.is_empty() { Vec::new() } else { open_requests(&context).await? };
+    let without_allod = companies::section(&context, &others, &requests, wanted.one("q"));
+    names.retain(|name| name.to_lowercase().contains(&words));
+    names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
+    let peers = views(&context, context.paged(&names)).await?;
+    let last_use =
+        |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant.last_use)).max();
+    let title = if !words.is_empty() {
+        let count = names.len() + others.len();
+        locale.say(msg!("page-companies-found", count, words = wanted.exact("q")))
+    } else if names.is_empty() && !others.is_empty() {
+        locale.say(msg!("page-register-count", count = others.len()))
+    } else {
+        locale.say(msg!("page-companies-title", count = lent_to))
+    };
+    let content = html! {
+        div.top {
+            h1 { (title) }
+            (company_places(locale, "/companies"))
+            @if known > LINES || !words.is_empty() {
+                (search_form(locale, "/companies", ["page-companies-search"; 2], wanted.exact("q")))
+            } @else if known == 0 {
+                p.lead { (locale.say("page-companies-empty")) }
+                div.actions { a.button href="/connect" { (locale.say("page-connect-title")) } }
+            }
+        }
+        @if !peers.is_empty() {
+            ul.ledger {
+                @for peer in &peers {
+                    @let name = &peer.peer;
+                    li {
+                        div.row {
+                            h2.name { (company(name)) }
+                            p.end.until {
+                                (holdings.get(name).map_or_else(
+                                    || locale.say("page-has-nothing"),
+                                    |holding| things_until(locale, holding),
+                                ))
+                            }
+                        }
+                        @for ask in asks.iter().filter(|ask| ask.peer == *name).take(1) {
+                            p {
+                                @let count = asked_things(locale, ask, &[]).len();
+                                b { (locale.say(msg!("page-company-it-asks", count))) } " "
+                                a href={ "/asks/" (ask.ask) } { (locale.say("page-ask-see")) }
+                            }
+                        }
+                        @let state = crate::peers::first(locale, peer)
+                            .or_else(|| untold::short(locale, peer))
+                            .or_else(|| standing(locale, peer));
+                        @if let Some(state) = state {
+                            p { (state) }
+                        } @else if let Some(at) = last_use(name) {
+                            p { (locale.say(msg!("page-company-used", when = locale.moment(at)))) }
+                        }
+                    }
+                }
+            }
+        }
+        // The register can be many screens long.
+        @if has_agents { (agents) }
+        (without_allod)
+        (context.pager(names.len().max(others.len())))
+        @if known > 0 { div.actions { a.button href="/connect" { (locale.say("page-connect-title")) } } }
+        @if !has_agents { (agents) }
+    };
+    Ok(context.screen(Tab::Companies, &locale.text("page-place-companies"), &content))
+}
+
+/// Describes a company's state if it is unusual.
+fn standing(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
+    let otherwise = if peer.is_within_reach() {
+        concerns::about(locale, peer)
+    } else {
+        Some(locale.say(msg!("page-company-away", since = locale.since(peer.last_seen.unwrap_or(peer.since).0))))
+    };
+    concerns::standing(locale, peer, otherwise)
+}
+
+async fn one(context: PageContext, name: String) -> PageResult {
+    if let Some(screen) = super::customer::instead_of_company(&context, &name).await? {
+        return Ok(screen);
+    }
+    let context = context.about(&name).await;
+    if assistants::all(&context).await?.iter().any(|agent| agent.agent == name) {
+        return Ok(go(&crate::assistants::shown::path(&name, "")));
+    }
+    let Some(peer) = context.call_or_none(ShowPeer::new(&name)).await? else {
+        let bills = bills::of_company(&context, &name).await?;
+        return companies::one(&context, &name, open_requests(&context).await?, bills).await;
+    };
+    if peer.peer != name {
+        return Ok(go(&company_path(&peer.peer)));
+    }
+    let entry = companies::read(&context, &peer.id).await?;
+    let (besides, is_company) = (companies::besides_loans(&context, &entry).await?, peer.kind.is(NodeKind::Vendor));
+    let bills = bills::of_company(&context, &peer.id).await?;
+    let lent = Lent::to(&context, &name).await?;
+    let events = happened::of_late(&context, Some(&name), 8).await?;
+    let asks: Vec<AskJson> = context.overview().await?.asks.iter().filter(|ask| ask.peer == name).cloned().collect();
+    let mut used = context.all(ListUses::new().peer(&name)).await?;
+    // That a system keeps something is said only while it is lent.
+    let is_lent = |used: &UsedJson| lent.grants.iter().any(|grant| grant.grant == used.grant);
+    used.retain(|used| used.direction == GrantDirection::Given && (used.count > 0 || is_lent(used)));
+    let unconfirmed = unconfirmed(&context, &name).await?;
+    let may_ask = is_company && !context.is_company();
+    let requests = if may_ask {
+        super::lending::requests(&context, &peer).await?
+    } else {
+        html! {}
+    };
+    let offers = match may_ask && peer.state == PeerState::Paired {
+        true => crate::buying::sources::of_company(&context, &peer).await?,
+        false => Markup::default(),
+    };
+    let held = context.at_least(1_000, ListGrants::new().direction(GrantDirection::Held).peer(&name)).await?;
+    let told = told_us(&context, &name, &held).await?;
+    let holding = lent.by_company().pop();
+    let ended_early = ended_early(&context, &name, holding.as_ref()).await?;
+    let values = values(&context, &lent).await?;
+    let locale = &context.locale;
+    let values = apart_by_age(locale, &lent, &values);
+    let count = values.len();
+    let heard = locale.when(&peer.last_seen);
+    let state = standing(locale, &peer).filter(|_| peer.untold.is_none() || peer.state != PeerState::Paired);
+    let content = html! {
+        (back("/companies", locale.say("page-place-companies")))
+        div.top {
+            h1 { (locale.say(msg!("page-company-title", peer = &name, count))) }
+            @if let Some(holding) = &holding { p.lead.sentence { (why(locale, &lent, holding)) } }
+            p.soft {
+                (locale.say(msg!("page-company-since", since = peer.since, heard)))
+                " " (crate::domain::identity(locale, &peer))
+            }
+            (crate::markets::way(locale, &peer))
+            (crate::peers::notes(&context, &peer))
+            @if is_company { (companies::same::namesakes(&context, &entry)) }
+            @if let Some(note) = untold::note(locale, &peer) { (note) }
+            @if let Some(said) = unconfirmed { div.note { p { (said) } } }
+            @if let Some(ended) = ended_early { div.note { p { (ended) } } }
+            @if let Some(state) = state {
+                div.note {
+                    p { (state) }
+                    @if is_company && peer.last_problem.is_some() && peer.untold.is_none() {
+                        p { a href=(untold::moved_path(&name)) { (locale.about("page-relocated-link", &name)) } }
+                    }
+                    @if peer.state == PeerState::Restored {
+                        form.actions method="post" action=(context.to(&format!("{}/resume", company_path(&name)))) {
+                            button { (locale.say("page-resume")) }
+                        }
+                    }
+                }
+            }
+        }
+        @if !asks.is_empty() { (needs(locale, &asks)) }
+        @if count > 0 {
+            section.part {
+                (values_list(locale, &name, &values, &used))
+                div.actions {
+                    a.button.second href=(take_back_path(&name, &[])) { (locale.say("page-take-back-all")) }
+                }
+            }
+        }
+        (crate::grants::downloads(locale, &name, &used))
+        @if may_ask && peer.state == PeerState::Paired {
+            div.actions { a.button.second href=(super::lending::path(&peer.id)) { (locale.say("page-lend-link")) } }
+        }
+        (besides)
+        (bills)
+        (crate::codes::six_words(locale, &peer))
+        (uses(locale, &name, &used))
+        (crate::breaches::why_form(&context, &name, &used))
+        @if !told.is_empty() {
+            // Each read of these values is counted and reported, so the page does not refresh by itself.
+            section.part data-still {
+                h2 { (locale.say("page-company-told")) }
+                ul.ledger {
+                    @for thing in told.iter().take(LINES) {
+                        li {
+                            div.row {
+                                span { (bdi(&thing.label)) } span.end.yours { (bdi(&things::shortened(&thing.value))) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+        (crate::grants::gift::held(locale, &held))
+        (requests)
+        (offers)
+        @if !events.is_empty() {
+            section.part {
+                h2 { (locale.say("page-happened-short")) }
+                (happened::list(&events))
+                p { (locale.link(Url::new("/happened").with("peer", &name).as_str(), "page-happened-title")) }
+            }
+        }
+        @if is_company { (companies::same::section(&context, &entry)) }
+        @let new_name = crate::peers::name_field(locale, &peer);
+        (context.drawer(
+            locale.say("page-company-rename"),
+            &format!("{}/name", company_path(&name)),
+            "page-save",
+            new_name,
+        ))
+        section.note {
+            h2 { (locale.about("page-end-short", &name)) }
+            p { (locale.say(msg!("page-end-what", peer = &name, count))) }
+            p { a href={ (company_path(&name)) "/end" } { (locale.say("page-end-link")) } }
+        }
+    };
+    Ok(context.screen(Tab::Companies, &name, &content))
+}
+
+/// Reports the loans that a clock running ahead has ended, unless they were renewed.
+async fn ended_early(
+    context: &PageContext,
+    peer: &str,
+    holding: Option<&Holding>,
+) -> Result<Option<Markup>, PageError> {
+    let overview = context.overview().await?;
+    let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
+    let mut ended: Vec<&str> =
+        grants.filter(|grant| grant.ended_early).flat_map(|grant| texts(&grant.selectors)).collect();
+    ended.retain(|selector| holding.is_none_or(|holding| holding.selectors.iter().all(|lent| lent != selector)));
+    let things = mention_own(&context.locale, &ended);
+    Ok((!ended.is_empty()).then(|| context.locale.say(msg!("page-ended-early", peer, things))))
+}
+
+/// Says what the company knows to be taken back, while it has not confirmed that its copies are dropped.
+async fn unconfirmed(context: &PageContext, peer: &str) -> Result<Option<Markup>, PageError> {
+    let overview = context.overview().await?;
+    let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
+    let mut taken: Vec<&str> = Vec::new();
+    for grant in grants.filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard)) {
+        let ended = grant.selectors.iter().filter(|_| !is_running(grant));
+        for selector in ended.chain(&grant.taken_back) {
+            if !taken.contains(&selector.as_str()) {
+                taken.push(selector);
+            }
+        }
+    }
+    let things = mention_own(&context.locale, &taken);
+    Ok((!taken.is_empty()).then(|| context.locale.say(msg!("page-company-unconfirmed", peer, things))))
+}
+
+/// Renders until when and for what purposes the company has its loans.
+fn why(locale: &Locale, lent: &Lent, holding: &Holding) -> Markup {
+    let mut purposes: Vec<Markup> = Vec::new();
+    for purpose in lent.grants.iter().map(|grant| things::purpose(locale, &grant.purpose)) {
+        if !purposes.iter().any(|known| known.0 == purpose.0) {
+            purposes.push(purpose);
+        }
+    }
+    let until = locale.until(holding.until);
+    locale.say(msg!("page-company-why", until, purposes = locale.list(&purposes)))
+}
+
+/// Gathers the values, but never joins the current part of an address with a part that was lent once.
+fn apart_by_age(locale: &Locale, lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<things::Thing> {
+    let (following, mut groups) = (lent.following(), BTreeMap::<_, Vec<_>>::new());
+    for (selector, value) in values {
+        let is_fixed = things::is_of_address(selector) && following.holders(selector).is_empty();
+        let loans = lent.grants.iter().filter(|grant| is_fixed && grant.selectors.contains(selector));
+        let latest = loans.max_by_key(|grant| grant.from).filter(|grant| grant.mode == Mode::Once);
+        let lent_at = latest.map(|grant| grant.from);
+        groups.entry(lent_at).or_default().push((selector.as_str(), value.as_ref()));
+    }
+    let of_group = |(lent_at, fields): (Option<_>, _)| {
+        let label = lent_at.map(|_| locale.text("page-address-as-lent"));
+        let named = move |thing: things::Thing| match label.clone().filter(|_| thing.selectors.len() > 1) {
+            Some(label) => things::Thing { label, ..thing },
+            None => thing,
+        };
+        gather(locale, fields).into_iter().map(named)
+    };
+    groups.into_iter().flat_map(of_group).collect()
+}
+
+fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[UsedJson]) -> Markup {
+    let month = usual::month_of(Time(allod_formats::time_text::now()));
+    let of_month = Vec::from_iter(used.iter().filter(|used| usual::month_of(used.at) == month));
+    html! {
+        dl.record {
+            @for thing in things.iter().take(VALUES_SHOWN) {
+                // The lines of an address are used together, and count once.
+                @let times = thing.selectors.iter().map(|selector| of_month.iter()
+                    .filter(|used| covers(selector, &used.path))
+                    .map(|used| used.count).fold(0, u64::saturating_add)).max().unwrap_or(0);
+                @let is_kept =
+                    used.iter().any(|used| used.kept && thing.selectors.iter().any(|one| covers(one, &used.path)));
+                div {
+                    dt { (bdi(&thing.label)) }
+                    dd.value {
+                        @if thing.value.is_empty() {
+                            span.soft { (locale.say("page-value-none")) }
+                        } @else {
+                            (marked(&thing.value))
+                        }
+                    }
+                    dd.row.small {
+                        span.soft {
+                            @if times > 0 || !is_kept { (locale.say(msg!("page-used-month", count = times))) }
+                            @if times > 0 && is_kept { br; }
+                            @if is_kept { (locale.say("page-used-kept")) }
+                        }
+                        a.end href=(take_back_path(peer, &thing.selectors)) {
+                            (locale.say("page-take-back")) span.unseen { " " (thing.label) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Renders the company's uses by month, and the latest month's uses in a table.
+fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
+    let months = usual::by_month(used);
+    let Some((&newest, &times)) = months.last_key_value() else {
+        return html! {};
+    };
+    let mut rows: BTreeMap<(&str, &str, &str), u64> = BTreeMap::new();
+    for use_of in used.iter().filter(|used| used.count > 0 && usual::month_of(used.at) == newest) {
+        *rows.entry((&use_of.path, &use_of.purpose, use_of.reason.as_text())).or_default() += usual::count(use_of);
+    }
+    let month_name = |month| allod_messages::letter_format::month_name(month, locale.lang());
+    let shown: Vec<_> = months.iter().rev().take(11).map(|(month, times)| (*month, *times)).collect();
+    let most = shown.iter().map(|(_, times)| *times).max().unwrap_or(1).max(1);
+    let step = 100.0 / 11.0;
+    let title = locale.say(msg!("page-used-title", count = times, month = month_name(newest)));
+    html! {
+        section.part #used {
+            h2 { (title) }
+            @if let Some(usual) = usual::exceeded(used) {
+                p { (locale.say(msg!("page-used-unusual", count = usual))) }
+            }
+            @if shown.len() > 1 {
+                figure.chart {
+                    svg height="150" role="img" aria-label=(locale.text("page-used-chart")) {
+                        @for (place, (month, times)) in shown.iter().rev().enumerate() {
+                            @let height = (*times * 100).div_ceil(most);
+                            @let x = step * (place + 11 - shown.len()) as f64;
+                            rect.bar.now[place + 1 == shown.len()] x=(format!("{:.2}%", x + 1.5)) y=(126 - height)
+                                width="6%" height=(height) rx="2"
+                            {}
+                            text.say x=(format!("{:.2}%", x + 4.5)) y=(120 - height) { (times) }
+                            text x=(format!("{:.2}%", x + 4.5)) y="145" {
+                                (month_name(*month).chars().take(3).collect::<String>())
+                            }
+                        }
+                        line.axis x1="0" x2="100%" y1="126" y2="126" {}
+                    }
+                    figcaption.soft.small { (locale.about("page-used-counted", peer)) }
+                }
+            }
+            details {
+                summary { (locale.say("page-used-see")) }
+                div.opened.scroll {
+                    table {
+                        caption { (locale.say(msg!("page-used-caption", month = month_name(newest)))) }
+                        thead {
+                            tr {
+                                th scope="col" { (locale.say("page-used-what")) }
+                                th scope="col" { (locale.say("page-used-for")) }
+                                th.number scope="col" { (locale.say("page-used-times")) }
+                            }
+                        }
+                        tbody {
+                            @for ((path, purpose, reason), times) in &rows {
+                                tr {
+                                    th scope="row" { (things::selector_label(locale, path)) }
+                                    td {
+                                        (locale.text(format!("purpose-{purpose}")))
+                                        @if !reason.is_empty() { " " q { (bdi(reason)) } }
+                                    }
+                                    td.number { (times) }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// What the company lends us.
+async fn told_us(context: &PageContext, peer: &str, held: &[GrantJson]) -> Result<Vec<things::Thing>, PageError> {
+    let active = held.iter().filter(|grant| {
+        grant.state == GrantState::Active && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Once))
+    });
+    let records = active.flat_map(|grant| texts(&grant.selectors)).filter(|selector| !selector.contains("/*/"));
+    let paths: Vec<&str> = records.take(50).collect();
+    let mut told = Vec::new();
+    for path in paths {
+        // A value that has not arrived yet is left out.
+        let fields = context.items_if_any(ReadFields::new([path]).from(peer)).await?;
+        told.extend(of_fields(&context.locale, &fields));
+    }
+    Ok(told)
+}
+
+async fn rename(context: PageContext, name: String, sent: FormData) -> PageResult {
+    // The field `chosen` starts empty, so even the present name in it was typed. The field `name` starts filled in.
+    let to = sent.some("chosen").unwrap_or_else(|| sent.one("name"));
+    if to.is_empty() || sent.one("name") == name {
+        return Ok(go(&company_path(&name)));
+    }
+    context.call(RenamePeer::new(&name, to)).await?;
+    Ok(context.done(&company_path(to), context.locale.about("page-renamed", to)))
+}
+
+async fn resume(context: PageContext, name: String) -> PageResult {
+    context.call(ResumePeer::new(&name)).await?;
+    Ok(context.done(&company_path(&name), context.locale.about("page-resumed", &name)))
+}
+
+async fn end_first(context: PageContext, name: String) -> PageResult {
+    let context = context.about(&name).await;
+    let (lent, locale) = (Lent::to(&context, &name).await?, &context.locale);
+    let count = lent.by_company().first().map_or(0, |holding| count_things(locale, holding));
+    let content = html! {
+        (back(&company_path(&name), bdi(&name)))
+        div.top { h1 { (locale.about("page-end-title", &name)) } }
+        ul.terms {
+            li { span { (locale.say(msg!("page-end-takes", peer = &name, count))) } }
+            li { span { (locale.about("page-end-silence", &name)) } }
+            li { span { (locale.about("page-end-lent-you", &name)) } }
+            li { span { (locale.say("page-may-remember")) } }
+        }
+        (context.confirm(
+            &format!("{}/end", company_path(&name)),
+            &[],
+            html! { span { (locale.about("page-end-do", &name)) } },
+            &company_path(&name),
+            "page-end-not",
+        ))
+    };
+    Ok(context.question(Tab::Companies, &locale.text(msg!("page-end-title", peer = &name)), &content))
+}
+
+async fn end(context: PageContext, name: String) -> PageResult {
+    context.call(ForgetPeer::new(&name)).await?;
+    Ok(context.done("/companies", context.locale.about("page-ended", &name)))
+}

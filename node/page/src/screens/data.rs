@@ -1,0 +1,509 @@
+//! The "My data" screens: the list of kinds, the search, and each record with its holders and sources.
+
+use std::collections::BTreeSet;
+
+use allod_api::{
+    FieldJson, FoundJson, ListKinds, ListOfKind, ReadFields, ReadHistory, Search, SortedRecordJson, Text, Url,
+};
+use allod_messages::{
+    insights::figures::day_title,
+    record_text::text_in,
+    things::{self, ME, field_label, kind_label, of_fields, parts},
+};
+use allod_protocol::model::value::Type;
+use axum::Router;
+use futures::future::try_join_all;
+use maud::{Markup, html};
+
+use crate::{
+    companies::{self, Holders},
+    customer_list,
+    framework::{
+        Field, FormData, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, beside,
+        company, data_places, get, go, indexed, marked, own_details, record_path, search_form, take_back_path, tally,
+    },
+    payments::{self, table::ROWS},
+};
+
+/// Companies that are named under one value.
+const HOLDERS_SHOWN: usize = 5;
+/// The kinds that a person can add by hand, each with the fields of its form. Others can be added to the record later.
+pub const ADDED: [(&str, &[&str]); 5] = [
+    ("address", &["label", "street", "postcode", "city", "country"]),
+    ("contact", &["name", "phone", "email", "street", "postcode", "city", "birthday"]),
+    ("identity", &["document_type", "document_number", "given_names", "family_name", "issued", "expires"]),
+    ("preference", &["name", "value", "note"]),
+    ("document", &["title", "category", "date", "expires", "amount", "currency"]),
+];
+/// Kinds that Allod keeps itself, each with the screen that shows them and that screen's name.
+const OWN_SCREENS: [(&str, &str, &str); 4] = [
+    ("company", "/companies", "page-place-companies"),
+    ("request", "/requests", "page-requests"),
+    ("terms", "/terms", "terms-page"),
+    ("rule", "/rules", "page-rules"),
+];
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/data", get(all)).route("/data/{kind}", get(of_kind)).route("/data/{kind}/{id}", get(record))
+}
+
+/// Returns the path and title of the screen that replaces the raw records of this kind or path.
+fn own_screen(path: &str) -> Option<(&'static str, &'static str)> {
+    OWN_SCREENS.into_iter().find(|(kind, ..)| *kind == parts(path).0).map(|(_, screen, name)| (screen, name))
+}
+
+fn search_box(locale: &Locale, value: &str) -> Markup {
+    search_form(locale, "/data", ["page-data-search", "page-data-search-for"], value)
+}
+
+async fn all(context: PageContext, asked: FormData) -> PageResult {
+    if let Some(words) = asked.some("q") {
+        return found(&context, words).await;
+    }
+    let kinds = indexed(&context, ListKinds::new()).await?;
+    let mine = own_details(&context).await?;
+    let lent = Lent::all(&context).await?;
+    let (locale, others) = (&context.locale, companies::without_allod(&context).await?);
+    let holders =
+        others.chunks(1).filter(|one| mine.iter().any(|field| companies::holders(one, field).sure > 0)).count();
+    let is_marked = |path: &String| {
+        let mut fields = mine.iter().filter(|field| field.path == *path);
+        !lent.holders(path).is_empty() || fields.any(|field| companies::holders(&others, field).sure > 0)
+    };
+    let content = html! {
+        div.top { h1 { (locale.say("page-place-data")) } (data_places(locale, "/data")) }
+        (context.shard_places("page-shards-records", "/data"))
+        (search_box(locale, ""))
+        ul.ledger {
+            li {
+                div.row {
+                    h2.name { (locale.link(record_path(ME), "page-about-me")) }
+                    (who_has_some(locale, lent.having(things::is_mine).len() + holders))
+                }
+                p.yours {
+                    @if mine.is_empty() { span.soft { (locale.say("page-value-none")) } }
+                    @for (place, thing) in of_fields(locale, &mine).iter().take(4).enumerate() {
+                        @if place > 0 { ", " }
+                        @if thing.selectors.iter().any(is_marked) { (marked(&thing.value)) } @else { (thing.value) }
+                    }
+                }
+            }
+            @for kind in &kinds.items {
+                @let name = &kind.kind;
+                @let others = kind.records.saturating_sub(u64::from(name == "contact" && !mine.is_empty()));
+                @if let Some((screen, title)) = own_screen(name) {
+                    @if !context.is_company() { li { h2.name { a href=(screen) { (locale.say(title)) } } } }
+                } @else if others > 0 {
+                    li {
+                        div.row {
+                            h2.name { a href={ "/data/" (name) } { (kind_label(locale, name)) } }
+                            (who_has_some(
+                                locale,
+                                lent.having(|path| parts(path).0 == name && !things::is_mine(path)).len(),
+                            ))
+                        }
+                        @let counted = format!("page-records-{name}");
+                        @let id = if locale.has(&counted) { &counted } else { "page-records" };
+                        p.yours { (locale.say(msg!(id, count = others))) }
+                    }
+                }
+            }
+        }
+        details {
+            summary.button.second { (locale.say("page-add")) }
+            form.opened action="/add" {
+                div.field {
+                    label for="kind" { (locale.say("page-add-what")) }
+                    select #kind name="kind" {
+                        @for (kind, _) in ADDED {
+                            @if !context.is_company() || !matches!(kind, "identity" | "preference") {
+                                option value=(kind) { (locale.say(format!("page-add-{kind}"))) }
+                            }
+                        }
+                    }
+                }
+                (locale.submit("page-go-on"))
+            }
+        }
+    };
+    Ok(context.screen(Tab::Data, &locale.text("page-place-data"), &content))
+}
+
+/// Renders "4 companies have some of it", or that it is not lent.
+fn who_has_some(locale: &Locale, count: usize) -> Markup {
+    if locale.for_company {
+        return Markup::default();
+    }
+    html! { p.end.until { (tally(count)) (locale.say(msg!("page-have-some", count))) } }
+}
+
+async fn found(context: &PageContext, words: &str) -> PageResult {
+    let answer = indexed(context, Search::new(words).limit(LINES)).await?;
+    let (locale, lent) = (&context.locale, Lent::all(context).await?);
+    let (mine, others) = (own_details(context).await?, companies::without_allod(context).await?);
+    let elsewhere =
+        |path: &str| mine.iter().find(|own| own.path == path).map_or(0, |own| companies::holders(&others, own).sure);
+    let screen_of = |field: &FoundJson| own_screen(&field.path);
+    let screens: BTreeSet<_> = answer.items.iter().filter_map(screen_of).collect();
+    let found: Vec<&FoundJson> = answer.items.iter().filter(|field| screen_of(field).is_none()).collect();
+    let has_payments = !context.is_company() && found.iter().any(|field| parts(&field.path).0 == "transaction");
+    let paid = if has_payments { payments::of_search(context, words).await } else { Markup::default() };
+    let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
+    let content = html! {
+        (back("/data", locale.say("page-place-data")))
+        div.top {
+            h1 { (locale.say(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words))) }
+        }
+        (context.shard_places("page-shards-records", Url::new("/data").with("q", words).as_str()))
+        (search_box(locale, words))
+        (paid)
+        ul.ledger {
+            @for (screen, title) in screens { li { a href=(screen) { (locale.say(title)) } } }
+            @for field in found {
+                @let path = &field.path;
+                @let (kind, _, name) = parts(path);
+                @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(locale, &field.beside));
+                li {
+                    div.row {
+                        a.yours href=(record_path(path)) {
+                            @let value = things::written(locale, path, field.r#type.as_str(), &field.value);
+                            @let shown = hits(&value, words);
+                            @if holders > 0 { (marked(shown)) } @else { (shown) }
+                        }
+                        @if !context.is_company() {
+                            p.end.until { (locale.say(msg!("page-have", count = holders))) }
+                        }
+                    }
+                    p.small.soft {
+                        @if things::is_mine(path) {
+                            (locale.say("page-about-me"))
+                        } @else {
+                            (kind_label(locale, kind))
+                        }
+                        ", "
+                        (field_label(locale, kind, name))
+                        @if let Some(of) = &field.record { ", " (bdi(of)) }
+                        @if !beside.is_empty() { ", " (beside) }
+                    }
+                }
+            }
+        }
+        p.soft { (locale.say("page-found-not")) }
+    };
+    Ok(context.screen(Tab::Data, words, &content))
+}
+
+/// The text with what was searched for in bold.
+pub fn hits(value: &str, words: &str) -> Markup {
+    let shown = things::shortened(value);
+    let lower = shown.to_lowercase();
+    let first = words.split_whitespace().next().unwrap_or_default().to_lowercase();
+    // The offsets only fit the original if lowercasing kept its length.
+    match lower.find(&first).filter(|_| lower.len() == shown.len() && !first.is_empty()) {
+        Some(start) if shown.is_char_boundary(start) && shown.is_char_boundary(start + first.len()) => {
+            let end = start + first.len();
+            html! { (&shown[..start]) b { (&shown[start..end]) } (&shown[end..]) }
+        }
+        _ => html! { (shown) },
+    }
+}
+
+async fn of_kind(context: PageContext, kind: String) -> PageResult {
+    if let Some((screen, _)) = own_screen(&kind) {
+        return Ok(go(screen));
+    }
+    let records = indexed(&context, ListOfKind::new(&kind).skip(context.skipped()).limit(LINES + 1)).await?.items;
+    if records.is_empty() {
+        context.said.iter().for_each(|said| context.say_next(said.clone()));
+        return Ok(go("/data"));
+    }
+    if kind == "transaction" && !context.is_company() {
+        return money(&context, &records).await;
+    }
+    let locale = &context.locale;
+    let content = html! {
+        (back("/data", locale.say("page-place-data")))
+        div.top { h1 { (kind_label(locale, &kind)) } (context.one_shard_note("page-shards-records")) }
+        (search_box(locale, ""))
+        ul.ledger {
+            @for record in records.iter().take(LINES).filter(|record| record.record != ME) {
+                @let (name, more) = row_of(locale, record);
+                li {
+                    div.row {
+                        h2.name { a href=(record_path(&record.record)) { (bdi(&name)) } }
+                        p.end.soft { (more) }
+                    }
+                }
+            }
+        }
+        (context.pager(context.skipped() + records.len()))
+    };
+    Ok(context.screen(Tab::Data, &kind_label(locale, &kind), &content))
+}
+
+/// A record's name in the list of its kind, and what stands beside it.
+fn row_of(locale: &Locale, SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, String) {
+    let value = |name: &str| things::value_named(locale, fields, name);
+    match day_title(locale, parts(record).0, |name| text_in(fields, name)) {
+        Some(title) => (title, things::shortened(&value("source"))),
+        None => (name_of(record, value), beside(locale, fields)),
+    }
+}
+
+async fn money(context: &PageContext, records: &[SortedRecordJson]) -> PageResult {
+    let (locale, title) = (&context.locale, kind_label(&context.locale, "transaction"));
+    let table = payments::of_records(context, &records[..records.len().min(ROWS)]).await?;
+    let content = html! {
+        (back("/data", locale.say("page-place-data")))
+        div.top { h1 { (title) } p { (locale.link("/insights", "page-import-spending")) } }
+        (search_box(locale, ""))
+        div.part { (table) (context.pager_by(context.skipped() + records.len(), ROWS)) }
+    };
+    Ok(context.screen(Tab::Data, &title, &content))
+}
+
+/// What a person would call a record.
+fn name_of(record: &str, value_of: impl Fn(&str) -> String) -> String {
+    const NAMES: [&str; 9] = [
+        "name",
+        "label",
+        "title",
+        "counterparty",
+        "description",
+        "document_type",
+        "given_name",
+        "organisation",
+        "item",
+    ];
+    let named = NAMES.into_iter().map(value_of).find(|name| !name.is_empty());
+    things::shortened(named.as_deref().unwrap_or_else(|| parts(record).1))
+}
+
+async fn record(context: PageContext, path: String) -> PageResult {
+    if let Some((screen, _)) = own_screen(&path) {
+        return Ok(go(screen));
+    }
+    let kind = parts(&path).0.to_owned();
+    let fields = if path == ME {
+        own_details(&context).await?
+    } else {
+        things::in_order(&context.items(ReadFields::new([&path])).await?)
+    };
+    let lent = Lent::all(&context).await?;
+    let following = lent.following();
+    let others = if path == ME { companies::without_allod(&context).await? } else { Vec::new() };
+    let histories = try_join_all(context.paged(&fields).iter().map(|field| history(&context, field))).await?;
+    let locale = &context.locale;
+    let title = title_of(locale, &path, &fields);
+    let can_be_linked = context.is_company() && path != ME && !fields.is_empty();
+    let link = if can_be_linked {
+        customer_list::section(&context, &path, &title).await?
+    } else {
+        html! {}
+    };
+    let (up, up_name) = if path == ME || fields.is_empty() {
+        ("/data".to_owned(), locale.text("page-place-data"))
+    } else {
+        (format!("/data/{kind}"), kind_label(locale, &kind))
+    };
+    let guess = companies::correct::payment(&context, &path).await?;
+    let bill = crate::bills::of_record(&context, &path).await?;
+    let content = html! {
+        (back(&up, up_name))
+        div.top { h1 { (bdi(&title)) } p { (locale.say("page-record-marked")) } }
+        (link)
+        (guess)
+        (bill)
+        dl.record {
+            @for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
+                @let holders = companies::holders(&others, &as_changed(field, versions));
+                (one_field(&context, [&lent, &following], holders, place, field, versions))
+            }
+        }
+        (context.pager(fields.len()))
+        @if path == ME && !context.is_company() { p { (locale.link("/move", "page-move-link")) } }
+        details open[fields.is_empty()] {
+            summary.button.second { (locale.say("page-add-line")) }
+            form.opened method="post" action=(context.to("/set")) {
+                input type="hidden" name="record" value=(path);
+                div.field {
+                    label for="what" { (locale.say("page-add-what")) }
+                    input #what name="what" list="known" required;
+                    datalist #known {
+                        @for field in things::schema(&kind).iter().flat_map(|schema| &schema.fields) {
+                            option value=(field_label(locale, &kind, field.name.as_str())) {}
+                        }
+                    }
+                }
+                (Field::text("is", locale.say("page-write-down"), ""))
+                (locale.submit("page-keep"))
+            }
+        }
+        @if path != ME && !fields.is_empty() {
+            p { (locale.link(Url::new("/remove").with("path", &path).as_str(), "page-remove-record")) }
+        }
+    };
+    Ok(context.screen(Tab::Data, &title, &content))
+}
+
+pub fn title_of(locale: &Locale, record: &str, fields: &[FieldJson]) -> String {
+    if record == ME {
+        return locale.text("page-about-me");
+    }
+    let field = |name: &str| fields.iter().rfind(|field| parts(&field.path).2 == name);
+    let stored = |field: &FieldJson| field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned);
+    day_title(locale, parts(record).0, |name| field(name).map(stored).unwrap_or_default()).unwrap_or_else(|| {
+        name_of(record, |name| field(name).map(|field| things::value(locale, field)).unwrap_or_default())
+    })
+}
+
+async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJson>, PageError> {
+    if field.version < 2 {
+        return Ok(vec![field.clone()]);
+    }
+    // If the history can't be read, the record is still shown.
+    let versions = context.call_if_any(ReadHistory::new(&field.path).limit(50)).await?;
+    Ok(versions.map_or_else(|| vec![field.clone()], |versions| versions.items))
+}
+
+/// The field with the number of its own values as its version. Versions count a whole record's changes, so a first
+/// value may have a high one.
+fn as_changed(field: &FieldJson, versions: &[FieldJson]) -> FieldJson {
+    FieldJson { version: versions.len() as u64, ..field.clone() }
+}
+
+fn one_field(
+    context: &PageContext,
+    [lent, following]: [&Lent; 2],
+    Holders { sure, maybe, earlier }: Holders,
+    place: usize,
+    field: &FieldJson,
+    versions: &[FieldJson],
+) -> Markup {
+    let locale = &context.locale;
+    let path = &field.path;
+    let (kind, _, name) = parts(path);
+    let (label, value) = (field_label(locale, kind, name), things::value(locale, field));
+    let (holders, told) = (lent.holders(path), Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer)));
+    let (group, input) = (format!("field{place}"), format!("value{place}"));
+    let is_long = value.len() > 80 || field.value.as_text().contains('\n');
+    let written = field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned);
+    let having = html! {
+        details name=(group) {
+            summary {
+                @if holders.len() + sure == 0 && maybe > 0 {
+                    (locale.say(msg!("page-having-may", count = maybe)))
+                } @else if holders.len() + sure == 0 && earlier > 0 {
+                    (locale.say(msg!("page-having-earlier", count = earlier)))
+                } @else {
+                    (locale.say(msg!("page-have", count = holders.len() + sure)))
+                }
+            }
+            div.opened {
+                @if sure + maybe + earlier > 0 {
+                    p { (locale.link(Url::new("/companies").with("has", path).as_str(), "page-having-see")) }
+                } @else if holders.is_empty() {
+                    p { (locale.say("page-have-nobody")) }
+                }
+                ul.tight {
+                    @if holders.len() > HOLDERS_SHOWN {
+                        li {
+                            a href=(Url::new("/companies").with("has", path).as_str()) {
+                                (locale.say(msg!("page-all-companies", count = holders.len())))
+                            }
+                        }
+                    }
+                    @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {
+                        li.row {
+                            (company(peer))
+                            span.end.until {
+                                (locale.until(*until)) " "
+                                a href=(take_back_path(peer, &[path.to_owned()])) {
+                                    (locale.say("page-take-back"))
+                                    span.unseen { " " (locale.about("page-from", peer)) }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    };
+    html! {
+        div {
+            dt { (label) }
+            dd.value { @if holders.len() + sure == 0 { (value) } @else { (marked(&value)) } }
+            dd.drawers {
+                @if field.r#type != Type::Bytes {
+                    details name=(group) {
+                        summary { (locale.say("page-change")) span.unseen { " " (label) } }
+                        form.opened method="post" action=(context.to("/set")) {
+                            input type="hidden" name="path" value=(path);
+                            div.field {
+                                label for=(input) {
+                                    (label)
+                                    @if !told.is_empty() {
+                                        " " span.hint { (locale.about_all("page-change-goes", &told)) }
+                                    }
+                                }
+                                @if is_long {
+                                    textarea id=(input) name="value" { (written) }
+                                } @else {
+                                    @let kind = if field.r#type == Type::Date { "date" } else { "text" };
+                                    @let is_localised = field.r#type == Type::Decimal || field.r#type == Type::Boolean;
+                                    input type=(kind) id=(input) name="value"
+                                        value=(if is_localised { &value } else { &written });
+                                }
+                            }
+                            div.actions {
+                                button { (locale.say("page-save")) }
+                                (locale.link(Url::new("/remove").with("path", path).as_str(), "page-remove"))
+                            }
+                        }
+                    }
+                }
+                @if !context.is_company() { (having) }
+                details name=(group) {
+                    summary { span { (source(locale, field)) } }
+                    div.opened {
+                        ul.happened {
+                            @for version in versions {
+                                li {
+                                    time { (locale.when(&version.at)) }
+                                    p {
+                                        span.yours { (things::value(locale, version)) }
+                                        br;
+                                        span.small.soft { (source(locale, version)) }
+                                    }
+                                }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Names a value's source, such as "typed by you", "from contacts.vcf" or "from Clairval".
+fn source(locale: &Locale, field: &FieldJson) -> Markup {
+    match field.source.as_str() {
+        "typed" => locale.say("page-source-typed"),
+        source => {
+            let name = source.split_once(':').map_or(source, |(_, name)| name);
+            locale.say(msg!("page-source-file", file = name))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::own_screen;
+
+    #[test]
+    fn what_allod_keeps_itself_leads_to_its_own_screen() {
+        assert_eq!(own_screen("request/r-1/steps.0.letter.to"), Some(("/requests", "page-requests")));
+        assert_eq!(own_screen("rule"), Some(("/rules", "page-rules")));
+        assert_eq!(own_screen("company_log/1"), None);
+    }
+}

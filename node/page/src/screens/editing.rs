@@ -1,0 +1,219 @@
+//! Screens that add, change and remove the user's own values.
+
+use allod_api::{ErrorBody, ReadFields, RemovePath, SetFields, SetItemJson, Url, WrittenJson};
+use allod_client::ClientError;
+use allod_messages::things::{self, ME, field_label, parts};
+use allod_protocol::{model::value::Type, step::command::Delivery};
+use axum::Router;
+use maud::{Markup, html};
+
+use super::data::{ADDED, title_of};
+use crate::framework::{
+    Field, FormData, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, covers, get_post, go,
+    is_refusal, post, record_path,
+};
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/add", get_post(add, added))
+        .route("/set", post(set))
+        .route("/set/again", post(set_again))
+        .route("/remove", get_post(remove_first, remove))
+        .route("/me", post(me))
+}
+
+/// Writes fields. If a value is refused, the person gets the form back.
+pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str) -> Result<WrittenJson, PageError> {
+    let items: Vec<_> = fields.iter().map(|(path, value)| SetItemJson::new(path, *value)).collect();
+    context.try_call(SetFields::new(items)).await.map_err(|error| match error {
+        ClientError::Answered(error) if is_refusal(&error) => not_kept(context, fields, &error, then).into(),
+        error => context.trouble(&error),
+    })
+}
+
+/// Renders a confirmation such as "Saved. Clairval has the new one."
+#[must_use]
+fn saved(locale: &Locale, answer: &WrittenJson) -> Markup {
+    let told = |state: Delivery| -> Vec<&str> {
+        answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()).collect()
+    };
+    let (have, wait, kept) = (told(Delivery::Delivered), told(Delivery::Queued), told(Delivery::Kept));
+    html! {
+        span.best { (locale.say("page-saved")) }
+        @if !have.is_empty() { " " (locale.about_all("page-saved-have", &have)) }
+        @if !wait.is_empty() { " " (locale.about_all("page-saved-wait", &wait)) }
+        @if !kept.is_empty() { " " (locale.about_all("markets-told-kept", &kept)) }
+    }
+}
+
+/// Writes the fields, if there are any, and redirects to a screen that says who got them.
+async fn save(context: &PageContext, fields: &[(String, &str)], then: &str) -> PageResult {
+    if fields.is_empty() {
+        return Ok(go(then));
+    }
+    Ok(context.tell(then, saved(&context.locale, &write(context, fields, then).await?)))
+}
+
+async fn set(context: PageContext, sent: FormData) -> PageResult {
+    let record = sent.one("record");
+    let (path, value) = match sent.some("path") {
+        Some(path) => (path.to_owned(), sent.one("value")),
+        None => {
+            (format!("{record}/{}", field_named(&context.locale, parts(record).0, sent.one("what"))), sent.one("is"))
+        }
+    };
+    save(&context, &[(path.clone(), value)], &record_path(&path)).await
+}
+
+/// The form again, with the values that were typed.
+fn not_kept(
+    context: &PageContext,
+    fields: &[(String, &str)],
+    error: &ErrorBody,
+    then: &str,
+) -> axum::response::Response {
+    let locale = &context.locale;
+    let label = |path: &str| field_label(locale, parts(path).0, parts(path).2);
+    let wrong = fields.iter().position(|(path, _)| error.fact("path") == path).unwrap_or(0);
+    let title = locale.text(msg!("page-not-kept", thing = label(&fields[wrong].0)));
+    let example = format!("page-write-{}", error.fact("expected"));
+    let why = if locale.has(&example) { locale.text(&example) } else { context.reason(error) };
+    let content = html! {
+        (back("/data", locale.say("page-place-data")))
+        div.top { h1 { (title) } }
+        div.note.bad role="alert" { p { (locale.say("page-trouble-safe")) " " b #said { (why) } } }
+        form.part method="post" action=(context.to(Url::new("/set/again").with("then", then).as_str())) {
+            @for (place, (path, value)) in fields.iter().enumerate() {
+                (Field::text(path, html! { (label(path)) }, value).checked(place == wrong))
+            }
+            (locale.submit("page-try-again"))
+        }
+    };
+    context.question(Tab::Data, &title, &content)
+}
+
+async fn set_again(context: PageContext, sent: FormData) -> PageResult {
+    save(&context, &sent.filled(""), &context.query.then()).await
+}
+
+/// Returns the schema's field with this label, or else a field name made from the words.
+fn field_named(locale: &Locale, kind: &str, words: &str) -> String {
+    let wanted = words.to_lowercase();
+    let known = things::schema(kind).and_then(|schema| {
+        let is_it = |name: &str| field_label(locale, kind, name).to_lowercase() == wanted;
+        schema.fields.iter().find(|field| is_it(field.name.as_str()) || field.also.contains(&wanted))
+    });
+    known.map_or_else(|| allod_formats::import::field_name(words), |field| field.name.as_str().to_owned())
+}
+
+async fn add(context: PageContext, sent: FormData) -> PageResult {
+    let Some((kind, asked)) = ADDED.into_iter().find(|(kind, _)| *kind == sent.one("kind")) else {
+        return Ok(go("/data"));
+    };
+    let (locale, schema) = (&context.locale, things::schema(kind));
+    let fields = asked.iter().filter_map(|name| schema?.fields.iter().find(|field| field.name.as_str() == *name));
+    let title = locale.text(format!("page-add-{kind}"));
+    let content = html! {
+        (back("/data", locale.say("page-place-data")))
+        form.stack method="post" action=(context.to("/add")) {
+            input type="hidden" name="kind" value=(kind);
+            div.part {
+                div.top { h1 { (title) } p.lead { (locale.say("page-add-lead")) } }
+                @for field in fields {
+                    @let input = if field.value_type == Type::Date { "date" } else { "text" };
+                    (Field {
+                        name: field.name.as_str(),
+                        label: html! { (field_label(locale, kind, field.name.as_str())) },
+                        kind: input,
+                        complete: "off",
+                        value: "",
+                    })
+                }
+            }
+            (locale.submit_or("page-keep", "/data", "page-not-now"))
+        }
+    };
+    Ok(context.question(Tab::Data, &title, &content))
+}
+
+async fn added(context: PageContext, sent: FormData) -> PageResult {
+    let kind = sent.one("kind");
+    let mut typed = sent.filled("");
+    typed.retain(|(name, _)| name != "kind");
+    let Some((_, first)) = typed.first() else {
+        return Ok(context.tell(&format!("/add?kind={kind}"), context.locale.say("page-add-nothing")));
+    };
+    let record = format!("{kind}/{}", free_id(&context, kind, first).await?);
+    let fields: Vec<_> = typed.iter().map(|(name, value)| (format!("{record}/{name}"), *value)).collect();
+    save(&context, &fields, &record_path(&record)).await
+}
+
+/// An unused record id, made from this text.
+async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String, PageError> {
+    let base = allod_formats::import::record_name(like);
+    for number in 1..1_000 {
+        let id = if number == 1 { base.clone() } else { format!("{base}-{number}") };
+        let record = format!("{kind}/{id}");
+        if record != ME && context.call_or_none(ReadFields::new([&record])).await?.is_none() {
+            return Ok(id);
+        }
+    }
+    Ok(format!("{base}-{}", &crate::framework::letters()[..8]))
+}
+
+async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
+    let Some(path) = sent.some("path").map(str::to_owned) else { return Ok(go("/data")) };
+    let lent = Lent::all(&context).await?;
+    let locale = &context.locale;
+    let (kind, id, name) = parts(&path);
+    let what = if name.is_empty() {
+        let fields = context.items(ReadFields::new([&path])).await?;
+        title_of(locale, &path, &fields)
+    } else {
+        field_label(locale, kind, name)
+    };
+    let record = format!("{kind}/{id}/");
+    let holders = lent.having(|selector| covers(selector, &path) || (name.is_empty() && selector.starts_with(&record)));
+    let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
+    let holding = crate::daily_backups::holding(&context).await;
+    let content = html! {
+        (back(&record_path(&path), locale.say("page-place-data")))
+        div.top { h1 { (locale.say(msg!("page-remove-title", thing = &what))) } }
+        ul.terms {
+            li { span { (locale.say("page-remove-gone")) } }
+            @if let Some(holding) = &holding { li { span { (holding) } } }
+            @if context.is_company() { li { span { (locale.say("page-remove-customers")) } } }
+            @if !holders.is_empty() { li { span { (locale.about_all("page-remove-told", &holders)) } } }
+        }
+        (context.confirm(
+            "/remove",
+            &[("path", &path)],
+            locale.say("page-remove-do"),
+            &record_path(&path),
+            "page-remove-not",
+        ))
+    };
+    Ok(context.question(Tab::Data, &what, &content))
+}
+
+async fn remove(context: PageContext, sent: FormData) -> PageResult {
+    let path = sent.one("path");
+    context.call(RemovePath::new(path)).await?;
+    context.say_next(html! { span.best { (context.locale.say("page-removed")) } });
+    let (kind, id, name) = parts(path);
+    let is_gone = context.try_call(ReadFields::new([&format!("{kind}/{id}")])).await.is_err();
+    Ok(go(&if name.is_empty() || is_gone { format!("/data/{kind}") } else { record_path(path) }))
+}
+
+/// Saves the person's own details from any form that asks for them.
+async fn me(context: PageContext, sent: FormData) -> PageResult {
+    let (fields, then) = (sent.filled(&format!("{ME}/")), context.query.then());
+    if fields.is_empty() {
+        return Ok(go(&then));
+    }
+    let answer = write(&context, &fields, &then).await?;
+    Ok(match answer.told[..] {
+        [] => context.done(&then, context.locale.say("page-details-kept")),
+        _ => context.tell(&then, saved(&context.locale, &answer)),
+    })
+}

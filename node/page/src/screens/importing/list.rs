@@ -1,0 +1,62 @@
+//! The screen on which a company says which column of its customer list is the customer number.
+
+use allod_api::ImportedJson;
+use allod_messages::{plain, things::field_label};
+use axum::response::Response;
+use maud::{Markup, html};
+
+use super::{Outcome, import_of, last_outcomes, send, table::keep};
+use crate::framework::{Choice, FormData, Locale, PageContext, PageResult, Tab, back, bdi, go};
+
+/// Nothing is chosen beforehand, since a wrong column gives customers each other's rows.
+pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> Response {
+    let locale = &context.locale;
+    let choice = |id: &str, value: &str, title: Markup, hint: Markup| {
+        Choice::new("radio", "number", id, value).required(true).titled(title, hint)
+    };
+    let content = html! {
+        (back("/import", locale.say("page-import-title")))
+        form.stack method="post" action=(context.to(&format!("/import/list/{place}"))) {
+            input type="hidden" name="file" value=(outcome.name);
+            fieldset.part {
+                legend { h1 { (locale.say(msg!("customer-list-ask", file = &outcome.name))) } }
+                p { (locale.say("customer-list-ask-lead")) }
+                div.choices {
+                    @for one in outcome.read.iter().flat_map(|answer| &answer.columns) {
+                        @let title = bdi(&field_label(locale, "contact", &one.column));
+                        @let examples = bdi(&plain(&one.examples.join(" · ")));
+                        (choice(&format!("number-{}", one.column), &one.column, title, examples))
+                    }
+                    @let how = locale.say("customer-list-ask-none-how");
+                    (choice("none", "", locale.say("customer-list-ask-none"), how))
+                }
+            }
+            (locale.submit_or("customer-list-ask-do", "/import", "page-not-now"))
+        }
+    };
+    context.question(Tab::Data, &locale.text("page-import-title"), &content)
+}
+
+/// A form must name its file, since another tab may have uploaded others.
+pub(super) async fn answer(context: PageContext, place: String, sent: FormData) -> PageResult {
+    let (outcomes, place) = (last_outcomes(&context), place.parse().unwrap_or(usize::MAX));
+    let outcome = outcomes.get(place).filter(|outcome| outcome.name.trim() == sent.one("file")).cloned();
+    if let Some(Outcome { name, is_packed, list: Some((bytes, request)), .. }) = outcome {
+        let request = request.number(sent.some("number")).import(import_of(&outcomes));
+        let read = send(&context, request, name, bytes).await.map_err(|error| context.trouble(&error))?;
+        keep(&context, place, Outcome { is_packed, ..read });
+    }
+    Ok(go("/import/done"))
+}
+
+/// Says how many rows of a list have a customer, and leads to the list.
+pub(super) fn numbered(locale: &Locale, answer: &ImportedJson) -> Markup {
+    html! {
+        @if let Some(count) = answer.numbered {
+            p {
+                (locale.say(msg!("customer-list-numbered", count))) " "
+                (locale.link("/customer-list", "customer-list-see"))
+            }
+        }
+    }
+}

@@ -1,0 +1,210 @@
+//! Screens on which the person explains an ambiguous table's columns, previews its payments, and confirms.
+
+use allod_api::{ImportFile, Text, UndoImport};
+use allod_formats::import::{Topic, Understood};
+use allod_messages::imports::{self, Question, is_payments, map_of};
+use axum::body::Bytes;
+use maud::{Markup, html};
+
+use super::{Brought, Outcome, Table, bring, import_of, last_outcomes, next_of};
+use crate::framework::{
+    Choice, FormData, Locale, PageContext, PageError, PageResult, Tab, back, bdi, go, late, locked,
+};
+
+/// Returns the table at this index in the last upload. A form must name the same file, since another tab may have
+/// uploaded others.
+fn table_at(context: &PageContext, place: &str, sent: Option<&FormData>) -> Option<(usize, Outcome, Table)> {
+    let place: usize = place.parse().ok()?;
+    let outcome = last_outcomes(context).into_iter().nth(place)?;
+    let table = outcome.table.clone()?;
+    let is_it = |sent: &FormData| {
+        sent.one("file") == outcome.name.trim() && sent.one("map").lines().eq(table.understood.map.trim().lines())
+    };
+    sent.is_none_or(is_it).then_some((place, outcome, table))
+}
+
+pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
+    if let Some(known) = locked(&context.page.kept::<Brought>().outcomes).get_mut(place) {
+        *known = outcome;
+    }
+}
+
+/// Renders the first payments as they would be imported.
+pub(super) fn payments(locale: &Locale, table: &Understood) -> Markup {
+    html! {
+        ul.ledger.payments { @for payment in &table.rows {
+            @let [day, payee, what] = imports::in_words(payment, locale.lang());
+            li { div.row { span { span.soft { (day) } " " span.yours { (bdi(&payee)) } } " " b.end { (what) } } }
+        } }
+        p.soft { (imports::counts(table, locale.lang())) }
+    }
+}
+
+/// Renders the first rows as they are in the file.
+fn cells(locale: &Locale, table: &Understood) -> Markup {
+    let columns = || {
+        table.columns.iter().enumerate().filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
+    };
+    html! {
+        div.scroll tabindex="0" role="region" aria-labelledby="cells" {
+            table.cells {
+                thead {
+                    tr {
+                        @for (index, column) in columns() {
+                            th scope="col" { (bdi(&imports::column_name(index, column, locale.lang()))) }
+                        }
+                    }
+                }
+                tbody {
+                    @for row in 0..table.columns.first().map_or(0, |column| column.cells.len()) {
+                        tr {
+                            @for (_, column) in columns() {
+                                td.yours { (bdi(column.cells.get(row).map_or("", String::as_str))) }
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// A guess at a column is preselected, since the payments show whether it is right. A guess at anything else is not.
+fn field(question: &Question, table: &Understood) -> Markup {
+    let (key, is_open) = (question.topic.key(), table.unsure.contains(&question.topic));
+    if question.is_column() || question.topic == Topic::Kind {
+        return html! { div.field {
+            label for=(key) { (question.text) }
+            select id=(key) name=(key) { @for (value, label) in &question.options {
+                option value=(value) selected[question.chosen.contains(value)] { (label) }
+            } }
+        } };
+    }
+    let is_several = question.topic == Topic::Out;
+    // A column may answer the question about signs instead.
+    let is_required = !is_several && question.topic != Topic::Signs;
+    html! { fieldset.choices {
+        legend.label { (question.text) }
+        @for (place, (value, label)) in question.options.iter().enumerate() {
+            (Choice::new(if is_several { "checkbox" } else { "radio" }, &key, &format!("{key}{place}"), value)
+                .checked(question.chosen.contains(value) && (is_several || !is_open))
+                .required(is_required)
+                .label(bdi(label)))
+        }
+    } }
+}
+
+fn hidden(outcome: &Outcome, table: &Understood) -> Markup {
+    html! { input type="hidden" name="file" value=(outcome.name); input type="hidden" name="map" value=(table.map); }
+}
+
+pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
+    let Some((place, outcome, Table { understood: table, .. })) = table_at(&context, &place, None) else {
+        return Ok(go("/import"));
+    };
+    let (locale, all) = (&context.locale, imports::questions(&table, context.locale.lang()));
+    let (open, others): (Vec<_>, Vec<_>) =
+        all.iter().partition(|question| table.unsure.is_empty() || table.unsure.contains(&question.topic));
+    let content = html! {
+        (back("/import/done", locale.say("page-import-title")))
+        div.top {
+            h1 { (locale.say(msg!("page-table-title", file = &outcome.name))) }
+            p.lead { (locale.say(if outcome.read.is_ok() { "page-table-correct-lead" } else { "page-table-lead" })) }
+        }
+        section.part { h2 #cells { (locale.say("page-table-cells")) } (cells(locale, &table)) }
+        @if !table.rows.is_empty() {
+            section.part {
+                h2 { (locale.say(if table.unsure.is_empty() { "page-table-now" } else { "page-table-guess" })) }
+                (payments(locale, &table))
+            }
+        }
+        form.part method="post" action=(context.to(&format!("/import/table/{place}"))) {
+            h2 { (locale.say("page-table-questions")) }
+            (hidden(&outcome, &table))
+            @for question in &open { (field(question, &table)) }
+            @if !others.is_empty() {
+                details {
+                    summary { (locale.say("page-table-others")) }
+                    div.opened { @for question in &others { (field(question, &table)) } }
+                }
+            }
+            (locale.submit_or("page-table-show", "/import/done", "page-ask-later"))
+        }
+    };
+    Ok(context.question(Tab::Data, &locale.text("page-import-title"), &content))
+}
+
+/// Reads the file with the answers, without importing it.
+pub(super) async fn answer(context: PageContext, place: String, sent: FormData) -> PageResult {
+    let Some((place, outcome, Table { bytes, understood: table })) = table_at(&context, &place, Some(&sent)) else {
+        return Ok(go("/import/done"));
+    };
+    let mut map = map_of(&table);
+    for question in imports::questions(&table, context.locale.lang()) {
+        let answers = sent.all(&question.topic.key());
+        if table.unsure.contains(&question.topic) || answers != question.chosen {
+            imports::answer(&table, &mut map, question.topic, &answers);
+        }
+    }
+    let request = ImportFile::new().map(map.to_text(&[])).ask(true).dry_run(true);
+    let read = bring(&context, request, outcome.name.clone(), bytes.clone(), "")
+        .await
+        .map_err(|error| context.trouble(&error))?;
+    if read.read.is_ok() {
+        // A file that is no table has no rows to show.
+        return bring_by(&context, place, outcome, bytes, &map.to_text(&[])).await;
+    }
+    let here = format!("/import/table/{place}");
+    let Some(table) = read.table else { return Ok(context.tell(&here, late(read.read.err().unwrap_or_default()))) };
+    let is_sure = table.understood.unsure.is_empty();
+    keep(&context, place, Outcome { table: Some(table), ..outcome });
+    Ok(if is_sure { go(&format!("{here}/check")) } else { context.tell(&here, context.locale.say("page-table-more")) })
+}
+
+pub(super) async fn check(context: PageContext, place: String) -> PageResult {
+    let found = table_at(&context, &place, None).filter(|(_, _, table)| table.understood.unsure.is_empty());
+    let Some((place, outcome, Table { understood: table, .. })) = found else { return Ok(go("/import/done")) };
+    let (locale, here, has_payments) =
+        (&context.locale, format!("/import/table/{place}"), is_payments(&map_of(&table)));
+    let content = html! {
+        (back(&here, locale.say("page-table-questions")))
+        div.top {
+            h1 { (locale.say(if has_payments { "page-table-check" } else { "page-table-no-payments" })) }
+            p.lead { (locale.say(msg!("page-table-remembers", file = &outcome.name))) }
+        }
+        @if has_payments { div.part { (payments(locale, &table)) } }
+        form.actions method="post" action=(context.to(&format!("{here}/check"))) {
+            (hidden(&outcome, &table))
+            button { (locale.say("page-table-confirm")) }
+            a href=(here) { (locale.say("page-table-change")) }
+        }
+    };
+    Ok(context.question(Tab::Data, &locale.text("page-import-title"), &content))
+}
+
+pub(super) async fn confirm(context: PageContext, place: String, sent: FormData) -> PageResult {
+    let found = table_at(&context, &place, Some(&sent)).filter(|(_, _, table)| table.understood.unsure.is_empty());
+    let Some((place, outcome, table)) = found else { return Ok(go("/import/done")) };
+    bring_by(&context, place, outcome, table.bytes, &table.understood.map).await
+}
+
+async fn bring_by(context: &PageContext, place: usize, outcome: Outcome, bytes: Bytes, map: &str) -> PageResult {
+    let request = after_undoing(context, &outcome).await?.map(map);
+    let read = bring(context, request, outcome.name, bytes, "").await.map_err(|error| context.trouble(&error))?;
+    keep(context, place, Outcome { is_packed: outcome.is_packed, ..read });
+    Ok(go("/import/done"))
+}
+
+/// Returns the request for importing the file again. If it was imported alone, that import is undone first, so that no
+/// wrong value remains. If it came with other files, its records are changed in place.
+async fn after_undoing(context: &PageContext, outcome: &Outcome) -> Result<ImportFile, PageError> {
+    let outcomes = last_outcomes(context);
+    let is_alone = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count() == 1;
+    match &outcome.read {
+        Ok(answer) if is_alone && import_of(&outcomes).is_some() => {
+            context.call(UndoImport::new(answer.import.as_text())).await?;
+            Ok(ImportFile::new())
+        }
+        _ => Ok(next_of(&outcomes)),
+    }
+}

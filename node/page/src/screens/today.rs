@@ -1,0 +1,208 @@
+//! The Today screen, which shows what needs the person, what happened, and who holds what.
+
+use allod_api::{ListMailboxes, ShowStatus, Text};
+use allod_messages::things::ME;
+use axum::{Router, response::Response, routing};
+use futures::future::join_all;
+use maud::{Markup, html};
+
+use super::{companies::things_until, news::sources};
+use crate::{
+    asks::{NEEDS_SHOWN, all_asks, ask_items},
+    framework::{
+        Field, Item, Lent, Locale, Page, PageContext, PageError, PageResult, Reader, Tab, bdi, company, frame, get,
+        happened, own_details,
+    },
+};
+
+/// How long Today waits for a source of news. After unlocking, the search index may take a minute to fill.
+const NEWS_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
+const HAPPENED_SHOWN: usize = 5;
+const HOLDERS_SHOWN: usize = 8;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/", get(today))
+        .route("/style.css", routing::get(frame::asset))
+        .route("/page.js", routing::get(frame::asset))
+        .route("/icon.svg", routing::get(frame::asset))
+}
+
+async fn today(context: PageContext) -> PageResult {
+    if context.is_company() {
+        return super::shop::today(context).await;
+    }
+    let mine = own_details(&context).await?;
+    let find = |name: &str| mine.iter().find(|field| field.path == format!("{ME}/{name}"));
+    let name = find("given_name").or_else(|| find("name")).map(|field| field.value.as_text()).unwrap_or_default();
+    let status = if name.is_empty() { Some(context.call(ShowStatus::new()).await?) } else { None };
+    let name = status.as_ref().map_or(name, |status| &status.name);
+    let first_name = name.split_whitespace().next().unwrap_or_default().to_owned();
+    let asks = context.overview().await?.asks.clone();
+    let lent = Lent::all(&context).await?;
+    let events = happened::of_late(&context, None, HAPPENED_SHOWN).await?;
+    let doubts = crate::peers::of_all(&context).await?;
+    let has_address = find("street").is_some();
+    let (mut news, is_complete) = gather(&context).await;
+    let pressing =
+        usize::from(!doubts.0.is_empty()) + asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
+    news.extend(ask_items(&context.locale, &asks));
+    news.sort_by_key(|item| item.rank);
+    let is_alone = lent.grants.is_empty() && events.is_empty();
+    let ways = if is_alone { ways(&context).await? } else { Markup::default() };
+    let no_backup = crate::daily_backups::reminder(&context).await;
+    if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
+        let screen = if has_address { what_now } else { begin };
+        return Ok(screen(&context, &first_name, &html! { (ways) (no_backup) }));
+    }
+    let locale = &context.locale;
+    let greeting = msg!(
+        "page-today-title",
+        part = locale.part_of_day().to_owned(),
+        name = bdi(&first_name),
+        named = u64::from(!first_name.is_empty()),
+        count = pressing,
+        news = news.len()
+    );
+    let holdings = lent.by_company();
+    // The title counts what needs the person, so other news has a heading of its own.
+    let (needs, others) = news.split_at(news.partition_point(|item| item.rank.is_pressing()));
+    let first = html! {
+        (doubts)
+        (listed(locale, needs, NEEDS_SHOWN))
+        (all_asks(locale, &asks))
+        @if pressing > 0 && !others.is_empty() {
+            h2 { (locale.say(msg!("page-today-also", count = others.len()))) }
+        }
+        (listed(locale, others, NEEDS_SHOWN))
+        (no_backup)
+        @if !is_complete {
+            p.soft { (locale.say("page-today-incomplete")) " " (locale.link("/", "page-look-again")) }
+        }
+    };
+    let content = html! {
+        div.top { p.soft { (locale.today()) } h1 { (locale.say(greeting)) } }
+        @if is_alone {
+            (first)
+            @if is_complete { p.soft { (locale.say("page-today-nothing-else")) } }
+            (ways)
+        } @else {
+            div.sides {
+                div.stack {
+                    (first)
+                    section.part {
+                        h2 { (locale.say("page-happened-short")) }
+                        @if events.is_empty() { p { (locale.say("page-happened-nothing")) } }
+                        (happened::list(&events))
+                        p { (locale.link("/happened", "page-happened-title")) }
+                    }
+                }
+                aside.part aria-labelledby="now" {
+                    h2 #now { (locale.say("page-who-has-what")) }
+                    @if holdings.is_empty() { p { (locale.say("page-companies-none")) } }
+                    ul.ledger {
+                        @for holding in holdings.iter().take(HOLDERS_SHOWN) {
+                            li { (company(&holding.peer)) span.small.soft { (things_until(locale, holding)) } }
+                        }
+                    }
+                    @if holdings.len() > HOLDERS_SHOWN {
+                        p { (locale.link("/companies", msg!("page-all-companies", count = holdings.len()))) }
+                    }
+                    @if has_address && !holdings.is_empty() { p.small.soft { (locale.say("page-moving")) } }
+                }
+            }
+        }
+    };
+    Ok(context.screen(Tab::Today, &locale.text("page-place-today"), &content))
+}
+
+/// Renders the first items, and folds the rest away.
+pub fn listed(locale: &Locale, items: &[Item], most: usize) -> Markup {
+    let (shown, rest) = items.split_at(items.len().min(most));
+    html! {
+        @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
+        @if !rest.is_empty() {
+            details {
+                summary { (locale.say(msg!("page-today-more", count = rest.len()))) }
+                ul.needs { @for item in rest { (item) } }
+            }
+        }
+    }
+}
+
+/// The news of all sources that answer in time, and whether all did.
+async fn gather(context: &PageContext) -> (Vec<Item>, bool) {
+    let reader = Reader::of(context);
+    let mut awaited = Vec::new();
+    for source in sources(&reader) {
+        awaited.push(tokio::time::timeout(NEWS_AWAITED, source));
+    }
+    let answers = join_all(awaited).await;
+    let is_complete = answers.iter().all(|answer| matches!(answer, Ok(Ok(_))));
+    (answers.into_iter().flatten().flatten().flatten().collect(), is_complete)
+}
+
+/// Renders Today for a new user. It asks for an address, which companies want most often.
+fn begin(context: &PageContext, name: &str, ways: &Markup) -> Response {
+    let locale = &context.locale;
+    let content = html! {
+        div.top {
+            p.soft { (locale.today()) }
+            h1 { (locale.say(msg!("page-begin-title", name, named = u64::from(!name.is_empty())))) }
+            p.lead { (locale.say("page-begin-lead")) }
+        }
+        form.part method="post" action=(context.to("/me")) {
+            (address_fields(locale, ["", "", ""]))
+            (locale.submit("page-begin-keep"))
+        }
+        section.part { h2 { (locale.say("page-begin-other")) } (ways) }
+    };
+    context.screen(Tab::Today, &locale.text("page-place-today"), &content)
+}
+
+/// Renders the fields for street, postcode and city.
+#[must_use]
+pub fn address_fields(locale: &Locale, [street, postcode, city]: [&str; 3]) -> Markup {
+    // Values are only given when a form comes back with something left out.
+    let is_back = [street, postcode, city] != [""; 3];
+    let field = |name, id, complete, value| {
+        Field { name, label: locale.say(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
+    };
+    html! {
+        (field("street", "page-field-street", "address-line1", street))
+        div.pair {
+            (field("postcode", "page-field-postcode", "postal-code", postcode))
+            (field("city", "page-field-city", "address-level2", city))
+        }
+    }
+}
+
+fn what_now(context: &PageContext, name: &str, ways: &Markup) -> Response {
+    let locale = &context.locale;
+    let content = html! {
+        div.top {
+            h1 { (locale.say(msg!("page-now-title", name, named = u64::from(!name.is_empty())))) }
+        }
+        (ways)
+        p.soft { (locale.say("page-now-no-hurry")) }
+    };
+    context.screen(Tab::Today, &locale.text("page-place-today"), &content)
+}
+
+async fn ways(context: &PageContext) -> Result<Markup, PageError> {
+    let (locale, mailboxes) = (&context.locale, context.items(ListMailboxes::new()).await?);
+    Ok(html! {
+        ul.ledger {
+            (way(locale, "/import", "page-now-import", "page-now-import-how"))
+            @if mailboxes.is_empty() {
+                (way(locale, "/mail", "page-mailbox-title", "page-mailbox-lead"))
+            }
+            (way(locale, "/connect", "page-now-connect", "page-now-connect-how"))
+        }
+    })
+}
+
+/// Renders one way to begin: a link with its title, and a line that explains it.
+pub fn way(locale: &Locale, path: &str, title: &str, how: &str) -> Markup {
+    html! { li { h2.name { (locale.link(path, title)) } p { (locale.say(how)) } } }
+}

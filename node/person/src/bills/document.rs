@@ -1,0 +1,192 @@
+//! One document as its record describes it, and what the person said about documents.
+
+use std::collections::BTreeSet;
+
+use allod_api::{ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, WAITING_DOCUMENT_KIND, is_shared_sender};
+use allod_app::server::rows::Row;
+use allod_core::finance::row::{Row as Record, label};
+use allod_formats::import::mail::key;
+use allod_protocol::model::codec::Coded;
+use jiff::{civil::Date, tz::TimeZone};
+use rust_decimal::Decimal;
+use serde::{Deserialize, Serialize};
+
+pub const BILL: &str = "bill";
+pub const OTHER: &str = "other";
+/// The value of `paid_by` if the person marked a bill as paid and named no payment.
+pub const BY_HAND: &str = "me";
+const ACCOUNTS_MAX: usize = 16;
+/// A company's name is looked for in this many words.
+const NAME_WORDS_MAX: usize = 6;
+
+/// Where a document came from.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Origin {
+    /// The person typed it.
+    #[default]
+    Typed,
+    /// A file that was imported or collected, or a gift.
+    File,
+    /// A mail whose sender the provider did not confirm.
+    Unconfirmed,
+    /// A mail from this confirmed sender.
+    Mail(String),
+}
+
+#[derive(Clone, Default)]
+pub struct Document {
+    pub id: String,
+    pub is_waiting: bool,
+    pub origin: Origin,
+    /// The whole host of a confirmed sender, where that is more than its registered domain.
+    pub host: String,
+    pub received: Option<jiff::Timestamp>,
+    pub title: String,
+    pub category: String,
+    /// The company's name, and whether the person typed it.
+    pub company: String,
+    pub is_company_typed: bool,
+    /// The register's id of the company. Names alone join a company, so this proves nothing about a sender.
+    pub company_id: String,
+    pub author: String,
+    pub date: Option<Date>,
+    pub due: Option<Date>,
+    pub is_due_typed: bool,
+    pub amount: Option<Decimal>,
+    pub payable: Option<Decimal>,
+    pub currency: String,
+    pub reference: String,
+    /// The accounts that it names, with [`ACCOUNT_SEPARATOR`] between them.
+    pub account: String,
+    pub is_debited: bool,
+    pub guessed: Vec<String>,
+    /// A `transaction` record or [`BY_HAND`], if the person said that it is paid.
+    pub paid_by: String,
+    pub bytes: u64,
+    pub original: String,
+}
+
+impl Document {
+    pub fn of(record: &Record, is_waiting: bool) -> Self {
+        let text = |name: &str| record.label(name).to_owned();
+        let is_typed = |name: &str| record.cells.iter().any(|cell| cell.field == name && cell.is_typed);
+        let mut guessed: Vec<String> = serde_json::from_str(record.text("guessed")).unwrap_or_default();
+        guessed.retain(|name| !is_typed(name) && !record.text(name).is_empty());
+        // A giver writes each field of its gift, so these say nothing about a mail or about the person's word.
+        let own = |name: &str| if record.is_given() { String::new() } else { text(name) };
+        let (received, sender, original) = (own("received_at").parse().ok(), own("sender"), own("original"));
+        let is_by_hand = record.cells.iter().any(|cell| cell.is_typed) && (is_typed("iban") || text("iban").is_empty());
+        let origin = match received {
+            Some(_) if sender.is_empty() => Origin::Unconfirmed,
+            Some(_) => Origin::Mail(sender),
+            None if original.is_empty() && !record.is_given() && is_by_hand => Origin::Typed,
+            None => Origin::File,
+        };
+        let or = |name: &str, other: &str| Some(text(name)).filter(|text| !text.is_empty()).unwrap_or(other.to_owned());
+        let accounts = record.text("iban").split(',').take(ACCOUNTS_MAX).map(|account| compact(label(account)));
+        Self {
+            id: record.id.clone(),
+            is_waiting,
+            origin,
+            host: own("sender_host"),
+            received,
+            title: or("title", &record.id),
+            category: or("category", OTHER),
+            company: text("company"),
+            is_company_typed: is_typed("company"),
+            company_id: String::new(),
+            author: text("author"),
+            date: text("date").parse().ok(),
+            due: text("due").parse().ok(),
+            is_due_typed: is_typed("due"),
+            amount: text("amount").parse().ok(),
+            payable: text("payable").parse().ok(),
+            currency: text("currency"),
+            reference: text("reference"),
+            account: Vec::from_iter(accounts.filter(|account| !account.is_empty())).join(ACCOUNT_SEPARATOR),
+            is_debited: record.text("direct_debit") == "true",
+            guessed,
+            paid_by: own("paid_by"),
+            bytes: text("bytes").parse().unwrap_or(0),
+            original,
+        }
+    }
+
+    pub fn record(&self) -> String {
+        format!("{}/{}", if self.is_waiting { WAITING_DOCUMENT_KIND } else { DOCUMENT_KIND }, self.id)
+    }
+
+    pub fn accounts(&self) -> impl Iterator<Item = &str> {
+        self.account.split(ACCOUNT_SEPARATOR).filter(|account| !account.is_empty())
+    }
+
+    /// The ids that the companies would have with whose name its company, its seller or its sender begins.
+    pub fn namesakes(&self) -> Vec<String> {
+        let sender = if let Origin::Mail(sender) = &self.origin { sender.as_str() } else { "" };
+        let mut ids = vec![self.company_id.clone()];
+        for name in [self.company.as_str(), self.author.as_str(), sender] {
+            let mut id = ID_PREFIX.to_owned();
+            let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+            for word in words.take(NAME_WORDS_MAX) {
+                id.push_str(&key(word));
+                ids.push(id.clone());
+            }
+        }
+        ids
+    }
+
+    /// What a bill asks the person to pay, if anything.
+    pub fn owed(&self) -> Option<Decimal> {
+        self.payable.or(self.amount).filter(|owed| self.category == BILL && *owed > Decimal::ZERO)
+    }
+
+    pub fn received_on(&self) -> Option<Date> {
+        self.received.map(|at| TimeZone::system().to_datetime(at).date())
+    }
+
+    /// Its own date, or else the day on which it came.
+    pub fn day(&self) -> Option<Date> {
+        self.date.or_else(|| self.received_on())
+    }
+
+    /// Whom the person vouches for by confirming this document. Nobody else can send a mail that has the same issuer.
+    pub fn issuer(&self) -> String {
+        match &self.origin {
+            Origin::Mail(sender) if !is_shared_sender(sender) => format!("mail {sender}"),
+            Origin::Mail(sender) if !self.account.is_empty() => format!("mail {sender} {}", self.account),
+            Origin::File if !self.company_id.is_empty() => format!("file {}", self.company_id),
+            _ => format!("document {}", self.id),
+        }
+    }
+}
+
+/// An account number or a reference in capitals, without blanks and signs.
+pub fn compact(text: &str) -> String {
+    text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_uppercase()).collect()
+}
+
+/// What the person confirmed and denied. It is no record, so no file and no gift can add to it.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Said {
+    /// Each [`Document::issuer`] with the accounts of a document. They are empty where the document named none.
+    pub confirmed: BTreeSet<(String, String)>,
+    /// Ids of documents, each with a `transaction` record that did not pay it.
+    pub not_paid_by: BTreeSet<(String, String)>,
+}
+
+impl Coded for Said {}
+
+impl Row for Said {
+    const NAME: &'static str = "documents.said";
+}
+
+impl Said {
+    pub fn knows(&self, issuer: &str) -> bool {
+        self.accounts(issuer).next().is_some()
+    }
+
+    pub fn accounts<'s>(&'s self, issuer: &'s str) -> impl Iterator<Item = &'s str> {
+        let from = self.confirmed.range((issuer.to_owned(), String::new())..);
+        from.take_while(move |(known, _)| known == issuer).flat_map(|(_, accounts)| accounts.split(ACCOUNT_SEPARATOR))
+    }
+}

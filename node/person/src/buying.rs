@@ -1,0 +1,11 @@
+//! Buying: a person's wishes, the offers that are judged for them at home, and the choice of one.
+
+mod boards;
+mod choosing;
+mod fetching;
+mod letter;
+pub mod market_sync;
+mod publishing;
+mod ranking;
+pub(crate) mod routes;
+mod views;

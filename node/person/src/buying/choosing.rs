@@ -1,0 +1,258 @@
+//! Chooses an offer. All that can be checked at home comes first, and only then is the seller's web site asked.
+
+use std::{collections::BTreeSet, time::Duration};
+
+use allod_api::{ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time};
+use allod_app::{
+    markets::ours::WAIT_MAX,
+    records::computed,
+    server::{Api, input::field_path, internal},
+};
+use allod_core::{
+    domain_file,
+    failure::{Failure, NodeRefusal},
+};
+use allod_formats::{text::registered_domain, time_text::now};
+use allod_protocol::{
+    exchanges::wishes::{self, DealState, Origin, Plan, Show, WishState, WishView},
+    model::{
+        id::some_of,
+        market::{ComputedAnswer, IntentId, MarketUrl, OfferId},
+        path::{FieldPath, Selector},
+        refusal::Refusal,
+    },
+    peer::{
+        domain::{self, Claim, State},
+        markets::Markets,
+    },
+    step::command::{self, ChooseOffer, Hindrance, Missing, Picked, WithAnswers},
+    wire::post::SignedOffer,
+};
+use futures::future::try_join_all;
+use serde_json::json;
+use tokio::time::{Instant, sleep};
+
+use super::{
+    fetching::{Contact, Found, gather},
+    market_sync,
+    ranking::{Judge, is_metered},
+    views,
+};
+
+/// How often a choice is looked at while its caller waits for the loan.
+const LOOK_EVERY: Duration = Duration::from_millis(50);
+
+/// What would leave, in the engine's form and in hers.
+pub struct Previewed {
+    wish: WishView,
+    found: Found,
+    choice: ChooseOffer,
+    lends: Vec<FieldPath>,
+    /// What the seller's web site has to confirm.
+    claim: Option<Claim>,
+    pub json: ChoicePreviewJson,
+}
+
+fn can_choose(wish: &WishView) -> bool {
+    !matches!(wish.state, WishState::Chosen | WishState::Closed)
+}
+
+/// The offer whose id begins like this, and its wish. Markets are asked only if it is not here, as after a restart.
+async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Result<(WishView, Found), Failure> {
+    let missing = || Refusal::NoSuchOffer { id: beginning.chars().take(64).collect() };
+    OfferId::beginning(beginning).ok_or_else(missing)?;
+    let wishes = match wish {
+        Some(id) => vec![api.run(Show(id)).await?.0],
+        None => api.run(wishes::List).await?.0,
+    };
+    let fits = |found: &Found| found.view.id.long().starts_with(beginning);
+    let mut fitting = Vec::new();
+    for wish in &wishes {
+        let chosen = wish.deal.iter().map(|deal| Found { view: deal.offer.clone(), signed: None });
+        let mut offers = gather(api, wish, Contact::Nobody).await?.offers;
+        offers.extend(chosen.filter(|_| !can_choose(wish)));
+        fitting.extend(offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
+    }
+    if fitting.is_empty() {
+        // Reading a board tells the market its category, so a mistyped id must not reveal all her wishes.
+        let open = Vec::from_iter(wishes.iter().filter(|wish| can_choose(wish)));
+        let asked = Vec::from_iter(open.iter().copied().filter(|wish| open.len() == 1 || wish.published.is_some()));
+        let gathered = try_join_all(asked.iter().map(|wish| gather(api, wish, Contact::Markets))).await?;
+        for (wish, gathered) in asked.into_iter().zip(gathered) {
+            fitting.extend(gathered.offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
+        }
+    }
+    if fitting.iter().any(|(wish, _)| can_choose(wish)) {
+        fitting.retain(|(wish, _)| can_choose(wish));
+    }
+    let (wish, found) = fitting.first().cloned().ok_or_else(missing)?;
+    if fitting.iter().any(|(_, other)| other.view.id != found.view.id) {
+        let fits = some_of(fitting.iter().map(|(_, found)| found.view.id.long()));
+        return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+    }
+    if can_choose(&wish) && fitting.len() > 1 {
+        return Err(NodeRefusal::OfferFitsSeveral { id: found.view.id.long(), wish: wish.id.long() }.into());
+    }
+    Ok((wish, found))
+}
+
+fn is_delicate(answer: &str) -> bool {
+    ComputedAnswer::parse(answer).is_some_and(ComputedAnswer::is_delicate)
+}
+
+/// The choice in the engine's form.
+fn to_choose(
+    wish: IntentId,
+    found: &Found,
+    request: &ChoiceRequest,
+    shunned: Vec<MarketUrl>,
+) -> Result<ChooseOffer, Failure> {
+    let board = |signed: &SignedOffer| Picked::Board(Box::new(signed.clone()));
+    let offer = found.signed.as_deref().map_or(Picked::Held(found.view.id), board);
+    let paths = |only: &Vec<String>| only.iter().map(|path| field_path(path)).collect::<Result<Vec<_>, _>>();
+    let mut only = request.only.as_ref().map(paths).transpose()?;
+    if let Some(only) = &mut only {
+        // She names a delicate criterion to allow it, and the engine takes only what the offer asks for.
+        let (asks, requires) = (&found.view.offer.asks, &found.view.offer.requires);
+        let is_revealed = |path: &str| is_delicate(path) && requires.iter().any(|one| one.answer == path);
+        only.retain(|path| asks.contains(path) || !is_revealed(&path.to_string()));
+    }
+    Ok(ChooseOffer { wish, offer, only, terms: request.terms.clone(), shunned })
+}
+
+async fn values(api: &Api, lends: &[FieldPath]) -> Result<Vec<FieldJson>, Failure> {
+    if lends.is_empty() {
+        return Ok(Vec::new());
+    }
+    let selectors = Vec::from_iter(lends.iter().cloned().map(Selector::Field));
+    let preview = command::Preview { peer: None, selectors: selectors.clone(), missing: Missing::Skipped };
+    let (mut views, _) = api.run(preview).await?;
+    computed::preview(api, &selectors, Missing::Skipped, &mut views).await?;
+    Ok(views.into_iter().map(Into::into).collect())
+}
+
+/// The claim that has to be confirmed. A connected company's offer has none, unless its own web site has denied it.
+fn claim(origin: &Origin) -> Option<Claim> {
+    match origin {
+        Origin::Market { seller, .. } => Some(seller.clone()),
+        Origin::Peer { domain: Some(claim), .. } if matches!(claim.state, State::NotNamed | State::Gone) => {
+            Some(Claim { domain: claim.domain.clone(), key: claim.key })
+        }
+        Origin::Peer { .. } | Origin::Typed { .. } => None,
+    }
+}
+
+/// Those of her markets and of the seller's that another company of hers runs.
+async fn shunned(api: &Api, origin: &Origin) -> Result<Vec<(MarketUrl, MarketUseJson)>, Failure> {
+    let Origin::Market { seller, markets } = origin else { return Ok(Vec::new()) };
+    let ((ours, _), (peers, _)) = (api.run(Markets::List).await?, api.run(command::Peers {}).await?);
+    let all = BTreeSet::from_iter(ours.into_iter().map(|market| market.url).chain(markets.iter().cloned()));
+    let others = all.iter().filter(|url| registered_domain(url.host()) != registered_domain(&seller.domain));
+    let each = others.map(|url| (url.clone(), views::market_use(&peers, url)));
+    Ok(each.filter(|(_, usage)| usage.peer.is_some()).collect())
+}
+
+/// Checks all that can be checked at home. Nothing leaves, and nothing is stored.
+pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Previewed, Failure> {
+    let (wish, found) = find(api, id, request.wish.clone()).await?;
+    let (view, id) = (&found.view, found.view.id.long());
+    let mut watched = shunned(api, &view.origin).await?;
+    let choice = || to_choose(wish.id, &found, request, watched.iter().map(|(url, _)| url.clone()).collect());
+    let (planned, choice) = (wishes::Preview(choice()?), choice()?);
+    let (Plan { lends, terms, takes_terms, route }, _) = api.run(planned).await?;
+    let others = gather(api, &wish, Contact::Nobody).await?.offers;
+    let is_metered = is_metered(others.iter().filter(|other| !other.has_ended()).map(|other| &other.view));
+    let (mut offer, _) = Judge::of(api, &wish).await?.judge(view, is_metered);
+    if let Some(failed) = offer.requires.iter().find(|one| !one.met) {
+        return Err(NodeRefusal::NotEligible { answer: failed.answer.clone(), wish: wish.id.long() }.into());
+    }
+    offer.takes_terms = Some(takes_terms);
+    watched.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
+    let (values, claim) = (values(api, &lends).await?, claim(&view.origin));
+    let markets = Vec::from_iter(route.theirs.iter().map(ToString::to_string));
+    let those = |is: &dyn Fn(&FieldPath) -> bool| lends.iter().filter(|path| is(path)).map(FieldPath::text).collect();
+    let mut json = ChoicePreviewJson {
+        wish: wish.id.long(),
+        reveals: offer.requires.iter().filter(|one| is_delicate(&one.answer)).cloned().collect(),
+        offer,
+        introduced_as: if markets.is_empty() { None } else { Some(api.run(command::Status {}).await?.0.name) },
+        missing: those(&|path| values.iter().all(|field| field.path != path.text())),
+        delicate: those(&|path| Selector::Field(path.clone()).is_delicate()),
+        values,
+        until: Time(now().after(Duration::from_secs(view.offer.keeps_s))),
+        clauses: terms.clauses.iter().filter(|_| !lends.is_empty()).map(Into::into).collect(),
+        terms: Some(terms.name).filter(|_| !lends.is_empty()),
+        site: claim.as_ref().map(|claim| claim.domain.clone()),
+        markets,
+        watched: watched.into_iter().map(|(_, usage)| usage).collect(),
+        digest: String::new(),
+    };
+    let values = Vec::from_iter(json.values.iter().map(|field| (&field.path, &field.value)));
+    let shown = json!([id, values, json.introduced_as, json.clauses, json.site, json.markets, json.watched]);
+    json.digest = views::digest(&shown);
+    Ok(Previewed { wish, found, choice, lends, claim, json })
+}
+
+/// Refuses unless she has seen and allowed all that would leave.
+fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Result<(), Failure> {
+    if request.digest.as_ref().is_some_and(|seen| *seen != preview.digest) {
+        return Err(NodeRefusal::PreviewChanged {}.into());
+    }
+    if let Some(path) = preview.missing.first() {
+        let how = if path.starts_with("answer/") { "computed" } else { "typed" }.to_owned();
+        return Err(NodeRefusal::OfferAsksMissing { path: path.clone(), how }.into());
+    }
+    match preview.delicate.first().filter(|_| request.only.is_none()) {
+        Some(path) => Err(Refusal::OfferAsksDelicate { id: preview.offer.offer.clone(), path: path.clone() }.into()),
+        None => Ok(()),
+    }
+}
+
+/// Makes the choice, and waits at most [`WAIT_MAX`] for the loan.
+pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Result<ChoiceJson, Failure> {
+    let seen = preview(api, id, request).await?;
+    check_consent(&seen.json, request)?;
+    let Previewed { wish, found, claim, json, .. } = seen;
+    if found.signed.is_some() {
+        let there = gather(api, &wish, Contact::Markets).await?.offers;
+        if there.iter().all(|other| other.view.id != found.view.id) {
+            return Err(NodeRefusal::OfferGone { wish: wish.id.long() }.into());
+        }
+    }
+    if let Some(claim) = claim {
+        match domain_file::fetch(&claim).await.0 {
+            domain::Found::Named => {}
+            domain::Found::NotNamed => return Err(NodeRefusal::SellerDenied { domain: claim.domain }.into()),
+            domain::Found::NoAnswer => return Err(NodeRefusal::SellerSilent { domain: claim.domain }.into()),
+        }
+    }
+    // Those calls took time, in which a value or her terms may have changed.
+    let again = ChoiceRequest { wish: Some(json.wish), digest: Some(json.digest), ..request.clone() };
+    let Previewed { choice, lends, json, .. } = preview(api, &json.offer.offer, &again).await?;
+    check_consent(&json, &again)?;
+    let answers = computed::leaving(api, &Vec::from_iter(lends.into_iter().map(Selector::Field))).await?;
+    let end = Instant::now() + WAIT_MAX;
+    let (_, peers) = api.run(WithAnswers(answers, choice)).await?;
+    let mut choice = outcome(api, wish.id, end).await?;
+    if choice.state == ChoiceState::Lent && peers.iter().any(|peer| peer.because == Some(Hindrance::Offline)) {
+        (choice.state, choice.because) = (ChoiceState::Queued.into(), Some("away".to_owned()));
+    }
+    Ok(choice)
+}
+
+async fn outcome(api: &Api, id: IntentId, end: Instant) -> Result<ChoiceJson, Failure> {
+    market_sync::hurry(api, id, end).await?;
+    loop {
+        let (wish, _) = api.run(Show(id.long())).await?;
+        let state = wish.deal.as_ref().map(|deal| deal.state.clone());
+        if state.as_ref().is_some_and(DealState::is_waiting) && Instant::now() < end {
+            sleep(LOOK_EVERY).await;
+            continue;
+        }
+        let choice = views::wish(api, wish).await?.choice.ok_or_else(|| internal("choice"))?;
+        return match (state, choice.because.clone()) {
+            (Some(DealState::Failed(_)), Some(why)) => Err(NodeRefusal::ChoiceFailed { from: choice.from, why }.into()),
+            _ => Ok(choice),
+        };
+    }
+}

@@ -1,0 +1,35 @@
+//! Writes a wish as a letter that asks a company without Allod for an offer.
+//!
+//! It says what the preview of any other way says, and gives her name and one way to answer.
+
+use allod_api::{Letter, Who, WishPreviewJson};
+use allod_app::server::Api;
+use allod_core::failure::Failure;
+use allod_messages::{Lang, Messages, buying, letter_format::long_date};
+use jiff::civil::Date;
+
+use crate::terms::letter::addressed;
+
+/// Composes the letter, with the clauses of her terms if it has any.
+pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) -> Result<Letter, Failure> {
+    let messages = Messages::of(lang);
+    let day = wish.last_day.parse::<Date>().map(|day| long_date(day, lang)).unwrap_or_default();
+    let facts = facts!(category = buying::category(lang, &wish.category), day);
+    let word = |part: &str| messages.text(msg!(format!("wishes-letter-{part}"), ..facts));
+    let item = |(name, value): (String, String)| format!("– {name}{}{value}", messages.text("label-colon"));
+
+    let mut body = vec![messages.text("terms-letter-greeting"), word("opening")];
+    body.push(item((messages.text("wishes-column-category"), buying::category(lang, &wish.category))));
+    body.push(item((word("area"), wish.area.clone())));
+    body.extend(wish.tells.iter().map(|(path, value)| item(buying::answer(lang, path, value))));
+    body.extend(wish.says.clone());
+    body.push(word("wanted"));
+    if !wish.clauses.is_empty() {
+        body.push(word("terms"));
+        body.extend(wish.clauses.iter().map(|clause| format!("– {}", clause.said(lang))));
+    }
+    body.extend([word("only"), messages.text("terms-letter-closing")]);
+
+    // A mailbox for privacy requests makes no offers.
+    Ok(Letter { subject: word("subject"), body, ..addressed(api, company.for_a_contract(), lang).await? })
+}

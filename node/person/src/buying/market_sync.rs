@@ -1,0 +1,331 @@
+//! Runs the engine's pending work at markets: posting wishes and choices, reading quotes, and closing boxes.
+//!
+//! What is left to do is durable in the engine, so it goes on after a restart. Memory holds only when each errand is
+//! due and why it failed last. One visit at a time goes to a market, so that no box is opened after it was closed.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use allod_app::{
+    markets,
+    server::{Api, locked},
+};
+use allod_core::{
+    failure::Failure,
+    market::{
+        client::{Client, MarketError},
+        json::{Item, PAGE_MAX, ProblemCode, is_cursor},
+    },
+};
+use allod_formats::time_text::now;
+use allod_protocol::{
+    exchanges::wishes::{BoxState, ChoicePost, Errands, Report, TakeQuotes, WishBox},
+    model::{
+        market::{IntentId, MarketAccess, MarketUrl},
+        refusal::Code,
+        time::Timestamp,
+    },
+    wire::post::Post,
+};
+use data_encoding::HEXLOWER;
+use futures::future::{join_all, select_all};
+use tokio::{
+    sync::{Notify, OwnedMutexGuard},
+    time::{Instant, sleep, timeout_at},
+};
+
+use super::boards::Boards;
+
+/// Quotes wait in their box, so there is no hurry.
+const READ_EVERY: Duration = Duration::from_secs(3_600);
+/// The first and the longest pause after a market gave no answer. It doubles in between.
+const SILENT_PAUSES: (Duration, Duration) = (Duration::from_secs(2), Duration::from_secs(600));
+/// The same after it refused.
+const REFUSED_PAUSES: (Duration, Duration) = (Duration::from_secs(60), READ_EVERY);
+/// Timers pause while the computer sleeps, so no wait is longer than this.
+const WAIT_MAX: Duration = Duration::from_secs(600);
+/// The pause after the engine was too busy to answer.
+const BUSY_PAUSE: Duration = Duration::from_secs(10);
+/// A box holds one page of quotes. A market that sends more is not read to its end.
+const READS_MAX: usize = 4;
+/// The events after which the engine may have new errands.
+const EVENTS: [&str; 4] = ["intent_changed", "choice_due", "choice_lent", "choice_failed"];
+
+/// One piece of work at a market.
+enum Errand {
+    Box(WishBox),
+    Choice(ChoicePost),
+}
+
+/// What an errand does. A renewed choice is another errand.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Work {
+    Post,
+    Read,
+    Close,
+    Choose([u8; 16]),
+}
+
+type Key = (IntentId, MarketUrl, Work);
+
+impl Errand {
+    async fn all(api: &Api) -> Result<Vec<Self>, Failure> {
+        let ((boxes, choices), _) = api.run(Errands).await?;
+        Ok(choices.into_iter().map(Self::Choice).chain(boxes.into_iter().map(Self::Box)).collect())
+    }
+
+    fn market(&self) -> &MarketAccess {
+        let (Self::Box(WishBox { market, .. }) | Self::Choice(ChoicePost { market, .. })) = self;
+        market
+    }
+
+    fn key(&self) -> Key {
+        let (wish, work) = match self {
+            Self::Choice(choice) => (choice.wish, Work::Choose(Post::id(&choice.post))),
+            Self::Box(WishBox { wish, state: BoxState::ToPost, .. }) => (*wish, Work::Post),
+            Self::Box(WishBox { wish, state: BoxState::ToRead, .. }) => (*wish, Work::Read),
+            Self::Box(WishBox { wish, state: BoxState::ToClose, .. }) => (*wish, Work::Close),
+        };
+        (wish, self.market().url.clone(), work)
+    }
+}
+
+/// How an errand went last.
+struct Tried {
+    at: Timestamp,
+    pause: Duration,
+    error: Option<MarketError>,
+}
+
+/// When errands are due, and whose turn it is at each market.
+#[derive(Default)]
+pub struct Schedule {
+    tried: Mutex<BTreeMap<Key, Tried>>,
+    turns: Mutex<BTreeMap<MarketUrl, Arc<tokio::sync::Mutex<()>>>>,
+    wake: Notify,
+}
+
+impl Schedule {
+    /// Why a market does not have a wish, if it was tried.
+    pub fn posting_error(&self, wish: IntentId, market: &MarketUrl) -> Option<MarketError> {
+        locked(&self.tried).get(&(wish, market.clone(), Work::Post))?.error.clone()
+    }
+
+    /// Why the box of a wish was not read when that was last tried.
+    pub fn reading_error(&self, wish: IntentId, market: &MarketUrl) -> Option<MarketError> {
+        locked(&self.tried).get(&(wish, market.clone(), Work::Read))?.error.clone()
+    }
+
+    /// The time until an errand is due. One that seems to have been tried in the future is due now.
+    fn wait(&self, errand: &Errand) -> Duration {
+        let (tried, now) = (locked(&self.tried), now());
+        let last = tried.get(&errand.key()).filter(|last| last.at <= now);
+        last.map_or(Duration::ZERO, |last| last.pause.saturating_sub(now.since(last.at)))
+    }
+
+    fn note(&self, key: Key, error: Option<MarketError>) {
+        let mut tried = locked(&self.tried);
+        let before = tried.get(&key).filter(|last| last.error.is_some()).map_or(Duration::ZERO, |last| last.pause);
+        let pause = error.as_ref().map_or(READ_EVERY, |error| {
+            let (first, longest) = if is_refusal(error) { REFUSED_PAUSES } else { SILENT_PAUSES };
+            (before * 2).clamp(first, longest)
+        });
+        // Only reading is repeated after it has succeeded.
+        if error.is_some() || key.2 == Work::Read {
+            tried.insert(key, Tried { at: now(), pause, error });
+        } else {
+            tried.remove(&key);
+        }
+    }
+
+    /// Forgets all errands but these.
+    fn keep(&self, errands: &[Errand]) {
+        let keys: BTreeSet<Key> = errands.iter().map(Errand::key).collect();
+        locked(&self.tried).retain(|key, _| keys.contains(key));
+        locked(&self.turns).retain(|_, turn| Arc::strong_count(turn) > 1);
+    }
+
+    async fn turn(&self, market: &MarketUrl) -> OwnedMutexGuard<()> {
+        let turn = Arc::clone(locked(&self.turns).entry(market.clone()).or_default());
+        turn.lock_owned().await
+    }
+}
+
+/// Whether a market said no. One that is silent or broken may well say yes soon.
+pub fn is_refusal(error: &MarketError) -> bool {
+    match error {
+        MarketError::Refused { code, .. } => *code != ProblemCode::Failed,
+        MarketError::NotAllowed => true,
+        MarketError::Unreachable | MarketError::NotAMarket => false,
+    }
+}
+
+/// The word of [`allod_api::MarketUseJson::problem`].
+pub fn problem(error: &MarketError) -> &'static str {
+    match error {
+        MarketError::Refused { code: ProblemCode::Limit, .. } => "limit",
+        _ if is_refusal(error) => "refused",
+        _ => "unreachable",
+    }
+}
+
+/// Runs the errands that are due, until the node stops.
+pub async fn keep_running(api: Api) {
+    let (schedule, events, mut stopping) = (api.kept::<Schedule>(), api.event_buffer(), api.stopping());
+    let running = async {
+        loop {
+            let (mut changes, seen) = (markets::ours::changes(&api), events.newest());
+            let work = async {
+                let wait = match run_due(&api).await {
+                    Ok(wait) => wait,
+                    Err(failure) if failure.code == Code::Locked => {
+                        schedule.keep(&[]);
+                        api.kept::<Boards>().forget();
+                        WAIT_MAX
+                    }
+                    Err(_) => BUSY_PAUSE,
+                };
+                tokio::select! {
+                    _ = select_all(EVENTS.map(|event| Box::pin(events.next_of(event, seen)))) => {}
+                    () = schedule.wake.notified() => {}
+                    () = sleep(wait) => {}
+                }
+            };
+            tokio::select! {
+                () = work => {}
+                _ = changes.changed() => {}
+            }
+        }
+    };
+    tokio::select! {
+        () = running => {}
+        _ = stopping.wait_for(|stopping| *stopping) => {}
+    }
+}
+
+/// Returns how long nothing more is due.
+async fn run_due(api: &Api) -> Result<Duration, Failure> {
+    let (schedule, errands) = (api.kept::<Schedule>(), Errand::all(api).await?);
+    schedule.keep(&errands);
+    let due = errands.iter().filter(|errand| schedule.wait(errand).is_zero());
+    let markets: BTreeSet<MarketUrl> = due.map(|errand| errand.market().url.clone()).collect();
+    if markets.is_empty() {
+        return Ok(errands.iter().map(|errand| schedule.wait(errand)).fold(WAIT_MAX, Duration::min));
+    }
+    let visits = markets.iter().map(|market| async { visit(api, market, None, schedule.turn(market).await).await });
+    join_all(visits).await.into_iter().collect::<Result<(), Failure>>()?;
+    Ok(Duration::ZERO)
+}
+
+/// Runs the errands of one wish now, and waits for them until `end`. Returns the markets that took longer.
+pub async fn hurry(api: &Api, wish: IntentId, end: Instant) -> Result<Vec<MarketUrl>, Failure> {
+    let (schedule, keys) = (api.kept::<Schedule>(), Errand::all(api).await?.into_iter().map(|errand| errand.key()));
+    let markets: BTreeSet<MarketUrl> = keys.filter(|key| key.0 == wish).map(|key| key.1).collect();
+    let visit_one = |market: MarketUrl| {
+        let (api, schedule) = (api.clone(), Arc::clone(&schedule));
+        // It has a task of its own, so that it ends in order after its caller has stopped waiting.
+        let task = |market: MarketUrl| async move {
+            let mut changes = markets::ours::changes(&api);
+            let visited = match timeout_at(end, schedule.turn(&market)).await {
+                Ok(turn) => tokio::select! {
+                    visited = visit(&api, &market, Some(wish), turn) => visited.is_ok(),
+                    _ = changes.changed() => false,
+                },
+                Err(_) => false,
+            };
+            schedule.wake.notify_one();
+            visited
+        };
+        let visited = timeout_at(end, tokio::spawn(task(market.clone())));
+        async move { (!matches!(visited.await, Ok(Ok(true)))).then_some(market) }
+    };
+    Ok(join_all(markets.into_iter().map(visit_one)).await.into_iter().flatten().collect())
+}
+
+/// Takes back a wish that every market refused, so that it does not leave after she was told that it failed.
+pub async fn unpublish(api: &Api, wish: IntentId, end: Instant) -> Result<(), Failure> {
+    let schedule = api.kept::<Schedule>();
+    for one in api.run(Errands).await?.0.0.into_iter().filter(|one| one.wish == wish) {
+        let _turn = schedule.turn(&one.market.url).await;
+        api.run(Report::Closed(wish, one.market.url.clone())).await?;
+        // An empty box that stays open harms nobody, and ends by itself.
+        let _ = timeout_at(end, api.node().markets.get(&one.market).close(&one.secret)).await;
+    }
+    Ok(())
+}
+
+/// Runs all errands of one wish at a market, or else those that are due there.
+async fn visit(api: &Api, market: &MarketUrl, wish: Option<IntentId>, _: OwnedMutexGuard<()>) -> Result<(), Failure> {
+    let (schedule, mut is_silent) = (api.kept::<Schedule>(), false);
+    for errand in Errand::all(api).await? {
+        let key = errand.key();
+        if key.1 != *market || !wish.map_or_else(|| schedule.wait(&errand).is_zero(), |wish| wish == key.0) {
+            continue;
+        }
+        let outcome = if is_silent { Err(MarketError::Unreachable) } else { run(api, &errand).await? };
+        is_silent = outcome == Err(MarketError::Unreachable);
+        schedule.note(key, outcome.err());
+    }
+    Ok(())
+}
+
+/// What the market answered, unless the engine failed.
+type Outcome = Result<Result<(), MarketError>, Failure>;
+
+async fn run(api: &Api, errand: &Errand) -> Outcome {
+    let (client, (wish, market, _)) = (api.node().markets.get(errand.market()), errand.key());
+    match errand {
+        Errand::Choice(ChoicePost { to, post, .. }) => {
+            let posted = client.post(*to, post.clone()).await.map(drop);
+            report(api, posted, Report::ChoicePosted(wish, market, Post::id(post))).await
+        }
+        Errand::Box(one) => match one.state {
+            BoxState::ToPost => post(api, &client, one).await,
+            BoxState::ToRead => read(api, &client, one).await,
+            BoxState::ToClose => {
+                // After its last day a wish ends by itself, so a market that has gone is not tried forever.
+                let is_over = matches!(Post::read(&one.post), Ok(Post::Wish(wish)) if wish.need.until() <= now());
+                let closed = client.close(&one.secret).await;
+                report(api, if is_over { Ok(()) } else { closed }, Report::Closed(wish, market)).await
+            }
+        },
+    }
+}
+
+async fn report(api: &Api, outcome: Result<(), MarketError>, success: Report) -> Outcome {
+    if outcome.is_ok() {
+        api.run(success).await?;
+    }
+    Ok(outcome)
+}
+
+async fn post(api: &Api, client: &Client, one: &WishBox) -> Outcome {
+    let posting = async {
+        client.open(&one.secret).await?;
+        client.pin(&one.board, one.post.clone(), Some(&one.secret)).await.map(drop)
+    };
+    report(api, posting.await, Report::Posted(one.wish, one.market.url.clone())).await
+}
+
+async fn read(api: &Api, client: &Client, one: &WishBox) -> Outcome {
+    let (name, market) = (HEXLOWER.encode(&one.secret.name().0), &one.market.url);
+    let mut cursor = one.cursor.clone();
+    for _ in 0..READS_MAX {
+        let mail = match client.read(&[(one.secret.clone(), cursor)], Duration::ZERO).await {
+            Ok(mail) => mail,
+            Err(error) => return Ok(Err(error)),
+        };
+        if mail.missing.contains(&name) {
+            api.run(Report::Lost(one.wish, market.clone())).await?;
+            return post(api, client, one).await;
+        }
+        let Some(page) = mail.boxes.into_iter().find(|page| page.name == name) else { break };
+        let posts = page.items.iter().take(PAGE_MAX).filter_map(Item::bytes).collect();
+        cursor = Some(page.next).filter(|next| is_cursor(next));
+        api.run(TakeQuotes { wish: one.wish, market: market.clone(), posts, cursor: cursor.clone() }).await?;
+    }
+    Ok(Ok(()))
+}

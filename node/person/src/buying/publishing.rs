@@ -1,0 +1,171 @@
+//! Sends a wish to markets, to a connected company, or as a letter. Each way begins with its preview.
+
+use allod_api::{MarketUseJson, TellRequest, WishChannel, WishJson, WishPreviewJson, WishSentJson, needs_letter, told};
+use allod_app::{
+    markets::ours::WAIT_MAX,
+    records::computed,
+    server::{Api, bad_parameter},
+};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::time_text::known_time;
+use allod_messages::Lang;
+use allod_protocol::{
+    exchanges::wishes::{Draft, Publish, SendTo, Show, TermsFor, WishView},
+    model::{
+        answer::MonthlyAnswers,
+        limits::WISH_ANSWERS_MAX,
+        market::{ComputedAnswer, MarketUrl},
+        purpose::Purpose,
+        refusal::Refusal,
+    },
+    record::answers::Fix,
+    sharing::clauses::sets::BUILT_IN,
+    step::command::WithAnswers,
+    wire::post::Need,
+};
+use serde_json::json;
+use tokio::time::Instant;
+
+use super::{
+    letter,
+    market_sync::{self, Schedule, is_refusal},
+    ranking::scalar,
+    views,
+};
+use crate::companies::who;
+
+/// What would leave, in the engine's form and in hers.
+pub struct Previewed {
+    wish: WishView,
+    need: Need,
+    answers: MonthlyAnswers,
+    /// The petname of the company, if the wish goes to it through Allod.
+    peer: Option<String>,
+    pub json: WishPreviewJson,
+}
+
+/// The named answers, with the values that would leave. None is fixed yet.
+async fn tells(api: &Api, paths: &[String]) -> Result<MonthlyAnswers, Failure> {
+    let mut selectors = Vec::new();
+    for path in paths {
+        match ComputedAnswer::parse(path) {
+            None => return Err(Refusal::NoSuchAnswer { path: path.chars().take(64).collect() }.into()),
+            Some(answer) if answer.is_delicate() => {
+                return Err(Refusal::BadTells { most: WISH_ANSWERS_MAX as u64 }.into());
+            }
+            Some(answer) => selectors.push(answer.selector()),
+        }
+    }
+    computed::leaving(api, &selectors).await
+}
+
+/// Checks all that can be checked at home. Nothing leaves, and nothing is stored.
+pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Previewed, Failure> {
+    let (wish, _) = api.run(Show(id)).await?;
+    let (answers, says) = (tells(api, &request.tell).await?, request.say.clone().unwrap_or_default());
+    let draft = |peer| Draft { wish: wish.id.long(), peer, tells: answers.values.clone(), says: says.clone() };
+    let company = match &request.who {
+        Some(name) => Some(who::resolve(api, name).await?),
+        None => None,
+    };
+    let mut peer = company.as_ref().and_then(|company| company.peer.clone());
+    let drafted = match api.run(draft(peer.clone())).await {
+        Err(failure) if needs_letter(failure.id) => {
+            peer = None;
+            api.run(draft(None)).await
+        }
+        drafted => drafted,
+    };
+    let (need, _) = match drafted {
+        Err(failure) if failure.id == "text-too-long" => return Err(views::misuse("text-too-long", failure)),
+        drafted => drafted?,
+    };
+    let mut json = WishPreviewJson {
+        via: WishChannel::Market.into(),
+        category: need.category.as_str().to_owned(),
+        area: need.area.to_string(),
+        last_day: known_time(need.until().before(std::time::Duration::from_secs(1))).chars().take(10).collect(),
+        tells: need.tells.iter().map(|(answer, value)| (answer.as_str().to_owned(), scalar(value))).collect(),
+        says: Some(need.says.clone()).filter(|says| !says.is_empty()),
+        ..WishPreviewJson::default()
+    };
+    if let Some(company) = company {
+        let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
+        let (set, _) = api.run(TermsFor { named: wish.terms.clone(), purpose }).await?;
+        // The built-in terms describe what Allod does, and mean nothing to a company without it.
+        json.clauses = set.clauses.iter().filter(|_| peer.is_some() || set.name != BUILT_IN).map(Into::into).collect();
+        json.published_at = wish.markets.iter().map(|(market, _)| market.to_string()).collect();
+        json.to = Some(peer.clone().unwrap_or_else(|| company.company.clone()));
+        json.via = if peer.is_some() { WishChannel::Allod } else { WishChannel::Letter }.into();
+        if peer.is_none() {
+            let lang = Lang::of_locale(request.lang.as_deref().unwrap_or_default());
+            json.letter = Some(letter::write(api, company, &json, lang).await?);
+        }
+    } else {
+        json.markets = markets_for(api, &wish).await?;
+    }
+    json.digest = views::digest(&json!(json));
+    Ok(Previewed { wish, need, answers, peer, json })
+}
+
+/// The markets that a wish would go to. One that is out already names its markets in its bytes, and keeps them.
+async fn markets_for(api: &Api, wish: &WishView) -> Result<Vec<MarketUseJson>, Failure> {
+    if !wish.markets.is_empty() {
+        return Ok(wish.markets.iter().map(|(market, _)| MarketUseJson::new(market, None)).collect());
+    }
+    let markets = Vec::from_iter(views::markets(api).await?.into_iter().map(|(usage, _)| usage));
+    match markets.iter().find(|one| one.problem.is_none()).or(markets.first()) {
+        None => Err(Refusal::NoMarketToUse {}.into()),
+        Some(MarketUseJson { market, peer: Some(peer), .. }) => {
+            Err(NodeRefusal::MarketOfPeer { market: market.clone(), peer: peer.clone() }.into())
+        }
+        Some(_) => Ok(markets),
+    }
+}
+
+/// The preview, if it is the one that she saw.
+async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Result<Previewed, Failure> {
+    let previewed = preview(api, id, request).await?;
+    if request.digest.as_ref().is_some_and(|seen| *seen != previewed.json.digest) {
+        return Err(NodeRefusal::PreviewChanged {}.into());
+    }
+    Ok(previewed)
+}
+
+/// Posts a wish at once. If no market answers it stays queued, and if all refuse it stays at home.
+pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Result<WishJson, Failure> {
+    if request.who.is_some() {
+        return Err(bad_parameter("who", "goes with sending, not with publishing"));
+    }
+    let Previewed { wish, need: Need { tells, says, .. }, answers, json, .. } = as_seen(api, id, request).await?;
+    let usable = json.markets.iter().filter(|one| one.problem.is_none());
+    let markets = usable.filter_map(|one| MarketUrl::parse(&one.market)).collect();
+    api.run(WithAnswers(answers, Publish { wish: wish.id.long(), tells, says, markets })).await?;
+
+    let end = Instant::now() + WAIT_MAX;
+    market_sync::hurry(api, wish.id, end).await?;
+    let ((wish, _), schedule) = (api.run(Show(wish.id.long())).await?, api.kept::<Schedule>());
+    let refusal = |(market, has): &(MarketUrl, bool)| {
+        let error = schedule.posting_error(wish.id, market).filter(|error| !has && is_refusal(error))?;
+        Some(NodeRefusal::WishRefused { market: market.to_string(), problem: market_sync::problem(&error).to_owned() })
+    };
+    let refusals: Option<Vec<_>> = wish.markets.iter().map(refusal).collect();
+    if let Some(first) = refusals.into_iter().flatten().next() {
+        market_sync::unpublish(api, wish.id, end).await?;
+        return Err(first.into());
+    }
+    views::wish(api, wish).await
+}
+
+/// Asks one company in her name. A letter is only written, and she sends it herself.
+pub async fn send(api: &Api, id: String, request: &TellRequest) -> Result<WishSentJson, Failure> {
+    if request.who.is_none() {
+        return Err(bad_parameter("who", "is missing"));
+    }
+    let Previewed { wish, need: Need { tells, says, .. }, answers, peer, json } = as_seen(api, id, request).await?;
+    let peers = match peer {
+        Some(peer) => api.run(WithAnswers(answers, SendTo { wish: wish.id.long(), peer, tells, says })).await?.1,
+        None => api.run(Fix(answers)).await?.1,
+    };
+    Ok(WishSentJson { via: json.via, files: Vec::new(), told: told(peers), letter: json.letter })
+}

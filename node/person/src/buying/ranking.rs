@@ -1,0 +1,252 @@
+//! Prices and ranks offers locally, from the user's own readings and answers.
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use allod_api::{
+    CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, RequirementJson, TariffJson, TariffRateJson,
+    Time, UsageJson,
+};
+use allod_app::{
+    records::{computed, search},
+    server::Api,
+};
+use allod_core::{
+    failure::Failure,
+    finance::{
+        Books,
+        tariff::{self, Cost, Verdict},
+    },
+};
+use allod_formats::{
+    json::to_json,
+    offer::{self, Amount},
+};
+use allod_messages::quotable;
+use allod_protocol::{
+    exchanges::wishes::{OfferView, Origin, WishView},
+    model::{
+        market::{Category, ComputedAnswer},
+        value::{Scalar, Value},
+    },
+    peer::domain::Standing,
+    step::command,
+    wire::offer::{Criterion, Hours, Offer, Price, Rate},
+};
+
+use super::views::{self, is_proven};
+
+/// What she knows that bears on offers.
+pub struct Judge {
+    books: Arc<Books>,
+    answers: Vec<(ComputedAnswer, Option<Scalar>)>,
+    /// The domains and keys that her own node has checked.
+    proven: Vec<Standing>,
+    highest: Option<Amount>,
+    is_for_energy: bool,
+}
+
+/// Offers in their order, and the currency in which they are compared.
+pub struct Ranking {
+    pub items: Vec<ComparedJson>,
+    pub currency: Option<String>,
+    pub usage: Option<UsageJson>,
+}
+
+impl Judge {
+    pub async fn of(api: &Api, wish: &WishView) -> Result<Self, Failure> {
+        let (peers, _) = api.run(command::Peers {}).await?;
+        Ok(Self {
+            books: search::books(api).await?,
+            answers: computed::current(api).await?,
+            proven: peers.into_iter().filter_map(|peer| peer.domain).filter(is_proven).collect(),
+            highest: views::highest_price(wish),
+            is_for_energy: wish.category == Category::Energy,
+        })
+    }
+
+    /// Judges offers side by side. A thousand tariffs take most of a second, so call it where blocking is allowed.
+    pub fn rank(&self, offers: &[OfferView]) -> Ranking {
+        let current = offers.iter().find(|view| matches!(view.origin, Origin::Typed { is_current: true, .. }));
+        let currency = current.map(|view| &view.offer.price.currency);
+        let currency = currency.or(self.highest.as_ref().map(|most| &most.currency)).or_else(|| commonest(offers));
+        let present = current.and_then(|view| self.books.cost(&view.offer.price).ok()).map(|cost| cost.total);
+        let is_metered = is_metered(offers);
+        let mut judged = Vec::from_iter(offers.iter().zip(twins(offers)).map(|(view, twin)| {
+            let (mut json, total) = self.judge(view, is_metered);
+            json.same_as = twin.map(|twin| twin.id.long());
+            json.other_currency = currency != Some(&view.offer.price.currency);
+            let saves = present.as_ref().zip(total.as_ref()).and_then(|(present, total)| present.minus(total));
+            json.saves = saves.filter(|_| !json.current && !json.omits_kwh).map(Into::into);
+            (json, total)
+        }));
+        judged.sort_by_cached_key(|(json, total)| {
+            let price = total.as_ref().map(|total| (total.currency.clone(), total.cents));
+            (!json.eligible, total.is_none(), json.other_currency, price, json.from.clone(), json.offer.clone())
+        });
+        let usage = self.usage().filter(|_| is_metered);
+        Ranking { items: judged.into_iter().map(|(json, _)| json).collect(), currency: currency.cloned(), usage }
+    }
+
+    fn usage(&self) -> Option<UsageJson> {
+        let year = self.books.year();
+        let (from, to) = (month(year.months().first()?), month(year.months().last()?));
+        Some(UsageJson { from, to, days: year.days().into(), kwh: OfferNumber(year.kwh()) })
+    }
+
+    /// One offer by itself, and its price. `is_metered` is what [`is_metered`] says of the offers beside it.
+    pub fn judge(&self, view: &OfferView, is_metered: bool) -> (ComparedJson, Option<Amount>) {
+        let (offer, cost) = (&view.offer, self.books.cost(&view.offer.price));
+        let (unpriced, cost) = (cost.as_ref().err().map(|why| why.as_str().to_owned()), cost.ok());
+        let total = cost.as_ref().map(|cost| cost.total.clone());
+        let (via, peer, checked_by) = match &view.origin {
+            Origin::Typed { .. } => (OfferSource::Typed, None, None),
+            Origin::Peer { peer, domain } => {
+                (OfferSource::Peer, Some(peer), domain.as_ref().is_some_and(is_proven).then_some(CheckedBy::Me))
+            }
+            Origin::Market { seller, .. } => {
+                let is_known = self.proven.iter().any(|one| (&one.domain, one.key) == (&seller.domain, seller.key));
+                (OfferSource::Market, None, Some(if is_known { CheckedBy::Me } else { CheckedBy::Market }))
+            }
+        };
+        let requires = Vec::from_iter(offer.requires.iter().map(|one| self.requirement(one, &offer.price.currency)));
+        let reasons = [
+            ("few_days", cost.as_ref().is_some_and(|cost| cost.scaled_from_days.is_some())),
+            ("coarse_readings", cost.as_ref().is_some_and(|cost| cost.is_spread)),
+        ];
+        let room = self.highest.as_ref().zip(total.as_ref()).and_then(|(most, total)| most.minus(total));
+        let (is_typed, current) =
+            (via == OfferSource::Typed, matches!(view.origin, Origin::Typed { is_current: true, .. }));
+        let mut json = ComparedJson {
+            offer: view.id.long(),
+            name: offer.name.clone(),
+            from: views::seller(&view.origin).to_owned(),
+            peer: peer.cloned(),
+            via: via.into(),
+            quote: view.is_quote,
+            current,
+            checked_by: checked_by.map(Into::into),
+            price: total.clone().map(Into::into),
+            unpriced_because: unpriced,
+            saves: None,
+            estimated: cost.as_ref().is_some_and(Cost::is_estimated),
+            estimated_because: reasons.iter().filter(|(_, is)| *is).map(|(word, _)| (*word).to_owned()).collect(),
+            tariff: stated(&offer.price, tariff::other_zone(&offer.price, self.books.year())),
+            months: cost.iter().filter(|_| offer.price.kwh.is_some()).flat_map(|cost| self.months(cost)).collect(),
+            other_currency: false,
+            // What she pays now may be a monthly sum that covers her use.
+            omits_kwh: self.is_for_energy && is_metered && offer.price.kwh.is_none() && !current,
+            same_as: None,
+            over_max: room.is_some_and(|room| room.cents < 0),
+            eligible: requires.iter().all(|one| one.met),
+            requires,
+            facts: offer.facts.iter().map(|(name, value)| (name.clone(), scalar(value))).collect(),
+            asks: offer.asks.iter().map(ToString::to_string).collect(),
+            purpose: offer.purpose.as_str().to_owned(),
+            keeps: offer::write(offer)["keeps"].as_str().unwrap_or_default().to_owned(),
+            takes_terms: (!is_typed).then_some(view.takes_terms),
+            terms: offer.terms.clone(),
+            valid: (!is_typed).then_some(Time(offer.until)),
+        };
+        if !is_typed {
+            clean(&mut json);
+        }
+        (json, total)
+    }
+
+    fn months(&self, cost: &Cost) -> impl Iterator<Item = MonthCostJson> {
+        self.books.year().months().iter().zip(&cost.months_cents).map(|(one, cents)| MonthCostJson {
+            month: month(one),
+            cost: OfferNumber::of_cents(*cents),
+            partial: one.is_partial(),
+        })
+    }
+
+    fn requirement(&self, criterion: &Criterion, currency: &str) -> RequirementJson {
+        let verdict = tariff::judge(criterion, currency, &self.answers);
+        let own = self.answers.iter().find(|(answer, _)| answer.as_str() == criterion.answer);
+        RequirementJson {
+            answer: criterion.answer.clone(),
+            met: verdict == Verdict::Met,
+            min: criterion.min.map(Into::into),
+            max: criterion.max.map(Into::into),
+            is: criterion.is.as_ref().map(scalar),
+            value: own.and_then(|(_, value)| value.as_ref()).map(scalar),
+            because: (verdict != Verdict::Met).then(|| verdict.as_str().to_owned()),
+        }
+    }
+}
+
+/// Makes each text that the seller chose [`quotable`], once for the terminal, the page and programs.
+fn clean(json: &mut ComparedJson) {
+    let cleaned = |value: &serde_json::Value| match value.as_str() {
+        Some(text) => serde_json::Value::String(quotable(text)),
+        None => value.clone(),
+    };
+    json.name = quotable(&json.name);
+    json.facts = json.facts.iter().map(|(name, value)| (quotable(name), cleaned(value))).collect();
+    json.terms = json.terms.iter().map(|code| quotable(code)).collect();
+    json.tariff.zone = json.tariff.zone.as_deref().map(quotable);
+    for one in &mut json.requires {
+        one.answer = quotable(&one.answer);
+        one.is = one.is.as_ref().map(cleaned);
+    }
+}
+
+/// Whether any of these offers has a price per kWh.
+pub fn is_metered<'v>(offers: impl IntoIterator<Item = &'v OfferView>) -> bool {
+    offers.into_iter().any(|view| view.offer.price.kwh.is_some())
+}
+
+/// For each offer, the first one before it that says the same. A seller includes its key, so a forgery has no twin.
+fn twins(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
+    let is_same = |one: &Offer, other: &Offer| {
+        (&one.price, &one.facts, &one.asks, &one.purpose, one.keeps_s)
+            == (&other.price, &other.facts, &other.asks, &other.purpose, other.keeps_s)
+    };
+    let mut earlier = BTreeMap::<_, Vec<&OfferView>>::new();
+    Vec::from_iter(offers.iter().map(|view| {
+        let key = match &view.origin {
+            Origin::Typed { .. } => return None,
+            Origin::Peer { domain, .. } => domain.as_ref().map(|claim| claim.key),
+            Origin::Market { seller, .. } => Some(seller.key),
+        };
+        let named = earlier.entry((views::seller(&view.origin), key, &view.offer.name)).or_default();
+        let twin = named.iter().copied().find(|other| is_same(&other.offer, &view.offer));
+        named.push(view);
+        twin
+    }))
+}
+
+pub fn scalar(value: &Scalar) -> serde_json::Value {
+    to_json(&Value::Scalar(value.clone()))
+}
+
+fn month(month: &tariff::Month) -> String {
+    month.first_day.strftime("%Y-%m").to_string()
+}
+
+fn commonest(offers: &[OfferView]) -> Option<&String> {
+    let mut counts = BTreeMap::<&String, usize>::new();
+    offers.iter().for_each(|view| *counts.entry(&view.offer.price.currency).or_default() += 1);
+    counts.into_iter().rev().max_by_key(|(_, count)| *count).map(|(currency, _)| currency)
+}
+
+fn stated(price: &Price, zone: Option<&str>) -> TariffJson {
+    let time = |minute: u16| format!("{:02}:{:02}", minute / 60, minute % 60);
+    let rate = |rate: &Rate| TariffRateJson {
+        hours: match rate.hours {
+            Hours::Between { from_minute, to_minute } => format!("{}-{}", time(from_minute), time(to_minute)),
+            Hours::Meter => TariffRateJson::METER.to_owned(),
+        },
+        days: (1..=7).filter(|day| rate.days != Rate::EVERY_DAY && rate.days & (1 << (day - 1)) != 0).collect(),
+        kwh: rate.kwh.into(),
+    };
+    TariffJson {
+        currency: price.currency.clone(),
+        once: price.once.into(),
+        monthly: price.monthly.into(),
+        kwh: price.kwh.map(Into::into),
+        rates: price.rates.iter().map(rate).collect(),
+        zone: zone.map(str::to_owned),
+    }
+}

@@ -1,0 +1,149 @@
+//! Turns the engine's wishes and choices into JSON, and says which markets may be used for a wish.
+
+use allod_api::{ChoiceJson, ChoiceState, MarketUseJson, Time, WishJson};
+use allod_app::{
+    markets,
+    server::{Api, rows::fingerprint},
+};
+use allod_core::{failure::Failure, market::client::Client};
+use allod_formats::{offer::Amount, text::registered_domain};
+use allod_messages::quotable;
+use allod_protocol::{
+    exchanges::wishes::{self, BoxState, ChoicePost, DealState, DealView, Errands, Origin, WishView},
+    model::{market::MarketUrl, refusal::Code},
+    peer::domain::{Standing, State},
+    step::command::{self, PeerView},
+};
+
+use super::market_sync::{Schedule, problem};
+
+/// Whether a market is under a peer's registered domain. A mere claim does not count, or any peer could shut one out.
+fn runs(domain: &Standing, market: &MarketUrl) -> bool {
+    let site = registered_domain(market.host());
+    domain.checked.is_some() && site.is_some() && registered_domain(&domain.domain) == site
+}
+
+/// A market, with the problem `of_peer` if one of these peers runs it.
+pub fn market_use(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
+    let peer = peers.iter().find(|peer| peer.domain.as_ref().is_some_and(|domain| runs(domain, market)));
+    MarketUseJson { peer: peer.map(|peer| peer.peer.clone()), ..MarketUseJson::new(market, peer.map(|_| "of_peer")) }
+}
+
+/// Her markets. One that somebody who knows her runs has no client, since it could tell that she is behind an address.
+pub async fn markets(api: &Api) -> Result<Vec<(MarketUseJson, Option<Client>)>, Failure> {
+    let (ours, (peers, _)) = (markets::ours::clients(api).await?, api.run(command::Peers {}).await?);
+    let each = ours.into_iter().map(|(market, client)| {
+        let usage = market_use(&peers, &market.url);
+        let client = usage.peer.is_none().then_some(client);
+        (usage, client)
+    });
+    Ok(each.collect())
+}
+
+/// Turns a failure into wrong usage with this message, which gets the same facts.
+pub fn misuse(id: &'static str, failure: impl Into<Failure>) -> Failure {
+    let mut failure: Failure = failure.into();
+    (failure.id, failure.code) = (id, Code::Usage);
+    failure
+}
+
+/// A short name for what a preview shows.
+pub fn digest(shown: &serde_json::Value) -> String {
+    format!("{:016x}", fingerprint(shown.to_string().as_bytes()))
+}
+
+/// Whether our own node has seen the domain name this key, and has heard nothing else since.
+pub fn is_proven(domain: &Standing) -> bool {
+    matches!(domain.state, State::Proven | State::Stale)
+}
+
+/// The seller's domain, unless nobody checked it, and else its name.
+pub fn seller(origin: &Origin) -> &str {
+    match origin {
+        Origin::Typed { from, .. } => from,
+        Origin::Peer { domain: Some(domain), .. } if is_proven(domain) => &domain.domain,
+        Origin::Peer { peer, .. } => peer,
+        Origin::Market { seller, .. } => &seller.domain,
+    }
+}
+
+pub fn highest_price(wish: &WishView) -> Option<Amount> {
+    let most = wish.most.as_ref()?;
+    Some(Amount { cents: most.value.millionths()? / 10_000, currency: most.currency.clone() })
+}
+
+pub async fn wish(api: &Api, wish: WishView) -> Result<WishJson, Failure> {
+    Ok(wishes(api, vec![wish]).await?.remove(0))
+}
+
+pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Result<Vec<WishJson>, Failure> {
+    let (schedule, ((boxes, choices), _)) = (api.kept::<Schedule>(), api.run(Errands).await?);
+    let one = |wish: WishView| {
+        let waits = |market| MarketUseJson::new(market, schedule.posting_error(wish.id, market).as_ref().map(problem));
+        let having = boxes.iter().filter(|one| one.wish == wish.id && one.state != BoxState::ToPost);
+        let unposted = Vec::from_iter(choices.iter().filter(|choice| choice.wish == wish.id));
+        WishJson {
+            intent: wish.id.long(),
+            category: wish.category.into(),
+            area: wish.area.as_ref().map(ToString::to_string).unwrap_or_default(),
+            until: Time(wish.until),
+            state: wish.state.into(),
+            max: highest_price(&wish).map(Into::into),
+            markets: having.map(|one| one.market.url.to_string()).collect(),
+            waits_for: wish.markets.iter().filter(|(_, has)| !has).map(|(market, _)| waits(market)).collect(),
+            sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
+            choice: wish.deal.as_ref().map(|deal| choice(deal, &unposted)),
+            terms: wish.terms.clone(),
+            text: wish.text.clone(),
+        }
+    };
+    Ok(wishes.into_iter().map(one).collect())
+}
+
+fn choice(deal: &DealView, unposted: &[&ChoicePost]) -> ChoiceJson {
+    let (state, because) = match &deal.state {
+        DealState::Lent(_) => (ChoiceState::Lent, None),
+        DealState::AwaitsSeller if !unposted.is_empty() && unposted.len() == deal.route.theirs.len() => {
+            (ChoiceState::Queued, Some("unposted"))
+        }
+        DealState::AwaitsSeller => (ChoiceState::Queued, Some("seller")),
+        DealState::AwaitsTerms(_) => (ChoiceState::Queued, Some("terms")),
+        DealState::Failed(why) => (
+            ChoiceState::Failed,
+            Some(match why {
+                wishes::Failure::Cancelled => ChoiceJson::CANCELLED,
+                wishes::Failure::OfferEnded => "ended",
+                wishes::Failure::TermsDeclined => "declined",
+                wishes::Failure::SellerGone => "gone",
+                wishes::Failure::CannotLend => "impossible",
+                wishes::Failure::TimedOut => "late",
+                wishes::Failure::Unproven => "unproven",
+            }),
+        ),
+    };
+    ChoiceJson {
+        offer: deal.offer.id.long(),
+        state: state.into(),
+        name: quotable(&deal.offer.offer.name),
+        from: seller(&deal.offer.origin).to_owned(),
+        peer: deal.peer.clone(),
+        grant: if let DealState::Lent(grants) = &deal.state { grants.first().map(|id| id.long()) } else { None },
+        because: because.map(str::to_owned),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_formats::time_text::now;
+
+    use super::*;
+
+    #[test]
+    fn only_a_domain_that_was_proven_shuts_a_market_out() {
+        let market = MarketUrl::parse("https://www.market.example").unwrap();
+        let domain = "nope.market.example".to_owned();
+        let claimed = Standing { domain, key: [0; 32], state: State::Unchecked, checked: None, moved: None };
+        assert!(!runs(&claimed, &market));
+        assert!(runs(&Standing { state: State::Gone, checked: Some(now()), ..claimed }, &market));
+    }
+}

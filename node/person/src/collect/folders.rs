@@ -1,0 +1,75 @@
+//! Stored state of the collected folders.
+//!
+//! It is one sealed row, so a program that can only write files cannot add a folder.
+
+use std::collections::BTreeMap;
+
+use allod_api::CollectWhy;
+use allod_app::server::rows::Row;
+use allod_platform::sandbox::Stopped;
+use allod_protocol::model::{codec::Coded, time::Timestamp};
+use serde::{Deserialize, Serialize};
+
+/// With the two caps below, this many folders fit in one row.
+pub const FOLDERS_MAX: usize = 10;
+/// How many files of a folder are remembered as read. Others are read again after a restart, which creates no
+/// duplicates.
+pub const MARKS_MAX: usize = 500;
+/// How many files of a folder are listed as waiting. The newest are kept.
+pub const WAITING_MAX: usize = 20;
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Folders(pub BTreeMap<String, Folder>);
+
+impl Coded for Folders {}
+
+impl Row for Folders {
+    const NAME: &'static str = "collect";
+}
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Folder {
+    /// When a file last added or changed a record.
+    pub last: Option<Timestamp>,
+    pub records: u64,
+    /// The one import for all mail in this folder. Otherwise each new mail would add a line to the list of imports.
+    pub mail_import: Option<String>,
+    /// The files that were read, by the fingerprint of their name.
+    pub marks: BTreeMap<u64, Mark>,
+    pub waiting: Vec<Waiting>,
+}
+
+/// A file as it was when it was read.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Mark {
+    /// The fingerprint of its name, size and time.
+    pub stamp: u64,
+    pub size_bytes: u64,
+    /// The fingerprint of its last bytes, which stay in place if the file only grows.
+    pub tail: u64,
+    /// Its import, if the file ended in the middle of a line. If the file grows, that line was incomplete, and the
+    /// import is undone.
+    pub open_ended: Option<String>,
+}
+
+/// A file that is not imported until the person acts.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct Waiting {
+    /// Its path within the folder.
+    pub file: String,
+    /// The last part of its name, or of the name of the file inside it.
+    pub name: String,
+    pub why: CollectWhy,
+    pub at: Timestamp,
+}
+
+/// `None` if the file is not to blame.
+pub const fn why_given_up(stopped: Stopped) -> Option<CollectWhy> {
+    match stopped {
+        Stopped::Memory => Some(CollectWhy::Memory),
+        Stopped::Time => Some(CollectWhy::Time),
+        Stopped::Output => Some(CollectWhy::Output),
+        Stopped::Crashed => Some(CollectWhy::Crashed),
+        Stopped::NotStarted => None,
+    }
+}

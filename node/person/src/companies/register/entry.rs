@@ -1,0 +1,239 @@
+//! One company of the register, and the changes to its records.
+
+use std::collections::BTreeMap;
+
+use allod_api::{ID_PREFIX, PaidJson, PayeeGuessJson};
+use allod_app::server::{Api, input::record_path, rows::fingerprint};
+use allod_core::{
+    failure::Failure,
+    finance::corrections::{Change, Correction, Corrections, Said},
+};
+use allod_formats::import::{
+    mail::{Sender, key},
+    record_name,
+};
+use allod_protocol::{
+    model::{path::RecordPath, value::Value},
+    step::command::{PeerState, PeerView},
+};
+
+use crate::companies::{
+    paid::Tally,
+    stored::{Stored, now, remove, set},
+};
+
+/// One company.
+#[derive(Default)]
+pub struct Entry {
+    pub name: String,
+    /// Its name without the person's renames. Records are written under it, so that undoing a rename loses none.
+    pub(super) first_name: String,
+    /// Every name under which notes, mail and payments know it, as [`key`] makes them.
+    pub keys: Vec<String>,
+    /// Several only after a merge. Those that are connected come first.
+    pub peers: Vec<PeerView>,
+    /// The records that the person typed. There are several only after a merge, and the first wins where they differ.
+    pub typed: Vec<Stored>,
+    /// The best evidence comes first.
+    pub senders: Vec<Sender>,
+    pub paid: Option<PaidJson>,
+    pub guess: PayeeGuessJson,
+    /// Set if the person renamed or merged it.
+    pub(super) joined: Option<Said>,
+    /// The newest first.
+    pub corrections: Vec<Correction>,
+    /// The ids of the other entries that its name fits.
+    pub namesakes: Vec<String>,
+    pub(super) is_name_shared: bool,
+    pub is_listed: bool,
+    /// Only a correction can name it: the person took it off the list, or it got no spending and paid no salary.
+    pub(super) is_aside: bool,
+    /// It has a peer that is neither pending nor taken off the list.
+    pub(super) is_in_sight: bool,
+    /// The `c-` id of the peer that the person singled out.
+    pub(super) chosen: Option<String>,
+}
+
+impl Entry {
+    pub fn named(name: &str) -> Self {
+        Self { keys: vec![key(name)], ..Self::called(name) }
+    }
+
+    pub(super) fn called(name: &str) -> Self {
+        Self { name: name.to_owned(), first_name: name.to_owned(), ..Self::default() }
+    }
+
+    pub(super) fn add_payments(&mut self, more: &Tally) {
+        self.is_listed |= more.is_company;
+        let count = |paid: &Option<PaidJson>| paid.as_ref().map_or(0, |paid| paid.payments);
+        if self.guess.category.is_none() || count(&more.paid) > count(&self.paid) {
+            self.guess.category.clone_from(&more.guess.category);
+            self.guess.category_guessed = more.guess.category_guessed;
+        }
+        self.guess.contracts.extend(more.guess.contracts.iter().cloned());
+        self.guess.currencies.extend(more.guess.currencies.iter().cloned());
+        match (&mut self.paid, more.paid.clone()) {
+            (Some(known), Some(more)) => known.add(more),
+            (known @ None, more) => *known = more,
+            (_, None) => {}
+        }
+    }
+
+    /// Collects its corrections, once all its keys and peers are known.
+    pub(super) fn take_corrections(&mut self, corrections: &Corrections) {
+        if corrections.all().is_empty() {
+            return;
+        }
+        let peers: Vec<String> = self.peers.iter().map(|peer| peer.id.long()).collect();
+        self.corrections = corrections.made_about(self.keys.iter().chain(&peers).map(String::as_str));
+        let all = || self.keys.iter().chain(&peers).filter_map(|id| corrections.about(id));
+        self.is_aside |= !self.is_connected() && all().any(|said| said.is_removed);
+        self.is_listed &= !self.is_aside;
+        if let Some(category) = all().find_map(|said| said.category) {
+            (self.guess.category, self.guess.category_guessed) = (Some(category.to_owned()), false);
+        }
+        self.put_in_order();
+    }
+
+    fn put_in_order(&mut self) {
+        let Some(said) = &self.joined else { return };
+        let place = |list: &[String], wanted: String| list.iter().position(|one| *one == wanted).unwrap_or(usize::MAX);
+        self.peers.sort_by_key(|peer| (peer.state == PeerState::Closed, place(&said.peers, peer.id.long())));
+        self.typed.sort_by_key(|typed| place(&said.keys, key(&typed.text("name").unwrap_or_default())));
+        if let Some(peer) = self.peers.first().filter(|_| self.keys.is_empty()) {
+            self.name.clone_from(&peer.peer);
+        }
+    }
+
+    /// A correction of this company, still without its id and time. It leaves out what earlier corrections joined to
+    /// the company, so that undoing one of those parts them again.
+    pub fn correction(&self, change: Change) -> Correction {
+        let is_joined =
+            |key: &String| self.joined.as_ref().is_some_and(|said| said.keys.iter().skip(1).any(|one| one == key));
+        let keys: Vec<String> = self.keys.iter().filter(|key| !is_joined(key)).cloned().collect();
+        let peers = self.peers.first().filter(|_| keys.is_empty()).map(|peer| peer.id.long()).into_iter().collect();
+        let name = if keys.is_empty() { String::new() } else { self.first_name.clone() };
+        Correction { id: String::new(), at: None, name, called: self.name.clone(), keys, peers, change }
+    }
+
+    /// The correction that merges `who` into this company. Its name stays, unless a peer gave that name to itself.
+    pub fn merge(&self, who: &Self) -> Correction {
+        let change = Change::Merge(vec![self.name.clone(), who.name.clone()]);
+        let (mut merge, other) = (self.correction(change.clone()), who.correction(change));
+        if merge.keys.is_empty() {
+            merge.name = other.name;
+        }
+        merge.keys.extend(other.keys);
+        merge.peers.extend(other.peers);
+        merge
+    }
+
+    /// Every id that names it, its own first.
+    pub fn ids(&self) -> impl Iterator<Item = String> {
+        let named = self.keys.iter().map(|key| format!("{ID_PREFIX}{key}"));
+        named.chain(self.peers.iter().map(|peer| peer.id.long()))
+    }
+
+    pub fn id(&self) -> String {
+        self.ids().next().unwrap_or_default()
+    }
+
+    /// Its name, unless that could be taken for another company.
+    pub fn handle(&self) -> String {
+        // A sender's name can be any text, even another company's id.
+        let is_like_an_id = self.name.starts_with("c-") || self.name.starts_with(ID_PREFIX);
+        if self.is_name_shared || is_like_an_id { self.id() } else { self.name.clone() }
+    }
+
+    /// The names of the entries that the person merged, if any.
+    pub fn parts(&self) -> &[String] {
+        self.joined.as_ref().map_or(&[], |said| &said.parts)
+    }
+
+    /// Returns the peer that gets its requests. A forgotten peer is skipped if the person confirmed an address.
+    pub fn peer(&self) -> Option<&PeerView> {
+        let gives_way = |peer: &PeerView| peer.state == PeerState::Closed && self.addressed().is_some();
+        self.chosen().or_else(|| self.peers.first().filter(|peer| !gives_way(peer)))
+    }
+
+    /// The peer that the person named by its id or its petname.
+    pub fn chosen(&self) -> Option<&PeerView> {
+        let id = self.chosen.as_ref()?;
+        self.peers.iter().find(|peer| peer.id.long() == *id)
+    }
+
+    pub fn is_connected(&self) -> bool {
+        self.peers.iter().any(|peer| peer.state != PeerState::Closed)
+    }
+
+    /// Whether the person typed, renamed or merged it, so that letters or requests with values may go to it.
+    pub(super) fn is_vouched_for(&self) -> bool {
+        !self.typed.is_empty() || self.joined.is_some()
+    }
+
+    /// The record in which the person said where its letters go.
+    pub fn addressed(&self) -> Option<&Stored> {
+        self.typed.iter().find(|typed| ["email", "address", "web"].iter().any(|way| typed.text(way).is_some()))
+    }
+
+    /// Returns the record for the person's notes. A peer's record is used only if the entry consists of peers alone.
+    pub fn noted(&self) -> Option<&Stored> {
+        self.typed.first().filter(|typed| self.keys.is_empty() || typed.text("relationship").is_none())
+    }
+
+    /// As [`Stored::notes`], over all of its records.
+    pub fn notes(&self) -> BTreeMap<String, Option<String>> {
+        self.typed.iter().rev().flat_map(Stored::notes).collect()
+    }
+
+    /// Writes what the person typed to `typed`, or else to a new record. This lists a removed company again.
+    pub async fn write(
+        &self,
+        api: &Api,
+        typed: Option<&Stored>,
+        mut fields: Vec<(&str, Value)>,
+    ) -> Result<(), Failure> {
+        for removal in self.corrections.iter().filter(|one| one.change == Change::NoCompany) {
+            undo(api, removal).await?;
+        }
+        if let Some(typed) = typed {
+            return set(api, &typed.path, fields).await;
+        }
+        let (field, name, ending) = match self.keys.is_empty() {
+            true => ("relationship", self.id(), "_peer"),
+            false => ("name", self.first_name.clone(), ""),
+        };
+        fields.extend([(field, Value::text(&name)), ("added", Value::text(now(api)))]);
+        set(api, &record(&name, ending)?, fields).await
+    }
+
+    /// Whether only what the person typed shows it, so that nothing would bring it back.
+    pub fn is_only_typed(&self) -> bool {
+        !self.typed.is_empty() && self.paid.is_none() && self.peers.is_empty() && self.senders.is_empty()
+    }
+
+    /// Removes what the person typed about it, and its corrections.
+    pub async fn forget(&self, api: &Api) -> Result<(), Failure> {
+        for typed in &self.typed {
+            remove(api, typed.path.clone()).await?;
+        }
+        for correction in &self.corrections {
+            undo(api, correction).await?;
+        }
+        Ok(())
+    }
+}
+
+/// Undoes a correction by removing its record.
+pub async fn undo(api: &Api, correction: &Correction) -> Result<(), Failure> {
+    remove(api, record_path(&format!("company/{}", correction.id))?).await
+}
+
+fn record(name: &str, ending: &str) -> Result<RecordPath, Failure> {
+    let (mut id, key) = (record_name(name), key(name));
+    // A long name is cut short in an id, and another one may begin the same way.
+    if self::key(&id) != key {
+        id = format!("{id}-{:x}", fingerprint(key.as_bytes()));
+    }
+    record_path(&format!("company/{id}{ending}"))
+}

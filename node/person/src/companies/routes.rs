@@ -1,0 +1,175 @@
+//! Handlers for the register and the public list.
+
+use std::collections::BTreeSet;
+
+use allod_api::{
+    AddCompany, CompanyJson, DirectoryJson, DirectoryListsJson, DiscoverCompanies, Items, ListCompanies,
+    ListedCompanyJson, NoteCompany, SearchDirectory, ShowCompany, ShowDirectoryLists, UpdateDirectory, things,
+};
+use allod_app::{
+    records::sender::sender,
+    server::{
+        Api, Reply, Routes, read_time,
+        rows::{Row, fingerprint},
+    },
+};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::{import::mail::key, time_text::known_time};
+use allod_messages::{letter_format::is_email, plain, plain_lines};
+use allod_protocol::model::{
+    codec::Coded,
+    value::{Scalar, Value},
+};
+use serde::{Deserialize, Serialize};
+
+use super::{
+    directory::{self, Directory},
+    register::Register,
+    stored::{Stored, lock, now},
+    who,
+};
+
+/// The longest name or note, in characters.
+const WORDS_MAX: usize = 200;
+/// The longest email, postal or web address.
+const DETAIL_MAX_BYTES: usize = 1_000;
+/// The most companies that a search of the public list returns.
+const FOUND_MAX: usize = 200;
+/// How many companies `discover` remembers having listed. This many fit in one row.
+const DISCOVERED_MAX: usize = 25_000;
+
+pub fn routes() -> Routes {
+    routes!(
+        "companies",
+        [
+            companies_list,
+            companies_add,
+            companies_show,
+            companies_note,
+            companies_discover,
+            companies_find,
+            companies_update,
+            companies_lists
+        ]
+    )
+    .merge(super::mail::routes())
+    .merge(super::correct::routes())
+    .merge(super::correction::routes())
+    .merge(super::unknown::routes())
+    .merge(super::unsubscribe::routes())
+}
+
+async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<CompanyJson>> {
+    Ok(Items::all(match request.has {
+        Some(what) => who::having(&api, &what).await?,
+        None if request.brief => who::without_allod(&api).await?,
+        None => who::all(&api).await?,
+    }))
+}
+
+async fn companies_show(api: Api, request: ShowCompany) -> Reply<CompanyJson> {
+    if request.all {
+        let entry = Register::read(&api).await?.with_all().take(&request.who)?;
+        return Ok(who::described(&api, &[entry]).await?.remove(0));
+    }
+    Ok(who::one(&api, &request.who).await?)
+}
+
+fn bad(what: &str) -> Failure {
+    NodeRefusal::BadCompanyDetail { what: what.to_owned() }.into()
+}
+
+pub fn words(text: &str, what: &str) -> Result<String, Failure> {
+    let text = plain(text).trim().to_owned();
+    if key(&text).is_empty() || text.chars().count() > WORDS_MAX { Err(bad(what)) } else { Ok(text) }
+}
+
+async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
+    let (name, mut fields) = (words(&request.name, "name")?, Vec::new());
+    for (what, text) in [
+        ("email", request.email),
+        ("address", request.address),
+        ("web", request.web),
+        ("contract_email", request.contract_email),
+        ("contract_address", request.contract_address),
+        ("number", request.number),
+    ] {
+        let Some(text) = text else { continue };
+        let text = plain_lines(&text).trim().to_owned();
+        let checked = match what {
+            _ if text.len() > DETAIL_MAX_BYTES => None,
+            "email" | "contract_email" if !text.is_empty() => is_email(&text).then_some(text),
+            "web" if !text.is_empty() => directory::web_address(&text),
+            _ => Some(text),
+        };
+        fields.push((what, Value::text(checked.ok_or_else(|| bad(what.trim_start_matches("contract_")))?)));
+    }
+    let _lock = lock(&api).await;
+    let entry = Register::read(&api).await?.take_or_add(&name)?;
+    entry.write(&api, entry.addressed().or(entry.noted()), fields).await?;
+    Ok(who::one(&api, &entry.id()).await?)
+}
+
+async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
+    let _lock = lock(&api).await;
+    let entry = Register::find(&api, &request.who).await?;
+    let since = request.since.as_deref().map(read_time).transpose()?.map_or_else(|| now(&api), known_time);
+    let mut notes = entry.noted().map(Stored::notes).unwrap_or_default();
+    for what in &request.what {
+        let what = words(what, "thing")?;
+        let what = if things::is_path(&what) { &what } else { things::thing(&what) };
+        if request.not {
+            notes.retain(|noted, _| !things::answers(noted, what));
+            notes.insert(what.to_owned(), None);
+        } else {
+            notes.entry(what.to_owned()).or_default().get_or_insert_with(|| since.clone());
+        }
+    }
+    let notes = notes.into_iter().map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
+    entry.write(&api, entry.noted(), vec![("has", Value::Map(notes.collect()))]).await?;
+    Ok(who::one(&api, &entry.id()).await?)
+}
+
+/// The fingerprints of the companies that `discover` listed last.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct Discovered(BTreeSet<u64>);
+
+impl Coded for Discovered {}
+
+impl Row for Discovered {
+    const NAME: &'static str = "discovered";
+}
+
+async fn companies_discover(api: Api, _: DiscoverCompanies) -> Reply<Items<CompanyJson>> {
+    let mut entries = Register::read(&api).await?.listed();
+    entries.retain(|entry| entry.paid.is_some() || !entry.senders.is_empty());
+    let mut companies = who::described(&api, &entries).await?;
+    let listed = entries.iter().map(|entry| fingerprint(key(&entry.name).as_bytes())).take(DISCOVERED_MAX).collect();
+    let before = api.change_row(move |row| *row = Discovered(listed)).await?;
+    entries.retain(|entry| !entry.keys.iter().any(|key| before.0.contains(&fingerprint(key.as_bytes()))));
+    let new: BTreeSet<&String> = entries.iter().map(|entry| &entry.name).collect();
+    companies.iter_mut().for_each(|company| company.new = Some(new.contains(&company.who.company)));
+    Ok(Items::all(companies))
+}
+
+async fn companies_find(api: Api, request: SearchDirectory) -> Reply<DirectoryJson> {
+    let text = request.q.unwrap_or_default();
+    let (entries, directory) = (Register::read(&api).await?.listed(), Directory::load(&api).await?);
+    let (matches, found) = (directory.matches(&entries, &sender(&api).await?.country), directory.find(&text));
+    let item = |listed: &&ListedCompanyJson| {
+        let place = matches.iter().position(|known| known.listed.is_some_and(|known| std::ptr::eq(known, *listed)));
+        ListedCompanyJson { known_as: place.map(|place| entries[place].handle()), ..(*listed).clone() }
+    };
+    let (found, items) = (found.len(), found.iter().take(FOUND_MAX).map(item).collect());
+    Ok(DirectoryJson { companies: directory.companies.len(), date: directory.date.clone(), found, items })
+}
+
+async fn companies_update(api: Api, request: UpdateDirectory) -> Reply<DirectoryJson> {
+    Directory::update(&api, request.from.unwrap_or_else(|| directory::SOURCE.to_owned())).await?;
+    let Directory { date, companies } = &*Directory::load(&api).await?;
+    Ok(DirectoryJson { companies: companies.len(), date: date.clone(), found: 0, items: Vec::new() })
+}
+
+async fn companies_lists(api: Api, _: ShowDirectoryLists) -> Reply<DirectoryListsJson> {
+    Ok(directory::lists(&api).await?)
+}

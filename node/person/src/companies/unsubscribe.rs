@@ -1,0 +1,118 @@
+//! Leaves a company's newsletters by RFC 8058, and notices when advertising goes on.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use allod_api::{
+    Items, ListUnsubscribed, MailingListJson, Time, Unsubscribe, UnsubscribeJson, UnsubscribeState, UnsubscribedJson,
+    addressee,
+};
+use allod_app::server::{
+    Api, Reply, Routes,
+    rows::{Row, fingerprint},
+};
+use allod_client::companies::offered_by;
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    http_client::{WebError, post_one_click},
+};
+use allod_formats::{import::mail::Sender, time_text::parse_rfc3339};
+use allod_protocol::model::{codec::Coded, time::Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::{
+    register::{Entry, Register, Sources},
+    stored::Stored,
+};
+
+/// How long a company's site may take to answer.
+const ANSWER_WITHIN: Duration = Duration::from_secs(20);
+/// Mail that was on its way is not held against a company. Gmail and Yahoo give senders two days.
+const GRACE: Duration = Duration::from_secs(2 * 86_400);
+/// How many senders are remembered. The oldest makes room.
+const SENDERS_MAX: usize = 5_000;
+
+pub fn routes() -> Routes {
+    routes!("companies", [companies_unsubscribe, companies_unsubscribed])
+}
+
+/// When the person last left each sender's newsletters, by the fingerprint of the sender.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct Unsubscribed(BTreeMap<u64, Timestamp>);
+
+impl Coded for Unsubscribed {}
+
+impl Row for Unsubscribed {
+    const NAME: &'static str = "unsubscribed";
+}
+
+impl Unsubscribed {
+    fn add(&mut self, sender: u64, at: Timestamp) {
+        self.0.insert(sender, at);
+        if self.0.len() > SENDERS_MAX {
+            let oldest = self.0.iter().min_by_key(|(_, at)| **at).map(|(sender, _)| *sender);
+            self.0.retain(|sender, _| Some(*sender) != oldest);
+        }
+    }
+}
+
+async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<UnsubscribeJson> {
+    let entry = Register::find(&api, &request.who).await?;
+    let mut offers: Vec<_> = entry.senders.iter().filter_map(|one| Some((one, offered_by(one)?))).collect();
+    let is_agreed = |list: &MailingListJson| !request.dry_run && request.hosts.contains(&list.host);
+    let state = match offers.iter().any(|(_, list)| is_agreed(list)) {
+        _ if offers.is_empty() => UnsubscribeState::NotOffered,
+        false => UnsubscribeState::Offered,
+        true => UnsubscribeState::Unsubscribed,
+    };
+    if state == UnsubscribeState::Unsubscribed {
+        offers.retain(|(_, list)| is_agreed(list));
+        let mut outcome = Ok(());
+        for (sender, list) in &offers {
+            outcome = outcome.and(leave(&api, &entry, sender, &list.host).await);
+        }
+        outcome?;
+    }
+    let lists = offers.into_iter().map(|(_, list)| list).collect();
+    Ok(UnsubscribeJson { id: entry.id(), company: entry.name.clone(), state, lists })
+}
+
+async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Result<(), Failure> {
+    let refusal = |error: WebError| NodeRefusal::NotUnsubscribed {
+        name: entry.handle(),
+        host: host.to_owned(),
+        fault: error.as_str().to_owned(),
+    };
+    post_one_click(&sender.unsubscribe, ANSWER_WITHIN).await.map_err(refusal)?;
+    let (sender, now) = (fingerprint(sender.sender.as_bytes()), api.node().clock().now().wall);
+    api.change_row(move |row: &mut Unsubscribed| row.add(sender, now)).await.map(drop)
+}
+
+async fn companies_unsubscribed(api: Api, _: ListUnsubscribed) -> Reply<Items<UnsubscribedJson>> {
+    let (Unsubscribed(left), mut all) = (api.row().await?, Vec::new());
+    if left.is_empty() {
+        return Ok(Items::all(all));
+    }
+    let mut objections = Stored::all(&api, "request").await?;
+    objections.retain(|letter| letter.text("right").is_some_and(|right| right == "object"));
+    let objected_to = objections.iter().map(|letter| {
+        let [id, name] = ["company", "who"].map(|field| letter.text(field).unwrap_or_default());
+        addressee(&id, &name)
+    });
+    let objected_to: Vec<String> = objected_to.collect();
+    for entry in Sources::without_peers(&api).await?.join().listed() {
+        for sender in &entry.senders {
+            let Some(at) = left.get(&fingerprint(sender.sender.as_bytes())) else { continue };
+            let is_late =
+                |ad: &Timestamp| u128::from(ad.as_millis().saturating_sub(at.as_millis())) > GRACE.as_millis();
+            all.push(UnsubscribedJson {
+                company: entry.name.clone(),
+                id: entry.id(),
+                sender: sender.sender.clone(),
+                at: Time(*at),
+                goes_on: parse_rfc3339(&sender.last_ad).filter(is_late).map(Time),
+                objected: entry.ids().any(|id| objected_to.contains(&id)),
+            });
+        }
+    }
+    Ok(Items::all(all))
+}

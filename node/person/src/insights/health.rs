@@ -1,0 +1,73 @@
+//! The figures of sleep, weight and pulse, which are means over days. Steps add up, and come from the books.
+
+use std::{collections::BTreeMap, ops::RangeInclusive};
+
+use allod_api::IN_BED;
+use allod_app::{records::search::with_index, server::Api};
+use allod_core::{
+    failure::Failure,
+    finance::{row::Row, sums::Step},
+};
+use allod_formats::import::health::{Device, KIND};
+use allod_messages::insights::figures::FIGURE_MAX;
+use jiff::civil::Date;
+use rust_decimal::Decimal;
+
+/// The lowest counts: whether it is only time in bed, the sort of its source, and that source's name.
+type Rank = (bool, Device, String);
+
+/// The mean of the days of one period that have a figure.
+pub struct Mean {
+    pub period: (Date, Date),
+    pub group: &'static str,
+    pub unit: &'static str,
+    pub value: Decimal,
+    pub days: u64,
+}
+
+/// The means of one of [`AVERAGED`], oldest first.
+pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) -> Result<Vec<Mean>, Failure> {
+    let (kind, measure, unit) = match of {
+        "sleep" => ("sleep", "sleep", "h"),
+        "weight" => (KIND, "weight", "kg"),
+        _ => (KIND, "pulse", "bpm"),
+    };
+    let figures = with_index(api, move |index| {
+        // Of several records of a day, the best source counts alone.
+        let mut best: BTreeMap<Date, (Rank, &str, Decimal)> = BTreeMap::new();
+        index.each(kind, &mut |row| {
+            let day = row.text("date").parse::<Date>().ok().filter(|day| days.contains(day));
+            let Some((day, (group, value))) = day.zip(figure(row, measure, unit)) else { return };
+            let ranked = (group == IN_BED, Device::named(row.label("device")), row.label("source").to_owned());
+            if best.get(&day).is_none_or(|(known, ..)| ranked < *known) {
+                best.insert(day, (ranked, group, value));
+            }
+        })?;
+        Ok(best)
+    });
+    let mut sums: BTreeMap<_, (Decimal, u64)> = BTreeMap::new();
+    for (day, (_, group, value)) in figures.await? {
+        let (sum, count) = sums.entry((step.around(day), group)).or_default();
+        (*sum, *count) = (*sum + value, *count + 1);
+    }
+    let mean = |((period, group), (sum, days)): (_, (Decimal, u64))| Mean {
+        period,
+        group,
+        unit,
+        value: (sum / Decimal::from(days)).round_dp(2),
+        days,
+    };
+    Ok(sums.into_iter().map(mean).collect())
+}
+
+/// A record's figure for a measure, with its group.
+fn figure(row: &Row, measure: &'static str, unit: &str) -> Option<(&'static str, Decimal)> {
+    let of = |group, field| {
+        let value = row.label(field).parse::<Decimal>().ok()?;
+        (Decimal::ZERO..FIGURE_MAX.into()).contains(&value).then_some((group, value))
+    };
+    match measure {
+        "sleep" => of(measure, "hours_asleep").or_else(|| of(IN_BED, "hours_in_bed")),
+        _ => of(measure, "mean").filter(|_| row.text("measure") == measure && row.text("unit") == unit),
+    }
+}

@@ -1,0 +1,203 @@
+//! Handlers for SQL queries, sums and contracts.
+
+use std::{cmp::Reverse, collections::BTreeMap, num::NonZeroUsize, ops::RangeInclusive, time::Duration};
+
+use allod_api::{
+    AVERAGED, ContractJson, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums, MeterJson, MeterSourceJson,
+    QueryRowJson, RunQuery, ShowInsights, SumGroup, SumJson, SumPeriod,
+};
+use allod_app::{
+    records::search::{books, with_index},
+    server::{Api, Reply, Routes, bad_parameter, internal},
+};
+use allod_client::insights::written;
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    finance::{
+        Books,
+        readings::Usage,
+        sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total},
+    },
+};
+use jiff::civil::Date;
+use rusqlite::ErrorCode;
+use rust_decimal::Decimal;
+
+use super::{
+    contracts,
+    health::{self, Mean},
+};
+
+const QUERY_WITHIN: Duration = Duration::from_secs(20);
+
+pub fn routes() -> Routes {
+    routes!("insights", [run_query, insights_sums, insights_contracts, insights_overview])
+}
+
+async fn run_query(api: Api, request: RunQuery) -> Reply<Items<QueryRowJson>> {
+    let RunQuery { sql, limit, after } = request;
+    let skip = after.map_or(Ok(0), |after| after.parse()).map_err(|_| bad_parameter("after", "is not a cursor"))?;
+    let query = with_index(&api, move |index| index.query(&sql)).await?;
+    let stopping = api.stopping();
+    let must_end = move || *stopping.borrow();
+    let limit = limit.map_or(usize::MAX, NonZeroUsize::get);
+    let run = tokio::task::spawn_blocking(move || query.run(skip, limit, QUERY_WITHIN, must_end));
+    let refuse =
+        |error: rusqlite::Error| if *api.stopping().borrow() { NodeRefusal::Stopping {} } else { refusal(error) };
+    let (rows, has_more) = run.await.map_err(|_| internal("query"))?.map_err(refuse)?;
+    let next = has_more.then(|| (skip + rows.len()).to_string());
+    Ok(Items { items: rows.into_iter().map(QueryRowJson).collect(), next })
+}
+
+fn refusal(error: rusqlite::Error) -> NodeRefusal {
+    use rusqlite::Error::{InvalidQuery, MultipleStatement, SqlInputError};
+    match (error.sqlite_error_code(), error) {
+        (Some(ErrorCode::AuthorizationForStatementDenied), _) | (_, InvalidQuery | MultipleStatement) => {
+            NodeRefusal::QueryOnlyReads {}
+        }
+        (Some(ErrorCode::OperationInterrupted | ErrorCode::TooBig), _) => NodeRefusal::QueryTooLarge {},
+        (_, SqlInputError { msg, .. }) => NodeRefusal::BadQuery { why: msg },
+        (_, other) => NodeRefusal::BadQuery { why: other.to_string() },
+    }
+}
+
+/// A sum of payments, with its period cut to the days that were asked for.
+fn sum_json(total: &Total<'_>, days: &RangeInclusive<Date>) -> SumJson {
+    SumJson {
+        from: total.period.0.max(*days.start()).to_string(),
+        to: total.period.1.min(*days.end()).to_string(),
+        value: written(total.amount),
+        unit: total.currency.to_owned(),
+        group: total.group.to_owned(),
+        count: total.count,
+    }
+}
+
+/// Reads `since` and `until`. Without them, the days are all that a payment can have.
+pub fn days(since: Option<String>, until: Option<String>) -> Result<RangeInclusive<Date>, Failure> {
+    let day = |name, text: Option<String>, open| {
+        text.map_or(Ok(open), |text| text.parse()).map_err(|_| bad_parameter(name, "is not a date"))
+    };
+    Ok(day("since", since, Date::ZERO)?..=day("until", until, Date::MAX)?)
+}
+
+async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
+    let (of, is_name) = match (request.of, request.payee) {
+        (of, None) => (of.unwrap_or_else(|| "spend".to_owned()), false),
+        (None, Some(name)) => (name, true),
+        (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of").into()),
+    };
+    let step = match request.by {
+        Some(SumPeriod::Day) => Step::Day,
+        Some(SumPeriod::Month) | None => Step::Month,
+        Some(SumPeriod::Year) => Step::Year,
+        Some(SumPeriod::Whole) => Step::Whole,
+    };
+    let group = request.group.map(|group| match group {
+        SumGroup::Category => Group::Category,
+        SumGroup::Payee => Group::Payee,
+        SumGroup::None => Group::Nothing,
+    });
+    let (days, largest) = (days(request.since, request.until)?, request.largest);
+    if !is_name && AVERAGED.contains(&of.as_str()) {
+        let sum = |Mean { period, group, unit, value, days: count }| {
+            sum_json(&Total { period, currency: unit, group, amount: value, count, refunds: 0 }, &days)
+        };
+        return Ok(Items::all(health::means(&api, &of, days.clone(), step).await?.into_iter().map(sum).collect()));
+    }
+    let (books, all) = (books(&api).await?, |flow| Filter::of(flow, days.clone()));
+    let mut totals = match (is_name, of.as_str()) {
+        (false, "spend") => books.totals(&all(Flow::Spending), step, group.unwrap_or(Group::Category)),
+        (false, INCOME) => books.totals(&all(Flow::Income), step, group.unwrap_or(Group::Payee)),
+        (false, LEFT_OUT) => books.totals(&all(Flow::LeftOut), step, group.unwrap_or(Group::Category)),
+        (false, "energy" | "steps") => measured(&books, of == "steps", &days, step),
+        (_, name) => {
+            let filter = Filter { payees: Some(books.payees_named(name)), ..all(Flow::Spending) };
+            if books.lines(&Filter { days: Date::MIN..=Date::MAX, ..filter.clone() }, 0, 1).is_empty() {
+                return Err(NodeRefusal::NeverPaid { name: of }.into());
+            }
+            books.totals(&filter, step, group.unwrap_or(Group::Payee))
+        }
+    };
+    if largest.is_some() {
+        totals.sort_by_key(|total| (total.period, total.currency, Reverse(total.amount)));
+    }
+    let alike = totals.chunk_by(|one, other| (one.period, one.currency) == (other.period, other.currency));
+    let items = alike.flat_map(|alike| alike.iter().take(largest.unwrap_or(usize::MAX)));
+    Ok(Items { items: items.map(|total| sum_json(total, &days)).collect(), next: None })
+}
+
+/// The sums of steps, or else of all meters. Their unit stands in place of a currency.
+fn measured<'b>(books: &'b Books, of_steps: bool, days: &RangeInclusive<Date>, step: Step) -> Vec<Total<'b>> {
+    let mut sums: BTreeMap<_, (Decimal, u64)> = BTreeMap::new();
+    for usage in books.usage.iter().filter(|usage| (usage.group == "steps") == of_steps) {
+        for (day, amount) in usage.days.iter().filter(|(day, _)| days.contains(day)) {
+            let (sum, count) = sums.entry((step.around(*day), usage.unit.as_str(), usage.group.as_str())).or_default();
+            (*sum, *count) = (*sum + amount, *count + 1);
+        }
+    }
+    let total =
+        |((period, currency, group), (amount, count))| Total { period, currency, group, amount, count, refunds: 0 };
+    sums.into_iter().map(total).collect()
+}
+
+async fn insights_contracts(api: Api, _: ListContracts) -> Reply<Items<ContractJson>> {
+    Ok(Items::all(contracts::read(&api, &*books(&api).await?).await?.0))
+}
+
+fn compared(usage: &Usage) -> Option<MeterJson> {
+    let last = *usage.days.last_key_value()?.0;
+    let (mut days, mut value, mut before) = (0, Decimal::ZERO, Decimal::ZERO);
+    for (day, amount) in usage.days.range(last.first_of_year()..) {
+        if let Some(earlier) =
+            Date::new(day.year() - 1, day.month(), day.day()).ok().and_then(|day| usage.days.get(&day))
+        {
+            (days, value, before) = (days + 1, value + amount, before + earlier);
+        }
+    }
+    let sources = usage.sources.iter().map(|(source, (from, to))| MeterSourceJson {
+        source: source.clone(),
+        from: from.to_string(),
+        to: to.to_string(),
+    });
+    Some(MeterJson {
+        group: usage.group.clone(),
+        unit: usage.unit.clone(),
+        last: last.to_string(),
+        days,
+        value: written(value),
+        before: written(before),
+        sources: sources.collect(),
+    })
+}
+
+/// Sums the seven days up to the last payment: all spending, and then only the refunds.
+fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
+    let newest = [&books.payments, &books.refunds].into_iter().filter_map(|list| Some(list.last()?.day)).max();
+    let Some(last) = newest else { return Default::default() };
+    let days = last.saturating_sub(jiff::Span::new().days(6))..=last;
+    let refunds = Filter { category: Some(REFUNDS.to_owned()), ..Filter::of(Flow::LeftOut, days.clone()) };
+    [Filter::of(Flow::Spending, days.clone()), refunds].map(|filter| {
+        let payees = books.totals(&filter, Step::Whole, Group::Payee);
+        let sum = |total: Total<'_>| {
+            let paid = payees.iter().filter(|payee| payee.currency == total.currency && payee.amount > Decimal::ZERO);
+            let group = paid.max_by_key(|payee| payee.amount).map_or("", |payee| payee.group);
+            sum_json(&Total { group, ..total }, &days)
+        };
+        books.totals(&filter, Step::Whole, Group::Nothing).into_iter().map(sum).collect()
+    })
+}
+
+async fn insights_overview(api: Api, _: ShowInsights) -> Reply<InsightsJson> {
+    let books = books(&api).await?;
+    let [week, refunded] = last_week(&books);
+    let (contracts, cancelled) = contracts::read(&api, &books).await?;
+    Ok(InsightsJson {
+        week,
+        refunded,
+        skipped: books.skipped,
+        contracts,
+        cancelled,
+        meters: books.usage.iter().filter_map(compared).collect(),
+    })
+}

@@ -1,0 +1,439 @@
+//! Routes under `/v1/letters`, which write a request as a letter and record its steps.
+//!
+//! `/v1/rights` lists and shows these requests too.
+
+use allod_api::{
+    ADDRESS_PATH, AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson, Items, LetterJson,
+    LetterMove, LetterReply, LetterStep, MailingOutcome, Medium, MoveRole, NextStep, NextStepJson, NoticeRequest,
+    Proceeding, RequestDirection, RequestJson, RightOutcomeJson, RightWord, SentRequestJson, StepKind, Time, Who,
+    WriteLetter,
+};
+use allod_app::{
+    records::sender::{self, Sender},
+    server::{Api, Reply, Routes, bad_parameter, internal},
+};
+use allod_client::letters;
+use allod_core::failure::Failure;
+use allod_formats::time_text::{known_time, parse_rfc3339};
+use allod_messages::{
+    Lang,
+    letters::{contracts::country_of, law, refusal::LetterRefusal, standing},
+    typed,
+};
+use allod_protocol::{
+    exchanges::rights::{self, RequestId},
+    model::refusal::Refusal,
+    step::command::{self, Page},
+};
+
+use super::{
+    cancelling,
+    compose::{Composer, Correction},
+    store::{self, Writing},
+};
+use crate::{companies::who, mailboxes};
+
+/// The limit for the person's own text in one step, in characters. This is about two pages.
+const TEXT_MAX: usize = 8_000;
+
+pub fn routes() -> Routes {
+    routes!("rights", [write_letter, add_letter_step]).merge(cancelling::routes())
+}
+
+pub(super) fn today(api: &Api) -> Day {
+    Day::of(api.node().clock().now().wall)
+}
+
+pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
+    unaddress_draft(&mut proceeding);
+    let (standing, sent) =
+        (standing::on(&proceeding, today), proceeding.last_posted(StepKind::Request).map(|first| first.sent));
+    let explained = |step: &LetterStep| ExplanationJson {
+        at: step.on.noon(),
+        ground: step.ground.clone(),
+        text: step.text.clone(),
+        passed_to: step.told.clone(),
+    };
+    let next = NextStepJson { what: standing.next.clone(), to: standing.next_to.clone(), on: standing.next_on.end() };
+    RequestJson {
+        request: proceeding.request.clone(),
+        who: proceeding.who.clone(),
+        person: None,
+        shard: None,
+        direction: RequestDirection::Out.into(),
+        right: proceeding.right,
+        paths: proceeding.paths.clone(),
+        text: proceeding.text.clone(),
+        state: standing.state.clone(),
+        asked: sent.map_or_else(|| Time(parse_rfc3339(&proceeding.written).unwrap_or_default()), |sent| sent.on.noon()),
+        received: sent.and_then(|sent| sent.received).map(Day::noon),
+        due: standing.due.end(),
+        next: Some(next).filter(|next| next.what != NextStep::Nothing),
+        extension: proceeding.last(StepKind::Extended).map(explained),
+        answer: proceeding.answer().map(explained),
+        in_doubt: false,
+        outcome: RightOutcomeJson {
+            records: proceeding.answer().map(|answer| answer.found.records),
+            ..Default::default()
+        },
+        sent: proceeding.mailings.iter().rfind(|mailing| mailing.outcome == MailingOutcome::Sent).cloned(),
+        replies: Some(proceeding.arrived().into_iter().cloned().collect()),
+        letter: Some(LetterJson { proceeding, standing, over_allod, outgoing: None }),
+    }
+}
+
+/// Removes a guessed recipient from an unsent letter with values. Older versions of Allod wrote such letters.
+fn unaddress_draft(proceeding: &mut Proceeding) {
+    let has_values = proceeding.has_values();
+    if let Some(step) = proceeding.steps.last_mut().filter(|step| step.guessed && has_values) {
+        (step.address, step.web, step.guessed) = (String::new(), String::new(), false);
+        if let Some(letter) = &mut step.letter {
+            letter.email.clear();
+            letter.to = vec![proceeding.who.clone()];
+        }
+    }
+}
+
+fn reply(request: RequestJson) -> Reply<SentRequestJson> {
+    Ok(SentRequestJson::new(request, "letter", Vec::new()))
+}
+
+/// One page of all requests, by letter and over Allod, oldest first.
+pub async fn list(api: &Api, ours: Option<bool>, page: Page) -> Result<Items<RequestJson>, Failure> {
+    let letters = if ours == Some(false) { Vec::new() } else { store::all(api, "").await? };
+    if letters.is_empty() {
+        return Ok(Items::of(api.run(rights::List { ours, page }).await?.0));
+    }
+    let (others, _) = api.run(rights::List { ours, page: Page { limit: usize::MAX, after: None } }).await?;
+    let mut all = Items::<RequestJson>::of(others).items;
+    for mut proceeding in letters {
+        proceeding.steps.iter_mut().for_each(|step| step.letter = None);
+        proceeding.replies.iter_mut().for_each(|reply| reply.text.clear());
+        all.push(described(proceeding, today(api), false));
+    }
+    all.sort_by_key(|request| request.asked);
+    Ok(Items::of(page.of(all, |request| request.request.clone())))
+}
+
+/// The request whose id begins like this, by letter or over Allod.
+pub async fn find(api: &Api, beginning: &str) -> Result<RequestJson, Failure> {
+    let other = api.run(rights::Show(beginning.to_owned())).await.map(|(view, _)| RequestJson::from(view));
+    match (store::named(api, beginning).await?, other) {
+        (Some(letter), Ok(other)) => {
+            let fits = format!("{}, {}", letter.request, other.request);
+            Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
+        }
+        (Some(letter), Err(failure)) if failure.id != "ambiguous-id" => Ok(described(letter, today(api), false)),
+        (_, other) => other,
+    }
+}
+
+fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), LetterRefusal> {
+    let length: usize = texts.map(|text| text.chars().count()).sum();
+    if length > TEXT_MAX { Err(LetterRefusal::TooLong { most: TEXT_MAX as u64 }) } else { Ok(()) }
+}
+
+/// Returns the sender, the recipient, and whether that company is known to have the current postal address.
+async fn parties(api: &Api, name: &str) -> Result<(Sender, CompanyJson, bool), Failure> {
+    let (company, mut sender) = (who::one(api, name).await?, sender::sender(api).await?);
+    if sender.name.is_empty() {
+        return Err(LetterRefusal::NoName {}.into());
+    }
+    if sender.email.is_empty() {
+        sender.email = mailbox_for(api, &company).await?;
+    }
+    // After a move the register can't tell which address a company has, and a letter must not give the new one away.
+    let has_address = company.holds.iter().any(|hold| hold.sure && hold.what == ADDRESS_PATH)
+        && store::former_address(api).await?.is_none();
+    Ok((sender, company, has_address))
+}
+
+/// The address of the connected mailbox to which a company writes, or else of the first that can send, or of any.
+async fn mailbox_for(api: &Api, company: &CompanyJson) -> Result<String, Failure> {
+    let is_known = |address: &str| company.mail.iter().any(|mail| mail.proven && mail.to.eq_ignore_ascii_case(address));
+    let accounts = mailboxes::all(api).await?.into_iter().map(|mailbox| mailbox.account);
+    let best = accounts.min_by_key(|account| (!is_known(&account.address), account.smtp.is_none()));
+    Ok(best.map(|account| account.address).unwrap_or_default())
+}
+
+/// The company with the addresses that serve for the letter at this index.
+pub(super) fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
+    match (proceeding.family(), standing::paper_ways(proceeding, place)) {
+        ("data", _) => company,
+        (_, None) => company.for_a_contract(),
+        (_, Some(_)) => Who { email: None, web: None, claims: Vec::new(), ..company.for_a_contract() },
+    }
+}
+
+/// Checks that the person confirmed the recipient, as a letter with values requires. Approving the letter does not
+/// confirm a guess.
+fn confirmed(company: &Who, about: &str) -> Result<(), LetterRefusal> {
+    let (sort, found) = match company.email.as_ref().or(company.address.as_ref()).or(company.web.as_ref()) {
+        Some(_) if !company.guessed => return Ok(()),
+        Some(guess) => ("guess", guess.replace('\n', ", ")),
+        None if company.claims.is_empty() => ("none", String::new()),
+        None => ("claims", company.claimed_by()),
+    };
+    let (peer, who) = (company.company.clone(), company.letter_handle().to_owned());
+    Err(LetterRefusal::Unconfirmed { peer, who, sort: sort.to_owned(), found, about: about.to_owned() })
+}
+
+async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
+    let reason = new.contract.as_ref().map(|contract| &contract.reason);
+    within_limits(new.paths.iter().chain([&new.text, &new.number]).chain(reason))?;
+    let (sender, company, has_address) = parties(&api, &new.who).await?;
+    let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
+    let (on, by) = (typed_day(&new.on, lang)?, new.contract.as_ref().and_then(|contract| contract.by));
+    let (notice, moving) = (notice(&new, &api, &sender, &company).await?, moving(&new, &company, on)?);
+    let WriteLetter { right, paths, text, law, dry_run, request, return_address, .. } = new;
+    let law = law.unwrap_or_else(|| law::proposed(&sender.country, &sender.postcode, lang));
+    let corrections = if right == RightWord::Rectify { corrections(&api, &sender, &paths).await? } else { Vec::new() };
+    if law::needs_text(law, right) && text.trim().is_empty() && corrections.is_empty() {
+        return Err(LetterRefusal::NeedsText { right: right.word().to_owned() }.into());
+    }
+    if return_address && sender.address.is_empty() {
+        return Err(LetterRefusal::NoAddress {}.into());
+    }
+    let writing = api.kept::<Writing>();
+    let _turn = writing.0.lock().await;
+    let mut proceeding = Proceeding {
+        request: new_id(&api, request).await?,
+        who: company.who.company.clone(),
+        company: company.who.id.clone(),
+        right,
+        law,
+        lang: lang.as_str().to_owned(),
+        authority: String::new(),
+        written: known_time(api.node().clock().now().wall),
+        paths,
+        text: text.trim().to_owned(),
+        notice,
+        moving,
+        steps: Vec::new(),
+        mailings: Vec::new(),
+        replies: Vec::new(),
+    };
+    let company = recipient(company.who, &proceeding, 0);
+    if by.is_none() && (proceeding.has_values() || return_address) {
+        confirmed(&company, standing::paper_ways(&proceeding, 0).map_or(proceeding.family(), |_| "paper"))?;
+    }
+    let composer = Composer::new(&proceeding, &sender, &company, today);
+    (proceeding.authority, proceeding.steps) =
+        (composer.authority(), vec![composer.request(&corrections, has_address || return_address)]);
+    if let Some(by) = by {
+        without_a_letter(&mut proceeding, by, on.unwrap_or(today), today)?;
+    }
+    if !dry_run {
+        store::add(&api, &proceeding).await?;
+    }
+    reply(described(proceeding, today, false))
+}
+
+fn number_at(new: &WriteLetter, company: &CompanyJson) -> String {
+    let typed = Some(new.number.trim()).filter(|number| !number.is_empty());
+    typed.or(company.who.number.as_deref()).unwrap_or_default().to_owned()
+}
+
+async fn notice(
+    new: &WriteLetter,
+    api: &Api,
+    sender: &Sender,
+    company: &CompanyJson,
+) -> Result<Option<ContractNotice>, Failure> {
+    let other = NoticeRequest::default();
+    let asked = match (new.right, &new.contract) {
+        (RightWord::Cancel, asked) => asked.as_ref().unwrap_or(&other),
+        (_, None) => return Ok(None),
+        (_, Some(_)) => return Err(bad_parameter("contract", "is only for cancel")),
+    };
+    // The remembered number may be that of another contract with this company.
+    let must_be_typed = asked.kind.is_tenancy() || company.guess.contracts.len() > 1;
+    let number = if must_be_typed { new.number.trim().to_owned() } else { number_at(new, company) };
+    if number.is_empty() && new.text.trim().is_empty() && asked.by.is_none() {
+        return Err(LetterRefusal::NeedsNumber {}.into());
+    }
+    Ok(Some(ContractNotice {
+        number,
+        ..cancelling::notice(asked, api, company, country_of(&sender.country, new.law)).await?
+    }))
+}
+
+/// A company with a contract gets a notice, which must name the day.
+fn moving(new: &WriteLetter, company: &CompanyJson, day: Option<Day>) -> Result<Option<LetterMove>, LetterRefusal> {
+    if new.right != RightWord::Rectify || new.paths != [ADDRESS_PATH] {
+        return Ok(None);
+    }
+    let number = number_at(new, company);
+    match (MoveRole::of(company), day) {
+        (MoveRole::Other, None) => Ok(None),
+        (_, None) => Err(LetterRefusal::NeedsDay { peer: company.who.company.clone() }),
+        (role, Some(day)) => Ok(Some(LetterMove { day, role, number })),
+    }
+}
+
+/// Replaces the letter with a note that the contract was cancelled in another way.
+fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day) -> Result<(), Failure> {
+    if !by.needs_no_letter() {
+        return Err(bad_parameter("by", "is not button or insurer"));
+    }
+    proceeding.steps = vec![LetterStep { on, ..LetterStep::default() }];
+    let sent = LetterStep { what: StepKind::Sent, on, by: Some(by), ..LetterStep::default() };
+    standing::allows(proceeding, &sent, today)?;
+    proceeding.steps.push(sent);
+    Ok(())
+}
+
+async fn new_id(api: &Api, wanted: Option<String>) -> Result<String, Failure> {
+    let mut random = [0; 16];
+    getrandom::fill(&mut random).map_err(|_| internal("random"))?;
+    let bytes = wanted.map_or(Some(random), |id| RequestId::beginning(&id)?.try_into().ok());
+    match bytes.map(|bytes| RequestId::from_bytes(bytes).long()) {
+        Some(id) if find(api, &id).await.is_err() => Ok(id),
+        _ => Err(bad_parameter("request", "is not a whole, unused id")),
+    }
+}
+
+async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Result<Vec<Correction>, Failure> {
+    let mut all = Vec::new();
+    for path in paths {
+        if path == ADDRESS_PATH && sender.address.is_empty() {
+            return Err(LetterRefusal::NoAddress {}.into());
+        } else if path == ADDRESS_PATH {
+            all.push(Correction::Moved { old: store::former_address(api).await? });
+        } else if path.contains('/') {
+            let fields = sender::fields(api, path).await?.into_iter().filter(|field| !field.path.ends_with("/id"));
+            all.extend(fields.map(|field| Correction::Value { value: sender::written(&field), path: field.path }));
+        }
+    }
+    Ok(all)
+}
+
+async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson> {
+    let AddLetterStep { id, what, by, ground, text, told, mut found, reply: filed, .. } = new;
+    within_limits(told.iter().chain([&ground, &text]))?;
+    if matches!(what, StepKind::Request | StepKind::Escalation | StepKind::Bounced) {
+        return Err(bad_parameter("what", "is not a step that can be added").into());
+    }
+    let (lang, today, writing) = (Lang::of_locale(&new.lang), today(&api), api.kept::<Writing>());
+    let (mut on, mut received, mut by) = (typed_day(&new.on, lang)?, typed_day(&new.received, lang)?, by);
+    let _turn = writing.0.lock().await;
+    let (mut proceeding, over_allod) = match find(&api, &id).await? {
+        RequestJson { letter: Some(letter), .. } => (letter.proceeding, false),
+        request if request.is_ours() && what.is_letter() => (adopted(&api, request, lang).await?, true),
+        _ => return Err(LetterRefusal::OverAllod { id }.into()),
+    };
+    // A proof of delivery arrives days later, and is merged with the details noted before.
+    if let Some(LetterStep { on: sent_on, received: came, by: way, .. }) =
+        proceeding.sent(proceeding.newest()).filter(|_| what == StepKind::Sent)
+    {
+        (on, received, by) = (on.or(Some(*sent_on)), received.or(*came), by.or(*way));
+    }
+    if !filed.is_empty() {
+        let reply = reply_to_file(&proceeding, &filed, what)?;
+        // The provider's clock and the day that the person noted may both be a little off.
+        let sent_on = proceeding.posted().first().map(|first| first.sent.on);
+        on = on.or(Some(reply.day().min(today)).max(sent_on));
+        found.covers.extend(letters::covered(&proceeding, &reply.text).into_iter().filter(|_| what.is_answer()));
+    }
+    if what.is_answer() {
+        found.covers.extend(letters::covered(&proceeding, &text));
+    }
+    let on = on.or(received).unwrap_or(today);
+    let ends = typed_day(&new.ends, lang)?;
+    let mut step =
+        LetterStep { what, on, received, ends, by, ground, text, told, found, reply: filed, ..LetterStep::default() };
+    match standing::allows(&proceeding, &step, today) {
+        // A reminder about a request over Allod is not stored, so it can't be required.
+        Err(refusal) if over_allod && refusal.id == "letter-remind-first" => {}
+        other => other?,
+    }
+    if what.is_letter() {
+        // An older letter has only a name, which may have been a peer's.
+        let (sender, company, has_address) = match parties(&api, &proceeding.addressee()).await {
+            Err(_) if proceeding.company.is_empty() => parties(&api, &proceeding.who).await?,
+            found => found?,
+        };
+        let company = recipient(company.who, &proceeding, proceeding.steps.len());
+        // A return address that the first letter gave is no news to the company.
+        let first = proceeding.steps[0].letter.as_ref().zip(sender.address.first());
+        let has_address = has_address || first.is_some_and(|(letter, street)| letter.from.contains(street));
+        let what =
+            if what == StepKind::Complaint && standing::escalates(&proceeding) { StepKind::Escalation } else { what };
+        // A complaint goes to the authority, whose address is no guess.
+        if what != StepKind::Complaint && (proceeding.has_values() || !step.text.is_empty()) {
+            confirmed(&company, proceeding.family())?;
+        }
+        step = Composer::new(&proceeding, &sender, &company, today).follow_up(what, &step.text, new.named, has_address);
+    }
+    proceeding.steps.push(step);
+    if !new.dry_run && !over_allod {
+        store::append(&api, &proceeding).await?;
+    }
+    reply(described(proceeding, today, over_allod))
+}
+
+fn reply_to_file<'p>(
+    proceeding: &'p Proceeding,
+    reply: &str,
+    what: StepKind,
+) -> Result<&'p LetterReply, LetterRefusal> {
+    let id = proceeding.reference();
+    match proceeding.reply(reply) {
+        None => Err(LetterRefusal::NoReply { id }),
+        Some(reply) if !reply.may_answer() || !(what.is_answer() || what == StepKind::Extended) => {
+            Err(LetterRefusal::NoAnswer { id })
+        }
+        Some(_) if proceeding.steps.last().is_some_and(|last| last.reply == reply && last.what == what) => {
+            Err(LetterRefusal::FiledAlready { id })
+        }
+        Some(reply) => Ok(reply),
+    }
+}
+
+fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
+    let written = typed::written(allod_protocol::model::value::Type::Date, text, lang);
+    match Day::parse(written.as_deref().unwrap_or(text)) {
+        None if !text.is_empty() => Err(LetterRefusal::BadDay { text: text.chars().take(64).collect() }),
+        day => Ok(day),
+    }
+}
+
+/// Converts a request that went over Allod into steps, so that a reminder or a complaint can be written about it.
+async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceeding, Failure> {
+    let RequestJson { request, who, right, paths, text, asked, received, state, extension, answer, .. } = request;
+    let (peer, _) = api.run(command::Peer { name: who.clone() }).await?;
+    let (sender, company, _) = parties(api, &peer.id.long()).await?;
+    let day = |at: Time| Day::of(at.0);
+    let step = |what, at| LetterStep { what, on: day(at), ..LetterStep::default() };
+    let sent = LetterStep { received: received.map(day), ..step(StepKind::Sent, asked) };
+    let mut steps = vec![step(StepKind::Request, asked), sent];
+    steps.extend(extension.map(|extension| step(StepKind::Extended, extension.at)));
+    let law = law::proposed(&sender.country, &sender.postcode, lang);
+    if let Some(ExplanationJson { at, ground, .. }) = answer {
+        let what = [StepKind::Refused, StepKind::Withdrawn].into_iter().find(|what| what.word() == state.as_str());
+        // The answer was not compared with the questions, so the letter must not call any of them open.
+        let found =
+            AnswerContents { covers: [law::questions(law, right), &paths].concat(), ..AnswerContents::default() };
+        steps.push(LetterStep { ground, found, ..step(what.unwrap_or(StepKind::Partly), at) });
+    }
+    let (lang, authority) = (lang.as_str().to_owned(), String::new());
+    let mut proceeding = Proceeding {
+        request,
+        who,
+        company: peer.id.long(),
+        right,
+        law,
+        lang,
+        authority,
+        written: asked.to_string(),
+        paths,
+        text,
+        notice: None,
+        moving: None,
+        steps,
+        mailings: Vec::new(),
+        replies: Vec::new(),
+    };
+    proceeding.authority = Composer::new(&proceeding, &sender, &company.who, today(api)).authority();
+    Ok(proceeding)
+}

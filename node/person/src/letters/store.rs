@@ -1,0 +1,150 @@
+//! Keeps each request by letter as one of the person's own records, `request/ID`.
+//!
+//! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and `export` show
+//! readable values.
+
+use allod_api::Proceeding;
+use allod_app::{
+    records::sender::{fields, name, written},
+    server::{
+        Api,
+        input::{field_path, read_kind},
+    },
+};
+use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
+use allod_formats::json;
+use allod_protocol::{
+    model::{
+        refusal::Refusal,
+        value::{Type, Value},
+    },
+    step::command::{self, FieldView, Input, Page, SetItem},
+};
+use serde_json::Value as Json;
+
+/// Lock held from reading a request to storing what is new, so that two steps or replies can't get the same index.
+#[derive(Default)]
+pub struct Writing(pub tokio::sync::Mutex<()>);
+
+/// The address before the street last changed, as one line.
+pub async fn former_address(api: &Api) -> Result<Option<String>, Failure> {
+    let (mut parts, mut halfway) = (Vec::new(), None);
+    for field in ["street", "postcode", "city"] {
+        let (path, page) = (field_path(&format!("contact/me/{field}"))?, Page { limit: PAGE_MAX, after: None });
+        let Ok((listing, _)) = api.run(command::History { path, page }).await else { return Ok(None) };
+        let mut versions = listing.items;
+        versions.sort_by_key(|version| version.version);
+        versions.dedup_by_key(|version| written(version));
+        // The postcode and the city may have been typed a little before or after their street.
+        let at = match (halfway, versions.as_slice()) {
+            (Some(at), _) => at,
+            (None, [.., old, new]) => *halfway.insert(old.at.as_millis().midpoint(new.at.as_millis())),
+            (None, _) => return Ok(None),
+        };
+        let then = versions.iter().rfind(|version| version.at.as_millis() <= at).or(versions.first());
+        parts.push(then.map(written).unwrap_or_default());
+    }
+    Ok(Some(format!("{}, {} {}", parts[0], parts[1], parts[2])))
+}
+
+/// Returns the requests whose ids start with `beginning`. A record that was edited and does not parse is skipped.
+pub async fn all(api: &Api, beginning: &str) -> Result<Vec<Proceeding>, Failure> {
+    let (mut found, mut after) = (Vec::new(), None);
+    loop {
+        let (kind, page) = (Some(read_kind("request")?), Page { limit: PAGE_MAX, after });
+        let (listing, _) = api.run(command::List { kind, record: None, from: None, page }).await?;
+        for record in &listing.items {
+            let id = record.id.trim_start_matches("request/");
+            if id.starts_with("r-") && id.starts_with(beginning) {
+                let read = read(&fields(api, &format!("request/{id}")).await?);
+                found.extend(read.filter(|read| read.request == id && !read.steps.is_empty()));
+            }
+        }
+        after = listing.next;
+        if after.is_none() {
+            return Ok(found);
+        }
+    }
+}
+
+/// The one request whose id begins like this.
+pub async fn named(api: &Api, beginning: &str) -> Result<Option<Proceeding>, Failure> {
+    let mut found = all(api, beginning).await?;
+    if found.len() > 1 {
+        let fits = found.iter().map(|one| one.request.as_str()).collect::<Vec<_>>().join(", ");
+        return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+    }
+    Ok(found.pop())
+}
+
+/// Stores a new request durably.
+pub async fn add(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
+    let mut leaves = Vec::new();
+    flatten("", &serde_json::json!(proceeding), &mut leaves);
+    set(api, proceeding, leaves).await
+}
+
+/// Stores the newest step durably.
+pub async fn append(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
+    write(api, proceeding, &[("steps", proceeding.steps.len() - 1)]).await
+}
+
+/// Stores items of a request's lists durably, all or none. Each is named by its list and its index.
+pub async fn write(api: &Api, proceeding: &Proceeding, items: &[(&str, usize)]) -> Result<(), Failure> {
+    let (whole, mut leaves) = (serde_json::json!(proceeding), Vec::new());
+    for (list, place) in items {
+        flatten(&format!("{list}.{place}."), &whole[list][place], &mut leaves);
+    }
+    set(api, proceeding, leaves).await
+}
+
+async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) -> Result<(), Failure> {
+    let (record, mut items) = (format!("request/{}", proceeding.request), Vec::new());
+    for (name, leaf) in leaves {
+        let at = format!("{record}/{name}");
+        let value = json::untyped_scalar(&leaf)
+            .map_or_else(|| json::from_json(Type::List, &leaf), |one| Ok(Value::Scalar(one)));
+        let input = Input::Typed(value.map_err(|error| Refusal::bad_value(&at, &error))?);
+        items.push(SetItem { path: field_path(&at)?, explicit: None, schema: None, input });
+    }
+    api.run(command::Set { items, about: Vec::new() }).await?;
+    Ok(())
+}
+
+/// Empty members are left out, and read back as their defaults.
+fn flatten(prefix: &str, json: &Json, leaves: &mut Vec<(String, Json)>) {
+    match json {
+        Json::Object(members) => {
+            members.iter().for_each(|(name, one)| flatten(&format!("{prefix}{name}."), one, leaves))
+        }
+        Json::Array(items) if items.iter().all(Json::is_object) => {
+            items.iter().enumerate().for_each(|(place, one)| flatten(&format!("{prefix}{place}."), one, leaves));
+        }
+        Json::Null | Json::Bool(false) => {}
+        _ if *json == "" || *json == 0 => {}
+        _ => leaves.push((prefix.trim_end_matches('.').to_owned(), json.clone())),
+    }
+}
+
+fn read(fields: &[FieldView]) -> Option<Proceeding> {
+    let mut whole = Json::Null;
+    for field in fields {
+        let mut slot = &mut whole;
+        for part in name(field).split('.') {
+            let place = part.parse::<u8>().ok().map(usize::from);
+            if slot.is_null() {
+                *slot = if place.is_some() { serde_json::json!([]) } else { serde_json::json!({}) };
+            }
+            slot = match place {
+                Some(place) => {
+                    let items = slot.as_array_mut()?;
+                    items.resize(items.len().max(place + 1), Json::Null);
+                    &mut items[place]
+                }
+                None => slot.as_object_mut()?.entry(part).or_insert(Json::Null),
+            };
+        }
+        *slot = json::to_json(&field.value);
+    }
+    serde_json::from_value(whole).ok()
+}

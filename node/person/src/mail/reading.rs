@@ -1,0 +1,469 @@
+//! One reading of one mailbox, from its folders to the register.
+//!
+//! Replies and documents are stored before the cursor passes their mail, and storing them again changes nothing. So a
+//! reading may be dropped at any moment.
+//!
+//! No mail can keep the others waiting. A batch that fails is halved until the mail that is to blame stands alone. If
+//! the server's answer about it can't be read, it is skipped. If no answer came, the next readings try it again.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use allod_api::{ImportSenders, MailSkippedJson, MailWhy, MailboxState, STORED_FILE_MAX_BYTES};
+use allod_app::{
+    imports::mailed,
+    server::{Api, rows::fingerprint},
+};
+use allod_core::{daemon::node::blocking, failure::Failure};
+use allod_formats::{
+    import::mail::{Head, Heads, Provider, Sender},
+    time_text::known_time,
+};
+use allod_mail::{Account, BATCH_MAX, Error, Examined, Folder, Imap, Part, Role};
+use allod_protocol::model::{refusal::Code, time::Timestamp};
+
+use super::ledger::{self, Batch, Cursor, Ledger};
+use crate::{
+    bills::keeping::{self, Attachment, Kept},
+    companies,
+    letters::replies::{self, Filed},
+    mailboxes::{self, Mailbox, Service},
+};
+
+/// The most files of one mail that are read. A hostile one takes ten seconds.
+const FILES_MAX: usize = 10;
+/// How many readings try a mail for which the server gives no answer.
+const TRIES_MAX: u8 = 10;
+/// With this many such mails in a folder, the server is to blame, and the reading ends.
+const AGAIN_MAX: usize = 20;
+/// In a long reading, the register is written after this many batches, so that the person sees it grow.
+const BATCHES_PER_WRITE: usize = 20;
+
+/// Why a reading, or that of one folder or mail, ended early.
+enum Stop {
+    Server(Error),
+    /// The server failed at one mail, or at a batch of them.
+    Fetch(Error),
+    /// The mail or its folder is no longer where it was. A later reading finds it.
+    Moved,
+    Node(Failure),
+}
+
+impl From<Failure> for Stop {
+    fn from(failure: Failure) -> Self {
+        Self::Node(failure)
+    }
+}
+
+/// A connection that is opened again, at the same folder, after it broke.
+struct Line<'l> {
+    account: &'l Account,
+    imap: Option<Imap>,
+    /// The folder's name and UIDVALIDITY.
+    folder: Option<(String, u32)>,
+}
+
+impl Line<'_> {
+    async fn imap(&mut self) -> Result<&mut Imap, Stop> {
+        if let Some(imap) = self.imap.take() {
+            return Ok(self.imap.insert(imap));
+        }
+        let mut imap = Imap::connect(self.account).await.map_err(Stop::Server)?;
+        if let Some((name, validity)) = &self.folder
+            && imap.examine(name).await.map_err(Stop::Server)?.uid_validity != *validity
+        {
+            return Err(Stop::Server(Error::Unreachable));
+        }
+        Ok(self.imap.insert(imap))
+    }
+
+    async fn examine(&mut self, name: &str) -> Result<Examined, Stop> {
+        self.folder = None;
+        let examined = self.imap().await?.examine(name).await.map_err(Stop::Server)?;
+        self.folder = Some((name.to_owned(), examined.uid_validity));
+        Ok(examined)
+    }
+
+    fn failed(&mut self, error: Error) -> Stop {
+        self.imap.take_if(|_| !matches!(error, Error::Rejected(_)));
+        Stop::Fetch(error)
+    }
+}
+
+/// A folder while it is read.
+struct Place {
+    id: u64,
+    name: String,
+    is_junk: bool,
+    cursor: Cursor,
+    batch: Batch,
+}
+
+impl Place {
+    fn skip(&mut self, mail: &str, why: MailWhy) {
+        self.batch.skipped.push(MailSkippedJson { place: format!("{}, {mail}", self.name), why });
+    }
+
+    /// Moves the cursor past a mail at which the server failed.
+    fn put_off(&mut self, uid: u32, error: &Error) {
+        self.cursor.last = self.cursor.last.max(uid);
+        let tries = self.cursor.again.remove(&uid).unwrap_or_default() + 1;
+        match error {
+            Error::Misbehaved => self.skip(&format!("UID {uid}"), MailWhy::Unreadable),
+            _ if tries >= TRIES_MAX => self.skip(&format!("UID {uid}"), MailWhy::Refused),
+            _ => drop(self.cursor.again.insert(uid, tries)),
+        }
+    }
+
+    fn pass(&mut self, uid: u32) {
+        self.cursor.last = self.cursor.last.max(uid);
+        self.cursor.again.remove(&uid);
+    }
+}
+
+struct Reading<'r> {
+    api: &'r Api,
+    mailbox: &'r Mailbox,
+    line: Line<'r>,
+    heads: Heads,
+    batches: usize,
+    /// What is left for a later reading.
+    left: Vec<MailSkippedJson>,
+}
+
+/// Reads what is new in a mailbox, and notes its state. Returns what is left.
+///
+/// Only one reading may run at a time, since all mailboxes share the tallies.
+pub async fn read(api: &Api, mailbox: &Mailbox) -> Result<Vec<MailSkippedJson>, Failure> {
+    let account = &mailbox.account;
+    let (line, heads) =
+        (Line { account, imap: None, folder: None }, Heads::of(Provider::of(&account.address, &account.imap.host)));
+    let mut reading = Reading { api, mailbox, line, heads, batches: 0, left: Vec::new() };
+    let error = match reading.folders().await {
+        Ok(()) | Err(Stop::Moved) => None,
+        Err(Stop::Server(error) | Stop::Fetch(error)) => Some(error),
+        Err(Stop::Node(failure)) => return Err(failure),
+    };
+    if let Some(imap) = reading.line.imap.take().filter(|_| error.is_none()) {
+        imap.logout().await;
+    }
+    // The state comes first: whatever fails next, a refused password is not sent again.
+    if let Some(error) = &error {
+        mailboxes::report(api, mailbox, mailboxes::state_after(error), None).await?;
+    }
+    reading.write_companies().await?;
+    if let Some(error) = error {
+        return Err(mailboxes::failure(account, Service::Imap, error));
+    }
+    let mails = api.row::<Ledger>().await?.of(&account.address).mails;
+    mailboxes::report(api, mailbox, MailboxState::Ok, Some(mails)).await?;
+    Ok(reading.left)
+}
+
+/// The folders that are read. Gmail shows each mail in all its labels, and once in `\All`. Elsewhere `\All` may hold
+/// Junk.
+fn chosen(mut folders: Vec<Folder>) -> Vec<Folder> {
+    let is_gmails = |folder: &Folder| {
+        folder.role == Role::All && ["[Gmail]/", "[Google Mail]/"].iter().any(|top| folder.name.starts_with(top))
+    };
+    let is_gmail = folders.iter().any(is_gmails);
+    let is_aside = |role| matches!(role, Role::Junk | Role::Trash | Role::Sent | Role::Drafts);
+    let aside: Vec<String> = folders.iter().filter(|one| is_aside(one.role)).map(|one| one.name.clone()).collect();
+    let is_below_aside = |name: &str| {
+        aside.iter().any(|top| name.strip_prefix(top.as_str()).is_some_and(|rest| rest.starts_with(['/', '.'])))
+    };
+    folders.retain(|folder| match folder.role {
+        Role::Junk => true,
+        Role::All => is_gmails(folder),
+        Role::Inbox | Role::Other => !is_gmail && !is_below_aside(&folder.name),
+        Role::Sent | Role::Trash | Role::Drafts | Role::Virtual => false,
+    });
+    folders
+}
+
+/// Whether a part may be a PDF or an invoice in XML. Many senders call every file `application/octet-stream`.
+fn may_be_document(part: &Part) -> bool {
+    let name = part.name.as_deref().unwrap_or_default().to_ascii_lowercase();
+    let tells_nothing = name.contains("=?") || !name.contains('.');
+    matches!(&*part.media_type, "application/pdf" | "application/x-pdf" | "application/xml" | "text/xml")
+        || [".pdf", ".xml"].iter().any(|end| name.ends_with(end))
+        || tells_nothing && part.media_type.ends_with("/octet-stream")
+}
+
+impl Reading<'_> {
+    async fn folders(&mut self) -> Result<(), Stop> {
+        let account = &self.mailbox.account;
+        let folders = chosen(self.line.imap().await?.folders().await.map_err(Stop::Server)?);
+        let id =
+            |folder: &Folder| fingerprint(format!("{} {} {}", account.imap.host, account.user, folder.name).as_bytes());
+        let (address, ids) = (account.address.clone(), folders.iter().map(id).collect::<BTreeSet<_>>());
+        let forget_others = move |ledger: &mut Ledger| ledger.of(&address).cursors.retain(|id, _| ids.contains(id));
+        let mut cursors = std::mem::take(&mut self.api.change_row(forget_others).await?.of(&account.address).cursors);
+        for folder in folders {
+            let name = allod_formats::text::plain(&folder.shown()).chars().take(100).collect();
+            let (id, is_junk) = (id(&folder), folder.role == Role::Junk);
+            let cursor = cursors.remove(&id).unwrap_or_default();
+            let mut place = Place { id, name, is_junk, cursor, batch: Batch::default() };
+            let why = match self.folder(&folder.name, &mut place).await {
+                Ok(()) => (!place.cursor.again.is_empty()).then_some(MailWhy::Later),
+                Err(Stop::Server(Error::Rejected(_))) if folder.role == Role::Other || is_junk => {
+                    Some(MailWhy::Refused)
+                }
+                Err(stop) => return Err(stop),
+            };
+            self.left.extend(why.map(|why| MailSkippedJson { place: place.name, why }));
+        }
+        Ok(())
+    }
+
+    async fn folder(&mut self, name: &str, place: &mut Place) -> Result<(), Stop> {
+        let Examined { uid_validity, uid_next, .. } = self.line.examine(name).await?;
+        let (before, newest) = (place.cursor.clone(), uid_next.map(|next| next.saturating_sub(1)));
+        if uid_validity != before.uid_validity || newest.is_some_and(|newest| newest < before.last) {
+            place.cursor = Cursor { uid_validity, ..Cursor::default() };
+        }
+        // A letter that goes out after this look gets its reply under a later number.
+        let is_of_use =
+            !place.is_junk || newest == Some(place.cursor.last) || !replies::awaited(self.api).await?.is_empty();
+        let mut uids = Vec::new();
+        if newest.is_none() || newest != Some(place.cursor.last) && is_of_use {
+            uids = self.line.imap().await?.uids_after(place.cursor.last).await.map_err(Stop::Server)?;
+        }
+        let again: Vec<u32> = place.cursor.again.keys().copied().collect();
+        let mut rest: Vec<&[u32]> = again.chunks(1).chain(uids.chunks(BATCH_MAX)).rev().collect();
+        let mut stored = before;
+        while let Some(some) = rest.pop() {
+            if some[0] > place.cursor.last && place.cursor.again.len() >= AGAIN_MAX {
+                return Err(Stop::Server(Error::Unreachable));
+            }
+            match self.line.imap().await?.heads(some).await {
+                Ok(mails) => {
+                    let done = self.mails(some, mails, place).await?;
+                    rest.extend(Some(&some[done..]).filter(|later| !later.is_empty()));
+                }
+                Err(error) => {
+                    self.line.failed(error.clone());
+                    if let [uid] = some {
+                        place.put_off(*uid, &error);
+                    } else {
+                        let (earlier, later) = some.split_at(some.len() / 2);
+                        rest.extend([later, earlier]);
+                        continue;
+                    }
+                }
+            }
+            let mails = self.commit(place).await?;
+            stored = place.cursor.clone();
+            if uids.len() > BATCH_MAX {
+                mailboxes::report(self.api, self.mailbox, MailboxState::Reading, Some(mails)).await?;
+            }
+            self.batches += 1;
+            if self.batches.is_multiple_of(BATCHES_PER_WRITE) {
+                self.write_companies().await?;
+            }
+        }
+        place.cursor.last = place.cursor.last.max(newest.unwrap_or_default());
+        if place.cursor != stored {
+            self.commit(place).await?;
+        }
+        Ok(())
+    }
+
+    async fn commit(&self, place: &mut Place) -> Result<u64, Failure> {
+        let (address, batch) = (self.mailbox.account.address.clone(), std::mem::take(&mut place.batch));
+        ledger::commit(self.api, address, place.id, place.cursor.clone(), batch).await
+    }
+
+    /// Handles the fetched mails among `uids`. Returns how many of `uids` the cursor has passed.
+    async fn mails(
+        &mut self,
+        uids: &[u32],
+        mut mails: Vec<allod_mail::Head>,
+        place: &mut Place,
+    ) -> Result<usize, Stop> {
+        let heads = self.parse(mails.iter_mut().map(|mail| std::mem::take(&mut mail.header)).collect()).await?;
+        let with_files = mails.iter().zip(&heads).filter(|(mail, _)| mail.parts.iter().any(may_be_document));
+        let digests = with_files.filter_map(|(_, head)| Some(head.as_ref()?.digest)).collect();
+        let known = ledger::known(self.api, digests).await?;
+        let awaited = replies::awaited(self.api).await?;
+        let mut mails: BTreeMap<_, _> = mails.into_iter().zip(heads).map(|one| (one.0.uid, one)).collect();
+        for (done, uid) in uids.iter().enumerate() {
+            let outcome = match mails.remove(uid) {
+                Some((mail, Some(head))) => {
+                    let now = self.api.node().clock().now().wall;
+                    let at = mail.arrived.and_then(|seconds| u64::try_from(seconds).ok()?.checked_mul(1_000));
+                    let arrived = at.map_or(now, Timestamp::from_millis).min(now);
+                    let is_reply = awaited.wants(&head, arrived);
+                    let is_known = known.contains(&head.digest);
+                    self.mail(Mail { mail, head, arrived, is_reply, is_known }, place).await
+                }
+                Some((_, None)) => Err(Stop::Fetch(Error::Misbehaved)),
+                None => Err(Stop::Moved),
+            };
+            match outcome {
+                Ok(()) | Err(Stop::Moved) => place.pass(*uid),
+                Err(Stop::Fetch(error)) => {
+                    place.put_off(*uid, &error);
+                    if place.cursor.again.len() >= AGAIN_MAX {
+                        return Ok(done + 1);
+                    }
+                }
+                Err(stop) => return Err(stop),
+            }
+        }
+        Ok(uids.len())
+    }
+
+    async fn parse(&self, headers: Vec<Vec<u8>>) -> Result<Vec<Option<Head>>, Failure> {
+        let (heads, address) = (self.heads.clone(), self.mailbox.account.address.clone());
+        blocking(move || {
+            let read = heads.read(&headers.iter().map(Vec::as_slice).collect::<Vec<_>>());
+            Ok(read.map_err(|why| Failure::stopped(why, &address))?.into_iter().map(Result::ok).collect())
+        })
+        .await
+    }
+
+    async fn mail(&mut self, mail: Mail, place: &mut Place) -> Result<(), Stop> {
+        let Mail { mail, mut head, arrived, is_reply, is_known } = mail;
+        let at = known_time(arrived);
+        let day = at.split('T').next().unwrap_or_default();
+        let mut filed = Filed::NoReply;
+        if is_reply {
+            let whole = self.line.imap().await?.mail(mail.uid, replies::MAIL_MAX_BYTES).await;
+            let whole = whole.map_err(|error| self.line.failed(error))?.ok_or(Stop::Moved)?;
+            let is_whole = whole.len() < replies::MAIL_MAX_BYTES;
+            filed = replies::file(self.api, &head, arrived, whole, is_whole).await?;
+        }
+        match filed {
+            Filed::New => place.batch.replies += 1,
+            Filed::TooMany => place.skip(day, MailWhy::RequestFull),
+            Filed::Known | Filed::NoReply => {}
+        }
+        // Junk gets no digest, so that a mail counts once the person takes it out of there.
+        if place.is_junk {
+            return Ok(());
+        }
+        if let Some(company) = &mut head.company {
+            // The author writes the date, and could stay the newest for ever.
+            if company.last.is_empty() || company.last > at {
+                company.last.clone_from(&at);
+            }
+            company.first.clone_from(&company.last);
+            company.last_ad = if company.ads > 0 { at.clone() } else { String::new() };
+        }
+        if let Some(company) = head.company.as_ref().filter(|_| !is_known && matches!(filed, Filed::NoReply)) {
+            let mut parts = mail.parts.iter().filter(|part| may_be_document(part));
+            for part in parts.by_ref().take(FILES_MAX) {
+                match self.document(mail.uid, part, company, arrived).await? {
+                    Ok(kept) => place.batch.documents += u64::from(kept == Kept::New),
+                    Err(why) => place.skip(day, why),
+                }
+            }
+            if parts.next().is_some() {
+                place.skip(day, MailWhy::TooMany);
+            }
+        }
+        place.batch.mails.push((head.digest, head.company));
+        Ok(())
+    }
+
+    async fn document(
+        &mut self,
+        uid: u32,
+        part: &Part,
+        sender: &Sender,
+        arrived: Timestamp,
+    ) -> Result<Result<Kept, MailWhy>, Stop> {
+        let bytes = self.line.imap().await?.part(uid, part, STORED_FILE_MAX_BYTES).await;
+        let Some(bytes) = bytes.map_err(|error| self.line.failed(error))? else {
+            let still_there = self.line.imap().await?.heads(&[uid]).await;
+            if still_there.map_err(|error| self.line.failed(error))?.is_empty() {
+                return Err(Stop::Moved);
+            }
+            return Ok(Err(if part.size as usize > STORED_FILE_MAX_BYTES {
+                MailWhy::TooLarge
+            } else {
+                MailWhy::Unreadable
+            }));
+        };
+        let mut name = part.name.clone().unwrap_or_default();
+        if name.contains("=?") {
+            // A name is encoded like a subject (RFC 2047), so the child decodes it as one.
+            let header = format!("Subject: {}\n\n", allod_formats::text::plain(&name)).into_bytes();
+            name = self.parse(vec![header]).await?.pop().flatten().map(|head| head.subject).unwrap_or_default();
+        }
+        match keeping::keep(self.api, Attachment { bytes, name: &name, sender, arrived }).await {
+            // One file that the engine refuses must not keep the others waiting.
+            Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Ok(Err(MailWhy::Unreadable)),
+            Ok(Kept::NoRoom) => Ok(Err(MailWhy::NoRoom)),
+            kept => Ok(Ok(kept?)),
+        }
+    }
+
+    /// Writes the tallies to the register. Nobody can borrow it, so nothing leaves by this.
+    async fn write_companies(&self) -> Result<(), Failure> {
+        let (api, address) = (self.api, &self.mailbox.account.address);
+        let Ledger { has_waiting, mut import, .. } = api.row().await?;
+        let mut next = has_waiting.then_some(0);
+        while let Some(first) = next {
+            let (waiting, last) = ledger::waiting(api, first).await?;
+            next = last.checked_add(1);
+            // A company has one tally of its confirmed mail, and one of the rest.
+            let mut senders = BTreeMap::<String, Sender>::new();
+            for sender in waiting {
+                senders.entry(sender.sender.clone()).and_modify(|known| known.merge(sender.clone())).or_insert(sender);
+            }
+            let request = ImportSenders {
+                name: address.clone(),
+                senders: senders.into_values().collect(),
+                import: import.clone(),
+                dry_run: false,
+            };
+            let imported = companies::mail::keep(api, request).await?;
+            mailed::note(api, imported.import.clone(), mailed::COMPANIES).await?;
+            ledger::written(api, first, last).await?;
+            import = imported.import.or(import);
+            let (address, import, has_waiting) = (address.clone(), import.clone(), next.is_some());
+            api.change_row(move |ledger: &mut Ledger| {
+                ledger.of(&address).new.companies += imported.new;
+                (ledger.import, ledger.has_waiting) = (import, has_waiting);
+            })
+            .await?;
+        }
+        Ok(())
+    }
+}
+
+/// One mail, as the server and the child describe it.
+struct Mail {
+    mail: allod_mail::Head,
+    head: Head,
+    arrived: Timestamp,
+    /// Whether it may answer a letter.
+    is_reply: bool,
+    /// Whether its files were taken before.
+    is_known: bool,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn gmail_is_read_once_and_nothing_below_the_trash() {
+        let names = |all: &[(&str, Role)]| {
+            let folders = all.iter().map(|(name, role)| Folder { name: (*name).to_owned(), role: *role }).collect();
+            chosen(folders).into_iter().map(|folder| folder.name).collect::<Vec<_>>()
+        };
+        let usual = [
+            ("INBOX", Role::Inbox),
+            ("Bin", Role::Trash),
+            ("Bin/Old", Role::Other),
+            ("Bingo", Role::Other),
+            ("Spam", Role::Junk),
+            ("Starred", Role::Virtual),
+            ("Sent", Role::Sent),
+        ];
+        assert_eq!(names(&[&usual[..], &[("Virtual/All", Role::All)]].concat()), ["INBOX", "Bingo", "Spam"]);
+        assert_eq!(names(&[&usual[..], &[("[Gmail]/Tous", Role::All)]].concat()), ["Spam", "[Gmail]/Tous"]);
+    }
+}

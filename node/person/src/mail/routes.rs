@@ -1,0 +1,40 @@
+//! The route that reads mailboxes at once.
+
+use allod_api::{Items, MailSyncedJson, SyncMail};
+use allod_app::server::{Api, Reply, Routes};
+
+use super::{
+    ledger::Ledger,
+    polling::{self, Cause},
+};
+use crate::mailboxes;
+
+pub fn routes() -> Routes {
+    routes!("records", [mail_sync])
+}
+
+async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> {
+    let asked = match &request.mailbox {
+        Some(address) => vec![mailboxes::get(&api, address).await?],
+        None => mailboxes::all(&api).await?,
+    };
+    let addresses: Vec<String> = asked.into_iter().map(|mailbox| mailbox.account.address.clone()).collect();
+    let mut outcomes = Vec::new();
+    for address in &addresses {
+        outcomes.push(polling::read(&api, address, Cause::Person).await);
+    }
+    let left = outcomes.into_iter().collect::<Result<Vec<_>, _>>()?;
+    let told = addresses.clone();
+    let forget = move |ledger: &mut Ledger| {
+        for address in &told {
+            let progress = ledger.of(address);
+            (progress.new, progress.skipped) = Default::default();
+        }
+    };
+    let mut ledger = api.change_row(forget).await?;
+    let synced = addresses.into_iter().zip(left).map(|(mailbox, left)| {
+        let progress = ledger.of(&mailbox);
+        MailSyncedJson { new: progress.new, skipped: [progress.skipped.clone(), left].concat(), mailbox }
+    });
+    Ok(Items::all(synced.collect()))
+}

@@ -1,0 +1,137 @@
+//! The mailboxes that the person connected, with their passwords and how each is doing.
+//!
+//! They are one sealed row and no record, so a password is never searched, exported or lent. No route returns one.
+//! The command `mail` and the reading are in the feature `mail`.
+
+mod discovery;
+pub mod routes;
+
+use std::time::Duration;
+
+use allod_api::MailboxState;
+use allod_app::server::{Api, rows::Row};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_mail::{Account, Error};
+use allod_protocol::model::{codec::Coded, time::Timestamp};
+use serde::{Deserialize, Serialize};
+use tokio::sync::watch;
+
+pub use allod_mail::Service;
+
+/// A check that changes nothing but the time is written at most this often.
+const LAST_PRECISION: Duration = Duration::from_secs(60);
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct Mailboxes {
+    all: Vec<Mailbox>,
+    /// The last revision that was given out.
+    revision: u64,
+}
+
+impl Coded for Mailboxes {}
+
+impl Row for Mailboxes {
+    const NAME: &'static str = "mailboxes";
+}
+
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct Mailbox {
+    /// Its address is in lower case.
+    pub account: Account,
+    /// The pause between two checks.
+    pub every: Duration,
+    pub state: MailboxState,
+    /// When it was last read to its end.
+    pub last: Option<Timestamp>,
+    /// How many of its mails were read.
+    pub mails: u64,
+    /// It changes whenever the settings are saved.
+    pub revision: u64,
+}
+
+/// The state of a mailbox whose check ended with this error.
+pub const fn state_after(error: &Error) -> MailboxState {
+    match error {
+        Error::LoginRefused | Error::NeedsOauth => MailboxState::LoginRefused,
+        Error::Untrusted | Error::NoTls => MailboxState::Untrusted,
+        Error::Unreachable | Error::Misbehaved | Error::Rejected(_) | Error::OutcomeUnknown => {
+            MailboxState::Unreachable
+        }
+    }
+}
+
+pub async fn all(api: &Api) -> Result<Vec<Mailbox>, Failure> {
+    Ok(api.row::<Mailboxes>().await?.all)
+}
+
+async fn find(api: &Api, address: &str) -> Result<Option<Mailbox>, Failure> {
+    Ok(all(api).await?.into_iter().find(|one| one.account.address.eq_ignore_ascii_case(address.trim())))
+}
+
+pub async fn get(api: &Api, address: &str) -> Result<Mailbox, Failure> {
+    find(api, address).await?.ok_or_else(|| NodeRefusal::NoMailbox { mailbox: address.to_owned() }.into())
+}
+
+pub async fn account(api: &Api, address: &str) -> Result<Account, Failure> {
+    Ok(get(api, address).await?.account)
+}
+
+/// The account to send through: the one that is named, or else the only one that can send.
+pub async fn sender(api: &Api, from: Option<&str>) -> Result<Account, Failure> {
+    let mailboxes = match from {
+        Some(address) => vec![get(api, address).await?],
+        None => all(api).await?,
+    };
+    let (able, unable): (Vec<_>, Vec<_>) =
+        mailboxes.into_iter().map(|one| one.account).partition(|account| account.smtp.is_some());
+    match (&able[..], unable.first()) {
+        ([only], _) => Ok(only.clone()),
+        ([first, ..], _) => Err(NodeRefusal::SeveralMailboxes { first: first.address.clone() }.into()),
+        ([], Some(first)) => Err(NodeRefusal::MailNoSmtp { mailbox: first.address.clone() }.into()),
+        ([], None) => Err(NodeRefusal::NoMailboxes {}.into()),
+    }
+}
+
+/// Notes how a check went, and how many mails were read in all. A check with settings that were replaced meanwhile
+/// says nothing about the new ones, and is ignored.
+pub async fn report(api: &Api, mailbox: &Mailbox, state: MailboxState, mails: Option<u64>) -> Result<(), Failure> {
+    let (revision, now) = (mailbox.revision, api.node().clock().now().wall);
+    let change = move |row: &mut Mailboxes| {
+        let Some(one) = row.all.iter_mut().find(|one| one.revision == revision) else { return };
+        let mails = mails.unwrap_or(one.mails);
+        let is_recent = one.last.is_some_and(|last| (last..last.after(LAST_PRECISION)).contains(&now));
+        if state == MailboxState::Ok && !(is_recent && (one.state, one.mails) == (state, mails)) {
+            one.last = Some(now);
+        }
+        (one.state, one.mails) = (state, mails);
+    };
+    api.change_row(change).await.map(drop)
+}
+
+#[derive(Default)]
+struct Bell(watch::Sender<()>);
+
+/// Tells of each mailbox that is saved or removed, and of each lock and unlock.
+pub fn changes(api: &Api) -> watch::Receiver<()> {
+    api.kept::<Bell>().0.subscribe()
+}
+
+pub fn wake(api: &Api) {
+    api.kept::<Bell>().0.send_replace(());
+}
+
+/// The refusal for an error of one of an account's servers.
+pub fn failure(account: &Account, service: Service, error: Error) -> Failure {
+    let server = account.smtp.as_ref().filter(|_| service == Service::Smtp).unwrap_or(&account.imap);
+    let (mailbox, host) = (account.address.clone(), server.host.clone());
+    Failure::from(match error {
+        Error::LoginRefused => NodeRefusal::MailLoginRefused { mailbox, host },
+        Error::NeedsOauth => NodeRefusal::MailNeedsOauth { mailbox },
+        Error::Untrusted => NodeRefusal::MailUntrusted { mailbox, host },
+        Error::NoTls => NodeRefusal::MailNoTls { mailbox, host: server.url(service) },
+        Error::Unreachable => NodeRefusal::MailUnreachable { host: server.url(service) },
+        Error::Misbehaved => NodeRefusal::MailMisbehaved { host: server.url(service) },
+        Error::Rejected(said) => NodeRefusal::MailRejected { host, said },
+        Error::OutcomeUnknown => NodeRefusal::MailOutcomeUnknown { host },
+    })
+}

@@ -1,0 +1,113 @@
+//! The handler that lists the payments behind a figure.
+
+use std::collections::{BTreeSet, HashSet};
+
+use allod_api::{ListPayments, NO_CURRENCY, PAYMENT_PREFIX, PaymentJson, PaymentsJson, PaymentsTotalJson};
+use allod_app::{
+    records::search::{books, with_index},
+    server::{Api, Reply, Routes, bad_parameter, page},
+};
+use allod_client::{insights::written, payments::categories};
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    finance::{
+        Books,
+        sums::{Filter, Flow, Group, INCOME, Line, REFUNDS, Step, Total},
+    },
+    index::Index,
+};
+use allod_formats::import::mail;
+use allod_messages::insights::figures::label;
+use allod_protocol::model::refusal::Code;
+
+use crate::{companies::register::Register, insights::routes::days};
+
+pub fn routes() -> Routes {
+    routes!("insights", [list_payments])
+}
+
+async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJson> {
+    let (limit, skip) = (page(request.limit, None)?.limit, request.after.unwrap_or(0));
+    let books = books(&api).await?;
+    let (records, filter) = (std::mem::take(&mut request.record), filter(&api, &books, request).await?);
+    let list = move |index: &mut Index| {
+        let (mut lines, mut totals) = if records.is_empty() {
+            (books.lines(&filter, skip, limit + 1), books.totals(&filter, Step::Whole, Group::Nothing))
+        } else {
+            let ids: HashSet<&str> = records.iter().filter_map(|record| record.strip_prefix(PAYMENT_PREFIX)).collect();
+            (books.lines_of(&ids, &filter.days).into_iter().skip(skip).collect(), Vec::new())
+        };
+        let next = (lines.len() > limit).then(|| (skip + limit).to_string());
+        lines.truncate(limit);
+        totals.sort_by_key(|total| std::cmp::Reverse(total.count));
+        Ok(PaymentsJson {
+            items: lines.iter().map(|line| payment_json(line, index)).collect(),
+            next,
+            totals: totals.iter().map(total_json).collect(),
+            payees: filter.payees.into_iter().flatten().collect(),
+        })
+    };
+    Ok(with_index(&api, list).await?)
+}
+
+async fn filter(api: &Api, books: &Books, request: ListPayments) -> Result<Filter, Failure> {
+    let category = request.category;
+    if let Some(name) = category.as_ref().filter(|name| categories().all(|known| known != *name)) {
+        let (name, known) = (name.chars().take(64).collect(), Vec::from_iter(categories()).join(", "));
+        return Err(NodeRefusal::NoPaymentCategory { name, known }.into());
+    }
+    let currency = request.currency.map(|code| if code == NO_CURRENCY { String::new() } else { code });
+    let payees = match (request.company, request.payee) {
+        (None, None) => None,
+        (Some(who), None) => Some(some(of_company(api, books, &who).await?, who)?),
+        (None, Some(name)) => Some(some(books.payees_named(&name), name)?),
+        (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with company")),
+    };
+    let flow = category.as_deref().map_or(Flow::Spending, Flow::of);
+    let filter = Filter { flow, days: days(request.since, request.until)?, category, payees, currency, only: None };
+    let Some(id) = request.contract else { return Ok(filter) };
+    if filter.payees.is_some() {
+        return Err(bad_parameter("contract", "does not go with company or payee"));
+    }
+    let is_named = |place: &usize| books.payments.get(*place).is_some_and(|payment| *payment.record == *id.as_str());
+    // A correction may have ended the contract, which then has no payments.
+    let contract = books.contracts.iter().find(|contract| contract.payments.iter().any(is_named));
+    Ok(Filter {
+        payees: contract.map(|contract| BTreeSet::from([contract.name.clone()])),
+        only: Some(contract.map(|contract| contract.payments.clone()).unwrap_or_default()),
+        ..filter
+    })
+}
+
+fn some(payees: BTreeSet<String>, name: String) -> Result<BTreeSet<String>, Failure> {
+    if payees.is_empty() { Err(NodeRefusal::NeverPaid { name }.into()) } else { Ok(payees) }
+}
+
+/// The payees that the register joins under this company. A name that it does not know may still be a payee's.
+async fn of_company(api: &Api, books: &Books, who: &str) -> Result<BTreeSet<String>, Failure> {
+    match Register::find(api, who).await {
+        Ok(entry) => Ok(books.payees().filter(|name| entry.keys.contains(&mail::key(name))).map(Into::into).collect()),
+        Err(failure) if failure.code == Code::NotFound => Ok(books.payees_named(who)),
+        Err(failure) => Err(failure),
+    }
+}
+
+fn payment_json(Line { payment, category, amount }: &Line<'_>, index: &Index) -> PaymentJson {
+    let record = format!("{PAYMENT_PREFIX}{}", payment.record);
+    let texts = ["counterparty", "description"].map(|field| index.text(&record, field).unwrap_or_default());
+    PaymentJson {
+        label: label(texts),
+        record,
+        date: payment.day.to_string(),
+        amount: written(*amount),
+        currency: payment.currency.to_string(),
+        payee: payment.payee.as_ref().map(|payee| payee.name.clone()),
+        category: (*category).to_owned(),
+        guessed: payment.is_guessed,
+        credit: amount.is_sign_negative() || [INCOME, REFUNDS].contains(category),
+    }
+}
+
+fn total_json(&Total { amount, currency, count, refunds, .. }: &Total<'_>) -> PaymentsTotalJson {
+    PaymentsTotalJson { amount: written(amount), currency: currency.to_owned(), count, refunds }
+}

@@ -1,0 +1,95 @@
+//! Routes under `/v1/rules`, which manage the person's rules and list what they lent.
+
+use allod_api::{
+    AddRule, DoneJson, Items, KeepRuleLoan, ListRuleCandidates, ListRuleLoans, ListRules, RemoveRule, RuleAction,
+    RuleCandidateJson, RuleJson, RuleLoanJson, RuleWaitingJson, Time,
+};
+use allod_app::server::{
+    Api, Reply, Routes,
+    input::{path, read_purpose},
+};
+use allod_protocol::{
+    exchanges::rules::{self, Deed, Rule, View},
+    model::{path::Selector, refusal::Refusal},
+    step::command,
+};
+
+use crate::companies::who;
+
+pub fn routes() -> Routes {
+    routes!("rules", [add_rule, list_rules, remove_rule, rule_candidates, rule_loans, keep_rule_loan])
+}
+
+fn texts(selectors: &[Selector]) -> Vec<String> {
+    selectors.iter().map(Selector::text).collect()
+}
+
+fn shown(View { id, rule, name, lends, waiting }: View, deeds: &[Deed]) -> RuleJson {
+    let deeds: Vec<&Deed> = deeds.iter().filter(|deed| deed.rule == id).collect();
+    RuleJson {
+        rule: id,
+        action: if rule.lends { RuleAction::Lend } else { RuleAction::Refuse },
+        relationship: rule.peer,
+        who: name,
+        purposes: rule.purposes,
+        what: rule.things,
+        selectors: texts(&lends),
+        answered: deeds.len() as u64,
+        last: deeds.first().map(|deed| Time(deed.at)),
+        last_peer: deeds.first().map(|deed| deed.peer.clone()),
+        waiting: waiting.into_iter().map(|(ask, peer)| RuleWaitingJson { ask: ask.long(), peer }).collect(),
+    }
+}
+
+async fn add_rule(api: Api, new: AddRule) -> Reply<RuleJson> {
+    let purposes = new.purposes.iter().map(|word| read_purpose(word).map(|purpose| purpose.to_string()));
+    let purposes = purposes.collect::<Result<_, _>>()?;
+    let peer = match new.who {
+        Some(name) => Some(who::peer(&api, name).await?),
+        None => None,
+    };
+    let rule = Rule { lends: new.action == RuleAction::Lend, peer, purposes, things: new.what };
+    let (view, _) = api.run(rules::Add(rule)).await?;
+    Ok(shown(view, &[]))
+}
+
+async fn list_rules(api: Api, _: ListRules) -> Reply<Items<RuleJson>> {
+    let (views, deeds) = api.run(rules::List).await?.0;
+    Ok(Items::all(views.into_iter().map(|view| shown(view, &deeds)).collect()))
+}
+
+async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson> {
+    let (views, _) = api.run(rules::List).await?.0;
+    if views.iter().all(|view| view.id != id) {
+        return Err(Refusal::NoSuchCase { id, verb: "rules".to_owned() }.into());
+    }
+    let record = format!("rule/{id}");
+    api.run(command::Remove { path: path(&record)? }).await?;
+    Ok(DoneJson::done())
+}
+
+async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCandidateJson>> {
+    let companies = api.run(rules::Lendable).await?.0.into_iter();
+    Ok(Items::all(companies.map(|(who, lends)| RuleCandidateJson { who, selectors: texts(&lends) }).collect()))
+}
+
+async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
+    let ((_, deeds), now) = (api.run(rules::List).await?.0, api.node().clock().now().wall);
+    let loan = |Deed { at, peer, unseen, .. }| {
+        unseen.map(|grant| RuleLoanJson {
+            grant: grant.shown.long(),
+            selectors: texts(&grant.view(&peer, now, None).selectors),
+            peer,
+            purpose: grant.purpose.to_string(),
+            at: Time(at),
+            until: grant.not_after.and_then(Time::unless_never),
+            active: grant.is_active(now),
+        })
+    };
+    Ok(Items::all(deeds.into_iter().filter_map(loan).collect()))
+}
+
+async fn keep_rule_loan(api: Api, KeepRuleLoan { id }: KeepRuleLoan) -> Reply<DoneJson> {
+    api.run(rules::Seen(id)).await?;
+    Ok(DoneJson::done())
+}

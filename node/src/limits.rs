@@ -1,0 +1,53 @@
+//! The route `/v1/limits`, which collects the limits that were reached from the engine, markets, mail and the index.
+
+use std::time::Duration;
+
+use allod_api::{Items, LimitJson, ListLimits};
+use allod_app::{
+    records::search::is_index_over_budget,
+    server::{Api, Reply, Routes},
+    shards::Others,
+};
+use allod_core::{daemon::doctor::Check, failure::Failure};
+use allod_person::bills::keeping;
+use allod_protocol::{model::refusal::Fact, step::command};
+
+/// How long a mail's file that found no room is reported.
+const REFUSED_FILE_SHOWN_FOR: Duration = Duration::from_secs(7 * 86_400);
+
+pub fn routes() -> Routes {
+    routes!("node", [limits_reached])
+}
+
+async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
+    let one = |limit: &str, name: String| LimitJson { limit: limit.to_owned(), name };
+    let (of_peers, _) = api.run(command::LimitsReached {}).await?;
+    let mut all = Vec::from_iter(of_peers.into_iter().map(|it| one(it.limit.as_str(), it.peer.unwrap_or_default())));
+    all.extend(api.node().limited_markets().await.into_iter().map(|market| one("market", market.to_string())));
+    let now = api.node().clock().now().wall;
+    let is_mail_refused = keeping::last_refused(api).is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
+    all.extend(is_mail_refused.then(|| one("mail", String::new())));
+    all.extend(is_index_over_budget(api).then(|| one("search", String::new())));
+    Ok(all)
+}
+
+async fn limits_reached(api: Api, others: Others, _: ListLimits) -> Reply<Items<LimitJson>> {
+    let mut all = Items::<LimitJson>::all(reached(&api).await?);
+    for theirs in others.repeat::<Items<LimitJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
+        if all.items.iter().all(|ours| (&ours.limit, &ours.name) != (&theirs.limit, &theirs.name)) {
+            all.items.push(theirs);
+        }
+    }
+    Ok(all)
+}
+
+/// One failed check for each limit that was reached.
+pub async fn examine(api: &Api) -> Vec<Check> {
+    let check = |one: LimitJson| Check {
+        name: "limits",
+        ok: false,
+        id: one.message(),
+        facts: vec![("name", Fact::Text(one.name))],
+    };
+    reached(api).await.unwrap_or_default().into_iter().map(check).collect()
+}
