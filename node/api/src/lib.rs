@@ -16,10 +16,13 @@ mod operation;
 #[macro_use]
 mod word;
 
-mod agents;
 mod answers;
 mod asks;
+mod assistants;
 mod backups;
+mod bills;
+mod breaches;
+mod buying;
 mod call;
 mod codes;
 mod collect;
@@ -27,7 +30,6 @@ mod companies;
 mod corrections;
 mod customer_list;
 mod customers;
-mod documents;
 mod domain;
 mod error;
 mod field;
@@ -44,7 +46,6 @@ mod mail;
 mod markets;
 mod mirror;
 mod node;
-mod offers;
 mod pairing;
 mod payments;
 mod peers;
@@ -54,19 +55,18 @@ mod review;
 mod rights;
 mod route;
 mod rules;
+mod selling;
 mod terms;
 mod text;
 pub mod things;
 mod time;
 mod url;
-mod watching;
-mod wishes;
 
 // All names are distinct, as the OpenAPI document needs them to be.
 pub use self::{
-    agents::*, answers::*, asks::*, backups::*, call::*, codes::*, collect::*, companies::*, corrections::*,
-    customer_list::*, customers::*, documents::*, domain::*, error::*, field::*, files::*, gateway::*, gifts::*,
-    grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*, mirror::*, node::*,
-    offers::*, operation::*, pairing::*, payments::*, peers::*, records::*, reply::*, review::*, rights::*, route::*,
-    rules::*, terms::*, text::*, time::*, url::*, watching::*, wishes::*, word::*,
+    answers::*, asks::*, assistants::*, backups::*, bills::*, breaches::*, buying::*, call::*, codes::*, collect::*,
+    companies::*, corrections::*, customer_list::*, customers::*, domain::*, error::*, field::*, files::*, gateway::*,
+    gifts::*, grants::*, imports::*, insights::*, keys::*, letters::*, log::*, mail::*, markets::*, mirror::*, node::*,
+    operation::*, pairing::*, payments::*, peers::*, records::*, reply::*, review::*, rights::*, route::*, rules::*,
+    selling::*, terms::*, text::*, time::*, url::*, word::*,
 };
