@@ -29,8 +29,8 @@ const VALUE_BYTES: usize = 200_000;
 /// The disk: 16 MiB of it are kept for the owner.
 const DISK: &str = "size=80m,mode=0700";
 const LARGER: &str = "size=800m,mode=0700";
-/// The timeout for filling the disk, and for everything to arrive afterwards.
-const FILLED_WITHIN: Duration = Duration::from_secs(180);
+/// How long no entry may arrive. The whole transfer has no timeout, since a busy computer takes minutes for it.
+const STALLED_AFTER: Duration = Duration::from_secs(180);
 
 /// One engine's disk is filled, then made larger.
 pub fn on(plan: &Plan, engine: &str) -> Findings {
@@ -78,7 +78,7 @@ fn filled(plan: &Plan, engine: &str, dir: &Path, disk: &Path) -> Result<(), Stri
         let grant = json!({ "peer": names.inviters, "selectors": selectors, "purpose": "DeliveryOfGoods" });
         theirs.post("/v1/grants", &grant).map_err(told)?;
     }
-    wait("the disk was never nearly full", || is_short(&api).unwrap_or(false))?;
+    wait(&api, "the disk was never nearly full", || is_short(&api).unwrap_or(false))?;
     // More is on its way all the time.
     thread::sleep(Duration::from_secs(3));
     if !is_short(&api).map_err(|fault| format!("it does not answer on the full disk: {fault:?}"))? {
@@ -111,7 +111,7 @@ fn filled(plan: &Plan, engine: &str, dir: &Path, disk: &Path) -> Result<(), Stri
         return Err("the disk can't be enlarged".to_owned());
     }
     let has = |number| read(&api, &field(number), Some(&names.acceptors)).is_ok_and(|text| text == Some(value(number)));
-    wait("what the peer lends did not come when there was room", || has(FIELDS - 1) && (0..FIELDS).all(has))?;
+    wait(&api, "what the peer lends did not come when there was room", || has(FIELDS - 1) && (0..FIELDS).all(has))?;
     verified(&api)?;
     verified(&theirs)?;
     println!("disk {engine}, filled by a peer: it went on, and had all of it when there was room");
@@ -131,13 +131,16 @@ fn is_short(api: &Api) -> Result<bool, Fault> {
     Ok(api.get("/v1/status", &[])?["last_problem"]["id"] == "status-disk-short")
 }
 
-fn wait(what: &str, holds: impl Fn() -> bool) -> Result<(), String> {
-    let began = Instant::now();
+fn wait(api: &Api, what: &str, holds: impl Fn() -> bool) -> Result<(), String> {
+    let (mut received, mut since) = (None, Instant::now());
     while !holds() {
-        if began.elapsed() > FILLED_WITHIN {
+        let latest = api.get("/v1/peers", &[]).ok().and_then(|peers| peers["items"][0]["theirs"]["seq"].as_u64());
+        if latest > received {
+            (received, since) = (latest, Instant::now());
+        } else if since.elapsed() > STALLED_AFTER {
             return Err(what.to_owned());
         }
-        thread::sleep(Duration::from_millis(200));
+        thread::sleep(Duration::from_millis(500));
     }
     Ok(())
 }
