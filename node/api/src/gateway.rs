@@ -136,7 +136,7 @@ operations! {
 
     /// Publishes a standing offer, which replaces the one with the same name. The body is the offer's file.
     #[serde(transparent)]
-    POST "/v1/offers" GatewayPublishOffer(body: Value) -> OwnOfferJson;
+    POST "/v1/offers" GatewayPublishOffer(#[schema(value_type = Object)] body: Value) -> OwnOfferJson;
 
     /// One offer or quote.
     GET "/v1/offers/{id}" GatewayShowOffer[id] -> OwnOfferJson;
@@ -160,6 +160,7 @@ pub struct CustomerInvitedJson {
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(as = Page)]
 pub struct MergedItems<T> {
+    #[schema(inline)]
     pub items: Vec<T>,
     /// Give it as `after` to read on; absent on the last page.
     #[serde(skip_serializing_if = "Option::is_none")]

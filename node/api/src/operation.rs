@@ -88,7 +88,7 @@ pub trait Operation: Request<Answer: ToSchema> + DeserializeOwned + ToSchema + S
     fn parts_mut(&mut self) -> Vec<&mut String>;
 }
 
-/// Stands for an answer that its handler writes itself, such as a file or a stream.
+/// A file or a stream, which is not JSON.
 #[derive(ToSchema)]
-#[schema(value_type = String)]
+#[schema(value_type = String, format = Binary)]
 pub struct Raw(());

@@ -9,6 +9,8 @@ use crate::Word;
 /// A page of a listing.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
 pub struct Items<T> {
+    // A reference would name a schema that nothing adds to the document.
+    #[schema(inline)]
     pub items: Vec<T>,
     /// Give it as `after` to read on; absent on the last page.
     #[serde(skip_serializing_if = "Option::is_none")]

@@ -37,7 +37,7 @@ operations! {
 
     /// Publishes a standing offer, which replaces the one with the same name. The body is the offer's file.
     #[serde(transparent)]
-    POST "/v1/offers" PublishOffer(body: Value) -> OwnOfferJson;
+    POST "/v1/offers" PublishOffer(#[schema(value_type = Object)] body: Value) -> OwnOfferJson;
 
     /// One offer or quote.
     GET "/v1/offers/{id}" ShowOwnOffer[id] -> OwnOfferJson;

@@ -85,7 +85,7 @@ pub(crate) use allod_messages::{
 pub(crate) use self::{
     auth::PageContext,
     form::{Choice, Field, search_form},
-    form_data::FormData,
+    form_data::{FormData, chosen},
     frame::{
         PageError, PageResult, Tab, back, charges_path, company, company_path, go, is_refusal, lent_row, nothing_there,
         tally,

@@ -28,12 +28,9 @@ use axum::{
 };
 use maud::{Markup, Render, html};
 
-use crate::{
-    framework::{
-        Choice, Field, FormData, Page, PageContext, PageError, PageResult, Tab, back, bdi, get, go, late,
-        nothing_there, post,
-    },
-    rights::chosen,
+use crate::framework::{
+    Choice, Field, FormData, Page, PageContext, PageError, PageResult, Tab, back, bdi, chosen, get, go, late,
+    nothing_there, post,
 };
 
 /// The limit for all files of one answer together.

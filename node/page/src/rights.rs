@@ -7,15 +7,12 @@ pub(crate) mod queue;
 use allod_api::{
     ExplanationJson, ListRights, RequestDirection, RequestJson, RequestState, ShowRight, Time, WithdrawRight,
 };
-use allod_client::{ClientError, failure::error_json};
-use allod_core::failure::NodeRefusal;
 use allod_messages::{
     rights::{last_day, path, standing, subject},
     things::{kind_label, parts},
 };
 use axum::Router;
 use maud::{Markup, html};
-use serde::de::DeserializeOwned;
 
 use crate::{
     companies::OpenRequest,
@@ -171,12 +168,4 @@ fn in_words(locale: &Locale, paths: &[String]) -> Markup {
 async fn withdraw(context: PageContext, id: String) -> PageResult {
     context.call(WithdrawRight::new(&id)).await?;
     Ok(go(&path(&id)))
-}
-
-/// Reads a form's choice. A word that the form does not offer gets the node's own refusal.
-pub fn chosen<T: DeserializeOwned>(word: &str) -> Result<T, ClientError> {
-    serde_json::from_value(word.into()).map_err(|error| {
-        let refusal = NodeRefusal::BadBody { why: error.to_string() };
-        ClientError::Answered(Box::new(error_json(&refusal.into()).error))
-    })
 }

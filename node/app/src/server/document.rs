@@ -128,13 +128,15 @@ impl Entry {
             response["headers"][name] = json!({ "schema": { "type": kind }, "description": meaning });
         }
         if route.is_upload {
-            operation["requestBody"] = json!({ "content": { "application/octet-stream": {} }, "required": true });
+            let file = json!({ "schema": { "type": "string", "format": "binary" } });
+            operation["requestBody"] = json!({ "content": { "application/octet-stream": file }, "required": true });
         } else if self.has_body {
             let fields = declared["properties"].as_object().filter(|fields| fields.len() == 1);
             let whole = fields.and_then(|fields| fields.get("body")).cloned();
             request.is_inline = whole.is_some();
-            let schema = whole.unwrap_or(request.add_to(schemas));
-            let body = resolved(&schema, schemas);
+            let (owner, schema) = (request.name.clone(), whole.unwrap_or(request.add_to(schemas)));
+            let mut body = resolved(&schema, schemas).clone();
+            combine(&mut body, &owner);
             let is_required = body.get("required").is_some() || body["additionalProperties"] != false;
             operation["requestBody"] =
                 json!({ "content": { "application/json": { "schema": schema } }, "required": is_required });

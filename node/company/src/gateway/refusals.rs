@@ -37,6 +37,8 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         is_idle || lacks_shared_rows || lease::is_of_lease(&failure) || failure.id == "node-gateway-shard-away";
     if is_idle {
         failure = NodeRefusal::GatewayAway { cause: failure.id.to_owned() }.into();
+    } else if failure.id == "node-no-route" {
+        failure.id = "node-gateway-no-route";
     } else if let Some(person) = person {
         if failure.id == "no-peer" {
             // The relationship was erased, and the refusal would suggest the name of another customer.

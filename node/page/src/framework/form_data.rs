@@ -1,12 +1,15 @@
 //! The fields that a form or a query sent.
 
 use allod_api::Url;
+use allod_client::{ClientError, failure::error_json};
+use allod_core::failure::NodeRefusal;
 use axum::{
     body::Bytes,
     extract::{Form, FromRequest, Multipart, Query, Request, multipart::MultipartError},
     http::{Method, Uri},
     response::{IntoResponse, Response},
 };
+use serde::de::DeserializeOwned;
 
 /// The fields of a form or a query. They are wiped on drop, since one may be a passphrase.
 #[derive(Default)]
@@ -92,6 +95,14 @@ impl FormData {
         let is_plain = then.bytes().all(|byte| byte.is_ascii_graphic() && byte != b'\\');
         if is_plain && then.starts_with('/') && !then.starts_with("//") { then } else { "/" }.to_owned()
     }
+}
+
+/// Reads a form's choice. A word that the form does not offer gets the node's own refusal.
+pub fn chosen<T: DeserializeOwned>(word: &str) -> Result<T, ClientError> {
+    serde_json::from_value(word.into()).map_err(|error| {
+        let refusal = NodeRefusal::BadBody { why: error.to_string() };
+        ClientError::Answered(Box::new(error_json(&refusal.into()).error))
+    })
 }
 
 impl<S: Send + Sync> FromRequest<S> for FormData {

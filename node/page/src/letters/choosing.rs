@@ -22,9 +22,9 @@ use crate::{
     },
     domain::identity,
     framework::{
-        Choice, Field, FormData, PageContext, PageResult, Tab, back, bdi, company_path, go, late, own_details, texts,
+        Choice, Field, FormData, PageContext, PageResult, Tab, back, bdi, chosen, company_path, go, late, own_details,
+        texts,
     },
-    rights::chosen,
 };
 
 pub async fn new(context: PageContext, chosen: FormData) -> PageResult {

@@ -15,13 +15,12 @@ use maud::{Markup, html};
 use serde_json::Value;
 
 use super::{
-    chosen,
     outcome::{outcome, systems, tallies},
     probable,
 };
 use crate::framework::{
     Choice, Field, FormData, Item, Locale, NEAR, Page, PageContext, PageError, PageResult, Rank, Reader, Tab, back,
-    bdi, customer_path, get, go, indexed, on_shard, post,
+    bdi, chosen, customer_path, get, go, indexed, on_shard, post,
 };
 
 const QUEUE: &str = "/requests/received";
