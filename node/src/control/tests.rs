@@ -503,7 +503,7 @@ async fn a_member_that_nobody_knows_is_refused_wherever_it_stands() {
     let mut refused = 0;
     // An offer's file has its own reader, whose tests cover an unknown member.
     for (path, _) in paths.filter(|(path, _)| *path != "/v1/offers") {
-        let path = path.replace("{id}", "x").replace("{name}", "x");
+        let path = path.replace("parts/{id}", "parts/x?system=x").replace("{id}", "x").replace("{name}", "x");
         let (_, body) = node.call("POST", &path, json!({ "nonsense": 1 })).await;
         assert_eq!(body["error"]["id"], "node-bad-body", "{path}: {body}");
         assert!(body["error"]["facts"]["why"].as_str().unwrap().contains("nonsense"), "{path}: {body}");

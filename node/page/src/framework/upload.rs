@@ -171,6 +171,14 @@ mod tests {
 
     const MAIL: &[u8] = b"From x\nFrom: info@shop.example\n\nHello\n";
 
+    /// Its child process is this program, which then runs the first test up to here.
+    fn opener() -> Opener {
+        use allod_formats::import::{mail::HEADS, opening::OPEN};
+        let test = "framework::upload::tests::an_archive_is_read_the_same_whole_and_as_it_arrives";
+        allod_platform::sandbox::start_children_as_test(test, &[&OPEN, &HEADS]);
+        Opener::default()
+    }
+
     fn archive(files: &[&[u8]], is_zip64: bool) -> Vec<u8> {
         let mut bytes = Vec::new();
         let mut zip = ZipWriter::new_stream(&mut bytes);
@@ -184,13 +192,13 @@ mod tests {
 
     fn whole(bytes: &[u8]) -> Upload {
         let mut upload = Upload::default();
-        upload.file(&Opener::default(), "file", &mut &bytes[..]).unwrap();
+        upload.file(&opener(), "file", &mut &bytes[..]).unwrap();
         upload
     }
 
     fn streamed(bytes: &[u8]) -> Upload {
         let mut upload = Upload::default();
-        let unpacked = upload.unpack("file", Opener::default().open("file", Forward(bytes), None, 0));
+        let unpacked = upload.unpack("file", opener().open("file", Forward(bytes), None, 0));
         upload.stopped.extend(unpacked.err().map(|why| ("file".to_owned(), why)));
         upload
     }
