@@ -1,26 +1,26 @@
 //! Assembles the control API from the routes of all features, with the OpenAPI document that describes them.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, OnceLock, Weak};
 
 use allod_api::ShowOpenApi;
 use allod_app::{
-    assistants::{
-        self,
-        preferences::{self, Preferences},
-    },
-    daily_backups, domain, files, markets,
-    records::search,
+    books, domain, files, markets,
     server::{Api, Reply, Routes, document, shown},
 };
-use allod_company::{customers, mirror, selling};
-use allod_core::{
-    daemon::{Node, node::blocking},
-    failure::NodeRefusal,
+use allod_company::{customers, mirror, selling, shards::Shards};
+use allod_core::{computer::blocking, failure::NodeRefusal};
+use allod_daemon::{
+    HasNode, Node, assistants,
+    assistants::{preferences, preferences::Preferences},
+    daily_backups,
 };
 use allod_messages::locale::Locale;
 use allod_page::framework::Page;
 use allod_person::{buying, collect, mail};
-use axum::{Router, http::Uri};
+use axum::{
+    Router,
+    http::{Extensions, Uri},
+};
 use serde_json::Value;
 
 const DESCRIPTION: &str = "\
@@ -35,6 +35,7 @@ const DESCRIPTION: &str = "\
 fn all_routes() -> Routes {
     Routes::from([
         allod_app::routes(),
+        allod_daemon::routes(),
         allod_person::routes(),
         allod_company::routes(),
         crate::lifecycle::routes(),
@@ -51,10 +52,15 @@ pub fn openapi() -> Value {
 
 /// Builds the router for this node, and starts the features' background tasks. Returns it with its state.
 pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
-    let (Routes { router, entries }, api) = (all_routes(), Api::new(node));
+    let mut extensions = Extensions::new();
+    if let Some(shards) = node.shard.clone().map(Shards::new) {
+        page.belongs_to(WeakShards(Arc::downgrade(&shards)));
+        extensions.insert(shards);
+    }
+    let hooks = allod_person::with_hooks(allod_daemon::hooks::HOOKS);
+    let (Routes { router, entries }, api) = (all_routes(), allod_daemon::api(node, hooks, extensions));
     let router = document::enforced(selling::shards::around(router, &api), &entries);
-    api.shards().into_iter().for_each(|shards| page.belongs_to(shards));
-    preferences::supply(&api, Arc::new(ChosenOn(page.clone())));
+    preferences::supply(&api, Arc::new(PagePreferences(page.clone())));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
     tokio::spawn(domain::check::keep_checking(api.clone()));
@@ -62,20 +68,20 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(collect::watcher::watch(api.clone()));
     tokio::spawn(files::keep_tidy(api.clone()));
     tokio::spawn(mail::polling::keep_reading(api.clone()));
-    tokio::spawn(search::prepare(api.clone()));
+    tokio::spawn(books::prepare(api.clone()));
     tokio::spawn(buying::market_sync::keep_running(api.clone()));
-    tokio::spawn(mirror::start(api.clone()));
+    tokio::spawn(mirror::routes::start(api.clone()));
     tokio::spawn(customers::roster::follow(api.clone()));
     tokio::spawn(selling::background::keep_selling(api.clone()));
     tokio::spawn(markets::ours::keep_up(api.clone()));
-    tokio::spawn(allod_core::daemon::ways::keep_announcing(Arc::clone(api.node())));
+    tokio::spawn(allod_daemon::ways::keep_announcing(Arc::clone(api.node())));
     tokio::spawn(assistants::summary::sweep(api.clone()));
     assistants::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
-    let router = allod_app::shards::around(router, &api);
+    let router = allod_company::shards::router::around(router, &api);
     let lease = node.lease.clone();
-    (allod_app::server::lease::around(allod_app::server::gate::around(router, node), lease), api)
+    (allod_daemon::server::lease::around(allod_daemon::server::gate::around(router, node), lease), api)
 }
 
 async fn document(_: Api, _: ShowOpenApi) -> Reply<Value> {
@@ -90,10 +96,20 @@ async fn no_method(uri: Uri) -> allod_app::server::ApiError {
     NodeRefusal::NoMethod { path: shown(&uri) }.into()
 }
 
-/// The preferences that a page keeps.
-struct ChosenOn(Page);
+/// The shards as the page sees them. It must not keep this node's shard alive.
+struct WeakShards(Weak<Shards>);
 
-impl Preferences for ChosenOn {
+impl allod_page::server::Shards for WeakShards {
+    fn numbers(&self) -> Option<(u8, Vec<u8>)> {
+        let shards = self.0.upgrade()?;
+        Some((shards.own(), shards.members().iter().map(|member| member.row.shard).collect()))
+    }
+}
+
+/// The preferences that a page keeps.
+struct PagePreferences(Page);
+
+impl Preferences for PagePreferences {
     fn locale(&self) -> Locale {
         self.0.locale()
     }

@@ -1,11 +1,13 @@
 //! Fixtures for the program's tests: a node with a scripted engine, and a client of its control API.
 
-#[path = "../core/src/daemon/fixtures.rs"]
+#[path = "../home/src/fixtures.rs"]
+mod homes;
+#[path = "../daemon/src/fixtures.rs"]
 mod scripted;
 
 use std::{os::unix::net::UnixStream as Plain, path::Path, sync::Arc};
 
-use allod_core::daemon::passphrase::Ways;
+use allod_home::passphrase::PassphraseSources;
 use axum::body::Body;
 use http_body_util::{BodyExt, Full};
 use hyper::{Request, body::Bytes, client::conn::http1};
@@ -13,14 +15,17 @@ use hyper_util::rt::TokioIo;
 use serde_json::Value;
 use tokio::net::UnixStream;
 
+pub use self::{homes::TestHome, scripted::*};
 use crate::{
     program::JOBS,
     run::{Daemon, Parts},
 };
 
-pub use self::scripted::*;
-
 impl TestHome {
+    pub fn socket(&self) -> std::path::PathBuf {
+        self.dir().join(allod_core::limits::SOCKET)
+    }
+
     /// The inputs for starting a daemon in this home, on loopback ports.
     pub fn parts(&self, script: &Arc<Script>, passphrase: Option<&str>) -> Parts {
         serve_jobs();
@@ -35,7 +40,7 @@ impl TestHome {
             listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
             announce: Vec::new(),
             gateway: Default::default(),
-            passphrase: Ways { file, prompt: None },
+            passphrase: PassphraseSources { file, prompt: None },
             locked: false,
             standby: false,
             waits: None,

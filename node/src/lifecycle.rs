@@ -8,21 +8,23 @@ use allod_api::{
     VaultJson, VaultState, Word,
 };
 use allod_app::{
-    pairing::routes::Shown,
+    pairing::routes::LastViews,
     peers::problem_json,
-    server::{Api, Reply, Routes, bad_parameter, gate::Inside, socket::GatewayUrl},
+    server::{Api, Reply, Routes, bad_parameter},
 };
-use allod_client::node::report;
+use allod_company::shards::HasShards;
 use allod_core::{
-    daemon::{
-        disk_space::Space,
-        doctor::{self, Check},
-        handle::StoreState,
-        reach::Reach,
-        vault_file::Key,
-    },
+    doctor::Check,
     failure::{Failure, NodeRefusal},
 };
+use allod_daemon::{
+    HasNode, doctor,
+    handle::StoreState,
+    reach::Reach,
+    server::{gate::Inside, socket::GatewayUrl},
+};
+use allod_home::{disk_space::Space, vault_file::Key};
+use allod_messages::doctor::report;
 use allod_page::framework::Page;
 use allod_platform::process;
 use allod_protocol::{
@@ -46,11 +48,11 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         _ = node.lease.lapsed() => None,
         asked = ask_engine(&api, is_brief) => Some(asked),
     };
-    let Asked { counts, store, reach, last_problem } = match asked.filter(|_| node.lease.confirm().is_ok()) {
+    let EngineStatus { counts, store, reach, last_problem } = match asked.filter(|_| node.lease.confirm().is_ok()) {
         Some(asked) => asked?,
         None => {
             let store = StoreState { engine: PostgresStore::ENGINE, size_bytes: 0, locked: node.lease.is_standby() };
-            Asked { counts: None, store, reach: Reach::None, last_problem: None }
+            EngineStatus { counts: None, store, reach: Reach::None, last_problem: None }
         }
     };
     let awaited = node.lease.awaits_database_for().map(|silent| node.clock().now().wall.before(silent));
@@ -77,7 +79,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         },
         store: StoreJson { engine: store.engine.into(), bytes: store.size_bytes },
         rss_bytes: process::resident_bytes(),
-        index_bytes: api.index().try_lock().ok().and_then(|index| Some(index.as_ref()?.bytes())),
+        index_bytes: allod_app::index::peek(&api, allod_core::index::Index::bytes),
         process: std::process::id(),
         role: Word::parse(node.lease.role()),
         shard: node.shard.as_ref().map_or(0, |shard| shard.number()),
@@ -88,14 +90,14 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
 }
 
 /// The part of the status that needs the engine.
-struct Asked {
+struct EngineStatus {
     counts: Option<StatusView>,
     store: StoreState,
     reach: Reach,
     last_problem: Option<ProblemJson>,
 }
 
-async fn ask_engine(api: &Api, is_brief: bool) -> Result<Asked, Failure> {
+async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> {
     let node = api.node();
     let counted = if is_brief { None } else { Some(api.run(command::Status {}).await) };
     let counts = match counted {
@@ -114,7 +116,7 @@ async fn ask_engine(api: &Api, is_brief: bool) -> Result<Asked, Failure> {
     } else {
         None
     };
-    Ok(Asked { counts, store, reach: node.reach().await.0, last_problem })
+    Ok(EngineStatus { counts, store, reach: node.reach().await.0, last_problem })
 }
 
 async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
@@ -139,9 +141,9 @@ pub async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
     let node = api.node().clone();
     let locked = node.to_its_end(|node| async move {
         node.lock().await?;
-        api.kept::<Shown>().clear();
+        api.kept::<LastViews>().clear();
         allod_person::mailboxes::wake(&api);
-        allod_app::records::search::forget(&api).await;
+        allod_app::books::forget(&api).await;
         allod_company::customers::roster::forget(&api).await;
         page_of(&api).forget().await;
         Ok(())
@@ -168,11 +170,11 @@ async fn unlock(api: Api, inside: Option<Extension<Inside>>, request: Unlock) ->
     api.node().to_its_end(|node| async move { node.unlock(key).await }).await?;
     allod_person::collect::watcher::wake(&api);
     allod_person::mailboxes::wake(&api);
-    allod_app::daily_backups::schedule::wake(&api);
+    allod_daemon::daily_backups::schedule::wake(&api);
     allod_app::files::wake(&api);
     tokio::spawn(allod_company::customers::roster::prepare(api.clone()));
-    tokio::spawn(allod_app::assistants::summary::sweep(api.clone()));
-    tokio::spawn(allod_app::records::search::prepare(api));
+    tokio::spawn(allod_daemon::assistants::summary::sweep(api.clone()));
+    tokio::spawn(allod_app::books::prepare(api));
     Ok(VaultJson { vault: VaultState::Open.into() })
 }
 
@@ -200,10 +202,10 @@ async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {
 
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let mut checks = doctor::examine(api.node()).await;
-    checks.extend(allod_core::daemon::node::blocking(|| Ok(doctor::examine_defences())).await?);
+    checks.extend(allod_core::computer::blocking(|| Ok(allod_home::doctor::examine_defences())).await?);
     if api.node().lease.confirm().is_ok() {
-        checks.extend(allod_company::mirror::examine(&api).await);
-        checks.extend(allod_app::daily_backups::routes::examine(&api).await);
+        checks.extend(allod_company::mirror::routes::examine(&api).await);
+        checks.extend(allod_daemon::daily_backups::routes::examine(&api).await);
         checks.extend(crate::limits::examine(&api).await);
         checks.extend(allod_company::review::examine(&api).await);
         checks.extend(damaged_company(&api).await);
@@ -243,9 +245,9 @@ mod tests {
     async fn a_locked_node_forgets_the_words_that_it_showed() {
         let home = TestHome::new(None);
         let daemon = home.start(&Default::default(), None).await;
-        let api = Api::new(Arc::clone(daemon.node()));
-        api.kept::<OnceLock<Page>>().get_or_init(|| Page::of(&home.dir(), Default::default(), axum::Router::new));
-        let (shown, id) = (api.kept::<Shown>(), InvitationId::from_bytes([1; 16]));
+        let api = allod_daemon::api(Arc::clone(daemon.node()), allod_daemon::hooks::HOOKS, Default::default());
+        api.kept::<OnceLock<Page>>().get_or_init(|| Page::of(&home.dir(), Default::default(), &allod_page::Computer));
+        let (shown, id) = (api.kept::<LastViews>(), InvitationId::from_bytes([1; 16]));
         let mut view = shown.last(id, &PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];
         shown.keep(id, &view);

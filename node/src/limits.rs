@@ -4,12 +4,13 @@ use std::time::Duration;
 
 use allod_api::{Items, LimitJson, ListLimits};
 use allod_app::{
-    records::search::is_index_over_budget,
+    index,
     server::{Api, Reply, Routes},
     shards::Others,
 };
-use allod_core::{daemon::doctor::Check, failure::Failure};
-use allod_person::bills::keeping;
+use allod_core::{doctor::Check, failure::Failure, index::Index};
+use allod_daemon::HasNode;
+use allod_person::bills::attachments;
 use allod_protocol::{model::refusal::Fact, step::command};
 
 /// How long a mail's file that found no room is reported.
@@ -24,10 +25,11 @@ async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     let (of_peers, _) = api.run(command::LimitsReached {}).await?;
     let mut all = Vec::from_iter(of_peers.into_iter().map(|it| one(it.limit.as_str(), it.peer.unwrap_or_default())));
     all.extend(api.node().limited_markets().await.into_iter().map(|market| one("market", market.to_string())));
-    let now = api.node().clock().now().wall;
-    let is_mail_refused = keeping::last_refused(api).is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
+    let now = api.now();
+    let is_mail_refused = attachments::last_refused(api).is_some_and(|at| now.since(at) < REFUSED_FILE_SHOWN_FOR);
     all.extend(is_mail_refused.then(|| one("mail", String::new())));
-    all.extend(is_index_over_budget(api).then(|| one("search", String::new())));
+    let is_over_budget = index::peek(api, Index::is_over_budget) == Some(true);
+    all.extend(is_over_budget.then(|| one("search", String::new())));
     Ok(all)
 }
 

@@ -18,7 +18,7 @@ use allod_cli::{
     },
 };
 use allod_client::{Client, letters};
-use allod_core::config::GatewaySettings;
+use allod_home::config::GatewaySettings;
 use allod_messages::{Lang, Messages};
 use allod_person::companies;
 use allod_platform::{
@@ -38,7 +38,7 @@ pub(crate) static JOBS: [&Job; 8] = [
     &allod_formats::import::paper::PAPER,
     &allod_formats::qr::PICTURE,
     &allod_formats::reply::REPLY,
-    &companies::directory::LIST,
+    &companies::directory_files::LIST,
     &letters::WORDS,
 ];
 
@@ -170,7 +170,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
         allod_cli::CliCommand::node(node::CliCommand::Run(args)) => {
             let threads = threads()?;
             let is_of_shard =
-                allod_core::config::Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
+                allod_home::config::Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
             let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
             let farewell = farewell.map_err(|failure| match failure.id {
                 // The usual advice is a new home from a backup, which would stand outside the company.

@@ -20,39 +20,38 @@ use std::{
     time::Duration,
 };
 
-use allod_app::server::{
-    self,
-    socket::{GatewayUrl, Pace, Socket},
-};
-use allod_company::gateway::door;
+use allod_company::gateway::{self, listener::Listener};
 use allod_core::{
-    config::{GatewaySettings, KindWord, Settings, announced},
-    daemon::{
-        LISTENING_WITHIN, MakeOpener, Node, Prompt, SOCKET,
-        background::Background,
-        bridge::{Bridge, Listening},
-        clock::{self, Clock},
-        driver::{Driver, ThreadExit},
-        engine,
-        event_buffer::EventBuffer,
-        home_watch::Premises,
-        init,
-        limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR},
-        logging,
-        node::{Stages, reached},
-        passphrase::Ways,
-    },
+    computer::COMPUTER,
+    event_buffer::EventBuffer,
     failure::{Failure, NodeRefusal},
-    lease::Lease,
-    market::{clients::Clients, courier::Couriers},
+    kind::KindWord,
+    lease::{Ended, Lease},
+    limits::{GOODBYE, NETWORK_EVENTS_MAX, PREDECESSOR, SOCKET},
+    market::clients::Clients,
+    system::reached,
 };
-use allod_gateway::listener::Listener;
+use allod_daemon::{
+    LISTENING_WITHIN, MakeOpener, Node,
+    background::Background,
+    bridge::{Bridge, Listening},
+    courier::Couriers,
+    driver::{Driver, ThreadExit},
+    engine,
+    home_watch::HomeWatch,
+    node::Stages,
+    server::socket::{self, GatewayUrl, Pace, Socket},
+};
+use allod_home::{
+    Prompt, clock,
+    clock::Clock,
+    config::{GatewaySettings, Settings, announced},
+    init, logging,
+    passphrase::PassphraseSources,
+};
 use allod_messages::{Lang, Messages};
 use allod_network::NetworkCommand;
-use allod_page::{
-    framework::{FirstVisit, Page},
-    screens,
-};
+use allod_page::{Computer, framework::Page, server::FirstVisit};
 use allod_platform::{
     home::{Home, HomeError, own_user},
     local_socket, process, rng, service,
@@ -62,7 +61,6 @@ use allod_protocol::{
     model::refusal::Refusal,
     step::{command, store::StoreFault},
 };
-use allod_store::postgres::Ended;
 use futures::future::OptionFuture;
 use serde_json::json;
 use tokio::{
@@ -121,7 +119,7 @@ pub struct Daemon {
     /// `None` on a local store.
     takeover: Option<Takeover>,
     /// Keeps the home locked.
-    premises: Premises,
+    home_watch: HomeWatch,
 }
 
 /// The inputs of [`Daemon::start`].
@@ -133,7 +131,7 @@ pub struct Parts {
     pub announce: Vec<String>,
     /// What overrides the settings of the gateway.
     pub gateway: GatewaySettings,
-    pub passphrase: Ways,
+    pub passphrase: PassphraseSources,
     /// Whether it starts without its keys.
     pub locked: bool,
     /// Whether it waits for its turn while another node writes its shard.
@@ -157,7 +155,7 @@ impl From<RunOptions> for Parts {
             listen: options.listen,
             announce: options.announce,
             gateway: options.gateway,
-            passphrase: Ways { file: options.passphrase_file, prompt: options.prompt },
+            passphrase: PassphraseSources { file: options.passphrase_file, prompt: options.prompt },
             locked: options.locked,
             page: None,
             make_opener: Box::new(engine::make_opener),
@@ -190,7 +188,7 @@ impl Daemon {
                 Some(postgres) => Storage::in_database(&dir, &settings, postgres).await?,
                 None => Storage::in_home(&dir, &settings, passphrase, locked).await?,
             };
-        let lease = shard.clone().map(Lease::of).unwrap_or_default();
+        let lease = shard.clone().map(|shard| Lease::of(COMPUTER, shard)).unwrap_or_default();
 
         let listen = allod_network::ports::servable(if listen.is_empty() { settings.listens() } else { listen });
         let (events_in, events) = mpsc::channel(NETWORK_EVENTS_MAX);
@@ -202,7 +200,7 @@ impl Daemon {
         let clock = Clock::start();
         let listening = Listening::announcing(announce);
         let event_buffer = Arc::new(EventBuffer::new(format!("{:x}", clock.now().wall.as_millis())));
-        let markets = Clients::under(lease.clone());
+        let markets = Clients::new(COMPUTER, lease.clone());
         let couriers = Couriers::new(background.handle().clone(), markets.clone());
         let driver = Driver {
             gate: Arc::clone(&gate),
@@ -223,7 +221,7 @@ impl Daemon {
             None => Ok(()),
         };
         let socket_path = dir.join(SOCKET);
-        let page = page.unwrap_or_else(|| Page::of(&dir, FirstVisit::default(), screens::routes));
+        let page = page.unwrap_or_else(|| Page::of(&dir, FirstVisit::default(), &Computer));
         let node = Arc::new(Node {
             home: dir,
             store_is_new: store_is_new.into(),
@@ -267,24 +265,24 @@ impl Daemon {
         let (router, state) = crate::control::router(Arc::clone(&node), page.clone());
         let gateway = gateway.map(|listener| {
             let url = state.kept::<GatewayUrl>().0.get_or_init(|| listener.url().to_owned()).clone();
-            (url, tokio::spawn(door::serve(listener, state, router.clone())))
+            (url, tokio::spawn(gateway::server::serve(listener, state, router.clone())))
         });
         page.set_company(node.settings().kind == KindWord::Vendor);
-        page.attach(server::socket::serve_inside(router.clone(), node.stopping()), &node);
-        let premises = Premises {
+        page.attach(socket::inside(router.clone(), node.stopping()), Arc::clone(&node.gate), node.lease.clone());
+        let home_watch = HomeWatch {
             home,
             store: place,
             vault_file: Arc::clone(&node.vault_file),
             socket: socket_path,
             socket_gone: socket.gone(),
         };
-        let serving = server::socket::serve(socket, own_user(), router, Pace::default(), node.stopping());
+        let serving = socket::serve(socket, own_user(), router, Pace::default(), node.stopping());
         let serving = tokio::spawn(serving);
         page.resume().await;
         if takeover.is_none() {
             node.listening.until(|addresses| addresses.len() >= listen.len(), LISTENING_WITHIN).await;
         }
-        Ok(Self { node, page, end, network, serving, gateway, background, takeover, premises })
+        Ok(Self { node, page, end, network, serving, gateway, background, takeover, home_watch })
     }
 
     /// The node.
@@ -296,7 +294,7 @@ impl Daemon {
     /// The control socket.
     #[must_use]
     pub fn socket(&self) -> &Path {
-        &self.premises.socket
+        &self.home_watch.socket
     }
 
     /// Runs until `stop` is called, `told` resolves, the store or engine fails, or the shard is lost. Then it shuts
@@ -307,7 +305,7 @@ impl Daemon {
             farewell = told => Ok(farewell),
             () = reached(self.node.stages.asked.subscribe()) => Ok(Farewell::Asked),
             ended = &mut self.end => Err(end_failure(ended.unwrap_or_else(|_| thread_gone()))),
-            failure = self.premises.lost() => Err(failure),
+            failure = self.home_watch.lost() => Err(failure),
             Some(failure) = shard_lost => Err(failure),
         };
         // The failure is logged at once, in case the shutdown fails too.
@@ -355,11 +353,11 @@ impl Daemon {
 /// Runs a node until it is told to stop.
 pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     logging::start();
-    allod_core::daemon::hardening::harden()?;
+    allod_daemon::hardening::harden()?;
     let (json, lang, locked) = (options.json, options.lang, options.locked);
     let warn = options.warn.take().unwrap_or_else(|| Box::new(|_| {}));
     let is_first = options.first_visit
-        && (!options.home.join(allod_core::config::FILE).exists() || init::is_half_made(&options.home));
+        && (!options.home.join(allod_home::config::FILE).exists() || init::is_half_made(&options.home));
     let unattended = !options.first_visit;
     let mut parts = Parts::from(options);
     if is_first {
@@ -411,7 +409,7 @@ async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
 async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     init::confirm_free(&parts.home)?;
     let (visit, made) = FirstVisit::begin();
-    let page = Page::of(&parts.home, visit, screens::routes);
+    let page = Page::of(&parts.home, visit, &Computer);
     let url = page.link().await?;
     let links = FirstVisit::hand_out_links(page.clone());
     // The parent process opens this link in the browser.
@@ -419,7 +417,7 @@ async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
     let passphrase = timeout(FIRST_VISIT_MAX, made).await.ok().and_then(Result::ok).ok_or(NodeRefusal::Stopping {})?;
     links.abort();
     let prompt = passphrase.map(|passphrase| -> Prompt { Box::new(move || Ok(passphrase)) });
-    parts.passphrase = Ways { file: None, prompt };
+    parts.passphrase = PassphraseSources { file: None, prompt };
     (parts.locked, parts.page) = (false, Some(page));
     Ok(())
 }

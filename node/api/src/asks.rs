@@ -65,7 +65,7 @@ operations! {
 
     /// Lends what was asked, or a part of it.
     POST "/v1/asks/{id}/answer" AnswerAsk[id] {
-        /// All that was asked unless given, optional selectors too, but nothing delicate. It must name something.
+        /// All that was asked unless given, optional selectors too, but nothing sensitive. It must name something.
         only: Option<Vec<String>>,
         /// RFC 3339; as asked unless given.
         until: Option<String>,

@@ -94,7 +94,7 @@ pub enum BillState {
     Paid,
     /// Allod can't tell: it is old, it names no due day, or its mail was not confirmed.
     Open,
-    /// It is no bill.
+    /// It is not a bill.
     None,
 }
 

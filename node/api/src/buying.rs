@@ -24,17 +24,17 @@ operations! {
 
     /// Keeps a new wish at home.
     POST "/v1/wishes" AddWish(
-        /// Her own words, which never leave.
+        /// The user's own words, which never leave.
         text: String,
         category: String,
     ) {
         /// `FR` or `FR-69`. Without it, the country of `contact/me/country`.
         area: Option<String>,
-        /// The most that she wants to pay in the first year, as an amount. It never leaves.
+        /// The most that the user wants to pay in the first year, as an amount. It never leaves.
         max: Option<String>,
         /// Without it, the wish lasts as long as it may: 30 days.
         until: Option<String>,
-        /// A set of terms. Without it, her usual terms.
+        /// A set of terms. Without it, the user's usual terms.
         terms: Option<String>,
     } -> WishJson;
 
@@ -74,7 +74,7 @@ operations! {
         price: Option<String>,
         /// The text of an offer's file.
         file: Option<String>,
-        /// It is what she has now. It takes the place of the offer that was.
+        /// It is what the user has now. It replaces the previous such offer.
         current: bool,
     } -> OfferIdJson;
 
@@ -147,9 +147,9 @@ pub struct WishJson {
     /// The markets that it is meant for and that don't have it yet, each with the reason.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub waits_for: Vec<MarketUseJson>,
-    /// The peers that it was sent to in her name.
+    /// The peers that it was sent to in the user's name.
     pub sent_to: Vec<String>,
-    /// Her last choice, also if that failed. The wish is then open again until its end.
+    /// The user's last choice, also if that failed. The wish is then open again until its end.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub choice: Option<ChoiceJson>,
 }
@@ -194,7 +194,7 @@ pub struct TellRequest {
     pub tell: Vec<String>,
     /// One sentence for the companies, of at most 400 bytes.
     pub say: Option<String>,
-    /// The company that is asked in her name. Without it, the wish is for markets.
+    /// The company that is asked in the user's name. Without it, the wish is for markets.
     pub who: Option<String>,
     /// `en` or `fr`: the language of a letter.
     pub lang: Option<String>,
@@ -216,7 +216,7 @@ pub struct WishPreviewJson {
     #[schema(value_type = Object)]
     pub tells: BTreeMap<String, Value>,
     pub says: Option<String>,
-    /// With `market`: each of her markets. Those without a `problem` get the wish and see her internet address.
+    /// With `market`: each market in use. Those without a `problem` get the wish and see the user's IP address.
     pub markets: Vec<MarketUseJson>,
     /// With `allod` and `letter`: the company, which knows whom the wish is from.
     pub to: Option<String>,
@@ -234,9 +234,9 @@ pub struct WishPreviewJson {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
 pub struct MarketUseJson {
     pub market: String,
-    /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that knows her runs it, so it
-    /// gets no new wish and its board is not read; it did not answer; it said no; one of its limits is reached; it was
-    /// only read in part.
+    /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that knows the user runs it,
+    /// so it gets no new wish and its board is not read; it did not answer; it said no; one of its limits is reached;
+    /// it was only read in part.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,
     /// The company that runs it, if that is the problem.
@@ -277,13 +277,13 @@ pub struct ComparisonJson {
     /// without a price.
     pub items: Vec<ComparedJson>,
     pub wish: WishJson,
-    /// That of her present offer, else of her highest price, else of most offers.
+    /// That of the user's present offer, else of their highest price, else of most offers.
     pub currency: Option<String>,
     /// The readings that prices by kWh were computed from, if there are any.
     pub usage: Option<UsageJson>,
-    /// Each of her markets. One that was asked saw her internet address, and the wish's category and country.
+    /// Each market in use. One that was asked saw the user's IP address, and the wish's category and country.
     pub markets: Vec<MarketUseJson>,
-    /// How many standing offers of markets are left out since she blocked their domain.
+    /// How many standing offers of markets are left out since the user blocked their domain.
     pub blocked: u64,
 }
 
@@ -319,7 +319,7 @@ pub struct ComparedJson {
     pub via: Word<OfferSource>,
     /// It was made for this wish, and is no standing offer.
     pub quote: bool,
-    /// It is what she has now.
+    /// It is what the user has now.
     pub current: bool,
     /// `market` or `me`: who checked that the domain is the seller's. Null if nobody did.
     #[schema(value_type = Option<String>)]
@@ -330,7 +330,7 @@ pub struct ComparedJson {
     /// `no_readings`, `no_off_peak`, `unknown_zone`, `two_clocks` or `out_of_range`: why there is no price.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unpriced_because: Option<String>,
-    /// What it costs less than her present offer, which is negative if it costs more. Both have one currency.
+    /// The saving on the user's present offer, which is negative if it costs more. Both have one currency.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub saves: Option<OfferAmount>,
@@ -339,7 +339,7 @@ pub struct ComparedJson {
     pub estimated_because: Vec<String>,
     /// The price as the seller states it.
     pub tariff: TariffJson,
-    /// What each month of her readings would have cost, oldest first, without what is paid once.
+    /// What each month of the user's readings would have cost, oldest first, without what is paid once.
     pub months: Vec<MonthCostJson>,
     /// Its price is in another currency than the comparison's, so it is compared with nothing.
     pub other_currency: bool,
@@ -349,12 +349,12 @@ pub struct ComparedJson {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub same_as: Option<String>,
     pub over_max: bool,
-    /// She meets all of `requires`.
+    /// The user meets all of `requires`.
     pub eligible: bool,
     pub requires: Vec<RequirementJson>,
     #[schema(value_type = Object)]
     pub facts: BTreeMap<String, Value>,
-    /// The paths that are lent if she chooses it.
+    /// The paths that are lent if the user chooses it.
     pub asks: Vec<String>,
     pub purpose: String,
     /// For how long they are lent, as `30d` or `1y`.
@@ -388,7 +388,7 @@ pub struct TariffJson {
     pub monthly: OfferNumber,
     pub kwh: Option<OfferNumber>,
     pub rates: Vec<TariffRateJson>,
-    /// The time zone of the rates' hours, if its clock differs from hers. It is a stranger's text.
+    /// The time zone of the rates' hours, if its clock differs from the user's. It is a stranger's text.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub zone: Option<String>,
 }
@@ -435,7 +435,7 @@ pub struct RequirementJson {
     pub max: Option<OfferNumber>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub is: Option<Value>,
-    /// Her own answer, which stays at home.
+    /// The user's own answer, which stays at home.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub value: Option<Value>,
     /// `too_low`, `too_high`, `differs`, `missing`, `other_currency` or `unknown`: why it is not met.
@@ -449,7 +449,7 @@ pub struct RequirementJson {
 pub struct ChoiceRequest {
     /// The wish, which is needed only if the offer fits several open ones.
     pub wish: Option<String>,
-    /// Lends only these of the paths that the offer asks for. A delicate one is lent only if it is named here.
+    /// Lends only these of the paths that the offer asks for. A sensitive one is lent only if it is named here.
     /// It may also name the answers of the preview's `reveals`.
     pub only: Option<Vec<String>>,
     /// Terms in place of the wish's.
@@ -458,21 +458,21 @@ pub struct ChoiceRequest {
     pub digest: Option<String>,
 }
 
-/// All that would leave with a choice. An offer that is over, not eligible or against her terms has no preview.
+/// All that would leave with a choice. An offer that is over, not eligible or against the user's terms has no preview.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct ChoicePreviewJson {
     pub wish: String,
-    /// The seller also learns that she meets its `requires`.
+    /// The seller also learns that the user meets its `requires`.
     pub offer: ComparedJson,
-    /// The name by which her Allod introduces her, if the seller does not know her yet.
+    /// The name by which Allod introduces the user, if the seller does not know them yet.
     pub introduced_as: Option<String>,
     /// What is lent.
     pub values: Vec<FieldJson>,
-    /// The paths that are asked for and have no value. She can't choose until they have one.
+    /// The paths that are asked for and have no value. The user can't choose until they have one.
     pub missing: Vec<String>,
     /// The paths that are lent only if `only` names them.
     pub delicate: Vec<String>,
-    /// The criteria on a delicate answer. Choosing tells the seller that her answer lies within them, under no loan.
+    /// The criteria on a sensitive answer. Choosing tells the seller that the answer lies within them, under no loan.
     #[serde(default)]
     pub reveals: Vec<RequirementJson>,
     /// When the loan would end.
@@ -480,11 +480,11 @@ pub struct ChoicePreviewJson {
     /// The code or name of the terms that it goes under, and their clauses.
     pub terms: Option<String>,
     pub clauses: Vec<ClauseJson>,
-    /// The web site that is asked whether the offer is its own. It sees her internet address.
+    /// The web site that is asked whether the offer is its own. It sees the user's IP address.
     pub site: Option<String>,
-    /// The seller's markets, at which the choice is left. They see her internet address.
+    /// The seller's markets, at which the choice is left. They see the user's IP address.
     pub markets: Vec<String>,
-    /// The markets that the choice can't avoid, although another company that knows her runs them.
+    /// The markets that the choice can't avoid, although another company that knows the user runs them.
     pub watched: Vec<MarketUseJson>,
     pub digest: String,
 }
@@ -524,11 +524,11 @@ pub struct BlockedJson {
     pub domain: String,
 }
 
-/// A connected company whose standing offers she asked to see.
+/// A connected company whose standing offers the user asked to see.
 #[derive(Serialize, Deserialize, ToSchema)]
 pub struct FollowedJson {
     pub peer: String,
-    /// It is empty once she no longer follows it.
+    /// It is empty once the user no longer follows it.
     pub categories: Vec<String>,
     /// How many of its standing offers are here.
     pub offers: u64,

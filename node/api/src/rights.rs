@@ -344,7 +344,7 @@ pub struct RightPartRequest {
     #[serde(default)]
     #[schema(max_items = 32)]
     pub kept: Vec<KindKeptJson>,
-    /// 1 unless given. A page replaces the one of its number and drops all later ones, so page 1 begins anew.
+    /// 1 unless given. A page replaces the one of its number and drops all later ones, so page 1 begins again.
     #[schema(minimum = 1, maximum = 32)]
     pub page: Option<u32>,
     /// Another page follows. Until the last one has come, the part counts as missing.

@@ -65,23 +65,23 @@ states! {
     }
 }
 
-/// An open wish. A stranger's has only what she posted.
+/// An open wish. A stranger's has only what they posted.
 #[derive(Default, Serialize, Deserialize, ToSchema)]
 pub struct IntentJson {
     pub intent: String,
     pub category: String,
     pub area: String,
     pub until: Time,
-    /// The computed answers that she tells, by path. None is proven.
+    /// The computed answers that the buyer shares, by path. None is proven.
     #[schema(value_type = Object)]
     pub tells: BTreeMap<String, Value>,
-    /// Her own sentence.
+    /// The buyer's own sentence.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub says: Option<String>,
-    /// The customer who sent it. At the gateway it is her `c-` id.
+    /// The customer who sent it. At the gateway it is their `c-` id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub peer: Option<String>,
-    /// The same customer as the table of customers shows her. The gateway leaves it out.
+    /// The same customer as the table of customers shows them. The gateway leaves it out.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub who: Option<CustomerNameJson>,
     /// The code of a customer's terms, such as `SD-BASE-DP` or `built-in`, or else `own`.
@@ -92,7 +92,7 @@ pub struct IntentJson {
     /// Whether the company accepts these terms from everybody.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accepts_terms: Option<bool>,
-    /// Our quotes that she can choose.
+    /// Our quotes that the buyer can choose.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub quotes: Vec<String>,
     /// How many more quotes we may make. It is absent until the first is made.
@@ -134,11 +134,11 @@ pub struct QuoteRequest {
     #[schema(value_type = Option<Object>)]
     pub file: Option<Value>,
     pub name: Option<String>,
-    /// What she lends if she chooses it.
+    /// What the buyer lends by choosing it.
     pub asks: Option<Vec<String>>,
     /// A duration or a time. Without it, 30 days.
     pub valid: Option<String>,
-    /// Promises a customer to sign her terms if she chooses it, although the company does not accept them from
+    /// Promises a customer to sign their terms if they choose it, although the company does not accept them from
     /// everybody.
     #[serde(default)]
     pub takes_terms: bool,
@@ -163,10 +163,10 @@ pub struct OwnOfferJson {
     /// The wish that it answers, if it is a quote.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub intent: Option<String>,
-    /// The customer whose wish that is. At the gateway it is her `c-` id.
+    /// The customer whose wish that is. At the gateway it is their `c-` id.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub peer: Option<String>,
-    /// Present if the company signs that customer's terms when she chooses it.
+    /// Present if the company signs that customer's terms when they choose it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub takes_terms: bool,
     /// The markets that it is for. Once it has ended, they are those of its withdrawal.

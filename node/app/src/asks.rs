@@ -1,5 +1,4 @@
 //! Requests for fields, and their answers.
 
 mod alike;
-mod rounds;
 pub(crate) mod routes;

@@ -4,25 +4,33 @@ use std::{convert::Infallible, sync::Arc};
 
 use allod_api::Watch;
 use allod_core::{
-    daemon::{
-        event_buffer::Watcher,
-        limits::{WATCH_KEEP_ALIVE, WATCHERS_MAX},
-    },
+    event_buffer::Watcher,
     failure::NodeRefusal,
+    limits::{WATCH_KEEP_ALIVE, WATCHERS_MAX},
 };
 use axum::{
     http::HeaderMap,
     response::{
         IntoResponse, Response,
-        sse::{Event, KeepAlive, Sse},
+        sse::{Event, Sse},
     },
 };
 use futures::stream;
+use tokio::sync::Semaphore;
 
 use crate::server::{Api, Reply, Routes};
 
 pub fn routes() -> Routes {
     routes!("watch", [watch_all])
+}
+
+/// Each watcher holds one of these permits.
+struct WatcherLimit(Arc<Semaphore>);
+
+impl Default for WatcherLimit {
+    fn default() -> Self {
+        Self(Arc::new(Semaphore::new(WATCHERS_MAX)))
+    }
 }
 
 /// Each watcher that wants an event for each field holds a clone of this.
@@ -35,15 +43,19 @@ pub fn are_fields_watched(api: &Api) -> bool {
 }
 
 async fn watch_all(api: Api, headers: HeaderMap, request: Watch) -> Reply<Response> {
-    let seat = api.watchers().try_acquire_owned();
-    let seat = seat.map_err(|_| NodeRefusal::TooManyWatchers { most: WATCHERS_MAX as u64 })?;
+    let permit = Arc::clone(&api.kept::<WatcherLimit>().0).try_acquire_owned();
+    let permit = permit.map_err(|_| NodeRefusal::TooManyWatchers { most: WATCHERS_MAX as u64 })?;
     let last_id = headers.get("last-event-id").and_then(|id| id.to_str().ok());
-    let watcher = Watcher::new(api.event_buffer(), last_id, api.stopping(), seat);
-    let wish = (!request.coarse).then(|| Arc::clone(&api.kept::<FieldWatchers>().0));
-    let events = stream::unfold((watcher, wish), |(mut watcher, wish)| async move {
-        let next = watcher.next().await?;
-        let event = next.id.into_iter().fold(Event::default(), Event::id).event(next.event).data(next.data);
-        Some((Ok::<_, Infallible>(event), (watcher, wish)))
+    let watcher = Watcher::new(api.event_buffer(), last_id, api.stopping(), permit);
+    let each_field = (!request.coarse).then(|| Arc::clone(&api.kept::<FieldWatchers>().0));
+    let environment = api.system().environment();
+    let events = stream::unfold((watcher, each_field), move |(mut watcher, each_field)| async move {
+        let event = match environment.timeout(WATCH_KEEP_ALIVE, watcher.next()).await {
+            Some(Some(next)) => next.id.into_iter().fold(Event::default(), Event::id).event(next.event).data(next.data),
+            Some(None) => return None,
+            None => Event::DEFAULT_KEEP_ALIVE,
+        };
+        Some((Ok::<_, Infallible>(event), (watcher, each_field)))
     });
-    Ok(Sse::new(events).keep_alive(KeepAlive::new().interval(WATCH_KEEP_ALIVE)).into_response())
+    Ok(Sse::new(events).into_response())
 }

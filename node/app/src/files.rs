@@ -7,4 +7,4 @@ mod store;
 
 pub use allod_protocol::record::files::ORIGINAL;
 
-pub use self::store::{fingerprint, is_named, keep_tidy, put, put_answer, remove_unnamed, wake};
+pub use self::store::{after_removal, fingerprint, is_named, keep_tidy, put, put_answer, remove_unnamed, wake};

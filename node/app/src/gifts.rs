@@ -11,7 +11,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    records::search::with_index,
+    index::with_index,
     server::{Api, Reply, Routes, input::read_kind},
 };
 
@@ -23,7 +23,7 @@ pub fn routes() -> Routes {
 }
 
 async fn list_gifts(api: Api, _: ListGifts) -> Reply<Items<GiftJson>> {
-    let given = with_index(&api, |index| Ok(index.gifts())).await?.into_iter();
+    let given = with_index(&api, |index| index.gifts()).await?.into_iter();
     let counts: BTreeMap<_, _> =
         given.filter_map(|(giver, kind, records)| Some(((giver, Kind::parse(&kind).ok()?), records))).collect();
     let (decisions, _) = api.run(Decisions(counts.keys().cloned().collect())).await?;
@@ -37,7 +37,7 @@ async fn list_gifts(api: Api, _: ListGifts) -> Reply<Items<GiftJson>> {
 async fn one_gift(api: Api, ShowGift { name: peer, kind }: ShowGift) -> Reply<GiftJson> {
     let (decision, _) = api.run(Decided { peer, kind: read_kind(&kind)? }).await?;
     let giver = decision.giver;
-    let mut newest = with_index(&api, move |index| Ok(index.given(giver, &kind))).await?;
+    let mut newest = with_index(&api, move |index| index.given(giver, &kind)).await?;
     let gift = GiftJson::of(decision, newest.len() as u64);
     newest.truncate(NEWEST_SHOWN);
     Ok(GiftJson { newest, ..gift })
@@ -52,15 +52,14 @@ async fn refuse_gift(api: Api, RefuseGift { name: peer, kind }: RefuseGift) -> R
 }
 
 async fn decide(api: &Api, decide: Decide) -> Result<GiftJson, Failure> {
-    let own = api.clone();
-    // Unwanted gifts must be given back even if the caller hangs up.
-    let decided = api.node().to_its_end(|_| async move {
-        let ((decision, unwanted), _) = own.run(decide).await?;
+    // Unwanted gifts must be given back even if the caller disconnects.
+    let decided = api.to_its_end(|api| async move {
+        let ((decision, unwanted), _) = api.run(decide).await?;
         let (giver, kind) = (decision.giver, decision.kind.to_string());
-        let records = with_index(&own, move |index| Ok(index.given(giver, &kind))).await?;
+        let records = with_index(&api, move |index| index.given(giver, &kind)).await?;
         let mut gift = GiftJson::of(decision, records.len() as u64);
         for grant in unwanted {
-            let (_, peers) = own.run(command::GiveBack { grant: grant.long() }).await?;
+            let (_, peers) = api.run(command::GiveBack { grant: grant.long() }).await?;
             gift.told = told(peers);
         }
         Ok(gift)

@@ -13,7 +13,6 @@ use allod_protocol::{
 
 use crate::{
     log::entry_json,
-    records::computed,
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{field_path, read_mode_for, read_purpose, selectors},
@@ -37,10 +36,9 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
         terms: request.terms,
     };
     let loan = Loan::Unasked { peer: lending.peer.clone(), purpose: lending.purpose.clone() };
-    let (answers, lease) =
-        (computed::leaving(&api, &lending.selectors).await?, request.lease_s.map(Duration::from_secs));
-    let command = || command::WithAnswers(answers.clone(), command::Grant { lending: lending.clone(), lease });
-    Ok(crate::terms::lend(&api, loan, lending.terms.clone(), command).await?.into())
+    let lease = request.lease_s.map(Duration::from_secs);
+    let command = || command::Grant { lending: lending.clone(), lease };
+    Ok(crate::terms::lend(&api, loan, lending.terms.clone(), &lending.selectors, command).await?.into())
 }
 
 async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
@@ -52,9 +50,13 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     if !stored.is_empty() || all.is_empty() {
         (fields, _) = api.run(command::Preview { peer: peer.clone(), selectors: stored, missing }).await?;
     }
-    computed::preview(&api, &all, missing, &mut fields).await?;
-    if let Some(peer) = peer.filter(|_| as_lent) {
-        computed::as_lent(&api, peer, &all, &mut fields).await?;
+    if let Some(preview) = api.host.hooks.preview {
+        preview(&api, missing, &all, &mut fields).await?;
+    }
+    if let Some(peer) = peer.filter(|_| as_lent)
+        && let Some(replace) = api.host.hooks.preview_as_lent
+    {
+        replace(&api, peer, &all, &mut fields).await?;
     }
     Ok(Items::all(fields))
 }
@@ -95,9 +97,10 @@ async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBac
             break;
         }
     }
-    if answer.removed.is_some_and(|removed| removed > 0) {
-        // The removed values leave memory now, and not only at the next search.
-        crate::records::search::forget(&api).await;
+    if answer.removed.is_some_and(|removed| removed > 0)
+        && let Some(wipe_copies) = api.host.hooks.wipe_copies
+    {
+        wipe_copies(&api).await;
     }
     Ok(answer)
 }

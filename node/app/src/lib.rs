@@ -1,6 +1,7 @@
-//! The logic that a person's node and a company's share: records, imports, peers, lending and backups.
+//! The logic that a person's node and a company's share: records, imports, peers and lending.
 //!
 //! [`server`] has what all handlers need. Each other module is one feature, with the handlers of its operations.
+//! A phone runs this crate too. Features of computers take part in its routes through [`server::Hooks`].
 
 #[macro_use]
 extern crate allod_messages;
@@ -9,16 +10,18 @@ extern crate allod_messages;
 pub mod server;
 
 mod asks;
-pub mod assistants;
-mod backup;
+pub mod books;
 mod breaches;
-pub mod daily_backups;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod computed;
 pub mod domain;
-mod events;
+pub mod events;
 pub mod files;
 mod gifts;
 mod grants;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod imports;
+pub mod index;
 mod log;
 pub mod markets;
 pub mod pairing;
@@ -26,8 +29,10 @@ pub mod peers;
 pub mod records;
 mod relationships;
 pub mod rights;
+#[cfg(not(target_arch = "wasm32"))]
+mod search;
 pub mod shards;
-mod terms;
+pub mod terms;
 
 use self::server::Routes;
 
@@ -36,21 +41,21 @@ use self::server::Routes;
 pub fn routes() -> Routes {
     Routes::from([
         asks::routes::routes(),
-        assistants::routes::routes(),
-        backup::routes(),
         breaches::routes(),
-        daily_backups::routes::routes(),
         domain::routes::routes(),
         events::routes(),
-        files::routes::routes(),
         gifts::routes(),
         grants::routes(),
-        imports::routes::routes(),
+        index::routes(),
         log::routes(),
         markets::routes::routes(),
         pairing::routes::routes(),
         peers::routes(),
         records::routes::routes(),
         relationships::routes::routes(),
+        rights::routes::routes(),
+        terms::routes::routes(),
+        #[cfg(not(target_arch = "wasm32"))]
+        Routes::from([files::routes::routes(), imports::routes::routes(), rights::answers::routes(), search::routes()]),
     ])
 }

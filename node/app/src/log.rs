@@ -3,7 +3,7 @@
 //! Values are never shown.
 
 use allod_api::{EntryJson, HeadJson, Items, LineJson, ReadLatest, ReadLog, Time, VerifiedJson, VerifyLogs};
-use allod_core::daemon::limits::{PAGE_DEFAULT, PAGE_MAX};
+use allod_core::limits::{PAGE_DEFAULT, PAGE_MAX};
 use allod_messages::{Facts, Lang, Messages};
 use allod_protocol::step::command::{self, EntryView, LogQuery};
 use serde_json::Value;

@@ -5,15 +5,15 @@ use allod_api::{
     PeerJson, PositionJson, ProblemJson, RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time,
     UntoldPeerJson,
 };
-use allod_core::{daemon::limits::PAGE_MAX, domain_file::key_text, failure::Failure};
+use allod_core::{domain_file::key_text, failure::Failure, limits::PAGE_MAX};
 use allod_protocol::{
-    model::time::Timestamp,
+    model::{address::any_is_open_to_all, time::Timestamp},
     operations::view::AllUntold,
     peer::{
         domain::{self, Standing},
         naming::{SetAccount, SetCustomer},
     },
-    step::command::{self, Direction, GrantView, Page, PeerView},
+    step::command::{self, Direction, GrantView, Page, PeerState, PeerView},
 };
 
 use crate::server::{Api, Reply, Routes};
@@ -39,8 +39,20 @@ pub fn domain_json(standing: Standing) -> DomainJson {
     DomainJson { name: standing.domain, key, state: state.into(), checked }
 }
 
-pub fn peer_json(peer: PeerView) -> PeerJson {
-    let needs_market = allod_core::daemon::reach::needs_market(&peer);
+/// Whether calls to this peer fail, and it has neither a public address nor a market in common with us. One that
+/// gives out only this machine's own addresses is here, or never wanted to be called.
+#[must_use]
+pub fn needs_market(peer: &PeerView, is_here: bool) -> bool {
+    // One that we have left still has to hear of it.
+    let has_not_heard = peer.state == PeerState::Closed && peer.queued > 0 && !peer.other_markets.is_empty();
+    let is_missed = (peer.state == PeerState::Paired || has_not_heard) && !peer.online && peer.markets.is_empty();
+    let is_elsewhere = peer.last_problem.is_some() && !is_here || !peer.other_markets.is_empty();
+    is_missed && is_elsewhere && !any_is_open_to_all(&peer.addresses)
+}
+
+pub fn peer_json(api: &Api, peer: PeerView) -> PeerJson {
+    let needs_market =
+        needs_market(&peer, api.host.hooks.only_here.is_some_and(|only_here| only_here(&peer.addresses)));
     let concerns = peer.concerns.iter().map(|concern| concern.line());
     PeerJson {
         id: peer.id.long(),
@@ -79,15 +91,17 @@ pub fn peer_json(peer: PeerView) -> PeerJson {
 
 async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
     /// A shard has too many for one step, in which nobody else would be served.
-    const AT_ONCE: usize = 100;
-    if api.node().shard.is_none() {
-        return Ok(Items::all(api.run(command::Peers {}).await?.0.into_iter().map(peer_json).collect()));
+    const PEERS_PER_STEP: usize = 100;
+    if api.host.shard.is_none() {
+        return Ok(Items::all(
+            api.run(command::Peers {}).await?.0.into_iter().map(|peer| peer_json(&api, peer)).collect(),
+        ));
     }
     let (mut peers, mut after) = (Vec::<PeerJson>::new(), None);
     loop {
-        let (page, _) = api.run(command::SomePeers { after, limit: AT_ONCE }).await?;
-        after = page.get(AT_ONCE - 1).map(|last| last.id);
-        peers.extend(page.into_iter().map(peer_json));
+        let (page, _) = api.run(command::SomePeers { after, limit: PEERS_PER_STEP }).await?;
+        after = page.get(PEERS_PER_STEP - 1).map(|last| last.id);
+        peers.extend(page.into_iter().map(|peer| peer_json(&api, peer)));
         if after.is_none() {
             peers.sort_unstable_by(|one, other| one.peer.cmp(&other.peer));
             return Ok(Items::all(peers));
@@ -111,7 +125,7 @@ async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
 }
 
 async fn peer(api: Api, ShowPeer { name }: ShowPeer) -> Reply<PeerJson> {
-    Ok(peer_json(api.run(command::Peer { name }).await?.0))
+    Ok(peer_json(&api, api.run(command::Peer { name }).await?.0))
 }
 
 async fn rename(api: Api, request: RenamePeer) -> Reply<DoneJson> {
@@ -130,7 +144,9 @@ async fn peer_customer(api: Api, request: SetPeerCustomer) -> Reply<PeerJson> {
 }
 
 async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {
-    Ok(Items::all(api.run(command::Sync { peer: request.peer }).await?.0.into_iter().map(peer_json).collect()))
+    Ok(Items::all(
+        api.run(command::Sync { peer: request.peer }).await?.0.into_iter().map(|peer| peer_json(&api, peer)).collect(),
+    ))
 }
 
 /// Everything that the person lends or has lent, to one peer or to all.
@@ -144,5 +160,13 @@ pub async fn loans(api: &Api, peer: Option<String>) -> Result<Vec<GrantView>, Fa
         if after.is_none() {
             return Ok(all);
         }
+    }
+}
+
+/// The name by which the engine knows the peer that the user named.
+pub(crate) async fn petname(api: &Api, name: String) -> Result<String, Failure> {
+    match api.host.hooks.petname {
+        Some(hook) => hook(api, &name).await,
+        None => Ok(name),
     }
 }

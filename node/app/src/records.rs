@@ -1,8 +1,4 @@
-//! Records and their fields: writing, reading, searching and removing them.
+//! Records and their fields: writing, reading and removing them.
 
-pub mod computed;
-pub mod give;
-pub(crate) mod routes;
-pub mod search;
-mod search_lent;
+pub mod routes;
 pub mod sender;

@@ -1,5 +1,9 @@
 //! Rights requests: what a company has about a person, and its erasure.
 
-pub mod outcome;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod answers;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod parts;
-pub mod probable;
+pub mod routes;
+#[cfg(not(target_arch = "wasm32"))]
+mod unlinked_records;

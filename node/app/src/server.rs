@@ -1,127 +1,136 @@
-//! The shared parts of the control API, which is HTTP/1.1 and JSON over the home's Unix socket.
+//! The shared parts of the control API, which is HTTP and JSON.
 //!
-//! It is the command line's only way to reach a running node. A handler validates a request, turns it into one
+//! The page and the command line reach a node only by it. A handler validates a request, turns it into one
 //! [`Command`], and returns the engine's answer. It decides nothing. The OpenAPI document, which is generated from the
 //! operations, describes what each route takes and returns.
 
 #[macro_use]
 pub(crate) mod routes;
 
+pub mod body;
 pub mod document;
 pub(crate) mod errors;
-pub mod gate;
+mod hooks;
 pub mod input;
-pub mod lease;
 pub mod rows;
 mod rules;
-pub mod socket;
 
 use std::{
     convert::Infallible,
+    path::{Path, PathBuf},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
 };
 
 use allod_core::{
-    daemon::{
-        Node,
-        company::Company,
-        event_buffer::EventBuffer,
-        limits::{BACKUPS_MAX, WATCHERS_MAX},
-    },
-    failure::Failure,
-    index::Index,
+    event_buffer::EventBuffer, failure::Failure, kind::KindWord, market::clients::Clients, system::System,
 };
-use allod_gateway::shards::Shards;
-use allod_protocol::step::command::{Answer, Command};
+use allod_protocol::{
+    model::time::Timestamp,
+    step::command::{Answer, Command},
+};
 use axum::{
     extract::FromRequestParts,
     http::{Extensions, Uri, request::Parts},
 };
-use tokio::sync::{Semaphore, watch::Receiver};
+use tokio::sync::watch::Receiver;
 
 pub use self::{
-    errors::ApiError,
-    input::Parameters,
+    errors::{ApiError, internal, read_time},
+    hooks::Hooks,
+    input::{Parameters, bad_parameter, page},
     routes::{Answers, Reply, Routes},
-};
-pub use self::{
-    errors::{internal, read_time},
-    input::{bad_parameter, page},
 };
 
 /// Marks a request from another node of the company. It is answered for this shard alone, and never passed on.
 #[derive(Clone, Copy)]
 pub struct FromShard;
 
+/// Marks a request that carried the right passphrase.
+#[derive(Clone, Copy)]
+pub struct Proved;
+
+/// What a computer or a phone provides to the handlers.
+pub struct Host {
+    pub system: Arc<dyn System>,
+    pub kind: KindWord,
+    /// The name of the node's owner.
+    pub name: String,
+    /// The home directory. Only features of computers use it.
+    pub home: PathBuf,
+    /// The number of this node's shard, if the store is in PostgreSQL.
+    pub shard: Option<u8>,
+    pub event_buffer: Arc<EventBuffer>,
+    pub markets: Clients,
+    /// Becomes true when the node stops.
+    pub stopping: Receiver<bool>,
+    pub hooks: Hooks,
+    /// What only the crates above this one know, by its type.
+    pub extensions: Extensions,
+}
+
 /// The state that all handlers share.
 #[derive(Clone)]
-pub struct Api(Arc<Shared>);
-
-struct Shared {
-    node: Arc<Node>,
-    shards: Option<Arc<Shards>>,
-    company: Arc<Company>,
-    kept: Mutex<Extensions>,
-    watchers: Arc<Semaphore>,
-    backups: Arc<Semaphore>,
-    index: tokio::sync::Mutex<Option<Index>>,
+pub struct Api {
+    pub(crate) host: Arc<Host>,
+    kept: Arc<Mutex<Extensions>>,
 }
 
 impl Api {
-    pub fn new(node: Arc<Node>) -> Self {
-        Self(Arc::new(Shared {
-            shards: node.shard.clone().map(Shards::new),
-            node,
-            company: Arc::default(),
-            kept: Mutex::default(),
-            watchers: Arc::new(Semaphore::new(WATCHERS_MAX)),
-            backups: Arc::new(Semaphore::new(BACKUPS_MAX)),
-            index: tokio::sync::Mutex::default(),
-        }))
+    pub fn new(host: Host) -> Self {
+        Self { host: Arc::new(host), kept: Arc::default() }
     }
 
     /// Runs a command in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
-        self.0.company.run(&self.0.node, command).await
+        self.system().run(command).await
     }
 
-    pub fn node(&self) -> &Arc<Node> {
-        &self.0.node
+    /// Runs the work to completion even if its caller disconnects.
+    pub async fn to_its_end<T, F>(&self, work: impl FnOnce(Self) -> F) -> Result<T, Failure>
+    where
+        T: Send + 'static,
+        F: Future<Output = Result<T, Failure>> + Send + 'static,
+    {
+        self.system().to_its_end(work(self.clone())).await
     }
 
-    /// The company's shards, if the store is in PostgreSQL.
-    pub fn shards(&self) -> Option<&Arc<Shards>> {
-        self.0.shards.as_ref()
+    pub fn system(&self) -> &Arc<dyn System> {
+        &self.host.system
     }
 
-    pub fn company(&self) -> Arc<Company> {
-        Arc::clone(&self.0.company)
+    /// The time by the engine's wall clock.
+    pub fn now(&self) -> Timestamp {
+        self.system().now().wall
+    }
+
+    pub fn is_company(&self) -> bool {
+        self.host.kind == KindWord::Vendor
+    }
+
+    pub fn home(&self) -> &Path {
+        &self.host.home
+    }
+
+    pub fn markets(&self) -> &Clients {
+        &self.host.markets
+    }
+
+    pub fn event_buffer(&self) -> Arc<EventBuffer> {
+        Arc::clone(&self.host.event_buffer)
+    }
+
+    pub fn stopping(&self) -> Receiver<bool> {
+        self.host.stopping.clone()
+    }
+
+    /// One of [`Host::extensions`].
+    pub fn extension<T: Send + Sync + 'static>(&self) -> Option<&T> {
+        self.host.extensions.get()
     }
 
     /// Returns a feature's in-memory state, which is looked up by its type and lasts between requests.
     pub fn kept<T: Default + Send + Sync + 'static>(&self) -> Arc<T> {
-        Arc::clone(locked(&self.0.kept).get_or_insert_default::<Arc<T>>())
-    }
-
-    pub fn watchers(&self) -> Arc<Semaphore> {
-        Arc::clone(&self.0.watchers)
-    }
-
-    pub fn backups(&self) -> Arc<Semaphore> {
-        Arc::clone(&self.0.backups)
-    }
-
-    /// The search index, which is `None` while the node is locked.
-    pub fn index(&self) -> &tokio::sync::Mutex<Option<Index>> {
-        &self.0.index
-    }
-
-    pub fn event_buffer(&self) -> Arc<EventBuffer> {
-        self.0.node.event_buffer()
-    }
-
-    pub fn stopping(&self) -> Receiver<bool> {
-        self.0.node.stopping()
+        Arc::clone(locked(&self.kept).get_or_insert_default::<Arc<T>>())
     }
 }
 

@@ -1,86 +1,29 @@
-//! The control API of a company with several shards.
-//!
-//! A request with the header `allod-shard` is answered by that shard alone, wherever it is sent. Without it, a route
-//! that takes [`Others`] answers for the whole company, and any other route for this node's shard. An answer that
-//! leaves a shard out names it, in the header `allod-missing` and in its member `missing`.
+//! Lets a handler answer for all shards of a company, by asking the others and merging their answers.
 
-use std::{
-    collections::{BTreeMap, VecDeque},
-    sync::Arc,
-};
+use std::collections::{BTreeMap, VecDeque};
 
 use allod_api::{Call, Items, ProposalJson, RequestJson, Url};
-use allod_client::{
-    Client, ClientError, IMPORT_DEADLINE, Pending, Typed,
-    shards::{MISSING, Missing, SHARD, listed},
-};
+use allod_client::{Client, ClientError, IMPORT_DEADLINE, Pending, Typed, shards::Missing};
 use allod_core::failure::Failure;
-use allod_gateway::shards::{Away, Shards};
 use allod_protocol::step::command::Page;
 use axum::{
-    Json, Router,
-    body::{Body, Bytes},
-    extract::{FromRequestParts, Request, State},
-    http::{HeaderValue, Method, header::CONTENT_LENGTH, request::Parts},
-    middleware::{self, Next},
-    response::{IntoResponse, Response},
+    extract::FromRequestParts,
+    http::{Method, request::Parts},
 };
 use futures::future::join_all;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use crate::server::{Api, ApiError, FromShard, Parameters, bad_parameter, errors::internal, input::Whole};
+use crate::server::{Api, ApiError, Parameters, input::Whole};
 
-/// Puts the choice of a shard in front of all routes. Without PostgreSQL it adds nothing.
-pub fn around(router: Router, api: &Api) -> Router {
-    match api.shards() {
-        Some(shards) => router.layer(middleware::from_fn_with_state(Arc::clone(shards), direct)),
-        None => router,
-    }
-}
+/// A client for each of the other shards, with its number.
+pub type ShardClients = Vec<(u8, Client)>;
 
 /// Marks a request that may be answered for the whole company.
 #[derive(Clone)]
-struct Unbound(Missing);
-
-async fn direct(State(shards): State<Arc<Shards>>, mut request: Request, next: Next) -> Result<Response, ApiError> {
-    if request.extensions().get::<FromShard>().is_some() {
-        return Ok(next.run(request).await);
-    }
-    if let Some(named) = request.headers_mut().remove(SHARD) {
-        let shard = named.to_str().ok().and_then(|text| text.parse::<u8>().ok());
-        let shard = shard.ok_or_else(|| bad_parameter(SHARD, "is not the number of a shard"))?;
-        return if shard == shards.own() {
-            Ok(next.run(request).await)
-        } else {
-            pass_on(&shards, shard, request).await
-        };
-    }
-    let missing = Missing::default();
-    request.extensions_mut().insert(Unbound(missing.clone()));
-    let response = next.run(request).await;
-    let missing = missing.all();
-    if missing.is_empty() || !response.status().is_success() { Ok(response) } else { naming(response, &missing).await }
-}
-
-async fn pass_on(shards: &Arc<Shards>, shard: u8, request: Request) -> Result<Response, ApiError> {
-    let (parts, _) = request.into_parts();
-    let whole = parts.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
-    let mut passed = Request::new(Body::from(whole));
-    (*passed.method_mut(), *passed.uri_mut()) = (parts.method, parts.uri);
-    let of_the_body = parts.headers.iter().filter(|(name, _)| name.as_str().starts_with("content-"));
-    passed.headers_mut().extend(of_the_body.map(|(name, value)| (name.clone(), value.clone())));
-    Ok(shards.control(shard, passed).await?.map(Body::new))
-}
-
-async fn naming(response: Response, missing: &[u8]) -> Result<Response, ApiError> {
-    let (mut parts, body) = response.into_parts();
-    let bytes = axum::body::to_bytes(body, usize::MAX).await.unwrap_or_default();
-    let mut answer: serde_json::Map<String, Value> = serde_json::from_slice(&bytes).map_err(|_| internal("shards"))?;
-    answer.insert("missing".to_owned(), missing.into());
-    parts.headers.remove(CONTENT_LENGTH);
-    parts.headers.insert(MISSING, HeaderValue::try_from(listed(missing)).map_err(|_| internal("shards"))?);
-    Ok((parts, Json(answer)).into_response())
+pub struct CompanyWide {
+    pub missing: Missing,
+    pub clients: fn(&Api) -> Result<ShardClients, Failure>,
 }
 
 /// The other shards that a request covers. There are none without PostgreSQL, or if it is for one shard alone.
@@ -89,7 +32,7 @@ async fn naming(response: Response, missing: &[u8]) -> Result<Response, ApiError
 #[derive(Default)]
 pub struct Others {
     own: u8,
-    clients: Vec<(u8, Client)>,
+    clients: ShardClients,
     missing: Missing,
     method: Method,
     path: String,
@@ -101,17 +44,13 @@ impl FromRequestParts<Api> for Others {
     type Rejection = ApiError;
 
     async fn from_request_parts(parts: &mut Parts, api: &Api) -> Result<Self, ApiError> {
-        let (Some(shards), Some(Unbound(missing))) = (api.shards(), parts.extensions.remove()) else {
-            return Ok(Self { own: api.shards().map_or(0, |shards| shards.own()), ..Self::default() });
+        let own = api.host.shard.unwrap_or(0);
+        let Some(CompanyWide { missing, clients }) = parts.extensions.remove() else {
+            return Ok(Self { own, ..Self::default() });
         };
-        let (own, members) = (shards.own(), shards.members());
-        if members.is_empty() {
-            return Err(shards.unknown().into());
-        }
-        let others = members.iter().map(|member| member.row.shard).filter(|shard| *shard != own);
         Ok(Self {
             own,
-            clients: others.map(|shard| (shard, Client::of_shard(shards, shard))).collect(),
+            clients: clients(api)?,
             missing,
             method: parts.method.clone(),
             path: parts.uri.path().to_owned(),
@@ -179,7 +118,7 @@ impl Others {
         let url = self.url().with("limit", &page.limit.to_string());
         let from = |shard| url.clone().with_some("after", at.0.get(&shard).map(String::as_str));
         let mut pages = self.gather::<Items<T>>(|shard| Some(("GET", from(shard), None))).await;
-        pages.iter_mut().for_each(|(shard, page)| page.items.iter_mut().for_each(|item| item.lies_on(*shard)));
+        pages.iter_mut().for_each(|(shard, page)| page.items.iter_mut().for_each(|item| item.set_shard(*shard)));
         pages.push((self.own, own));
         let has_more = pages.iter().any(|(_, page)| page.next.is_some());
         let mut rests = Vec::from_iter(pages.into_iter().map(|(shard, page)| (shard, VecDeque::from(page.items))));
@@ -221,18 +160,13 @@ impl Others {
     }
 }
 
-/// The failure of a request that can't do without this shard.
-pub fn away(shard: u8) -> Failure {
-    Away::NoAnswer.at(shard)
-}
-
 /// An item of a listing that [`Others::merge`] can merge.
 pub trait Listed: DeserializeOwned {
     /// Its whole id.
     fn id(&self) -> &str;
 
     /// Notes that another shard has it.
-    fn lies_on(&mut self, _shard: u8) {}
+    fn set_shard(&mut self, _shard: u8) {}
 }
 
 /// The cursor of a merged listing, with the cursor of each shard: `0:12,1:38`.
@@ -261,7 +195,7 @@ impl Listed for RequestJson {
         &self.request
     }
 
-    fn lies_on(&mut self, shard: u8) {
+    fn set_shard(&mut self, shard: u8) {
         self.shard = Some(shard);
     }
 }

@@ -1,11 +1,16 @@
-//! Chooses the terms of a loan, and proposes them where that is needed.
+//! The user's own terms, the agreements that both sides signed, and receipts.
+
+mod receipt;
+pub mod routes;
 
 use allod_api::TermsChoiceJson;
 use allod_core::failure::Failure;
 use allod_protocol::{
+    model::path::Selector,
     sharing::terms::choice::{Choose, Loan},
-    step::command::{Answer, Command},
+    step::command::{Answer, Command, WithAnswers},
 };
+use futures::FutureExt;
 
 use crate::server::Api;
 
@@ -15,12 +20,21 @@ pub async fn lend<C: Command>(
     api: &Api,
     loan: Loan,
     named: Option<String>,
+    selectors: &[Selector],
     command: impl Fn() -> C,
 ) -> Result<Answer<C::Output>, Failure> {
-    match api.run(command()).await {
+    let unstored = match api.host.hooks.before_lending {
+        Some(supply) => Some(supply(api, selectors).await?),
+        None => None,
+    };
+    let run = || match unstored.clone() {
+        Some(values) => api.run(WithAnswers(values, command())).left_future(),
+        None => api.run(command()).right_future(),
+    };
+    match run().await {
         Err(failure) if failure.id == "terms-not-signed" => {
             api.run(Choose { loan, named, propose: true }).await?;
-            api.run(command()).await
+            run().await
         }
         other => other,
     }

@@ -25,7 +25,7 @@ use crate::{
     grants,
     peers::shown,
     rules::note_flags,
-    terminal::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, asking, forms, notes::Notes},
+    terminal::{CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, Table, asking, forms, notes::Notes},
     terms::choice_lines,
 };
 
@@ -117,7 +117,7 @@ pub struct AsksArgs {
     #[arg(long = "out")]
     pub outgoing: bool,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -342,8 +342,8 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
             Some(known) => known,
             None => shown::unproven_of(session, &peer).await,
         };
-        let whom = grants::Whom { name: &peer, unproven: &unproven };
-        grants::show_leaving(screen, whom, &values, &ask.purpose, end, mode, consent)?;
+        let recipient = grants::Recipient { name: &peer, unproven: &unproven };
+        grants::show_leaving(screen, recipient, &values, &ask.purpose, end, mode, consent)?;
     }
     asking::confirm_or_end(session, consent, msg!("grant-ask", peer)).await?;
     let answer =

@@ -59,7 +59,7 @@ enum Action {
 /// Asks for the passphrase if the node will require it for this command. This is only a convenience, since the node
 /// checks each request itself.
 pub async fn before(session: &Session, verb: &str) -> Done {
-    if UNASKED.contains(&verb) || allod_client::assistants::folders::folders(&session.home).next().is_none() {
+    if UNASKED.contains(&verb) || allod_core::assistant_folders::folders(&session.home).next().is_none() {
         return Ok(());
     }
     if session.client.call(ListAgents::new()).await.is_err_and(|error| error.wants_passphrase()) {

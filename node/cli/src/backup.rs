@@ -9,8 +9,8 @@ use std::{
 };
 
 use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup, ProtectionJson};
-use allod_core::daemon::disk_space::Space;
 use allod_formats::time_text;
+use allod_home::disk_space::Space;
 use allod_messages::Argument;
 use allod_protocol::model::refusal::Code;
 use clap::Args;
@@ -19,7 +19,7 @@ use serde_json::json;
 
 use crate::terminal::{
     CliError, Done, Session,
-    new_file::{Former, NewFile},
+    new_file::{ExistingFile, NewFile},
     notes::Notes,
 };
 
@@ -43,7 +43,7 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     if to == Path::new("-") {
         return Err(CliError::usage("cli-backup-needs-file"));
     }
-    let mut file = NewFile::begin(to, if args.force { Former::Replaced } else { Former::Kept })?;
+    let mut file = NewFile::begin(to, if args.force { ExistingFile::Replaced } else { ExistingFile::Kept })?;
     let answer = session.client.download(DownloadBackup::new()).await;
     let mut download = answer.map_err(|error| session.explain(error))?;
     let records: u64 = download.header(BACKUP_RECORDS_HEADER).and_then(|text| text.parse().ok()).unwrap_or_default();
@@ -65,7 +65,7 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     }
     let at = time_text::parse_rfc3339(&at).map_or(Argument::Text(at), Argument::Time);
     screen.say(msg!("backup-done", file = shown, records, kib = size_bytes.div_ceil(1024), at))?;
-    if let Some(shard) = allod_core::config::Settings::shard_of(&session.home) {
+    if let Some(shard) = allod_home::config::Settings::shard_of(&session.home) {
         screen.say(msg!("store-backup", shard))?;
     }
     screen.say("backup-words")

@@ -18,7 +18,7 @@ use serde_json::json;
 
 use crate::{
     files,
-    terminal::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, asking, forms, notes::Notes},
+    terminal::{CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes},
 };
 
 commands! {
@@ -44,7 +44,7 @@ pub struct DocumentsArgs {
     #[arg(long, value_name = "WORDS")]
     search: Option<String>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]

@@ -7,7 +7,7 @@ use allod_messages::for_shell;
 use allod_protocol::step::command::Delivery;
 use clap::{Args, Subcommand};
 
-use crate::terminal::{Consent, Done, Page, Pages, Screen, Session, answers, asking, forms, notes::Notes};
+use crate::terminal::{Consent, Done, Pages, PagingArgs, Screen, Session, answers, asking, forms, notes::Notes};
 
 commands! {
     Breach(BreachArgs) => breach,
@@ -68,7 +68,7 @@ pub struct BreachesArgs {
     #[command(subcommand)]
     action: Option<Action>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]

@@ -1,4 +1,4 @@
-//! Buying: a person's wishes, the offers that are judged for them at home, and the choice of one.
+//! Buying: a person's wishes, the offers that their node ranks, and the choice of one.
 //!
 //! The engine keeps wishes, quotes and choices. This feature prices and orders offers, shows what would leave, and does
 //! the work at markets.

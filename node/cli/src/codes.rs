@@ -10,7 +10,7 @@ use serde_json::json;
 use crate::{
     pairing::{RequestArgs, pictures::Pictures},
     review,
-    terminal::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms, notes::Notes},
+    terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, notes::Notes},
 };
 
 commands! {
@@ -27,7 +27,7 @@ pub struct CodeArgs {
     #[arg(long, value_name = "FILE", global = true)]
     svg: Option<PathBuf>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use allod_api::{AddFolder, CollectedJson, ListFolders, RemoveFolder, RetryFile};
 use clap::{Args, Subcommand};
 
-use crate::terminal::{CliError, Done, Page, Pages, Screen, Session, forms, notes::Notes};
+use crate::terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, forms, notes::Notes};
 
 commands! {
     Collect(CollectArgs) => collect,
@@ -21,7 +21,7 @@ pub struct CollectArgs {
 #[derive(Subcommand, Debug)]
 enum Action {
     Add { folder: PathBuf },
-    List(Page),
+    List(PagingArgs),
     Remove { folder: PathBuf },
     Retry { file: PathBuf },
 }
@@ -30,7 +30,7 @@ pub async fn collect(session: &Session, args: CollectArgs) -> Done {
     let absolute = |path: PathBuf| {
         Done::Ok(std::path::absolute(&path).map_err(|error| CliError::file(&path, &error))?.display().to_string())
     };
-    match args.action.unwrap_or_else(|| Action::List(Page::default())) {
+    match args.action.unwrap_or_else(|| Action::List(PagingArgs::default())) {
         Action::List(page) => list(session, &page).await,
         Action::Add { folder } => {
             let folder = absolute(folder)?;
@@ -47,7 +47,7 @@ pub async fn collect(session: &Session, args: CollectArgs) -> Done {
     }
 }
 
-async fn list(session: &Session, page: &Page) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> Done {
     let screen = &session.screen;
     let Some(folders) = Pages::whole(session, ListFolders::new(), page).json_or().await? else { return Ok(()) };
     if folders.is_empty() {

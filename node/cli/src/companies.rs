@@ -23,9 +23,11 @@ use allod_protocol::model::refusal::Code;
 use clap::{Args, Subcommand, builder::BoolishValueParser};
 
 use crate::{
-    imports::queue::Files,
+    imports::queue::FileQueue,
     peers::shown::unproven_of,
-    terminal::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, answers, asking, forms, notes::Notes},
+    terminal::{
+        CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, answers, asking, forms, notes::Notes,
+    },
 };
 
 commands! {
@@ -44,7 +46,7 @@ pub struct CompaniesArgs {
     #[arg(long, value_name = "WHAT")]
     has: Option<String>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -381,7 +383,7 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     for path in paths {
         std::fs::metadata(path).map_err(|error| CliError::file(path, &error))?;
     }
-    let mut files = Files::behind(paths);
+    let mut files = FileQueue::behind(paths);
     while let Some(file) = files.next(screen).await? {
         match file.content {
             Content::Mail(mail) => survey.add(mail),

@@ -5,7 +5,7 @@ use allod_messages::record_text::{name_in, text_in};
 use allod_protocol::operations::customer_list::NUMBER;
 use clap::{Args, Subcommand};
 
-use crate::terminal::{Done, Page, Pages, Row, Screen, Session, forms, notes::Notes};
+use crate::terminal::{Done, Pages, PagingArgs, Row, Screen, Session, forms, notes::Notes};
 
 commands! {
     CustomerList(CustomerListArgs) => customer_list,
@@ -19,7 +19,7 @@ pub struct CustomerListArgs {
     #[arg(long)]
     linked: bool,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]

@@ -15,8 +15,8 @@ use clap::{Args, Subcommand};
 use serde_json::json;
 
 use crate::terminal::{
-    CliError, Done, Page, Pages, Row, Screen, Session, forms,
-    new_file::{Former, NewFile},
+    CliError, Done, Pages, PagingArgs, Row, Screen, Session, forms,
+    new_file::{ExistingFile, NewFile},
     notes::Notes,
 };
 
@@ -36,7 +36,7 @@ pub struct CustomersArgs {
     #[arg(long, value_name = "FILE", conflicts_with_all = ["limit", "after"])]
     csv: Option<PathBuf>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 pub async fn customers(session: &Session, args: CustomersArgs) -> Done {
@@ -55,7 +55,7 @@ pub async fn customers(session: &Session, args: CustomersArgs) -> Done {
 async fn write(session: &Session, to: &Path, search: Option<String>, purpose: Option<String>) -> Done {
     let (screen, failed) = (&session.screen, |error| CliError::file(to, &error));
     // The file is begun first, so that nobody is told of a download that had nowhere to go.
-    let mut file = NewFile::begin(to, Former::Kept)?;
+    let mut file = NewFile::begin(to, ExistingFile::Kept)?;
     let name = std::path::absolute(to).map_err(failed)?.display().to_string();
     let done = if purpose.is_some() { "downloads-written-values" } else { "downloads-written-names" };
     let body = DownloadRequest { search, purpose, file: Some(name), lang: Some(screen.lang().as_str().to_owned()) };
@@ -113,7 +113,7 @@ pub struct DownloadsArgs {
     #[command(subcommand)]
     action: Option<Action>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]

@@ -44,13 +44,13 @@ pub struct DemoFailed {
 
 /// Shows pairing, lending, reading and revoking, and then a wish with two offers and a choice.
 pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> Result<(), DemoFailed> {
-    let mut show = Show { messages, out, step: String::new(), number: 0 };
+    let mut show = Narrator { messages, out, step: String::new(), number: 0 };
     on_own_nodes(&mut show, afterwards).map_err(|why| DemoFailed { step: show.step, why: why.to_string() })
 }
 
-type Why = Box<dyn std::error::Error>;
+type DemoError = Box<dyn std::error::Error>;
 
-fn on_own_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> {
+fn on_own_nodes(show: &mut Narrator<'_>, afterwards: Afterwards) -> Result<(), DemoError> {
     let place = tempfile::Builder::new().prefix("allod-demo-").tempdir()?;
     let began = Instant::now();
     let mut ana = Node::new(place.path(), "ana")?;
@@ -75,8 +75,8 @@ fn on_own_nodes(show: &mut Show<'_>, afterwards: Afterwards) -> Result<(), Why> 
     Ok(())
 }
 
-/// Returns what Ana calls the shop, and what it calls her.
-fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Result<(String, String), Why> {
+/// Returns what Ana calls the shop, and what it calls Ana.
+fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Result<(String, String), DemoError> {
     for (node, kind) in [(&mut *ana, "person"), (&mut *shop, "vendor")] {
         show.step(msg!("demo-start", name = node.name, home = node.home.display().to_string()));
         let made = node.json(&["init", "--name", node.name, "--kind", kind, "--no-passphrase"])?;
@@ -163,8 +163,8 @@ fn act(show: &mut Show<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Re
     Ok((the_shop, ana_there))
 }
 
-/// Pairs by a QR picture. Returns what Ana calls the company, what it calls her, and the six words.
-fn pair(ana: &Node, company: &Node, place: &Path) -> Result<(String, String, String), Why> {
+/// Pairs by a QR picture. Returns what Ana calls the company, what it calls Ana, and the six words.
+fn pair(ana: &Node, company: &Node, place: &Path) -> Result<(String, String, String), DemoError> {
     let picture = place.join(format!("invitation-{}.png", company.name));
     let mut waiting = ana.spawn(&["invite", "--yes", "--json", "--png", text(&picture)])?;
     let mut lines = BufReader::new(waiting.stdout.take().expect("its output is piped"));
@@ -187,14 +187,14 @@ fn value_of(read: &Value) -> Option<String> {
     read["items"][0]["value"].as_str().map(str::to_owned)
 }
 
-struct Show<'a> {
+struct Narrator<'a> {
     messages: &'a Messages,
     out: &'a mut dyn Write,
     step: String,
     number: u64,
 }
 
-impl Show<'_> {
+impl Narrator<'_> {
     fn step(&mut self, message: impl Into<Message>) {
         self.number += 1;
         self.step = self.messages.text(message);
@@ -221,7 +221,7 @@ impl Show<'_> {
     }
 
     /// Checks that `node` can't read a field of `owner`, and shows the refusal.
-    fn refused(&mut self, node: &Node, path: &str, owner: &str) -> Result<(), Why> {
+    fn refused(&mut self, node: &Node, path: &str, owner: &str) -> Result<(), DemoError> {
         let output = node.command(&["get", path, "--from", owner, "--lang", self.messages.lang().as_str()]).output()?;
         let said = String::from_utf8_lossy(&output.stderr).lines().next().unwrap_or_default().to_owned();
         check(output.status.code() == Some(5), &format!("this was not refused: get {path} --from {owner}"))?;
@@ -230,7 +230,7 @@ impl Show<'_> {
     }
 }
 
-fn check(holds: bool, otherwise: &str) -> Result<(), Why> {
+fn check(holds: bool, otherwise: &str) -> Result<(), DemoError> {
     if holds { Ok(()) } else { Err(otherwise.into()) }
 }
 
@@ -258,7 +258,7 @@ impl Node {
         command
     }
 
-    fn start(&mut self) -> Result<u32, Why> {
+    fn start(&mut self) -> Result<u32, DemoError> {
         let log = File::create(self.home.join("log").join("demo.log"))?;
         let listen = ["--listen", "/ip4/127.0.0.1/tcp/0", "--listen", "/ip4/127.0.0.1/udp/0/quic-v1"];
         let mut command = self.command(&["run", "--json"]);
@@ -276,7 +276,7 @@ impl Node {
         self.command(arguments).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()
     }
 
-    fn json(&self, arguments: &[&str]) -> Result<Value, Why> {
+    fn json(&self, arguments: &[&str]) -> Result<Value, DemoError> {
         let output = self.command(arguments).arg("--json").output()?;
         check(output.status.success(), String::from_utf8_lossy(&output.stderr).trim())?;
         // A command that prints a stream ends with its result.
@@ -288,7 +288,7 @@ impl Node {
     }
 
     /// Repeats a command until `holds` finds something in its answer.
-    fn eventually<T>(&self, arguments: &[&str], holds: impl Fn(&Value) -> Option<T>) -> Result<T, Why> {
+    fn eventually<T>(&self, arguments: &[&str], holds: impl Fn(&Value) -> Option<T>) -> Result<T, DemoError> {
         let end = Instant::now() + PATIENCE;
         loop {
             let found = self.json(arguments).and_then(|answer| holds(&answer).ok_or_else(|| answer.to_string().into()));
@@ -318,7 +318,7 @@ impl Drop for Node {
     }
 }
 
-fn next_json(lines: &mut BufReader<ChildStdout>) -> Result<Value, Why> {
+fn next_json(lines: &mut BufReader<ChildStdout>) -> Result<Value, DemoError> {
     let mut line = String::new();
     lines.read_line(&mut line)?;
     serde_json::from_str(&line).map_err(|_| format!("not JSON: {}", line.trim()).into())

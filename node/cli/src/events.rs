@@ -1,6 +1,6 @@
 //! The `watch` command, which prints one event per line until Ctrl-C or the event that `--until` names.
 
-use allod_core::daemon::event_buffer::EventJson;
+use allod_core::event_buffer::EventJson;
 use allod_messages::Facts;
 use allod_protocol::model::refusal::Code;
 use clap::Args;

@@ -9,7 +9,7 @@ use clap::{Args, Subcommand};
 
 use crate::{
     review,
-    terminal::{Done, Page, Pages, Row, Screen, Session, asking, forms, notes::Notes},
+    terminal::{Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes},
 };
 
 commands! {
@@ -24,7 +24,7 @@ pub struct KeysArgs {
     #[command(subcommand)]
     action: Option<KeyAction>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -88,7 +88,7 @@ pub struct SystemsArgs {
     #[command(subcommand)]
     action: Option<SystemAction>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]

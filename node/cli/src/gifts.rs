@@ -7,7 +7,7 @@ use clap::{Args, Subcommand};
 
 use crate::{
     peers::shown,
-    terminal::{Consent, Done, Page, Pages, Screen, Session, asking, notes::Notes},
+    terminal::{Consent, Done, Pages, PagingArgs, Screen, Session, asking, notes::Notes},
 };
 
 commands! {
@@ -20,7 +20,7 @@ pub struct GiftsArgs {
     #[command(subcommand)]
     action: Option<Action>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -49,7 +49,7 @@ fn message(id: &str, gift: &GiftJson) -> Message {
     msg!(id, peer = &gift.peer, name = for_shell(&gift.peer), kind = &gift.kind, count = gift.records)
 }
 
-async fn list(session: &Session, page: &Page) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> Done {
     let screen = &session.screen;
     let mut pages = Pages::whole(session, ListGifts::new(), page);
     let Some(all) = pages.json_or().await? else { return Ok(()) };

@@ -27,7 +27,7 @@ use crate::{
     log,
     peers::shown,
     terminal::{
-        CliError, Consent, Done, Page, Pages, Row, Screen, Session, Table, answers, asking, forms, notes::Notes,
+        CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, Table, answers, asking, forms, notes::Notes,
     },
 };
 
@@ -83,10 +83,10 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
         // An unknown peer is refused before the values are shown.
         let peer = session.call(ShowPeer::new(&args.peer)).await?;
         shown::can_be_lent_to(&peer)?;
-        let whom = Whom { name: &args.peer, unproven: &shown::unproven(screen, &peer) };
+        let recipient = Recipient { name: &args.peer, unproven: &shown::unproven(screen, &peer) };
         let preview = session.call(PreviewGrant::new(&args.selectors).peer(&args.peer)).await?;
         consent.required()?;
-        show_leaving(screen, whom, &preview.items, &args.purpose, until.timestamp(), mode, consent)?;
+        show_leaving(screen, recipient, &preview.items, &args.purpose, until.timestamp(), mode, consent)?;
     }
     let is_gift = mode == Some(Mode::Give.as_str());
     let question = if is_gift { "gift-ask" } else { "grant-ask" };
@@ -105,7 +105,7 @@ pub async fn grant(session: &Session, args: GrantArgs) -> Done {
 
 /// The recipient: its petname, and the sentence that says whether its name is proven.
 #[derive(Clone, Copy)]
-pub struct Whom<'a> {
+pub struct Recipient<'a> {
     pub name: &'a str,
     pub unproven: &'a str,
 }
@@ -114,7 +114,7 @@ pub struct Whom<'a> {
 /// stdout holds only the result.
 pub fn show_leaving(
     screen: &Screen,
-    whom: Whom<'_>,
+    recipient: Recipient<'_>,
     values: &[FieldJson],
     purpose: &str,
     until: Option<Timestamp>,
@@ -128,8 +128,8 @@ pub fn show_leaving(
         let selector = if selector == path { String::new() } else { selector };
         table.row([path, forms::leaving_value(screen, item), selector, forms::about(screen, &item.about)]);
     }
-    let leaving = screen.text(msg!("leaving", peer = whom.name));
-    let mut lines = vec![format!("{leaving} {}", whom.unproven)];
+    let leaving = screen.text(msg!("leaving", peer = recipient.name));
+    let mut lines = vec![format!("{leaving} {}", recipient.unproven)];
     lines.push(if table.is_empty() { screen.text("leaving-nothing-yet") } else { screen.draw(table) });
     if values.len() > VALUES_SHOWN {
         // The node caps the preview of a column, so there may be more values.
@@ -145,7 +145,7 @@ pub fn show_leaving(
     let has_answer = values.iter().any(|item| item.source == SOURCE_COMPUTED);
     let are_answers = has_answer && values.iter().all(|item| item.source == SOURCE_COMPUTED);
     let mode = if are_answers { "once" } else { mode.unwrap_or("follow") };
-    lines.push(screen.text(msg!(format!("leaving-mode-{mode}"), peer = whom.name)));
+    lines.push(screen.text(msg!(format!("leaving-mode-{mode}"), peer = recipient.name)));
     lines.extend(has_answer.then(|| screen.text("answers-leaving")));
     let text = lines.join("\n");
     if consent == Consent::Asked || screen.is_json() {
@@ -256,7 +256,7 @@ pub struct GrantsArgs {
     #[arg(long)]
     pub held: bool,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -358,7 +358,7 @@ pub struct UsedArgs {
     #[arg(long, value_name = "TIME")]
     pub since: Option<String>,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn used(session: &Session, args: UsedArgs) -> Done {

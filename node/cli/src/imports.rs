@@ -17,7 +17,7 @@ use clap::Args;
 use serde_json::json;
 
 use self::batch::{Batch, ImportArgs};
-use crate::terminal::{CliError, Done, Page, Pages, Row, Screen, Session, answers, asking, forms, notes::Notes};
+use crate::terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, asking, forms, notes::Notes};
 
 commands! {
     Imports(ImportsArgs) => imports, Notes::items::<ImportJson>();
@@ -269,7 +269,7 @@ fn show_skipped(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Do
 #[derive(Args, Debug)]
 pub struct ImportsArgs {
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn imports(session: &Session, args: ImportsArgs) -> Done {

@@ -28,7 +28,7 @@ use serde_json::Value;
 
 use crate::{
     imports::{self, batch::ImportArgs},
-    terminal::{CliError, Done, Page, Pages, Screen, Session, Table, answers, forms, notes::Notes},
+    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, Table, answers, forms, notes::Notes},
 };
 
 commands! {
@@ -58,7 +58,7 @@ pub struct SearchArgs {
     #[arg(long, value_name = "PURPOSE", requires = "from")]
     pub purpose: Option<String>,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn search(session: &Session, args: SearchArgs) -> Done {
@@ -73,7 +73,7 @@ pub async fn search(session: &Session, args: SearchArgs) -> Done {
         ]
     };
     let empty = if args.from.is_some() { "search-nothing-lent" } else { "search-nothing" };
-    let page = Page { limit: args.page.limit.or(Some(FOUND_SHOWN)), ..args.page };
+    let page = PagingArgs { limit: args.page.limit.or(Some(FOUND_SHOWN)), ..args.page };
     let request = Search::new(args.text.join(" ")).kind(args.kind).from(args.from).purpose(args.purpose);
     Pages::new(session, request, &page).show(row, empty).await
 }
@@ -82,7 +82,7 @@ pub async fn search(session: &Session, args: SearchArgs) -> Done {
 pub struct QueryArgs {
     pub sql: String,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn query(session: &Session, args: QueryArgs) -> Done {
@@ -111,7 +111,7 @@ pub struct InsightsArgs {
     #[arg(long, value_name = "PERIOD")]
     pub by: Option<SumPeriod>,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
@@ -278,7 +278,7 @@ impl Charts<'_> {
     }
 }
 
-async fn contracts(session: &Session, page: &Page) -> Done {
+async fn contracts(session: &Session, page: &PagingArgs) -> Done {
     let locale = Locale::new(session.screen.lang());
     let row = |_: &Screen, contract: &ContractJson| {
         let rise = contract.before.as_ref().zip(contract.since.as_ref()).map(|(before, since)| {

@@ -28,7 +28,7 @@ use crate::{
     terminal::{
         CliError, Consent, Done, Screen, Session, answers, asking, forms,
         letter_files::{self, free_stem, is_folder, places, write_new},
-        new_file::{Former, NewFile},
+        new_file::{ExistingFile, NewFile},
     },
 };
 
@@ -203,7 +203,7 @@ async fn write<R: Request<Answer = SentRequestJson>>(
     // Check that the files can be created before anything is stored.
     let (to, stem) = target(&draft, to);
     for (_, path) in places(to.as_deref(), &stem) {
-        NewFile::begin(&path, Former::Kept)?;
+        NewFile::begin(&path, ExistingFile::Kept)?;
     }
     if consent == Consent::Asked || !screen.is_json() {
         let letter = step.letter.clone().unwrap_or_default();

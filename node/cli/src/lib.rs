@@ -71,9 +71,8 @@ mod store;
 pub mod terminal;
 mod terms;
 
-use self::terminal::{Session, error::Done, notes::Notes};
-
 pub use self::assistants::mcp::serve as serve_mcp;
+use self::terminal::{Session, error::Done, notes::Notes};
 
 /// Joins the features' commands. `allod --help` lists them in this order.
 macro_rules! features {

@@ -13,7 +13,7 @@ use allod_protocol::model::refusal::Code;
 use clap::Args;
 use serde_json::Value;
 
-use crate::terminal::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms, notes::Notes};
+use crate::terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, notes::Notes};
 
 commands! {
     Log(LogArgs) => log, Notes::items::<EntryJson>().or::<VerifiedJson>("--verify");
@@ -29,7 +29,7 @@ pub struct LogArgs {
     #[arg(long)]
     pub verify: bool,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn log(session: &Session, args: LogArgs) -> Done {
@@ -73,7 +73,7 @@ fn line(screen: &Screen, line: &LineJson) -> Option<String> {
     screen.has(&line.id).then(|| screen.text(msg!(line.id, ..Facts::of_map(&line.facts))))
 }
 
-async fn follow(session: &Session, request: &ReadLog, page: &Page) -> Done {
+async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done {
     let screen = &session.screen;
     // Subscribe before reading the first page, so that no entry is missed in between.
     let mut events = session.client.watch_all().await.map_err(|error| session.explain(error))?;

@@ -17,7 +17,7 @@ use allod_platform::file::{others_can_read, secret_text};
 use clap::{Args, Subcommand};
 use zeroize::Zeroizing;
 
-use crate::terminal::{CliError, Done, Page, Pages, Screen, Session, asking, forms, notes::Notes};
+use crate::terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, asking, forms, notes::Notes};
 
 commands! {
     Mail(MailArgs) => mail,
@@ -35,7 +35,7 @@ pub struct MailArgs {
 #[derive(Subcommand, Debug)]
 enum MailVerb {
     Add(AddArgs),
-    List(Page),
+    List(PagingArgs),
     Remove { address: String },
     Sync(sync::SyncArgs),
 }
@@ -60,7 +60,7 @@ struct AddArgs {
 }
 
 pub async fn mail(session: &Session, args: MailArgs) -> Done {
-    match args.action.unwrap_or_else(|| MailVerb::List(Page::default())) {
+    match args.action.unwrap_or_else(|| MailVerb::List(PagingArgs::default())) {
         MailVerb::Add(args) => add(session, args).await,
         MailVerb::List(page) => list(session, &page).await,
         MailVerb::Sync(args) => sync::sync(session, args).await,
@@ -127,7 +127,7 @@ fn read_text(path: &Path) -> Done<Zeroizing<String>> {
     text.map_err(|error| CliError::file(path, &error))
 }
 
-async fn list(session: &Session, page: &Page) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> Done {
     let screen = &session.screen;
     let Some(mailboxes) = Pages::whole(session, ListMailboxes::new(), page).json_or().await? else { return Ok(()) };
     if mailboxes.is_empty() {

@@ -2,10 +2,8 @@
 
 use std::{io::ErrorKind, net::SocketAddr, sync::Arc, time::Duration};
 
-use allod_core::{
-    daemon::logging,
-    failure::{Failure, NodeRefusal},
-};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_home::logging;
 use allod_market::{
     Ban, Carried, Config, Internet, LinkState, Market, MarketError, Operator,
     limits::{LINKS_MAX, ROUND_MAX},

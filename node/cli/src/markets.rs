@@ -8,13 +8,13 @@ use clap::{Args, Subcommand};
 
 use crate::{
     market_server::{self, OperatorCommand},
-    terminal::{CliError, Done, Page, Pages, Screen, Session, asking, forms, notes::Notes},
+    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, asking, forms, notes::Notes},
 };
 
 commands! {
     Market(MarketArgs) => market,
         Notes::items::<MarketJson>().example("allod market add market.example");
-    Markets(crate::terminal::Page) => markets, Notes::items::<MarketJson>();
+    Markets(crate::terminal::PagingArgs) => markets, Notes::items::<MarketJson>();
 }
 
 #[derive(Args, Debug)]
@@ -73,7 +73,7 @@ async fn remove(session: &Session, market: &str) -> Done {
     // Afterwards nothing tells what the market was used for.
     let ours = session.call(ListMarkets::new()).await?.items;
     let peers = session.call(ListPeers::new()).await?.items;
-    let mut pages = Pages::new(session, ListGrants::new().direction(GrantDirection::Given), &Page::default());
+    let mut pages = Pages::new(session, ListGrants::new().direction(GrantDirection::Given), &PagingArgs::default());
     let given = pages.all().await?;
     remove().await?;
     let cut_off = markets::only_at(&peers, market);
@@ -109,7 +109,7 @@ async fn add(session: &Session, Add { url, sell, area, proxy, yes }: Add) -> Don
     session.order(AddMarket { market: market.clone(), sells: sell, areas: area, proxy }, msg!(done, market)).await
 }
 
-pub async fn markets(session: &Session, page: Page) -> Done {
+pub async fn markets(session: &Session, page: PagingArgs) -> Done {
     let screen = &session.screen;
     let mut pages = Pages::whole(session, ListMarkets::new(), &page);
     let Some(markets) = pages.json_or().await? else { return Ok(()) };

@@ -9,12 +9,13 @@ use allod_api::{
     Stop, StoppedJson, Unlock, VaultJson, VaultState,
 };
 use allod_client::ClientError;
-use allod_core::{
-    config,
-    daemon::{self, InitOptions},
-};
+use allod_core::computer::blocking;
 use allod_formats::time_text;
-use allod_messages::Facts;
+use allod_home::{
+    InitOptions, config,
+    doctor::{examine_defences, examine_offline},
+};
+use allod_messages::{Facts, doctor::report};
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use clap::{Args, Subcommand, ValueEnum};
 use serde_json::json;
@@ -75,7 +76,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
     let screen = &session.screen;
     let home = session.home.display().to_string();
     // This is checked before the passphrase prompt.
-    daemon::init::confirm_free(&session.home)?;
+    allod_home::init::confirm_free(&session.home)?;
     let kind = if args.kind == Kind::Vendor { NodeKind::Vendor } else { NodeKind::Person };
     let name = match args.name {
         Some(name) => name,
@@ -88,7 +89,7 @@ pub async fn init(session: &Session, args: InitArgs) -> Done {
         Some(source.read_new(screen).await?)
     };
     let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
-    daemon::init(options, |made| {
+    allod_home::init(options, |made| {
         // If the phrase can't be printed, no home is made.
         let unseen = || CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home));
         show_new(screen, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
@@ -113,7 +114,7 @@ async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
     }
 }
 
-fn show_new(screen: &Screen, made: &daemon::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
+fn show_new(screen: &Screen, made: &allod_home::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
     let words: Vec<&str> = made.phrase.split_whitespace().collect();
     if screen.is_json() {
         return screen.json(&json!({ "node": made.node, "name": made.name, "phrase": words, "home": home }));
@@ -279,7 +280,8 @@ pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
     let answer = match session.client.call(RunDoctor::new().to_call().untyped()).await {
         Err(ClientError::NotRunning) if session.has_home() => {
             let home = session.home.clone();
-            daemon::node::blocking(move || Ok(allod_client::node::examine_offline(&home))).await?
+            let checks = blocking(move || Ok([examine_offline(&home), examine_defences()].concat())).await?;
+            serde_json::json!(report(checks))
         }
         other => other.map_err(|error| session.explain(error))?,
     };

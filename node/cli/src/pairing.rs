@@ -28,7 +28,8 @@ use self::pictures::Pictures;
 use crate::{
     peers::shown,
     terminal::{
-        CliError, Consent, Done, Page, Pages, Screen, Session, answers, asking, error::Failure, forms, notes::Notes,
+        CliError, Consent, Done, Pages, PagingArgs, Screen, Session, answers, asking, error::Failure, forms,
+        notes::Notes,
     },
 };
 
@@ -109,7 +110,7 @@ pub async fn invite(session: &Session, args: InviteArgs) -> Done {
     let mut for_here = status.as_ref().is_some_and(|status| !status.is_reached());
     let reach = status.and_then(|status| status.reach.known());
     if for_here && consent == Consent::Asked {
-        if choose_way(session).await? == Way::Accept {
+        if choose_role(session).await? == PairingRole::Accept {
             let args = AcceptArgs { text: Vec::new(), image: None, name: None, moved: None, yes: false };
             return accept(session, args).await;
         }
@@ -135,20 +136,20 @@ async fn status_for_invitation(session: &Session, consent: Consent) -> Done<Opti
 
 /// How to pair when this computer can't be reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Way {
+enum PairingRole {
     /// Others may reach this computer from now on.
     Invite,
     /// The other side invites.
     Accept,
 }
 
-async fn choose_way(session: &Session) -> Done<Way> {
+async fn choose_role(session: &Session) -> Done<PairingRole> {
     let screen = &session.screen;
     screen.note(&["invite-here", "invite-reach-none", "invite-ways"].map(|id| screen.text(id)).join("\n"));
     loop {
         match asking::line(screen.text("ask-way")).await?.trim() {
-            "1" => return Ok(Way::Invite),
-            "2" => return Ok(Way::Accept),
+            "1" => return Ok(PairingRole::Invite),
+            "2" => return Ok(PairingRole::Accept),
             _ => {}
         }
     }
@@ -444,7 +445,7 @@ pub struct InvitationsArgs {
     #[command(subcommand)]
     pub action: Option<InvitationsAction>,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]

@@ -1,7 +1,7 @@
 //! The command `payments`.
 
 use allod_api::{PaymentJson, PaymentsTotalJson};
-use allod_client::payments::categories;
+use allod_core::finance::sums::categories;
 use allod_formats::payee::key;
 use allod_messages::{
     insights::figures::{counted, group_name, number},
@@ -12,7 +12,7 @@ use clap::Args;
 
 use crate::{
     insights::typed_period,
-    terminal::{Done, Page, Pages, Screen, Session, answers, forms, notes::Notes},
+    terminal::{Done, Pages, PagingArgs, Screen, Session, answers, forms, notes::Notes},
 };
 
 commands! {
@@ -31,7 +31,7 @@ pub struct PaymentsArgs {
     #[arg(long, value_name = "TIME")]
     pub until: Option<String>,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn payments(session: &Session, args: PaymentsArgs) -> Done {

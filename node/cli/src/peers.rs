@@ -9,7 +9,7 @@ use allod_api::{
 use allod_protocol::step::command::{PeerState, Via};
 use clap::{Args, Subcommand};
 
-use crate::terminal::{Done, Page, Pages, Row, Screen, Session, asking, forms, notes::Notes};
+use crate::terminal::{Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes};
 
 commands! {
     Peers(PeersArgs) => peers, Notes::items::<PeerJson>().example("allod peers").reminding();
@@ -21,7 +21,7 @@ pub struct PeersArgs {
     #[command(subcommand)]
     pub action: Option<PeersAction>,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -111,7 +111,7 @@ pub fn row(screen: &Screen, peer: &PeerJson) -> Row {
     ]
 }
 
-async fn list(session: &Session, page: &Page) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> Done {
     Pages::whole(session, ListPeers::new(), page).show(row, "no-peers").await?;
     if session.screen.is_json() {
         return Ok(());

@@ -30,13 +30,13 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
     let screen = &session.screen;
     let suspended = open_grants(session, peer, |grant| grant.state == GrantState::Suspended).await?;
     let unproven = shown::unproven_of(session, peer).await;
-    let whom = grants::Whom { name: peer, unproven: &unproven };
+    let recipient = grants::Recipient { name: peer, unproven: &unproven };
     // The values are shown only if the person will be prompted.
     for grant in suspended.iter().filter(|_| consent == Consent::Asked) {
         screen.note(&screen.draw(screen.tabulate(std::slice::from_ref(grant), grants::row)));
         let values = session.call(PreviewGrant::new(&grant.selectors).peer(peer).skip_missing(true)).await?.items;
         let (until, mode) = (grant.until.timestamp(), Some(grant.mode.as_str()));
-        grants::show_leaving(screen, whom, &values, &grant.purpose, until, mode, Consent::Asked)?;
+        grants::show_leaving(screen, recipient, &values, &grant.purpose, until, mode, Consent::Asked)?;
     }
     Ok(!suspended.is_empty())
 }

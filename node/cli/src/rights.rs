@@ -18,7 +18,7 @@ use self::outcome::{CompanyOptions, LendArgs};
 use crate::{
     letters,
     peers::shown,
-    terminal::{CliError, Consent, Done, Page, Pages, Row, Screen, Session, asking, forms, notes::Notes},
+    terminal::{CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes},
 };
 
 commands! {
@@ -35,7 +35,7 @@ pub struct RightsArgs {
     #[arg(long = "out")]
     outgoing: bool,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]

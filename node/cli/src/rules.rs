@@ -6,7 +6,7 @@ use clap::{Args, Subcommand};
 use crate::{
     breaches::revoke_line,
     peers::shown,
-    terminal::{Done, Page, Pages, Row, Screen, Session, forms, notes::Notes},
+    terminal::{Done, Pages, PagingArgs, Row, Screen, Session, forms, notes::Notes},
 };
 
 commands! {
@@ -19,7 +19,7 @@ pub struct RulesArgs {
     #[command(subcommand)]
     action: Option<Action>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -85,7 +85,7 @@ fn row(screen: &Screen, rule: &RuleJson) -> Row {
     ]
 }
 
-async fn list(session: &Session, page: &Page) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> Done {
     let screen = &session.screen;
     if !screen.is_json() {
         for loan in session.call(ListRuleLoans::new()).await?.items {

@@ -16,11 +16,11 @@ use allod_messages::selling;
 use clap::{Args, Subcommand};
 use serde_json::{Value, json};
 
-use crate::terminal::{CliError, Done, Page, Pages, Row, Screen, Session, answers, forms, notes::Notes};
+use crate::terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, notes::Notes};
 
 commands! {
     Intents(IntentsArgs) => intents, Notes::items::<IntentJson>();
-    Offers(crate::terminal::Page) => offers, Notes::items::<OwnOfferJson>();
+    Offers(crate::terminal::PagingArgs) => offers, Notes::items::<OwnOfferJson>();
 }
 
 #[derive(Args, Debug)]
@@ -36,7 +36,7 @@ pub struct IntentsArgs {
     #[arg(long)]
     offline: bool,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -124,7 +124,7 @@ fn one_wish(screen: &Screen, wish: &IntentJson) -> Done {
     clauses.try_for_each(|(clause, number)| screen.print(&format!("{number:>3}. {}", clause.said(screen.lang()))))
 }
 
-pub async fn offers(session: &Session, page: Page) -> Done {
+pub async fn offers(session: &Session, page: PagingArgs) -> Done {
     let row = |screen: &Screen, one: &OwnOfferJson| {
         let audience = match (&one.peer, &one.intent) {
             (Some(peer), _) => forms::text(peer),

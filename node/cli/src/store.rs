@@ -3,13 +3,14 @@
 use std::path::PathBuf;
 
 use allod_core::{
-    config::PostgresSettings,
-    daemon::{
-        database::{self, joining, moving::Move, restoring::Unserved},
-        node::blocking,
-        vault_file::Key,
-    },
+    computer::blocking,
     failure::{Failure, NodeRefusal},
+};
+use allod_home::{
+    config::PostgresSettings,
+    database,
+    database::{joining, moving::Move, restoring::Unserved},
+    vault_file::Key,
 };
 use clap::{Args, Subcommand};
 use serde_json::json;
@@ -44,7 +45,7 @@ enum Action {
         #[command(flatten)]
         files: Files,
         #[arg(long, value_name = "N|new", value_parser = wanted)]
-        shard: Wanted,
+        shard: ShardChoice,
     },
     Restored {
         #[arg(long, short)]
@@ -62,10 +63,10 @@ struct Files {
 
 /// A shard's number, or none for a new one.
 #[derive(Clone, Copy, Debug)]
-struct Wanted(Option<u8>);
+struct ShardChoice(Option<u8>);
 
-fn wanted(text: &str) -> Result<Wanted, std::num::ParseIntError> {
-    (text != "new").then(|| text.parse()).transpose().map(Wanted)
+fn wanted(text: &str) -> Result<ShardChoice, std::num::ParseIntError> {
+    (text != "new").then(|| text.parse()).transpose().map(ShardChoice)
 }
 
 pub async fn store(session: &Session, args: StoreArgs) -> Done {
@@ -108,7 +109,7 @@ async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBu
     screen.say("store-moved-next")
 }
 
-async fn join(session: &Session, files: Files, Wanted(wanted): Wanted) -> Done {
+async fn join(session: &Session, files: Files, ShardChoice(wanted): ShardChoice) -> Done {
     let (screen, home, files) = (&session.screen, session.home.clone(), checked(session, files).await?);
     let (shard, name) = blocking(move || joining::join(&home, &files, wanted)).await?;
     if screen.is_json() {

@@ -28,9 +28,8 @@ use futures::future::LocalBoxFuture;
 use serde_json::Value;
 
 use self::{answers::Answer, error::Failure};
-
 pub use self::{
-    arguments::Page,
+    arguments::PagingArgs,
     asking::Consent,
     error::{CliError, Done},
     listing::{Pages, Row},

@@ -24,7 +24,7 @@ use serde_json::json;
 use crate::{
     companies::say_how_to_address,
     peers::shown,
-    terminal::{CliError, Done, Page, Pages, Screen, Session, forms, letter_files, notes::Notes},
+    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, forms, letter_files, notes::Notes},
 };
 
 commands! {
@@ -41,7 +41,7 @@ pub struct TermsArgs {
     #[command(subcommand)]
     action: Option<Action>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Subcommand, Debug)]
@@ -142,7 +142,7 @@ fn used_for(screen: &Screen, set: &TermsJson) -> String {
     set.default_for.iter().map(scope).chain(accepted).collect::<Vec<_>>().join(", ")
 }
 
-async fn list(session: &Session, page: &Page) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> Done {
     let row = |screen: &Screen, set: &TermsJson| {
         vec![
             ("column-agreement", forms::text(&set.terms)),
@@ -309,7 +309,7 @@ pub struct AgreementsArgs {
     #[arg(value_name = "WHO")]
     peer: Option<String>,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 async fn proposals(session: &Session, args: AgreementsArgs) -> Done {

@@ -17,7 +17,7 @@ use data_encoding::BASE64;
 use tokio::{runtime::Handle, sync::mpsc};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
-use crate::{Client, ClientError, read};
+use crate::{Client, ClientError, broken, read};
 
 /// The member with the records. It sorts before the originals, so an unpacked archive is imported in the same order.
 const RECORDS: &str = "allod.json";
@@ -132,10 +132,6 @@ fn free_name(name: &str, taken: &mut BTreeSet<String>) -> String {
     let mut names =
         std::iter::once(name.to_owned()).chain((2_u64..).map(|number| format!("{stem} ({number}).{ending}")));
     names.find(|name| taken.insert(name.to_lowercase())).unwrap_or_default()
-}
-
-fn broken(error: impl ToString) -> ClientError {
-    ClientError::Broken(error.to_string())
 }
 
 struct Pieces(mpsc::Sender<Result<Piece, ClientError>>);

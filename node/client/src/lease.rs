@@ -1,4 +1,4 @@
-//! Makes an answer of the API, the gateway or the page under the lease of the node's shard.
+//! Lets a response of the API, the gateway or the page leave only while the node holds its shard's lease.
 
 use allod_core::{
     failure::{Failure, NodeRefusal},
@@ -11,7 +11,7 @@ use axum::{
 };
 use futures::StreamExt;
 
-/// Makes an answer under the lease.
+/// Runs a handler under the lease.
 ///
 /// # Errors
 /// Those of [`Lease::confirm`] if nothing was changed, and `node-outcome-unknown` otherwise.

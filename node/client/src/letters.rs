@@ -3,10 +3,8 @@
 //! The command line and the page both do this through the control API.
 
 use std::{
-    collections::BTreeMap,
     io::{self, Cursor},
     path::Path,
-    sync::LazyLock,
 };
 
 use allod_api::{
@@ -17,18 +15,15 @@ use allod_formats::import::{
     Member,
     opening::{Inside, Opener},
 };
-use allod_messages::{
-    Lang,
-    letters::{standing, wording::label},
-};
+use allod_messages::letters::coverage::covered;
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped};
 use allod_protocol::{
     model::{refusal::Code, value::Type},
     record::files,
 };
+use axum::body::Bytes;
 use data_encoding::BASE64;
 use http_body_util::{BodyExt, Full};
-use hyper::body::Bytes;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use unicode_normalization::UnicodeNormalization;
@@ -37,8 +32,6 @@ use crate::{Body, Client, ClientError};
 
 /// How much of a file is searched for answers to the questions.
 const SEARCHED_BYTES: usize = 1024 * 1024;
-/// A shorter line that also stands in the request may be a heading of the answer.
-const QUOTED_MIN_BYTES: usize = 40;
 /// The most field names that are noted for one answer.
 const THINGS_MAX: usize = 100;
 /// Limits of the child process that extracts a file's text. An invalid byte grows to three bytes of output.
@@ -50,30 +43,6 @@ const LIMITS: Limits = Limits {
 };
 
 pub static WORDS: Job = Job::new("words", LIMITS, send_words);
-
-#[derive(Deserialize)]
-struct Phrases {
-    questions: BTreeMap<String, Vec<String>>,
-}
-
-static PHRASES: LazyLock<Phrases> =
-    LazyLock::new(|| toml::from_str(include_str!("../../letters/answers.toml")).expect("a test reads it"));
-
-/// The questions and paths of a request that a text mentions. This is a guess, and the person can correct it.
-pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
-    let mut text = text.to_lowercase().replace('_', " ");
-    // A reply often quotes the request, whose own words prove nothing. Not every mail program marks a quotation.
-    let letters = proceeding.steps.iter().filter_map(|step| step.letter.as_ref());
-    let own = letters.map(|letter| letter.body.join(" ").to_lowercase()).collect::<Vec<_>>().join(" ");
-    let is_quoted = |line: &str| line.starts_with('>') || (line.len() >= QUOTED_MIN_BYTES && own.contains(line));
-    text = text.lines().filter(|line| !is_quoted(line.trim_end())).collect::<Vec<_>>().join(" ");
-    let mut asked = standing::asked(proceeding);
-    asked.retain(|asked| match PHRASES.questions.get(asked) {
-        Some(phrases) => phrases.iter().any(|phrase| text.contains(phrase)),
-        None => asked != "copy" && Lang::ALL.iter().any(|lang| text.contains(&label(asked, *lang).to_lowercase())),
-    });
-    asked
-}
 
 /// Notes an answer with its files, and those of its reply. Nothing is imported unless the step itself is allowed.
 pub async fn file(

@@ -1,27 +1,27 @@
-//! The client of the control API, which sends HTTP and JSON over the home's Unix socket.
+//! The client of the control API, which sends HTTP requests with JSON through a [`Transport`].
 //!
-//! Each request gets its own connection, so that none waits on one that the node has closed meanwhile. Every request
-//! has a timeout. A stream (`/v1/watch`) times out only if the node's keep-alives stop.
+//! The command line uses the home's Unix socket, and the page calls its node through [`Direct`]. Every request has a
+//! timeout. A stream (`/v1/watch`) times out only if the node's keep-alives stop.
 //!
 //! The modules have what the page and the command line both do around a request, such as reading the files to import.
 
-pub mod assistants;
-pub mod companies;
-pub mod failure;
+mod direct;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod files;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod first_visit;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod imports;
-pub mod insights;
 pub mod lease;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod letters;
-pub mod node;
-pub mod payments;
 pub mod shards;
+#[cfg(not(target_arch = "wasm32"))]
+mod socket;
 
 use std::{
     collections::VecDeque,
     io,
-    path::{Path, PathBuf},
     sync::{Arc, OnceLock},
     time::Duration,
 };
@@ -30,36 +30,27 @@ use allod_api::{
     Call, ErrorBody, ErrorJson, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER, PASSPHRASE_NEEDED, Raw, Request as _, Url,
     Watch,
 };
-use allod_core::daemon::{SOCKET, limits::LONG_POLL};
-use allod_gateway::shards::Shards;
-use allod_messages::Lang;
-use allod_platform::local_socket;
-use allod_protocol::model::refusal::Code;
-use futures::future::BoxFuture;
-use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
-use hyper::{
-    Request, Response, StatusCode,
-    body::{Bytes, Incoming},
-    client::conn::http1,
-    header::{ACCEPT, CONTENT_LANGUAGE, CONTENT_TYPE, HOST},
-    http::request::Builder,
+use allod_core::{failure::Failure, limits::LONG_POLL, system::Environment};
+use allod_messages::{Lang, failure::error_json};
+use axum::{
+    body::Bytes,
+    extract::Request,
+    http::{
+        header::{ACCEPT, CONTENT_LANGUAGE, CONTENT_TYPE, HOST},
+        request::Builder,
+    },
+    response::Response,
 };
-use hyper_util::rt::TokioIo;
+use futures::future::BoxFuture;
+use http_body_util::{BodyExt, Limited, combinators::UnsyncBoxBody};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use tokio::{
-    io::{AsyncRead, AsyncWrite, DuplexStream},
-    sync::mpsc,
-    time::{sleep, timeout},
-};
 use zeroize::Zeroizing;
 
-use self::failure::error_json;
+pub use self::direct::Direct;
 
 /// Connecting on one machine is immediate, unless the node hangs.
 const CONNECT_DEADLINE: Duration = Duration::from_secs(5);
-/// The pause before another attempt when the socket's backlog is full.
-const BACKLOG_PAUSE: Duration = Duration::from_millis(20);
 /// The timeout for an answer, enough for a large removal or a live read. A long poll ends after 25 s by itself.
 pub const ANSWER_DEADLINE: Duration = Duration::from_secs(90);
 // The client must not time out during a long poll.
@@ -74,8 +65,6 @@ const STREAM_SILENCE: Duration = Duration::from_secs(60);
 const ANSWER_MAX_BYTES: usize = 512 * 1024 * 1024;
 /// The longest line of a stream. An event names paths, never values.
 const LINE_MAX_BYTES: usize = 1024 * 1024;
-/// The buffer of an in-memory connection, about as large as a socket's.
-const INSIDE_BUFFER_BYTES: usize = 256 * 1024;
 
 /// A request whose answer is JSON.
 pub trait Typed: allod_api::Request<Answer: DeserializeOwned + 'static> {}
@@ -88,7 +77,7 @@ pub type Pending<'c, A> = BoxFuture<'c, Result<A, ClientError>>;
 /// Why a request failed.
 #[derive(Debug)]
 pub enum ClientError {
-    /// Nobody listens on the socket.
+    /// No node is running.
     NotRunning,
     /// The socket exists, but connecting failed.
     Refused(io::Error),
@@ -108,6 +97,12 @@ impl ClientError {
     }
 }
 
+impl From<Failure> for ClientError {
+    fn from(failure: Failure) -> Self {
+        Self::Answered(Box::new(error_json(&failure).error))
+    }
+}
+
 /// The body of a request.
 pub enum Body {
     None,
@@ -116,54 +111,17 @@ pub enum Body {
     Raw(UnsyncBoxBody<Bytes, io::Error>),
 }
 
-#[derive(Clone)]
-enum Way {
-    Socket(PathBuf),
-    /// In memory from the node's own process, once the node has started.
-    Inside(Arc<OnceLock<mpsc::Sender<DuplexStream>>>),
-    /// From a node to the writer of a shard.
-    Shard(Arc<Shards>, u8),
-}
-
-trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
-
-impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
-
-impl Way {
-    async fn send(&self, request: Request<axum::body::Body>) -> Result<Response<Incoming>, ClientError> {
-        let stream: Box<dyn Stream> = match self {
-            Self::Socket(socket) => Box::new(Self::open(socket).await?),
-            Self::Inside(node) => {
-                let (ours, theirs) = tokio::io::duplex(INSIDE_BUFFER_BYTES);
-                node.get().ok_or(ClientError::NotRunning)?.send(theirs).await.map_err(|_| ClientError::NotRunning)?;
-                Box::new(ours)
-            }
-            Self::Shard(shards, shard) => {
-                let away = |failure| ClientError::Answered(Box::new(error_json(&failure).error));
-                return shards.control(*shard, request).await.map_err(away);
-            }
-        };
-        let (mut sender, connection) = http1::handshake(TokioIo::new(stream)).await.map_err(broken)?;
-        tokio::spawn(connection);
-        sender.send_request(request).await.map_err(broken)
-    }
-
-    async fn open(socket: &Path) -> Result<local_socket::Stream, ClientError> {
-        timeout(CONNECT_DEADLINE, connect(socket)).await.map_err(|_| ClientError::Silent(CONNECT_DEADLINE))?.map_err(
-            |error| match error.kind() {
-                io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused | io::ErrorKind::NotADirectory => {
-                    ClientError::NotRunning
-                }
-                _ => ClientError::Refused(error),
-            },
-        )
-    }
+/// Carries requests to a node.
+pub trait Transport: Send + Sync {
+    /// Returns once the response's headers have arrived. Dropping the future cancels the request.
+    fn send(&self, request: Request) -> Pending<'_, Response>;
 }
 
 /// A client of one node's control API.
 #[derive(Clone)]
 pub struct Client {
-    way: Way,
+    environment: &'static dyn Environment,
+    transport: Arc<OnceLock<Box<dyn Transport>>>,
     /// The passphrase in Base64, which is sent with each request.
     passphrase: OnceLock<Zeroizing<String>>,
     from_file: bool,
@@ -173,33 +131,20 @@ pub struct Client {
 }
 
 impl Client {
-    /// The client of the node in that home.
+    /// A client that sends its requests through this transport.
     #[must_use]
-    pub fn new(home: &Path) -> Self {
-        Self::at(home.join(SOCKET))
+    pub fn over(environment: &'static dyn Environment, transport: impl Transport + 'static) -> Self {
+        let client = Self::inside(environment);
+        client.attach(transport);
+        client
     }
 
-    /// The client of this socket.
+    /// A client in the node's own process. Its requests fail as not running until [`Client::attach`] is called.
     #[must_use]
-    pub fn at(socket: PathBuf) -> Self {
-        Self::by(Way::Socket(socket))
-    }
-
-    /// A client inside the daemon. Its requests fail as not running until [`Client::attach`] is called.
-    #[must_use]
-    pub fn inside() -> Self {
-        Self::by(Way::Inside(Arc::default()))
-    }
-
-    /// A node's client of the writer of a shard. It reaches only the routes that concern customers.
-    #[must_use]
-    pub fn of_shard(shards: &Arc<Shards>, shard: u8) -> Self {
-        Self::by(Way::Shard(Arc::clone(shards), shard))
-    }
-
-    fn by(way: Way) -> Self {
+    pub fn inside(environment: &'static dyn Environment) -> Self {
         Self {
-            way,
+            environment,
+            transport: Arc::default(),
             passphrase: OnceLock::new(),
             from_file: false,
             lang: Lang::English,
@@ -207,11 +152,14 @@ impl Client {
         }
     }
 
-    /// Connects a client inside the daemon, and all its clones.
-    pub fn attach(&self, callers: mpsc::Sender<DuplexStream>) {
-        if let Way::Inside(node) = &self.way {
-            node.get_or_init(|| callers);
-        }
+    /// Connects a client that has no transport yet, and all its clones.
+    pub fn attach(&self, transport: impl Transport + 'static) {
+        self.transport.get_or_init(|| Box::new(transport));
+    }
+
+    #[must_use]
+    pub fn environment(&self) -> &'static dyn Environment {
+        self.environment
     }
 
     /// Sends this passphrase with each further request. Clones that were made before do not.
@@ -262,7 +210,7 @@ impl Client {
 
     fn answer(&self, builder: Builder, url: Url, body: Body, deadline: Duration) -> Pending<'_, Bytes> {
         let answer = async move { json_text(self.send(builder, &url, body).await?).await };
-        Box::pin(async move { timeout(deadline, answer).await.unwrap_or(Err(ClientError::Silent(deadline))) })
+        Box::pin(async move { self.environment.timeout(deadline, answer).await.ok_or(ClientError::Silent(deadline))? })
     }
 
     /// Opens the stream of events. It resumes after the event `last`, if the node still has that. A large
@@ -289,12 +237,12 @@ impl Client {
     }
 
     async fn stream(&self, builder: Builder, url: &Url, deadline: Duration) -> Result<Download, ClientError> {
-        let opened = timeout(deadline, self.send(builder, url, Body::None)).await;
-        opened.unwrap_or(Err(ClientError::Silent(deadline))).map(Download)
+        let opened = self.environment.timeout(deadline, self.send(builder, url, Body::None)).await;
+        Ok(Download { response: opened.ok_or(ClientError::Silent(deadline))??, environment: self.environment })
     }
 
     /// Sends one request. A refusal comes back as an error.
-    async fn send(&self, builder: Builder, url: &Url, body: Body) -> Result<Response<Incoming>, ClientError> {
+    async fn send(&self, builder: Builder, url: &Url, body: Body) -> Result<Response, ClientError> {
         let mut builder = self.scope.name_in(builder).uri(url.as_str()).header(HOST, "allod");
         if let Some(passphrase) = self.passphrase.get() {
             builder = builder.header(PASSPHRASE_HEADER, passphrase.as_str());
@@ -303,14 +251,15 @@ impl Client {
             builder = builder.header(PASSPHRASE_FILE_HEADER, "true");
         }
         let body = match body {
-            Body::None => Full::default().map_err(|never| match never {}).boxed_unsync(),
+            Body::None => axum::body::Body::empty(),
             Body::Json(json) => {
                 builder = builder.header(CONTENT_TYPE, "application/json").header(CONTENT_LANGUAGE, self.lang.as_str());
-                Full::from(json.to_string()).map_err(|never| match never {}).boxed_unsync()
+                json.to_string().into()
             }
-            Body::Raw(body) => body,
+            Body::Raw(body) => axum::body::Body::new(body),
         };
-        let response = self.way.send(builder.body(axum::body::Body::new(body)).map_err(broken)?).await?;
+        let transport = self.transport.get().ok_or(ClientError::NotRunning)?;
+        let response = transport.send(builder.body(body).map_err(broken)?).await?;
         let status = response.status();
         if status.is_success() {
             self.scope.note(response.headers());
@@ -318,16 +267,6 @@ impl Client {
         }
         let refusal = serde_json::from_slice::<ErrorJson>(&json_text(response).await?);
         Err(refusal.map_or_else(|_| broken(status), |refusal| ClientError::Answered(Box::new(refusal.error))))
-    }
-}
-
-/// Connects, and retries while the backlog is full, since that error does not mean that no node runs.
-async fn connect(socket: &Path) -> io::Result<local_socket::Stream> {
-    loop {
-        match local_socket::connect(socket).await {
-            Err(error) if error.kind() == io::ErrorKind::WouldBlock => sleep(BACKLOG_PAUSE).await,
-            connected => return connected,
-        }
     }
 }
 
@@ -342,31 +281,34 @@ fn broken(why: impl ToString) -> ClientError {
 }
 
 /// The body of a response, with `null` for an empty one.
-async fn json_text(response: Response<Incoming>) -> Result<Bytes, ClientError> {
+async fn json_text(response: Response) -> Result<Bytes, ClientError> {
     let bytes = Limited::new(response.into_body(), ANSWER_MAX_BYTES).collect().await.map_err(broken)?.to_bytes();
     Ok(if bytes.is_empty() { Bytes::from_static(b"null") } else { bytes })
 }
 
 /// A file that is being downloaded from the node.
-pub struct Download(Response<Incoming>);
+pub struct Download {
+    response: Response,
+    environment: &'static dyn Environment,
+}
 
 impl Download {
     /// One header of the response.
     #[must_use]
     pub fn header(&self, name: &str) -> Option<&str> {
-        self.0.headers().get(name)?.to_str().ok()
+        self.response.headers().get(name)?.to_str().ok()
     }
 
     /// The rest of the file, as the body of another response. That one breaks off if this one does.
     pub fn into_body(self) -> axum::body::Body {
-        axum::body::Body::new(self.0.into_body())
+        self.response.into_body()
     }
 
     /// Returns the next chunk, or `None` once the file is complete.
     pub async fn next(&mut self) -> Result<Option<Bytes>, ClientError> {
         loop {
-            let frame = timeout(STREAM_SILENCE, self.0.frame()).await;
-            let Some(frame) = frame.map_err(|_| ClientError::Silent(STREAM_SILENCE))? else { return Ok(None) };
+            let frame = self.environment.timeout(STREAM_SILENCE, self.response.frame()).await;
+            let Some(frame) = frame.ok_or(ClientError::Silent(STREAM_SILENCE))? else { return Ok(None) };
             if let Ok(piece) = frame.map_err(broken)?.into_data() {
                 return Ok(Some(piece));
             }
@@ -449,85 +391,11 @@ impl Lines {
     }
 }
 
-/// The HTTP status that goes with a code.
-pub const fn status(code: Code) -> StatusCode {
-    match code {
-        Code::Usage | Code::Invalid => StatusCode::BAD_REQUEST,
-        Code::TooLarge => StatusCode::PAYLOAD_TOO_LARGE,
-        Code::NoGrant | Code::Revoked | Code::Expired | Code::LeaseOver | Code::Declined => StatusCode::FORBIDDEN,
-        Code::Unauthorized => StatusCode::UNAUTHORIZED,
-        Code::Forbidden | Code::LoginRefused | Code::NeedsOauth | Code::Rejected => StatusCode::FORBIDDEN,
-        Code::NotFound => StatusCode::NOT_FOUND,
-        Code::Conflict | Code::AlreadyExists => StatusCode::CONFLICT,
-        Code::Locked => StatusCode::LOCKED,
-        Code::Failed | Code::Damaged | Code::Forked | Code::NotRunning => StatusCode::INTERNAL_SERVER_ERROR,
-        Code::Unreachable | Code::Untrusted => StatusCode::GATEWAY_TIMEOUT,
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use allod_api::{DownloadBackup, ShowStatus, ToldJson};
-    use tokio::io::{AsyncReadExt, AsyncWriteExt};
+    use allod_api::ToldJson;
 
     use super::*;
-
-    #[tokio::test]
-    async fn half_a_file_is_an_error_and_never_a_file() {
-        let home = tempfile::tempdir().unwrap();
-        let listener = tokio::net::UnixListener::bind(home.path().join(SOCKET)).unwrap();
-        let node = async {
-            for end in ["0\r\n\r\n", ""] {
-                let (mut caller, _) = listener.accept().await.unwrap();
-                // Read the request first, so that closing the connection discards nothing of the answer.
-                while !caller.read_u8().await.is_ok_and(|byte| byte == b'\r') {}
-                let answer = format!("HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n4\r\nhalf\r\n{end}");
-                caller.write_all(answer.as_bytes()).await.unwrap();
-                caller.shutdown().await.unwrap();
-            }
-        };
-        let client = async {
-            for is_whole in [true, false] {
-                let mut file = Client::new(home.path()).download(DownloadBackup::new()).await.unwrap();
-                assert_eq!(file.next().await.unwrap().as_deref(), Some(b"half".as_slice()));
-                assert_eq!(file.next().await.is_ok(), is_whole);
-            }
-        };
-        tokio::join!(node, client);
-    }
-
-    #[tokio::test]
-    async fn what_a_killed_node_left_is_no_node() {
-        let home = tempfile::tempdir().unwrap();
-        drop(tokio::net::UnixListener::bind(home.path().join(SOCKET)).unwrap());
-        let refused = Client::new(home.path()).call(ShowStatus::new()).await.err().unwrap();
-        assert!(matches!(refused, ClientError::NotRunning), "{refused:?}");
-    }
-
-    #[tokio::test]
-    async fn whoever_finds_the_line_full_waits_until_there_is_room() {
-        let home = tempfile::tempdir().unwrap();
-        let path = home.path().join(SOCKET);
-        let socket = tokio::net::UnixSocket::new_stream().unwrap();
-        socket.bind(&path).unwrap();
-        let listener = socket.listen(1).unwrap();
-        let mut line = Vec::new();
-        while let Ok(caller) = local_socket::connect(&path).await {
-            line.push(caller);
-        }
-        let node = async {
-            sleep(3 * BACKLOG_PAUSE).await;
-            for _ in &line {
-                drop(listener.accept().await.unwrap());
-            }
-            let (mut caller, _) = listener.accept().await.unwrap();
-            caller.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}").await.unwrap();
-            caller
-        };
-        let (client, status) = (Client::new(home.path()), ShowStatus::new().to_call().untyped());
-        let (_caller, answer) = tokio::join!(node, client.call(&status));
-        assert!(answer.unwrap().is_object());
-    }
 
     #[test]
     fn an_answer_that_does_not_fit_its_type_is_an_error() {

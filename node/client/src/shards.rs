@@ -5,7 +5,7 @@ use std::{
     sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError},
 };
 
-use hyper::{HeaderMap, http::request::Builder};
+use axum::http::{HeaderMap, request::Builder};
 
 use crate::Client;
 

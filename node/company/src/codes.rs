@@ -5,7 +5,9 @@ use allod_app::{
     pairing::routes::read_planned_ask,
     server::{Api, Reply, Routes},
 };
-use allod_core::{config::announced, daemon::ways, failure::Failure};
+use allod_core::failure::Failure;
+use allod_daemon::{HasNode, ways};
+use allod_home::config::announced;
 use allod_network::{any_public, only_here};
 use allod_protocol::{
     model::address::{any_is_open_to_all, by_place},

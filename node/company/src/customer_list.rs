@@ -6,7 +6,7 @@ use allod_api::{
 };
 use allod_app::{
     imports::routes::number::with_numbers,
-    records::search::with_index,
+    index::with_index,
     server::{
         Api, Reply, Routes,
         input::{record_path, rows_to_skip},
@@ -28,7 +28,7 @@ async fn customer_list(api: Api, request: ShowCustomerList) -> Reply<CustomerLis
     let (linked, unlinked, rows) = with_index(&api, move |index| {
         let with_fields = |record: String| (record.clone(), index.fields(&record));
         let rows: Vec<_> = index.contacts(are_linked, skip, limit).into_iter().map(with_fields).collect();
-        Ok((index.count_contacts(true), index.count_contacts(false), rows))
+        (index.count_contacts(true), index.count_contacts(false), rows)
     })
     .await?;
     let paths = rows.iter().map(|(record, _)| record_path(record)).collect::<Result<_, _>>()?;
@@ -51,7 +51,7 @@ async fn link_record(api: Api, request: LinkRecord) -> Reply<LinkedJson> {
 }
 
 async fn link_by_number(api: Api, _: LinkByNumber) -> Reply<LinkedJson> {
-    let unlinked = with_index(&api, |index| Ok(index.unlinked_numbers())).await?;
+    let unlinked = with_index(&api, |index| index.unlinked_numbers()).await?;
     let (records, numbers): (Vec<_>, Vec<_>) = unlinked.into_iter().unzip();
     let known = records.iter().zip(with_numbers(&api, &numbers).await?).filter(|(_, person)| person.is_some());
     let records = known.map(|(record, _)| record_path(record)).collect::<Result<Vec<_>, _>>()?;

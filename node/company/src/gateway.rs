@@ -1,15 +1,22 @@
-//! A company's gateway, through which its own programs reach the node with keys that have scopes.
+//! A company's gateway, through which its own programs reach the node with API keys that have scopes.
+//!
+//! A call passes [`listener`], [`server`], `api_key_check`, `router` and `shards` before it reaches its handler.
 
+pub(crate) mod admin_routes;
+mod api_key_check;
 mod caller;
-mod calls;
 mod connect;
-pub mod door;
+mod connection_limits;
+mod errors;
 mod feed;
-mod inner;
+pub mod listener;
 mod metrics;
+pub mod open_metrics;
 mod people;
-mod refusals;
 mod rights;
-pub(crate) mod routes;
+mod router;
 mod selling;
-pub(crate) mod shards;
+pub mod server;
+mod shard_control;
+mod shards;
+mod webhook;

@@ -1,15 +1,19 @@
-//! The logic of a company's node: its customers, counter codes, selling, the gateway and the mirror.
+//! The logic of a company's node: its customers, counter codes, selling, the gateway, the mirror and shards.
 
 #[macro_use]
 extern crate allod_app;
 
+mod ask_everybody;
 mod codes;
 mod customer_list;
 pub mod customers;
 pub mod gateway;
+mod give;
 pub mod mirror;
+mod own_domain;
 pub mod review;
 pub mod selling;
+pub mod shards;
 
 use allod_app::server::Routes;
 
@@ -17,11 +21,14 @@ use allod_app::server::Routes;
 #[must_use]
 pub fn routes() -> Routes {
     Routes::from([
+        ask_everybody::routes(),
         codes::routes(),
         customer_list::routes(),
         customers::routes::routes(),
-        gateway::routes::routes(),
-        mirror::routes(),
+        gateway::admin_routes::routes(),
+        give::routes(),
+        mirror::routes::routes(),
+        own_domain::routes(),
         review::routes(),
         selling::routes::routes(),
     ])

@@ -1,107 +1,213 @@
-//! Routes that set, show and remove a company's mirror.
+//! The mirror, which keeps what customers lend in a company's own PostgreSQL database.
+//!
+//! It is a system like any other: it follows the feed, makes each person's rows equal to what they lend, and confirms
+//! that after the database has committed. Until then nobody is told that their copies were dropped. [`Mirror`] starts
+//! and stops the worker, and changes its settings while it stands still.
+//!
+//! Each shard of a company writes and removes only its own customers' rows. The others learn of a new setting as of
+//! any shared item, and their workers follow it.
 
-use std::time::Duration;
+mod database;
+mod reader;
+pub mod routes;
+mod rows;
+mod schema;
+mod worker;
 
-use allod_api::{
-    Items, ListSystems, MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror, ShowMirror, SystemJson,
+use std::{sync::Arc, time::Duration};
+
+use allod_app::server::Api;
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    kind::KindWord,
 };
-use allod_app::{
-    server::{Api, Reply, Routes},
-    shards::Others,
-};
-use allod_core::{config::KindWord, daemon::doctor::Check, failure::Failure};
-use allod_gateway::mirror::{Mirror, State, Status};
+use allod_daemon::{HasNode, Node};
 use allod_protocol::{
-    model::refusal::{Fact, Refusal},
-    sharing::{mirror::DatabaseUrl, systems::MIRROR},
+    model::refusal::Refusal,
+    sharing::{
+        mirror::{DatabaseUrl, ReadMirror, RemoveMirror, SetMirror},
+        systems::{ListSystems, MIRROR},
+    },
+};
+pub use allod_store::postgres::Fault;
+use allod_store::postgres::{BadUrl, Target};
+use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
+
+use self::{
+    database::{Database, is_same, leave},
+    worker::Health,
 };
 
-/// How often, and how far apart, a removal asks the other shards whether they have emptied their rows.
-const LEAVING_LOOKS: (u32, Duration) = (10, Duration::from_millis(500));
+/// How long [`Mirror::check`] waits for the database.
+const CHECK_WITHIN: Duration = Duration::from_secs(5);
 
-pub fn routes() -> Routes {
-    routes!("mirror", [show_mirror, set_mirror, remove_mirror])
+/// One node's mirror, whether it is set or not.
+#[derive(Default)]
+pub struct Mirror {
+    /// The worker. Whoever changes the settings holds the lock.
+    worker: Mutex<Option<JoinHandle<()>>>,
+    health: Arc<Health>,
 }
 
-fn described(status: Status) -> MirrorJson {
-    let (state, fault) = match &status.state {
-        State::Current => (MirrorState::Current, None),
-        State::Behind => (MirrorState::Behind, None),
-        State::Filling => (MirrorState::Filling, None),
-        State::Down(fault) => (MirrorState::Down, Some(fault)),
-    };
-    MirrorJson {
-        state: state.into(),
-        due: status.due,
-        locked: status.locked,
-        lag_s: status.lag.as_secs(),
-        database: status.database,
-        fault: fault.map(|fault| fault.word().to_owned()),
-        sqlstate: fault.map(|fault| fault.sqlstate().to_owned()).filter(|code| !code.is_empty()),
-        left_copies: None,
-    }
+/// How the mirror is doing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum State {
+    /// It has not yet reached the end of the feed since it was set, or since either side was restored.
+    Filling,
+    Current,
+    Behind,
+    Down(Fault),
 }
 
-/// Starts the mirror's worker.
-pub async fn start(api: Api) {
-    api.kept::<Mirror>().start(api.node()).await;
-}
-
-/// The mirror's line in `doctor`, if there is a mirror.
-pub async fn examine(api: &Api) -> Option<Check> {
-    if api.node().settings().kind != KindWord::Vendor {
-        return None;
-    }
-    let status = api.kept::<Mirror>().check(api.node()).await.ok()??;
-    let (ok, id, facts) = match status.state {
-        State::Down(fault) => {
-            let text = |text: &str| Fact::Text(text.to_owned());
-            (false, "mirror-down", vec![("fault", text(fault.word())), ("sqlstate", text(fault.sqlstate()))])
+impl State {
+    /// `filling`, `current`, `behind` or `down`.
+    #[must_use]
+    pub const fn as_str(&self) -> &'static str {
+        match self {
+            Self::Filling => "filling",
+            Self::Current => "current",
+            Self::Behind => "behind",
+            Self::Down(_) => "down",
         }
-        _ if status.locked > 0 => (false, "mirror-locked", vec![("count", Fact::Number(status.locked))]),
-        _ => (true, "mirror-answers", Vec::new()),
-    };
-    Some(Check { name: "mirror", ok, id, facts })
-}
-
-async fn checked(api: &Api, others: &Others) -> Result<MirrorJson, Failure> {
-    let ours = described(api.kept::<Mirror>().check(api.node()).await?.ok_or(Refusal::NoMirror {})?);
-    let theirs = others.get(|_| Some(ShowMirror::new())).await;
-    Ok(theirs.into_iter().map(|(_, part)| part).fold(ours, MirrorJson::and))
-}
-
-/// Gives the other shards some seconds to leave the mirror, and returns those that are not known to have.
-async fn still_leaving(others: &Others) -> Vec<u8> {
-    let (mut leaving, (looks, pause)) = (Vec::new(), LEAVING_LOOKS);
-    for _ in 0..looks {
-        let listed = others.get(|_| Some(ListSystems::new())).await;
-        let has_it = |systems: &Items<SystemJson>| systems.items.iter().any(|one| one.system == MIRROR);
-        leaving = listed.iter().filter(|(_, systems)| has_it(systems)).map(|(shard, _)| *shard).collect();
-        if leaving.is_empty() {
-            break;
-        }
-        tokio::time::sleep(pause).await;
     }
-    leaving.extend(others.missing());
-    leaving.sort_unstable();
-    leaving.dedup();
-    leaving
 }
 
-async fn show_mirror(api: Api, others: Others, _: ShowMirror) -> Reply<MirrorJson> {
-    Ok(checked(&api, &others).await?)
+/// The mirror's state and figures.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Status {
+    pub state: State,
+    /// The people whose rows may be out of date. Counting stops at 100,000.
+    pub due: u64,
+    /// How many people were passed over because the database would not change their rows. They are tried again.
+    pub locked: u64,
+    /// How long ago the person changed who has waited longest.
+    pub lag: Duration,
+    /// Hosts, ports and name of the database, without user or password.
+    pub database: String,
 }
 
-async fn set_mirror(api: Api, others: Others, request: SetMirror) -> Reply<MirrorJson> {
-    let (mirror, url, are_gone) = (api.kept::<Mirror>(), DatabaseUrl(request.url), request.copies_are_gone);
-    let company = api.company();
-    let left = api.node().to_its_end(|node| async move { mirror.set(&node, &company, url, are_gone).await }).await?;
-    Ok(MirrorJson { left_copies: left.then_some(true), ..checked(&api, &others).await? })
+impl Mirror {
+    /// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror is set and
+    /// no other shard could set one.
+    pub async fn start(&self, node: &Arc<Node>) {
+        if node.settings().kind == KindWord::Vendor {
+            self.worker.lock().await.get_or_insert_with(|| self.spawn(node));
+        }
+    }
+
+    /// Creates the schema in this database, and fills it from now on. Another database is emptied first.
+    ///
+    /// Returns whether copies may be left in that other one. The caller must let this run to its end.
+    ///
+    /// # Errors
+    /// If the URL is wrong or its database can't be written to, or if the other one can't be emptied and `are_gone`
+    /// does not declare its copies gone. Nothing has changed then.
+    pub async fn set(&self, api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
+        let node = api.node();
+        let mut worker = self.worker.lock().await;
+        let (before, _) = api.run(ReadMirror).await?;
+        let target =
+            Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() })?;
+        let mut database = Database::connect(&target, &before.node, node).await?;
+        database.try_out().await?;
+        let other = before.url.filter(|old| !is_same(old, &url));
+        let setting = async {
+            let may_be_left = match &other {
+                Some(old) => leave(old, &before.node, node, are_gone).await.map_err(|fault| not_emptied(&fault))?,
+                None => false,
+            };
+            database.create().await?;
+            api.run(SetMirror { url, are_gone }).await?;
+            Ok(may_be_left)
+        };
+        self.paused(node, &mut worker, setting).await
+    }
+
+    /// Empties the database of this node's rows, and removes the mirror.
+    ///
+    /// Returns whether copies may be left there. The caller must let this run to its end.
+    ///
+    /// # Errors
+    /// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies gone.
+    pub async fn remove(&self, api: &Api, are_gone: bool) -> Result<bool, Failure> {
+        let node = api.node();
+        let mut worker = self.worker.lock().await;
+        let (before, _) = api.run(ReadMirror).await?;
+        let url = before.url.ok_or(Refusal::NoMirror {})?;
+        let removing = async {
+            let may_be_left = leave(&url, &before.node, node, are_gone).await.map_err(|fault| not_emptied(&fault))?;
+            api.run(RemoveMirror { are_gone }).await?;
+            Ok(may_be_left)
+        };
+        self.paused(node, &mut worker, removing).await
+    }
+
+    /// The state as the worker last saw it, or `None` if there is no mirror. It does not call the database.
+    ///
+    /// # Errors
+    /// If the node is locked or belongs to a person.
+    pub async fn status(&self, node: &Node) -> Result<Option<Status>, Failure> {
+        let (mirror, _) = node.engine().run(ReadMirror).await?;
+        let Some(url) = &mirror.url else { return Ok(None) };
+        let (systems, _) = node.engine().run(ListSystems).await?;
+        let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else { return Ok(None) };
+        let (due, locked) = (system.behind, system.system.except.len() as u64);
+        let state = match self.health.fault.borrow().clone() {
+            Some(fault) => State::Down(fault),
+            None if node.shard.is_some() && mirror.next.is_some() => State::Filling,
+            None if !mirror.progress.is_some_and(|progress| progress.is_filled) => State::Filling,
+            None if due + locked > 0 => State::Behind,
+            None => State::Current,
+        };
+        let lag = system.oldest.map_or(Duration::ZERO, |oldest| node.clock().now().wall.since(oldest));
+        let database = Target::parse(url).map(|target| target.place()).unwrap_or_default();
+        Ok(Some(Status { state, due: due.max(locked), locked, lag, database }))
+    }
+
+    /// Like [`Mirror::status`], but has the worker look at the database first, and waits up to five seconds for that.
+    ///
+    /// # Errors
+    /// If the node is locked or belongs to a person.
+    pub async fn check(&self, node: &Node) -> Result<Option<Status>, Failure> {
+        let Some(before) = self.status(node).await? else { return Ok(None) };
+        let mut looked = self.health.fault.subscribe();
+        self.health.asked.notify_one();
+        let is_silent = timeout(CHECK_WITHIN, looked.changed()).await.is_err();
+        let mut status = self.status(node).await?;
+        // A worker that has work may only be busy with it.
+        if is_silent
+            && before.state == State::Current
+            && let Some(status) = &mut status
+        {
+            status.state = State::Down(Fault::Silent);
+        }
+        Ok(status)
+    }
+
+    /// Does work that the worker must not race with, and starts the worker anew whatever comes of it.
+    async fn paused<T>(
+        &self,
+        node: &Arc<Node>,
+        worker: &mut Option<JoinHandle<()>>,
+        work: impl Future<Output = Result<T, Failure>>,
+    ) -> Result<T, Failure> {
+        if let Some(running) = worker.take() {
+            running.abort();
+            let _ = running.await;
+        }
+        let outcome = work.await;
+        if outcome.is_ok() {
+            self.health.forget();
+        }
+        *worker = Some(self.spawn(node));
+        outcome
+    }
+
+    fn spawn(&self, node: &Arc<Node>) -> JoinHandle<()> {
+        tokio::spawn(worker::run(Arc::clone(node), Arc::clone(&self.health)))
+    }
 }
 
-async fn remove_mirror(api: Api, others: Others, request: RemoveMirror) -> Reply<MirrorRemovedJson> {
-    let (mirror, company, are_gone) = (api.kept::<Mirror>(), api.company(), request.copies_are_gone);
-    let left_copies =
-        api.node().to_its_end(|node| async move { mirror.remove(&node, &company, are_gone).await }).await?;
-    Ok(MirrorRemovedJson { removed: true, left_copies, waiting: still_leaving(&others).await })
+fn not_emptied(fault: &Fault) -> Failure {
+    NodeRefusal::MirrorNotEmptied { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }.into()
 }

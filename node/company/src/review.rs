@@ -5,7 +5,7 @@ use allod_app::{
     server::{Api, Reply, Routes},
     shards::Others,
 };
-use allod_core::daemon::doctor::Check;
+use allod_core::doctor::Check;
 use allod_protocol::{
     model::refusal::Code,
     operations::review::{Approve, List},

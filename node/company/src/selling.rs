@@ -1,11 +1,11 @@
 //! A company's side of buying: the wishes that it can answer, its standing offers and quotes, and who chose them.
 
 pub mod background;
+mod board_sync;
 mod boards;
 mod choices;
-mod following;
 pub(crate) mod intents;
-pub(crate) mod own;
-mod posting;
+pub(crate) mod offers;
+mod outbox;
 pub(crate) mod routes;
 pub mod shards;

@@ -22,10 +22,12 @@ use allod_protocol::{
     model::{limits::PETNAME_MAX_BYTES, time::Timestamp},
     step::store::{KEY_MAX_BYTES, Row},
 };
-use allod_store::RESERVED_TABLE;
 use zeroize::Zeroizing;
 
-use crate::config::{CONFIG_MAX_BYTES, KindWord, VAULT_MAX_BYTES};
+use crate::{
+    kind::KindWord,
+    limits::{CONFIG_MAX_BYTES, RESERVED_TABLE, VAULT_MAX_BYTES},
+};
 
 /// The longest value in a backup, which is the store's own limit (64 Ki slices of 4 KiB).
 const BACKUP_VALUE_MAX_BYTES: usize = 256 * 1024 * 1024;

@@ -101,25 +101,25 @@ impl AsOf {
 }
 
 /// Computes one answer from the node's own records.
-pub fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> rusqlite::Result<Result<Scalar, Lack>> {
+pub fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> Result<Scalar, Lack> {
     let integer = |number: i64| Scalar::Integer(number.into());
-    Ok(match answer {
+    match answer {
         ComputedAnswer::Over18 => age(&own(index, "birthday"), as_of).map(|age| Scalar::Boolean(age >= 18)),
         ComputedAnswer::AgeBand => age(&own(index, "birthday"), as_of).map(|age| integer(band(age).into())),
         ComputedAnswer::HomeArea => {
             area(&own(index, "country"), &own(index, "postcode")).map(|area| Scalar::Text(area.to_string()))
         }
-        ComputedAnswer::EnergyYearly => yearly(&*index.books()?, as_of).map(integer),
-        ComputedAnswer::NightShare => night_share(index.books()?.electricity(), as_of).map(integer),
+        ComputedAnswer::EnergyYearly => yearly(&index.books(), as_of).map(integer),
+        ComputedAnswer::NightShare => night_share(index.books().electricity(), as_of).map(integer),
         ComputedAnswer::SpendMonthly => {
-            let books = index.books()?;
+            let books = index.books();
             monthly(&books, books.spending(), 250, as_of)
         }
         ComputedAnswer::IncomeMonthly => {
-            let books = index.books()?;
+            let books = index.books();
             monthly(&books, books.income.iter().map(|credit| (credit, credit.amount)), 500, as_of)
         }
-    })
+    }
 }
 
 /// One of the person's own details, or an empty text.

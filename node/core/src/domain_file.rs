@@ -9,7 +9,10 @@ use allod_protocol::{
 };
 use serde_json::{Value, json};
 
-use crate::http_client::{self, Reach, WebError};
+use crate::{
+    http_client::{Reach, WebError},
+    system::Environment,
+};
 
 const FILE_MAX_BYTES: usize = 16 * 1_024;
 const ANSWER_WITHIN: Duration = Duration::from_secs(10);
@@ -20,7 +23,7 @@ pub fn key_text(key: &[u8; 32]) -> String {
     format!("ed25519:{}", hex(key))
 }
 
-/// Where the file lies.
+/// The URL of the file.
 #[must_use]
 pub fn url(claim: &Claim) -> String {
     url_of(&claim.domain)
@@ -31,8 +34,8 @@ fn url_of(domain: &str) -> String {
 }
 
 /// Fetches the domain's file. Returns whether it names the key, and the addresses that it lists.
-pub async fn fetch(claim: &Claim) -> (Found, Listed) {
-    let file = read(&claim.domain).await;
+pub async fn fetch(environment: &dyn Environment, claim: &Claim) -> (Found, Listed) {
+    let file = read(environment, &claim.domain).await;
     let keys = file.as_ref().map(keys_in);
     (found(keys.as_deref(), &claim.key), file.as_ref().map(listed_in).unwrap_or_default())
 }
@@ -71,8 +74,8 @@ pub fn covers(published: &Listed, wanted: &Listed) -> bool {
 }
 
 /// Fetches the keys that a domain names, in the form of [`key_text`]. `None` if it did not answer.
-pub async fn keys(domain: &str) -> Option<Vec<String>> {
-    read(domain).await.as_ref().map(keys_in)
+pub async fn keys(environment: &dyn Environment, domain: &str) -> Option<Vec<String>> {
+    read(environment, domain).await.as_ref().map(keys_in)
 }
 
 /// What a result of [`keys`] says about one key.
@@ -82,12 +85,12 @@ pub fn found(keys: Option<&[String]>, key: &[u8; 32]) -> Found {
 }
 
 /// The file, which is null if the domain answers that it has none.
-async fn read(domain: &str) -> Option<Value> {
+async fn read(environment: &dyn Environment, domain: &str) -> Option<Value> {
     // These names are never public, and should not reach a name server (RFC 6761).
     if domain.ends_with(".localhost") {
         return None;
     }
-    match http_client::get(&url_of(domain), FILE_MAX_BYTES as u64, ANSWER_WITHIN, Reach::PublicOnly).await {
+    match environment.fetch(&url_of(domain), &[], FILE_MAX_BYTES as u64, ANSWER_WITHIN, Reach::PublicOnly).await {
         Ok(bytes) => Some(serde_json::from_slice(&bytes).unwrap_or_default()),
         Err(WebError::Status(404 | 410) | WebError::Redirected | WebError::TooLarge) => Some(Value::Null),
         _ => None,

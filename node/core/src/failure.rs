@@ -8,7 +8,10 @@ mod import;
 
 use allod_crypto::PhraseError;
 use allod_formats::offer::OfferError;
-use allod_protocol::model::refusal::{Code, Fact, Refusal};
+use allod_protocol::{
+    model::refusal::{Code, Fact, Refusal},
+    step::store::StoreFault,
+};
 
 allod_protocol::refusals! {
     /// An error that arises outside the engine.
@@ -414,6 +417,16 @@ impl From<Refusal> for Failure {
 impl From<NodeRefusal> for Failure {
     fn from(refusal: NodeRefusal) -> Self {
         Self { id: refusal.id(), code: refusal.code(), facts: refusal.facts(), table: None }
+    }
+}
+
+impl From<StoreFault> for Failure {
+    fn from(fault: StoreFault) -> Self {
+        match fault {
+            StoreFault::Damaged { detail } => NodeRefusal::StoreDamaged { detail }.into(),
+            StoreFault::Full => Refusal::DiskFull {}.into(),
+            StoreFault::Io { detail } => NodeRefusal::StoreIo { detail }.into(),
+        }
     }
 }
 

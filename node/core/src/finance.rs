@@ -25,10 +25,12 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use allod_formats::offer::HourRange;
-use allod_formats::payee::{
-    self, Payee, category,
-    means::{Dealings, Means},
+use allod_formats::{
+    offer::HourRange,
+    payee::{
+        self, Payee, category,
+        means::{Dealings, Means},
+    },
 };
 use allod_protocol::{sharing::gift::SOURCE_PREFIX, step::command::ImportItem, wire::offer::Price};
 use jiff::{civil::Date, tz::TimeZone};
@@ -109,40 +111,36 @@ pub struct Books {
 
 impl Books {
     /// Builds the books. `name` is the owner's name, and `each` visits the records of a kind.
-    pub(crate) fn read(
-        name: &str,
-        today: Date,
-        each: impl Fn(&str, &mut dyn FnMut(&Row)) -> rusqlite::Result<()>,
-    ) -> rusqlite::Result<Self> {
-        let (zone, mut owner) = (TimeZone::system(), read_owner(name, &each)?);
+    pub(crate) fn read(name: &str, today: Date, each: impl Fn(&str, &mut dyn FnMut(&Row))) -> Self {
+        let (zone, mut owner) = (TimeZone::system(), read_owner(name, &each));
         let (mut asked, mut movements) = (BTreeSet::new(), Movements::default());
         each("request", &mut |row| {
             asked.insert(row.text("who").to_owned());
-        })?;
+        });
         each("transaction", &mut |row| {
             let answering = row::folder(&row.source).filter(|company| asked.contains(*company));
             let giver = row.is_given().then(|| row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default());
             movements.add(row, giver.or(answering), &mut owner, &zone);
-        })?;
+        });
         movements.finish(&owner);
         let mut meters = readings::Meters::until(today);
-        each("consumption", &mut |row| meters.add(row, &zone))?;
-        each("steps", &mut |row| meters.add_steps(row, &zone))?;
+        each("consumption", &mut |row| meters.add(row, &zone));
+        each("steps", &mut |row| meters.add_steps(row, &zone));
         let skipped = movements.skipped + meters.skipped;
         let mut books = Self { skipped, usage: meters.usage(&zone), ..Self::default() };
         each("preference", &mut |row| {
             if row.id == "energy" {
                 books.off_peak = HourRange::parse_all(row.label("off_peak")).unwrap_or_default();
             }
-        })?;
+        });
         let mut corrections = Vec::new();
-        each("company", &mut |row| corrections.extend(Correction::read(row)))?;
+        each("company", &mut |row| corrections.extend(Correction::read(row)));
         books.corrections = Corrections::of(corrections);
         books.enter(movements, today);
         books.contracts = contracts::find(&books.payments, |key| books.corrections.is_contract(key));
         books.corrections.drop_denied(&mut books.contracts);
         books.sums = Sums::of(&books);
-        Ok(books)
+        books
     }
 
     /// Builds the books of the payments in a file that is not imported. `name` is the owner's name.
@@ -151,9 +149,8 @@ impl Books {
         let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
             let wanted = records.iter().filter(|item| kind == "transaction" && item.record.kind.as_str() == kind);
             wanted.for_each(|item| visit(&Row::from(item)));
-            Ok(())
         };
-        Self::read(name, jiff::ZonedDateTime::now().date(), each).unwrap_or_default()
+        Self::read(name, jiff::ZonedDateTime::now().date(), each)
     }
 
     fn enter(&mut self, Movements { mut all, ledgers, .. }: Movements, today: Date) {
@@ -222,10 +219,7 @@ impl Books {
 }
 
 /// Reads the names and accounts that the person entered. No company can influence them.
-fn read_owner(
-    name: &str,
-    each: &impl Fn(&str, &mut dyn FnMut(&Row)) -> rusqlite::Result<()>,
-) -> rusqlite::Result<Owner> {
+fn read_owner(name: &str, each: &impl Fn(&str, &mut dyn FnMut(&Row))) -> Owner {
     let mut owner = Owner::default();
     owner.add_name(row::label(name));
     each("contact", &mut |row| {
@@ -237,7 +231,7 @@ fn read_owner(
             owner.add_account(row.text("iban"));
             owner.set_country(row.label("country"));
         }
-    })?;
+    });
     each("account", &mut |row| {
         // People also note the accounts that they pay into.
         let holder = payee::key(row.text("holder"));
@@ -246,8 +240,8 @@ fn read_owner(
         if is_theirs && !row.is_given() {
             owner.add_account(row.text("iban"));
         }
-    })?;
-    Ok(owner)
+    });
+    owner
 }
 
 /// Drops what a company lists if a bank's file shows it too. The movements are sorted by day.

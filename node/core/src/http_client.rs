@@ -1,24 +1,13 @@
-//! The node's HTTP client for the web, which makes one request with a limit on size and time.
+//! What the node's HTTP requests may reach, and how they fail. The system sends them.
 //!
-//! It uses the system's root certificates and resolver. It sends no cookies and nothing about the person, and it never
-//! follows a redirect to another host that the caller did not name.
+//! A request has a limit on size and time. It carries no cookies and nothing about the user, and it never follows a
+//! redirect to another host that the caller did not name.
 
-use std::{io::Read, sync::Arc, time::Duration};
+use std::time::Duration;
 
 pub use allod_protocol::model::address::is_public;
-use ureq::{
-    Agent,
-    config::{Config, ConfigBuilder},
-    http::Uri,
-    tls::{RootCerts, TlsConfig},
-    typestate::AgentScope,
-    unversioned::{
-        resolver::{DefaultResolver, ResolvedSocketAddrs, Resolver},
-        transport::{DefaultConnector, NextTimeout},
-    },
-};
-
-const REDIRECTS_MAX: usize = 3;
+use futures::future::BoxFuture;
+use http::{Request, Uri};
 
 /// Where a request may go.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,173 +45,37 @@ impl WebError {
     }
 }
 
-impl From<ureq::Error> for WebError {
-    fn from(error: ureq::Error) -> Self {
-        match error {
-            ureq::Error::StatusCode(status) => Self::Status(status),
-            ureq::Error::BadUri(_) => Self::NotAllowed,
-            _ => Self::Unreachable,
-        }
-    }
+/// How a [`Connection`] gets to its server.
+pub enum Route {
+    /// Without any proxy.
+    Direct(Reach),
+    /// To any host, through the system's proxy if there is one.
+    Default,
+    /// Through the proxy at this URL, which also resolves the names.
+    Proxy(String),
 }
 
-/// Fetches the body at `url`. `max_bytes` counts the bytes after decompression.
-pub async fn get(url: &str, max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
-    get_via(url, &[], max_bytes, within, reach).await
+/// One request of a [`Connection`].
+pub struct HttpCall {
+    pub request: Request<Option<Vec<u8>>>,
+    pub within: Duration,
+    /// A longer answer is cut off.
+    pub answer_max_bytes: u64,
+    /// Whether the server holds its answer back. Dropping the call must then end the wait at the server too.
+    pub is_long_poll: bool,
 }
 
-/// As [`get`], but also follows a redirect to one of the origins in `via`, such as `https://files.example`.
-pub async fn get_via(
-    url: &str,
-    via: &[&str],
-    max_bytes: u64,
-    within: Duration,
-    reach: Reach,
-) -> Result<Vec<u8>, WebError> {
-    let via: Vec<String> = via.iter().map(|origin| (*origin).to_owned()).collect();
-    let uri: Uri = url.parse().map_err(|_| WebError::NotAllowed)?;
-    let fetched = tokio::task::spawn_blocking(move || fetch(uri, &via, max_bytes, within, reach));
-    tokio::time::timeout(within, fetched).await.ok().and_then(Result::ok).unwrap_or(Err(WebError::Unreachable))
-}
+/// Calls to one server, which reuse their sockets and follow no redirect.
+pub trait Connection: Send + Sync {
+    /// Returns the answer's status, whatever it is, and its body.
+    fn send(&self, call: HttpCall) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>>;
 
-fn fetch(mut uri: Uri, via: &[String], max_bytes: u64, within: Duration, reach: Reach) -> Result<Vec<u8>, WebError> {
-    let is_local = matches!(uri.host(), Some("localhost" | "127.0.0.1" | "[::1]"));
-    let mut origin = match (uri.scheme_str(), uri.authority()) {
-        (Some("https"), Some(host)) => format!("https://{host}"),
-        (Some("http"), Some(host)) if is_local && reach == Reach::Any => format!("http://{host}"),
-        _ => return Err(WebError::NotAllowed),
-    };
-    let agent = agent(within, reach, is_local);
-    for _ in 0..=REDIRECTS_MAX {
-        let response = agent.get(&uri).call()?;
-        if !response.status().is_redirection() {
-            let (mut body, mut bytes) = (response.into_body().into_reader().take(max_bytes + 1), Vec::new());
-            body.read_to_end(&mut bytes).map_err(|_| WebError::Unreachable)?;
-            return if bytes.len() as u64 > max_bytes { Err(WebError::TooLarge) } else { Ok(bytes) };
-        }
-        let to = response.headers().get("location").and_then(|to| to.to_str().ok()).unwrap_or_default();
-        if let Some(other) = via.iter().find(|other| to.starts_with(&format!("{other}/"))) {
-            origin.clone_from(other);
-        }
-        let path = to.strip_prefix(&origin).unwrap_or(to);
-        if !path.starts_with('/') || path.starts_with("//") {
-            break;
-        }
-        uri = format!("{origin}{path}").parse().map_err(|_| WebError::Redirected)?;
-    }
-    Err(WebError::Redirected)
-}
-
-/// Unsubscribes at `url` as RFC 8058 says: one POST with a fixed body, and no redirect. A stranger chose the address,
-/// so it must be within [`Reach::PublicOnly`].
-pub async fn post_one_click(url: &str, within: Duration) -> Result<(), WebError> {
-    let uri = url.parse().ok().filter(|uri: &Uri| uri.scheme_str() == Some("https")).ok_or(WebError::NotAllowed)?;
-    let posted = tokio::task::spawn_blocking(move || {
-        let request = agent(within, Reach::PublicOnly, true).post(uri);
-        match request.send_form([("List-Unsubscribe", "One-Click")])?.status().is_redirection() {
-            true => Err(WebError::Redirected),
-            false => Ok(()),
-        }
-    });
-    tokio::time::timeout(within, posted).await.ok().and_then(Result::ok).unwrap_or(Err(WebError::Unreachable))
+    /// Closes the sockets.
+    fn shut_down(&self);
 }
 
 /// The host that a request for `url` goes to.
 #[must_use]
 pub fn host_of(url: &str) -> Option<String> {
     Some(url.parse::<Uri>().ok()?.host()?.to_lowercase())
-}
-
-/// A blocking client that follows no redirect. With [`Reach::PublicOnly`] it refuses private addresses as a bad URI.
-/// If `is_direct`, it ignores the system's proxy.
-#[must_use]
-pub fn agent(within: Duration, reach: Reach, is_direct: bool) -> Agent {
-    let mut config = config(within);
-    if is_direct || reach == Reach::PublicOnly {
-        // A proxy would resolve the name itself, where its addresses cannot be checked.
-        config = config.proxy(None);
-    }
-    Agent::with_parts(config.build(), DefaultConnector::default(), reach)
-}
-
-/// Like [`agent`], but every request goes through this proxy, which also resolves the names. `None` if its URL is
-/// unusable.
-#[must_use]
-pub fn agent_through(within: Duration, proxy: &str) -> Option<Agent> {
-    // With plain `socks5`, our own name server would learn which host is asked.
-    let proxy = ureq::Proxy::new(&proxy.replacen("socks5://", "socks5h://", 1)).ok()?;
-    Some(Agent::with_parts(config(within).proxy(Some(proxy)).build(), DefaultConnector::default(), Reach::Any))
-}
-
-fn config(within: Duration) -> ConfigBuilder<AgentScope> {
-    let tls = TlsConfig::builder()
-        .root_certs(RootCerts::PlatformVerifier)
-        .unversioned_rustls_crypto_provider(Arc::new(rustls::crypto::aws_lc_rs::default_provider()));
-    Config::builder().tls_config(tls.build()).timeout_global(Some(within)).max_redirects(0).user_agent("allod")
-}
-
-/// The addresses that are checked are the ones that are dialled, so a second DNS answer changes nothing.
-impl Resolver for Reach {
-    fn resolve(&self, uri: &Uri, config: &Config, timeout: NextTimeout) -> Result<ResolvedSocketAddrs, ureq::Error> {
-        let addresses = DefaultResolver::default().resolve(uri, config, timeout)?;
-        if *self == Self::PublicOnly && !addresses.iter().all(|address| is_public(address.ip())) {
-            return Err(ureq::Error::BadUri("the address is not public".to_owned()));
-        }
-        Ok(addresses)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::{
-        io::{BufRead, BufReader, Write},
-        net::TcpListener,
-    };
-
-    use super::*;
-
-    const PATIENCE: Duration = Duration::from_secs(60);
-
-    #[tokio::test]
-    async fn an_answer_is_capped_and_comes_from_the_host_that_was_asked() {
-        let listener = TcpListener::bind("127.0.0.1:0").unwrap();
-        let port = listener.local_addr().unwrap().port();
-        std::thread::spawn(move || {
-            for mut stream in listener.incoming().flatten() {
-                let lines = BufReader::new(&stream).lines().map_while(Result::ok);
-                let head: Vec<_> = lines.take_while(|line| !line.is_empty()).collect();
-                let status = match head[0].split(' ').nth(1).unwrap() {
-                    "/file" => "200 OK".to_owned(),
-                    "/here" => "302 Found\r\nlocation: /file".to_owned(),
-                    "/away" => format!("302 Found\r\nlocation: http://localhost:{port}/file"),
-                    _ => "404 Not Found".to_owned(),
-                };
-                let answer = format!("HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: 5\r\n\r\nhello");
-                stream.write_all(answer.as_bytes()).unwrap();
-            }
-        });
-        for (path, cap, expected) in [
-            ("here", 5, Ok(b"hello".to_vec())),
-            ("file", 4, Err(WebError::TooLarge)),
-            ("away", 5, Err(WebError::Redirected)),
-            ("gone", 5, Err(WebError::Status(404))),
-        ] {
-            assert_eq!(get(&format!("http://127.0.0.1:{port}/{path}"), cap, PATIENCE, Reach::Any).await, expected);
-        }
-        let (away, named) = (format!("http://127.0.0.1:{port}/away"), format!("http://localhost:{port}"));
-        assert_eq!(get_via(&away, &[&named], 5, PATIENCE, Reach::Any).await, Ok(b"hello".to_vec()));
-        assert_eq!(get_via(&away, &["http://localhost"], 5, PATIENCE, Reach::Any).await, Err(WebError::Redirected));
-    }
-
-    #[tokio::test]
-    async fn a_strangers_address_never_leads_into_the_local_network() {
-        for url in ["https://localhost:1/", "https://127.0.0.2:1/", "http://127.0.0.1:1/", "/etc/passwd"] {
-            assert_eq!(get(url, 1, PATIENCE, Reach::PublicOnly).await, Err(WebError::NotAllowed), "{url}");
-            assert_eq!(post_one_click(url, PATIENCE).await, Err(WebError::NotAllowed), "{url}");
-        }
-        for local in ["10.1.1.1", "169.254.169.254", "100.64.0.1", "::ffff:192.168.1.1", "fd00::1", "64:ff9b::a00:1"] {
-            assert!(!is_public(local.parse().unwrap()), "{local}");
-        }
-        assert!(["93.184.216.34", "2a01:e0c::1"].iter().all(|public| is_public(public.parse().unwrap())));
-    }
 }

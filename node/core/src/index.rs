@@ -11,6 +11,7 @@ mod books;
 mod budget;
 mod encoding;
 pub mod links;
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod query;
 mod refresh;
 mod search;
@@ -24,7 +25,7 @@ use std::{cmp::Ordering, collections::BTreeMap, fmt, sync::Arc};
 use allod_protocol::{model::id::RelationshipId, operations::scan::Scanned};
 use serde_json::Value as Json;
 
-pub use self::{books::LazyBooks, search::Found};
+pub use self::{books::LazyBooks, search::SearchHit};
 use self::{
     budget::Budgets,
     encoding::{Record, as_str},
@@ -134,9 +135,8 @@ impl Index {
     }
 
     /// Visits each record of a kind by the order of ids, without the given values that are not accepted.
-    pub fn each(&self, kind: &str, visit: &mut dyn FnMut(&Row)) -> rusqlite::Result<()> {
+    pub fn each(&self, kind: &str, visit: &mut dyn FnMut(&Row)) {
         self.pages(kind).into_iter().for_each(|pages| pages.each(visit));
-        Ok(())
     }
 
     /// One field of the record `kind/id` as text, unless it is a given value that is not accepted.

@@ -10,23 +10,22 @@
 
 use std::{
     sync::{Arc, Mutex, PoisonError},
-    time::{Duration, Instant},
+    time::Duration,
 };
 
-use allod_store::postgres::{Ended, Pace, Shard};
-use tokio::{
-    sync::{RwLock, RwLockReadGuard, watch},
-    task::spawn_blocking,
-    time::{sleep, timeout},
-};
+use allod_protocol::step::store::StoreFault;
+use tokio::sync::{RwLock, RwLockReadGuard, watch};
 
-use crate::failure::{Failure, NodeRefusal};
+use crate::{
+    failure::{Failure, NodeRefusal},
+    system::{Environment, Instant},
+};
 
 /// The ids of the refusals that [`Lease::confirm`] gives.
 pub const REFUSALS: [&str; 3] = ["node-standby", "node-database-awaited", "node-shard-left"];
 
-/// How often a lease that has lapsed is looked at.
-const LOOK_EVERY: Duration = Duration::from_millis(100);
+/// How often a lease that has lapsed is checked.
+const POLL_EVERY: Duration = Duration::from_millis(100);
 /// How long a release waits for the acknowledgements that are under way, and then for the database.
 const RELEASE_WITHIN: Duration = Duration::from_secs(1);
 
@@ -35,7 +34,8 @@ const RELEASE_WITHIN: Duration = Duration::from_secs(1);
 pub struct Lease(Option<Arc<Shared>>);
 
 struct Shared {
-    shard: Arc<Shard>,
+    shard: Arc<dyn LeasedShard>,
+    environment: &'static dyn Environment,
     stage: watch::Sender<Stage>,
     /// When the database last answered this node as a standby.
     watched: Mutex<Instant>,
@@ -54,9 +54,9 @@ enum Stage {
 impl Lease {
     /// The lease of a node that has not taken this shard over yet.
     #[must_use]
-    pub fn of(shard: Arc<Shard>) -> Self {
+    pub fn of(environment: &'static dyn Environment, shard: Arc<dyn LeasedShard>) -> Self {
         let (stage, watched) = (watch::Sender::new(Stage::Standby), Mutex::new(Instant::now()));
-        Self(Some(Arc::new(Shared { shard, stage, watched, changing: RwLock::default() })))
+        Self(Some(Arc::new(Shared { shard, environment, stage, watched, changing: RwLock::default() })))
     }
 
     /// Notes that the database has answered this standby.
@@ -76,11 +76,15 @@ impl Lease {
     /// Ends the lease, so that a standby takes over at once. The engine and the network must have been told to stop.
     pub async fn release(&self) {
         let Some(shared) = &self.0 else { return };
-        let _answered = timeout(RELEASE_WITHIN, shared.changing.write()).await;
+        let _answered = shared.environment.timeout(RELEASE_WITHIN, shared.changing.write()).await;
         shared.stage.send_replace(Stage::Released);
         let shard = Arc::clone(&shared.shard);
+        let released = shared.environment.blocking(move || {
+            shard.release();
+            Ok(())
+        });
         // Without the database's answer the standby only takes longer.
-        let _ = timeout(RELEASE_WITHIN, spawn_blocking(move || shard.release())).await;
+        let _ = shared.environment.timeout(RELEASE_WITHIN, released).await;
     }
 
     /// Says without waiting whether this node may answer now.
@@ -109,7 +113,7 @@ impl Lease {
             if shared.shard.holds_lease() || !shared.shard.is_writer() {
                 return shared.shard.is_writer();
             }
-            sleep(LOOK_EVERY).await;
+            shared.environment.sleep(POLL_EVERY).await;
         }
         false
     }
@@ -122,8 +126,8 @@ impl Lease {
             if let Err(failure) = self.confirm() {
                 return failure;
             }
-            let left = Pace::default().lease.saturating_sub(self.silent_for().unwrap_or_default());
-            let _ = timeout(left, stage.changed()).await;
+            let left = shared.shard.lease_length().saturating_sub(self.silent_for().unwrap_or_default());
+            let _ = shared.environment.timeout(left, stage.changed()).await;
         }
     }
 
@@ -161,7 +165,8 @@ impl Lease {
     /// The same time, if it is longer than a lease.
     #[must_use]
     pub fn awaits_database_for(&self) -> Option<Duration> {
-        self.silent_for().filter(|silent| *silent >= Pace::default().lease)
+        let length = self.0.as_ref()?.shard.lease_length();
+        self.silent_for().filter(|silent| *silent >= length)
     }
 
     /// Why the node is done with its shard, if it is.
@@ -171,12 +176,67 @@ impl Lease {
     }
 
     /// Whether the shard has what its company shares.
-    pub(crate) fn is_current(&self) -> bool {
+    pub fn is_current(&self) -> bool {
         self.0.as_ref().is_none_or(|shared| shared.shard.is_current())
     }
 
     /// Blocks the engine's thread until the lease is held, even before [`Lease::begin`].
-    pub(crate) fn renew(&self) -> Result<(), Ended> {
+    pub fn renew(&self) -> Result<(), Ended> {
         self.0.as_ref().map_or(Ok(()), |shared| shared.shard.confirm_lease())
+    }
+}
+
+/// What a [`Lease`] needs of a shard. The store implements it.
+pub trait LeasedShard: Send + Sync {
+    fn lease_length(&self) -> Duration;
+    fn number(&self) -> u8;
+    /// Whether this node has taken the shard over, and has not lost it.
+    fn is_writer(&self) -> bool;
+    /// Whether the database has confirmed that within the length of a lease.
+    fn holds_lease(&self) -> bool;
+    /// Whether the shard has what its company shares.
+    fn is_current(&self) -> bool;
+    /// The time since a writer's last confirmed commit began.
+    fn unconfirmed_for(&self) -> Option<Duration>;
+    fn ended(&self) -> Option<Ended>;
+    /// Blocks until the lease is held.
+    fn confirm_lease(&self) -> Result<(), Ended>;
+    /// Gives the shard up, and blocks until the database answers.
+    fn release(&self);
+}
+
+/// Why a node will never read or write the shard again.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Ended {
+    /// Another node has taken over.
+    Fenced,
+    /// The database lacks commits that were confirmed, or it is being restored.
+    WentBack,
+    /// The database reports damage, or this column does not open.
+    Damaged(&'static str),
+    /// The node gave up while the database was away, or the shard was released.
+    Stopped,
+}
+
+impl From<Ended> for StoreFault {
+    fn from(ended: Ended) -> Self {
+        match ended {
+            Ended::Fenced => Self::Io { detail: "another node has taken over".to_owned() },
+            Ended::Stopped => Self::Io { detail: "the database did not answer".to_owned() },
+            Ended::WentBack => Self::Damaged { detail: "the database went back in time".to_owned() },
+            Ended::Damaged(what) => Self::Damaged { detail: format!("the database's {what} cannot be read") },
+        }
+    }
+}
+
+impl From<Ended> for Failure {
+    fn from(ended: Ended) -> Self {
+        match ended {
+            Ended::Fenced => NodeRefusal::ShardFenced {},
+            Ended::WentBack => NodeRefusal::ShardWentBack {},
+            Ended::Damaged(column) => NodeRefusal::DatabaseDamaged { column: column.to_owned() },
+            Ended::Stopped => NodeRefusal::ShardGivenUp {},
+        }
+        .into()
     }
 }

@@ -13,6 +13,7 @@ mod budget;
 mod calendar;
 mod camt;
 mod cell_parsing;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod confined;
 mod csv;
 mod detect;
@@ -31,6 +32,7 @@ mod markup;
 mod mt940;
 mod names;
 mod ofx;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod opening;
 pub mod paper;
 mod power;
@@ -108,33 +110,6 @@ impl<'h> Hints<'h> {
     #[must_use]
     pub fn of(name: &'h str, format: Option<Format>, kind: Option<&'h Kind>) -> Self {
         Self { name, format, kind, ..Self::default() }
-    }
-}
-
-/// [`Hints`] as they are deserialised. The two have the same fields.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub struct OwnedHints {
-    name: String,
-    format: Option<Format>,
-    kind: Option<Kind>,
-    map: Option<TableMap>,
-    maps: Option<TableMaps>,
-    about: Option<String>,
-}
-
-impl OwnedHints {
-    /// The hints that readers take.
-    #[must_use]
-    pub(crate) fn as_hints(&self) -> Hints<'_> {
-        Hints {
-            name: &self.name,
-            format: self.format,
-            kind: self.kind.as_ref(),
-            map: self.map.as_ref(),
-            maps: self.maps.as_ref(),
-            about: self.about.as_deref(),
-        }
     }
 }
 

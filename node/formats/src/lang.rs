@@ -29,6 +29,7 @@ impl Lang {
 
     /// The language of this process's environment, or else of the desktop.
     #[must_use]
+    #[cfg(not(target_arch = "wasm32"))]
     pub fn of_system() -> Self {
         let read = |name: &str| std::env::var(name).ok().filter(|value| !value.is_empty());
         Self::of_environment(|name| read(name).or_else(|| (name == "LANG").then(allod_platform::desktop::language)?))

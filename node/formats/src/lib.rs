@@ -9,6 +9,8 @@
 //! - [`qr`] draws and reads QR codes.
 //! - [`lang`] names the supported languages, and [`text`] has helpers for untrusted text.
 //!
+//! The parts that need the sandbox or a disk are left out of WebAssembly.
+//!
 //! # Example
 //!
 //! ```
@@ -28,6 +30,7 @@ pub mod lang;
 pub mod offer;
 pub mod payee;
 pub mod qr;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod reply;
 pub mod text;
 pub mod time_text;

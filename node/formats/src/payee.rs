@@ -38,7 +38,7 @@ pub enum Kind {
     /// There is evidence of a company: a known brand, a legal form, a field for the payee, or the shape of a card
     /// payment or a direct debit.
     Company,
-    /// What was paid rather than to whom: a fee, interest, a loan, the rent. It may renew, but it is no company.
+    /// What was paid rather than to whom: a fee, interest, a loan, the rent. It may renew, but is not a company.
     Charge,
     /// A person, a name without evidence of a company, or one that was not cut cleanly.
     Unknown,

@@ -124,11 +124,13 @@ pub fn now() -> Timestamp {
     from_jiff(jiff::Timestamp::now()).unwrap_or_default()
 }
 
-fn to_jiff(time: Timestamp) -> Option<jiff::Timestamp> {
+/// Converts a time for jiff. Returns `None` beyond the year 9999.
+pub fn to_jiff(time: Timestamp) -> Option<jiff::Timestamp> {
     jiff::Timestamp::from_millisecond(i64::try_from(time.as_millis()).ok()?).ok()
 }
 
-fn from_jiff(time: jiff::Timestamp) -> Option<Timestamp> {
+/// Converts a time from jiff. Returns `None` before 1970.
+pub fn from_jiff(time: jiff::Timestamp) -> Option<Timestamp> {
     u64::try_from(time.as_millisecond()).ok().map(Timestamp::from_millis)
 }
 

@@ -17,7 +17,7 @@ const CURSOR_MAX_BYTES: usize = 128;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {
-    /// Asks for a [`Page`] of the notices after a cursor. An empty or unknown cursor reads from the start.
+    /// Asks for a [`NoticePage`] of the notices after a cursor. An empty or unknown cursor reads from the start.
     Read {
         after: String,
         /// Only the notices of this origin.
@@ -36,7 +36,7 @@ impl Coded for Request {
 
 /// Notices in the order in which a market stored them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Page {
+pub struct NoticePage {
     /// Who answers. Without this, a market could pass for linked by naming another's key as its own.
     pub market: MarketUrl,
     /// Each is an encoded [`Notice`], so that one of a later version does not spoil the page.
@@ -45,11 +45,11 @@ pub struct Page {
     pub more: bool,
 }
 
-impl Coded for Page {
+impl Coded for NoticePage {
     const MAX_BYTES: usize = NOTICES_A_PAGE * (Notice::MAX_BYTES + 3) + 512;
 }
 
-impl Page {
+impl NoticePage {
     /// Decodes a page that is within its limits.
     #[must_use]
     pub fn read(bytes: &[u8]) -> Option<Self> {

@@ -8,7 +8,7 @@ mod routes;
 use std::{convert::Infallible, net::IpAddr, pin::pin, sync::Arc, time::Duration};
 
 use allod_core::{
-    daemon::logging::Seldom,
+    log_limiter::LogLimiter,
     market::json::{About, Refused, WAIT_MAX_S},
 };
 use axum::{
@@ -96,7 +96,7 @@ impl Server {
     /// Answers until it is dropped, which ends all its connections.
     pub(crate) async fn serve(self, listener: TcpListener, connections: Limit) {
         let (server, seats, mut tasks) = (Arc::new(self), Pool::new(connections), JoinSet::new());
-        let mut kept_out = Seldom::default();
+        let mut kept_out = LogLimiter::default();
         loop {
             let accepted = tokio::select! {
                 accepted = listener.accept() => accepted,

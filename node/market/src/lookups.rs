@@ -10,7 +10,7 @@ use futures::future::{BoxFuture, FutureExt, Shared};
 
 use crate::{
     limits::{CHECKS_A_MINUTE, CHECKS_AT_ONCE, DAY, LOOKUP_REUSED, Limit},
-    quota::{Pool, Tally, locked},
+    quota::{Pool, Quota, locked},
     refusal::Answer,
     store::registered,
 };
@@ -22,8 +22,8 @@ pub(crate) struct Lookups<K, V>(Mutex<Tables<K, V>>);
 
 struct Tables<K, V> {
     recent: HashMap<K, (Timestamp, Lookup<V>)>,
-    by_asker: Tally,
-    by_domain: Tally,
+    by_asker: Quota,
+    by_domain: Quota,
     running: Pool,
 }
 
@@ -32,8 +32,8 @@ impl<K: Eq + Hash, V: Clone + Send + Sync + 'static> Lookups<K, V> {
     pub(crate) fn new(a_day: Limit) -> Self {
         Self(Mutex::new(Tables {
             recent: HashMap::new(),
-            by_asker: Tally::new(a_day, DAY),
-            by_domain: Tally::new(CHECKS_A_MINUTE, Duration::from_secs(60)),
+            by_asker: Quota::new(a_day, DAY),
+            by_domain: Quota::new(CHECKS_A_MINUTE, Duration::from_secs(60)),
             running: Pool::new(CHECKS_AT_ONCE),
         }))
     }

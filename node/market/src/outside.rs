@@ -1,6 +1,7 @@
 //! All that a market asks of the world, apart from its own ports and disk.
 
 use allod_core::{
+    computer::COMPUTER,
     domain_file,
     market::{client::Client, json::About},
 };
@@ -33,7 +34,7 @@ impl Outside for Internet {
     }
 
     fn keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
-        Box::pin(async move { domain_file::keys(&domain).await })
+        Box::pin(async move { domain_file::keys(COMPUTER, &domain).await })
     }
 
     fn is_here(&self, market: &MarketUrl) -> bool {
@@ -41,6 +42,6 @@ impl Outside for Internet {
     }
 
     fn about(&self, market: MarketAccess) -> BoxFuture<'static, Option<About>> {
-        Box::pin(async move { Client::new(&market).about().await.ok() })
+        Box::pin(async move { Client::new(COMPUTER, &market).about().await.ok() })
     }
 }

@@ -57,14 +57,14 @@ impl Turns {
 }
 
 /// What each key has used in the present period.
-pub(crate) struct Tally {
+pub(crate) struct Quota {
     limit: Limit,
     period: Duration,
     present: u128,
     used: HashMap<u64, u64>,
 }
 
-impl Tally {
+impl Quota {
     pub(crate) fn new(limit: Limit, period: Duration) -> Self {
         Self { limit, period, present: 0, used: HashMap::new() }
     }
@@ -177,12 +177,12 @@ mod tests {
 
     #[test]
     fn a_full_tally_stops_growing_and_forgets_nobody() {
-        let (mut tally, now) = (Tally::new(Limit { name: "x", most: 1 }, Duration::from_secs(1)), Timestamp::default());
+        let (mut quota, now) = (Quota::new(Limit { name: "x", most: 1 }, Duration::from_secs(1)), Timestamp::default());
         for key in 0..3 * KEYS_MAX {
-            let _ = tally.charge(key, 1, now);
+            let _ = quota.charge(key, 1, now);
         }
-        assert!(tally.used.len() <= 2 * KEYS_MAX);
-        assert_eq!(tally.charge(0_usize, 1, now), Err(Refusal::Limit("x")));
+        assert!(quota.used.len() <= 2 * KEYS_MAX);
+        assert_eq!(quota.charge(0_usize, 1, now), Err(Refusal::Limit("x")));
     }
 
     #[test]

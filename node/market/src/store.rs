@@ -17,7 +17,7 @@ mod wishes;
 
 use std::{io, thread::JoinHandle};
 
-use allod_core::daemon::logging::Seldom;
+use allod_core::log_limiter::LogLimiter;
 use tokio::sync::{mpsc, oneshot};
 
 pub use self::{
@@ -97,7 +97,7 @@ impl Store {
 }
 
 fn run(mut ledger: Ledger, mut waiting: mpsc::Receiver<Job>) {
-    let (mut batch, mut troubles, mut goes_on) = (Vec::new(), (Seldom::default(), Seldom::default()), true);
+    let (mut batch, mut troubles, mut goes_on) = (Vec::new(), (LogLimiter::default(), LogLimiter::default()), true);
     while goes_on && waiting.blocking_recv_many(&mut batch, JOBS_MAX) > 0 {
         let mut changes = Vec::new();
         for job in batch.drain(..) {
@@ -113,7 +113,7 @@ fn run(mut ledger: Ledger, mut waiting: mpsc::Receiver<Job>) {
     }
 }
 
-fn commit(ledger: &mut Ledger, changes: Vec<Change>, (full, faults): &mut (Seldom, Seldom)) {
+fn commit(ledger: &mut Ledger, changes: Vec<Change>, (full, faults): &mut (LogLimiter, LogLimiter)) {
     let begun = ledger.begin();
     let (kept, replies): (Vec<_>, Vec<_>) = changes.into_iter().map(|change| change(ledger)).unzip();
     let is_full = kept.contains(&Err(Refusal::FULL));

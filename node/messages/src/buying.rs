@@ -7,9 +7,8 @@ use allod_protocol::model::market::ComputedAnswer;
 use rust_decimal::Decimal;
 use serde_json::Value;
 
-use crate::{Lang, Message, answers, locale::Locale, plain};
-
 pub use crate::selling::category;
+use crate::{Lang, Message, answers, locale::Locale, plain};
 
 /// What an answer is about, and its value in words.
 pub fn answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
@@ -42,7 +41,7 @@ pub fn later_changes(values: &[FieldJson]) -> impl Iterator<Item = &'static str>
     kinds.filter_map(move |(id, is_computed)| has(is_computed).then_some(id))
 }
 
-/// Adds the zone to hours that are not by her own clock.
+/// Adds the zone to hours that are not in the user's time zone.
 pub fn with_zone(lang: Lang, when: String, zone: Option<&str>) -> String {
     let Some(zone) = zone else { return when };
     format!("{when}, {} {}", crate::Messages::of(lang).text("wishes-price-zone"), plain(zone))

@@ -1,4 +1,4 @@
-//! Words corrections for the page and the terminal.
+//! Describes corrections for the page and the terminal.
 
 use allod_api::{CorrectionJson, CorrectionKind, OWN, Text, Who};
 

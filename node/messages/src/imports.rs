@@ -2,7 +2,9 @@
 //!
 //! The terminal and the page ask the same questions, and the answers form a map.
 
-use allod_formats::import::{Column, ColumnSample, Payment, TableMap, Topic, Understood};
+use allod_api::MailingListJson;
+use allod_core::http_client::host_of;
+use allod_formats::import::{Column, ColumnSample, Payment, TableMap, Topic, Understood, mail::Sender};
 use allod_protocol::model::value::Decimal;
 
 use crate::{Lang, Messages, letter_format::long_date, locale::Locale, plain};
@@ -206,4 +208,10 @@ pub fn in_words(payment: &Payment, lang: Lang) -> [String; 3] {
 /// How many payments go each way, as a sentence.
 pub fn counts(table: &Understood, lang: Lang) -> String {
     Messages::of(lang).text(msg!("table-counts", paid = table.paid, received = table.received))
+}
+
+/// The site at which a sender offers to unsubscribe.
+pub fn offered_by(sender: &Sender) -> Option<MailingListJson> {
+    let host = host_of(&sender.unsubscribe).filter(|_| sender.proven)?;
+    Some(MailingListJson { sender: sender.sender.clone(), host })
 }

@@ -1,5 +1,39 @@
-//! Words sums, periods and what an import found.
+//! Describes sums, periods and what an import found.
 
 pub mod figures;
 pub mod found;
 pub mod period;
+
+use allod_api::ContractJson;
+use allod_core::finance::contracts::{Contract, Rhythm};
+use rust_decimal::Decimal;
+
+/// A contract without what only a home knows: its record, its label and its cancellation.
+pub fn contract_json(contract: &Contract) -> ContractJson {
+    let (before, since) = contract.rise.map(|(before, since)| (written(before), since.to_string())).unzip();
+    let (months, weeks) = match contract.rhythm {
+        Rhythm::Months(months) => (months, 0),
+        Rhythm::Weeks(weeks) => (0, weeks),
+    };
+    ContractJson {
+        from: contract.last.to_string(),
+        to: contract.next.to_string(),
+        value: written(contract.price),
+        unit: contract.currency.clone(),
+        group: contract.name.clone(),
+        category: contract.category.to_owned(),
+        months,
+        weeks,
+        per_year: contract.per_year,
+        before,
+        since,
+        record: String::new(),
+        count: contract.payments.len() as u64,
+        label: None,
+        cancelled: None,
+    }
+}
+
+pub fn written(amount: Decimal) -> String {
+    amount.normalize().to_string()
+}

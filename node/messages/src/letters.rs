@@ -2,6 +2,7 @@
 
 mod calendar;
 pub mod contracts;
+pub mod coverage;
 pub mod law;
 pub mod moving;
 pub mod refusal;

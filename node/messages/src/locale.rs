@@ -33,7 +33,14 @@ impl Locale {
     /// Creates a locale for this language, with the system's time and time zone.
     #[must_use]
     pub fn new(lang: Lang) -> Self {
-        Self { lang, now: ZonedDateTime::now(), of_person: false, for_company: false }
+        Self::at(lang, time_text::now(), TimeZone::system())
+    }
+
+    /// Creates a locale for this language, time and time zone.
+    #[must_use]
+    pub fn at(lang: Lang, now: Timestamp, zone: TimeZone) -> Self {
+        let now = time_text::to_jiff(now).unwrap_or(jiff::Timestamp::MAX).to_zoned_datetime(zone);
+        Self { lang, now, of_person: false, for_company: false }
     }
 
     /// The reader's language.
@@ -177,8 +184,7 @@ impl Locale {
     }
 
     fn local(&self, time: Timestamp) -> Option<ZonedDateTime> {
-        let millis = i64::try_from(time.as_millis()).ok()?;
-        Some(jiff::Timestamp::from_millisecond(millis).ok()?.to_zoned_datetime(self.now.time_zone().clone()))
+        Some(time_text::to_jiff(time)?.to_zoned_datetime(self.now.time_zone().clone()))
     }
 
     /// The day of a time in the reader's zone.
@@ -278,8 +284,8 @@ impl Locale {
     /// The end of a day that was chosen in a form, as the API takes it.
     #[must_use]
     pub fn end_of_day(&self, day: &str) -> Option<String> {
-        let zone: &TimeZone = self.now.time_zone();
-        time_text::parse_time(day, time_text::Meaning::Until, time_text::now(), zone).map(time_text::rfc3339)
+        let now = time_text::from_jiff(self.now.timestamp())?;
+        time_text::parse_time(day, time_text::Meaning::Until, now, self.now.time_zone()).map(time_text::rfc3339)
     }
 }
 
@@ -311,8 +317,7 @@ mod tests {
 
     fn locale(lang: Lang) -> Locale {
         let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
-        let now: jiff::Timestamp = "2027-01-11T09:00:00Z".parse().unwrap();
-        Locale { lang, now: now.to_zoned_datetime(zone), of_person: false, for_company: false }
+        Locale::at(lang, time("2027-01-11T09:00:00Z"), zone)
     }
 
     fn time(text: &str) -> Timestamp {

@@ -13,7 +13,7 @@ const PARTS: [&str; 6] = ["heading", "note", "link", "hinted", "submit", "submit
 #[test]
 fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
     let node = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let code = ["", "app", "cli", "client", "company", "messages", "page", "person"]
+    let code = ["", "app", "cli", "client", "company", "daemon", "messages", "page", "person"]
         .map(|name| product_code(&node.join(name).join("src")))
         .concat();
     let (uses, mut faults) = (uses(&code), Vec::new());
@@ -51,7 +51,9 @@ fn each_message_of_a_page_part_is_found() {
 
 /// All code below this path, without tests, comments and white space.
 fn product_code(path: &Path) -> String {
-    if ["tests", "tests.rs", "fixtures.rs", "messages/src/uses.rs"].iter().any(|name| path.ends_with(name)) {
+    // In the doctor, `text` names a fact and not a message.
+    let skipped = ["tests", "tests.rs", "fixtures.rs", "messages/src/uses.rs", "daemon/src/doctor.rs"];
+    if skipped.iter().any(|name| path.ends_with(name)) {
         return String::new();
     }
     if path.is_dir() {

@@ -13,9 +13,10 @@ use std::{
     time::Instant,
 };
 
+use allod_platform::bucket::Bucket;
 use libp2p::Multiaddr;
 
-use crate::{Origin, bucket::Bucket, limits, reach};
+use crate::{Origin, limits, reach};
 
 /// The unit of rate limiting: one IPv4 address, or one /64 of IPv6.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

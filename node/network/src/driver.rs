@@ -9,6 +9,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_platform::bucket::Bucket;
 use futures::StreamExt;
 use libp2p::{
     Multiaddr, Swarm, TransportError,
@@ -24,18 +25,18 @@ use crate::{
     Channel, DialFailure, Exchange, Link, NetworkCommand, NetworkConfig, NetworkEvent, OutboundId, Pacing,
     RequestFailure, StartError,
     admission::Seats,
-    behaviour::{self, Behaviour},
-    bucket::Bucket,
+    behaviour,
+    behaviour::Behaviour,
     codec::{Frame, Reservation},
     dialling::Dialling,
-    frame_max_bytes,
-    gossip::{self, EverSubscribed},
+    frame_max_bytes, gossip,
+    gossip::EverSubscribed,
     limits,
     links::Links,
     names::Names,
     outbox::Outbox,
-    ports,
-    reach::{self, Routes},
+    ports, reach,
+    reach::Routes,
     watch::Watch,
 };
 

@@ -33,7 +33,6 @@ use tokio::sync::{mpsc, oneshot};
 mod addresses;
 mod admission;
 mod behaviour;
-mod bucket;
 mod codec;
 mod dialling;
 mod driver;
@@ -56,7 +55,6 @@ pub use allod_protocol::{
     model::id::{Exchange, Link, Origin, OutboundId},
     step::effect::Channel,
 };
-pub use bucket::Bucket;
 pub use codec::Received;
 pub use reach::{any_public, only_here};
 

@@ -8,9 +8,10 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_platform::bucket::Bucket;
 use libp2p::PeerId;
 
-use crate::{Link, bucket::Bucket, limits};
+use crate::{Link, limits};
 
 pub(super) struct LinkState {
     pub(super) link: Link,

@@ -12,6 +12,7 @@ use std::{
     time::Instant,
 };
 
+use allod_platform::bucket::Bucket;
 use libp2p::{
     PeerId,
     core::{StreamMuxer, connection::ConnectedPoint, muxing::StreamMuxerEvent},
@@ -20,7 +21,6 @@ use tokio::time::{Sleep, sleep};
 
 use crate::{
     addresses::{Addresses, Pace, Subnet},
-    bucket::Bucket,
     limits,
 };
 

@@ -8,8 +8,9 @@ use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Choice, Field, FormData, Item, Locale, Page, PageContext, PageResult, Rank, Tab, back, bdi, company_path, get,
-        get_post, go, lent_row, marked, mention_own, own_details, post, take_back_path, tally, texts, time,
+        Choice, Field, FormData, Handover, Item, Locale, Page, PageContext, PageResult, Rank, Section, Tab, back, bdi,
+        company_path, get, get_post, go, lent_row, marked, mention_own, own_details, post, take_back_path, tally,
+        texts, time,
     },
     terms,
 };
@@ -95,9 +96,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         };
         return Ok(context.question(Tab::Companies, &locale.text("page-ask-over"), &content));
     }
-    if detail.agent.is_some() {
-        return Ok(crate::assistants::question::screen(&context, &detail, None));
-    }
+    context.hand_over(Handover::Ask(&detail)).await?;
     if let Some(terms_first) = terms::before_ask(&detail) {
         return Ok(terms_first);
     }
@@ -125,7 +124,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         }
         (crate::rules::flags(locale, &detail.flags))
         (write_down(&context, &id, missing, &detail, &mine))
-        (not_computed(locale, &uncomputed))
+        (context.section(Section::Uncomputed(&uncomputed)).await?)
         form.stack method="post" action=(context.to(&format!("/asks/{id}"))) {
             fieldset.part {
                 legend { (locale.about("page-ask-exactly", peer)) }
@@ -152,18 +151,6 @@ async fn one(context: PageContext, id: String) -> PageResult {
         }
     };
     Ok(context.question(Tab::Companies, &locale.text(msg!("page-ask-title-plain", peer)), &content))
-}
-
-/// Says which of the computed answers that were asked for lack their inputs. They can't be typed in.
-fn not_computed(locale: &Locale, answers: &[&str]) -> Markup {
-    html! {
-        @if !answers.is_empty() {
-            p {
-                (locale.say(msg!("answers-ask-missing", things = mention_own(locale, answers)))) " "
-                (locale.link("/answers", "answers-ask-see"))
-            }
-        }
-    }
 }
 
 /// Renders a thing's checkbox. It is ticked only if the thing is required, has a value and is not delicate.

@@ -1,41 +1,33 @@
 //! The page, which is Allod's interface in a browser. It reaches the logic only through the operations of `allod-api`.
 //!
-//! [`framework`] has the server and the parts of screens. [`screens`] has the router, and the screens that combine
-//! several features. Each other module has the screens of one feature.
+//! [`framework`] has the parts of screens, and [`framework::Page`], which makes a router of them. `screens` has those
+//! that combine several features. Each other module has the screens of one feature.
+//!
+//! Two modules are not compiled for phones, and no other names them: `server` serves the page on a local port, and
+//! `computer` has the features that only computers run.
 
 #[macro_use]
 extern crate allod_messages;
 
-mod answers;
 mod asks;
-mod assistants;
-mod bills;
 mod breaches;
-mod buying;
-mod codes;
-mod collect;
-mod companies;
-mod corrections;
-mod customer_list;
-mod customers;
-mod daily_backups;
+#[cfg(not(target_arch = "wasm32"))]
+mod computer;
 mod domain;
-pub mod files;
 pub mod framework;
 mod gifts;
 mod grants;
-mod insights;
-pub mod letters;
-mod limits;
-mod mail;
-pub mod mailboxes;
 mod markets;
 mod pairing;
-mod payments;
 mod peers;
-mod review;
+mod phone;
 mod rights;
 mod rules;
-pub mod screens;
-mod selling;
+mod screens;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod server;
 mod terms;
+
+#[cfg(not(target_arch = "wasm32"))]
+pub use self::computer::Computer;
+pub use self::phone::Phone;

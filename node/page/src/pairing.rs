@@ -7,8 +7,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_formats::qr;
-use allod_platform::sandbox::Stopped;
-use allod_protocol::model::refusal::Code;
+use allod_protocol::{model::refusal::Code, step::command::PeerState};
 use axum::{
     Router,
     body::Bytes,
@@ -187,17 +186,12 @@ async fn read(context: PageContext, form: Multipart) -> PageResult {
     let Some((name, picture)) = files.pop().filter(|(_, bytes)| !bytes.is_empty()) else {
         return accept(&context, sent.exact("text"), sent.some("moved"), &sent.all("market")).await;
     };
-    let why = match scan(picture).await {
+    let why = match context.page.host().scan(picture).await {
         Ok(Some(found)) => return accept(&context, &found, sent.some("moved"), &[]).await,
         Ok(None) => context.locale.text("page-connect-no-code"),
         Err(why) => context.locale.stopped(&name, why).0,
     };
     choose_page(&context, sent.exact("text"), sent.some("moved"), Some(why)).await
-}
-
-async fn scan(picture: Bytes) -> Result<Option<String>, Stopped> {
-    let scanned = tokio::task::spawn_blocking(move || qr::scan(&picture)).await.unwrap_or(Err(Stopped::Crashed));
-    scanned.map(Result::ok)
 }
 
 /// Names the markets of a code that are not ours, and asks before they are contacted.
@@ -251,8 +245,8 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>, markets
 }
 
 /// Returns the code in a camera frame, if there is one.
-async fn camera(_context: PageContext, picture: Bytes) -> Response {
-    scan(picture).await.ok().flatten().ok_or(StatusCode::NO_CONTENT).into_response()
+async fn camera(context: PageContext, picture: Bytes) -> Response {
+    context.page.host().scan(picture).await.ok().flatten().ok_or(StatusCode::NO_CONTENT).into_response()
 }
 
 /// Creates an invitation, and redirects to its code.
@@ -313,8 +307,8 @@ async fn shown(context: PageContext, id: String) -> PageResult {
 /// Returns a pairing's stage. The long poll is cut short, since a person is waiting for the page.
 async fn poll(context: &PageContext, id: &str, seen: PairingState) -> Result<PairingJson, PageError> {
     let request = ShowPairing::new(id).seen(seen);
-    let asked = tokio::time::timeout(std::time::Duration::from_millis(400), context.call(request));
-    asked.await.unwrap_or_else(|_| Ok(PairingJson { stage: seen.into(), ..PairingJson::default() }))
+    let asked = context.within(std::time::Duration::from_millis(400), context.call(request));
+    asked.await.unwrap_or_else(|| Ok(PairingJson { stage: seen.into(), ..PairingJson::default() }))
 }
 
 /// Shows a pairing's current stage. The query's `name` is the company's new petname, since the pairing only knows the
@@ -454,4 +448,17 @@ async fn link(State(page): State<Page>, uri: Uri) -> Response {
         }
     };
     bare(&locale, StatusCode::OK, &locale.text("page-link-title"), &content)
+}
+
+/// Renders the six words of a company whose code the person scanned, and nothing for any other.
+pub fn six_words(locale: &Locale, peer: &PeerJson) -> Markup {
+    html! {
+        @if peer.by_code && peer.state != PeerState::Closed {
+            section.part {
+                h2 { (locale.say("page-code-words")) }
+                p { (locale.about("page-code-words-how", &peer.peer)) }
+                ol.words lang="en" { @for word in &peer.words { li { (word) } } }
+            }
+        }
+    }
 }

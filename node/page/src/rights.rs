@@ -1,12 +1,11 @@
 //! Screens that list the person's requests, start a new one, and show the progress of one.
 
+pub(crate) mod new;
 mod outcome;
 mod probable;
 pub(crate) mod queue;
 
-use allod_api::{
-    ExplanationJson, ListRights, RequestDirection, RequestJson, RequestState, ShowRight, Time, WithdrawRight,
-};
+use allod_api::{ExplanationJson, ListRights, RequestDirection, RequestState, ShowRight, Time, WithdrawRight};
 use allod_messages::{
     rights::{last_day, path, standing, subject},
     things::{kind_label, parts},
@@ -14,41 +13,21 @@ use allod_messages::{
 use axum::Router;
 use maud::{Markup, html};
 
-use crate::{
-    companies::OpenRequest,
-    framework::{
-        Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company_places, get, get_post, go,
-        mention_own, post,
-    },
-    letters::{self, choosing},
+use crate::framework::{
+    Handover, Locale, Page, PageContext, PageResult, Section, Tab, back, bdi, company_places, get, go, mention_own,
+    post,
 };
 
 /// The most requests that the list loads.
 const LISTED_MAX: usize = 10_000;
 
 pub fn routes() -> Router<Page> {
-    letters::routes()
-        .route("/requests", get_post(all, choosing::send))
-        .route("/requests/new", get(choosing::new))
+    Router::new()
+        .route("/requests", get(all))
         .route("/requests/{id}", get(one))
         .route("/requests/{id}/withdraw", post(withdraw))
         .merge(outcome::routes())
         .merge(queue::routes())
-}
-
-/// The person's requests that no company has answered yet.
-pub async fn open_requests(context: &PageContext) -> Result<Vec<OpenRequest>, PageError> {
-    let mut all = context.all(ListRights::new().direction(RequestDirection::Out)).await?;
-    all.retain(|request| request.state.is_running() || request.state == RequestState::Overdue);
-    let open = |request: RequestJson| OpenRequest {
-        id: request.request,
-        right: request.right.word(),
-        due: request.due,
-        is_overdue: request.state == RequestState::Overdue,
-        who: request.who,
-        addressee: request.letter.map(|letter| letter.proceeding.addressee()),
-    };
-    Ok(all.into_iter().map(open).collect())
 }
 
 async fn all(context: PageContext) -> PageResult {
@@ -98,7 +77,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         return queue::one(&context, &request, None).await;
     }
     if let Some(letter) = &request.letter {
-        return Ok(letters::one(&context, letter));
+        context.hand_over(Handover::Request(letter)).await?;
     }
     let (locale, is_open) = (&context.locale, request.next.is_some());
     let say = |id: &str| locale.say(msg!(id, peer = &request.who, day = last_day(locale, &request)));
@@ -140,7 +119,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         }
         (outcome::outcome(&context, &request).await?)
         @if request.state.is_unsatisfied() {
-            (letters::follow_ups(&context, &request.request, false))
+            (context.section(Section::FollowUps(&request.request)).await?)
         }
         @if is_open {
             @let what = html! { p { (say("page-request-withdraw-what")) } };

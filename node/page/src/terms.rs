@@ -1,10 +1,9 @@
 //! Screens that show and choose the person's terms, answer a company's terms, and list what was signed.
 
 use allod_api::{
-    AddTerms, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, CompanyJson, Enforcement, ListCompanies,
-    ListGrants, ListProposals, ListTerms, OpenProposalState, ProposalJson, ProposeTerms, SetDefaultTerms, ShowAsk,
-    ShowProposal, ShowReceipt, TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Url,
-    WriteTermsLetter, company_letter_stem, needs_letter,
+    AddTerms, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, Enforcement, ListGrants, ListProposals,
+    ListTerms, OpenProposalState, ProposalJson, ProposeTerms, SetDefaultTerms, ShowAsk, ShowProposal, ShowReceipt,
+    TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Url, needs_letter,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -20,7 +19,6 @@ use axum::{Router, response::Response};
 use maud::{Markup, html};
 
 use crate::{
-    companies,
     domain::identity,
     framework::{
         Choice, FormData, Item, Locale, Page, PageContext, PageResult, Rank, Reader, Tab, back, bdi, company_places,
@@ -40,7 +38,6 @@ pub fn routes() -> Router<Page> {
         .route("/terms", get(mine))
         .route("/terms/choose", get_post(choose, keep))
         .route("/terms/propose", post(propose))
-        .route("/terms/letter", get(by_letter))
         .route("/terms/{id}", get_post(one, answer))
         .route("/receipts/{id}", get(download_receipt))
 }
@@ -80,7 +77,7 @@ async fn mine(context: PageContext) -> PageResult {
     proposals.reverse();
     proposals.sort_by_key(|one| (one.answers.is_empty(), one.ended));
     let default = default_of(&sets);
-    let companies = if default.is_some() { context.items(ListCompanies::new()).await? } else { Vec::new() };
+    let companies = if default.is_some() { context.page.features().addressees(&context).await? } else { Vec::new() };
     let content = html! {
         div.top {
             h1 { (locale.say(msg!("terms-page-title", count = default.map_or(0, |set| set.clauses.len())))) }
@@ -141,9 +138,7 @@ async fn mine(context: PageContext) -> PageResult {
                         div.field {
                             label for="who" { (locale.hinted("terms-page-which", "terms-page-which-hint")) }
                             select #who name="who" {
-                                @for CompanyJson { who, .. } in &companies {
-                                    option value=(who.handle) { (companies::told_apart(locale, who)) }
-                                }
+                                @for (handle, name) in &companies { option value=(handle) { (name) } }
                             }
                         }
                         (locale.submit("terms-page-propose-do"))
@@ -250,27 +245,6 @@ async fn propose(context: PageContext, sent: FormData) -> PageResult {
         }
         Err(error) => Err(context.trouble(&error)),
     }
-}
-
-async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
-    let (locale, who, terms) = (&context.locale, wanted.one("who"), wanted.one("terms"));
-    let letter = context.call(WriteTermsLetter::new(terms, who).lang(locale.lang().as_str())).await?;
-    if let Some(format) = wanted.some("format") {
-        return Ok(letter_format::download(&letter, &company_letter_stem("terms", who), format, &[]));
-    }
-    let company = companies::read(&context, who).await?.who;
-    let file = |format| Url::new("/terms/letter").with("who", who).with("terms", terms).with("format", format);
-    let content = html! {
-        (back("/terms", locale.say("terms-page")))
-        (locale.heading(msg!("terms-page-letter", peer = &company.company), "terms-page-letter-lead"))
-        (letter_format::markup(&letter))
-        @if company.guessed { p.note { (locale.about("letter-guessed", &company.company)) } }
-        div.actions {
-            a.button href=(file("eml").as_str()) { (locale.say("terms-page-letter-mail")) }
-            a.button.second href=(file("pdf").as_str()) { (locale.say("terms-page-letter-print")) }
-        }
-    };
-    Ok(context.question(Tab::Companies, &locale.text("terms-page"), &content))
 }
 
 async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {

@@ -2,7 +2,8 @@
 
 use allod_api::{ComputedAnswerJson, Items, ListComputedAnswers};
 use allod_app::{
-    records::computed::{self, Computed},
+    computed,
+    computed::Computed,
     server::{Api, Reply, Routes},
 };
 use allod_protocol::model::{market::ComputedAnswer, value::Value};
@@ -29,7 +30,7 @@ async fn computed_answers(api: Api, _: ListComputedAnswers) -> Reply<Items<Compu
         Err(lack) => lacking(answer, Some(lack.as_str())),
     };
     // A company sees the names that it can ask for.
-    let items = if computed::is_company(&api) {
+    let items = if api.is_company() {
         ComputedAnswer::ALL.map(|answer| lacking(answer, Some(ComputedAnswerJson::PERSON))).into()
     } else {
         computed::all(&api, &as_of, &ComputedAnswer::ALL).await?.into_iter().map(listed).collect()

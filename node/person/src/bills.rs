@@ -1,13 +1,15 @@
-//! Bills and other papers, each with its company, its due day and the payment that settled it.
+//! Bills and other documents, each with its company, its due date and the payment that settled it.
 
-mod correcting;
-mod document;
-pub mod keeping;
-mod room;
-pub(crate) mod routes;
-mod settling;
-mod shelf;
-mod trust;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod attachments;
+mod corrections;
+pub mod document;
+mod fraud_warnings;
+pub mod listing;
+mod payment_matching;
+#[cfg(not(target_arch = "wasm32"))]
+mod quota;
+pub mod routes;
 
 #[cfg(test)]
 mod tests;

@@ -1,4 +1,4 @@
-//! Buying: a person's wishes, the offers that are judged for them at home, and the choice of one.
+//! Buying: a person's wishes, the offers for them, which are ranked locally, and the choice of one.
 
 mod boards;
 mod choosing;

@@ -1,7 +1,7 @@
 //! Folders whose files the daemon imports as they appear.
 
-mod disk;
 mod folders;
 mod given_up;
 pub(crate) mod routes;
+mod scan;
 pub mod watcher;

@@ -1,15 +1,19 @@
 //! The register of companies that hold the person's data, with the evidence for each and the address for letters.
 
-mod cache;
-mod correct;
-mod correction;
+pub(crate) mod corrections;
 pub mod directory;
-pub(crate) mod mail;
-mod paid;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod directory_files;
+pub(crate) mod edits;
+pub(crate) mod lookup;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod mail_senders;
+mod payee_summary;
+mod peer_cache;
 mod recipient;
 pub(crate) mod register;
 pub(crate) mod routes;
-pub(crate) mod stored;
-mod unknown;
-mod unsubscribe;
-pub(crate) mod who;
+pub(crate) mod stored_record;
+pub mod uncategorized_payees;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod unsubscribe;

@@ -1,5 +1,7 @@
-//! Search, SQL queries, and sums of what the person spent and used.
+//! SQL queries, and sums of what the user spent and used.
 
 mod contracts;
 mod health;
-pub(crate) mod routes;
+pub mod routes;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod sql;

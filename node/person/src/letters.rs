@@ -2,12 +2,17 @@
 //!
 //! They share the `rights` command, its listing and its screens with the requests that go over Allod.
 
-pub(crate) mod cancelling;
-mod compose;
+pub mod cancellations;
+pub mod composer;
+pub mod listing;
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod replies;
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod routes;
+#[cfg(not(target_arch = "wasm32"))]
 pub(crate) mod sending;
-mod store;
+pub mod store;
+pub mod terms;
 
 #[cfg(test)]
 mod tests;

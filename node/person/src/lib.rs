@@ -1,43 +1,56 @@
 //! The logic of a person's own affairs: companies, money, bills, mail, letters, rules and buying.
 //!
-//! Rights requests and terms are listed together with the person's letters, so their handlers are here for both sides.
+//! A phone serves only rules and the register of companies. The module `computer` adds the rest.
 
 #[macro_use]
 extern crate allod_app;
+#[cfg(not(target_arch = "wasm32"))]
 #[macro_use]
 extern crate allod_messages;
 
+#[cfg(not(target_arch = "wasm32"))]
 mod answers;
 pub mod bills;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod buying;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod collect;
 pub mod companies;
-mod insights;
-mod letters;
+#[cfg(not(target_arch = "wasm32"))]
+mod computer;
+pub mod insights;
+pub mod letters;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod mail;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod mailboxes;
-mod payments;
-mod rights;
+pub mod payments;
 mod rules;
-mod terms;
 
-use allod_app::server::Routes;
+use allod_app::server::{Hooks, Routes};
 
 /// This crate's part of the control API.
 #[must_use]
 pub fn routes() -> Routes {
     Routes::from([
-        answers::routes(),
-        bills::routes::routes(),
-        buying::routes::routes(),
-        collect::routes::routes(),
         companies::routes::routes(),
-        insights::routes::routes(),
-        mail::routes::routes(),
-        mailboxes::routes::routes(),
-        payments::routes(),
-        rights::routes(),
+        companies::edits::routes(),
+        companies::corrections::routes(),
         rules::routes(),
-        terms::routes::routes(),
+        #[cfg(not(target_arch = "wasm32"))]
+        computer::routes(),
     ])
+}
+
+/// Adds this crate's part in the handlers of rights requests and terms.
+#[must_use]
+pub fn with_hooks(hooks: Hooks) -> Hooks {
+    Hooks {
+        petname: Some(|api, name| Box::pin(companies::lookup::peer(api, name.to_owned()))),
+        #[cfg(not(target_arch = "wasm32"))]
+        list_rights: Some(|api, list| Box::pin(letters::listing::list(api, list))),
+        #[cfg(not(target_arch = "wasm32"))]
+        show_right: Some(|api, id| Box::pin(letters::sending::with_outgoing(api, id))),
+        ..hooks
+    }
 }

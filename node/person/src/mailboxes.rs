@@ -1,4 +1,4 @@
-//! The mailboxes that the person connected, with their passwords and how each is doing.
+//! The mailboxes that the person connected, with their passwords and their status.
 //!
 //! They are one sealed row and no record, so a password is never searched, exported or lent. No route returns one.
 //! The command `mail` and the reading are in the feature `mail`.
@@ -11,12 +11,11 @@ use std::time::Duration;
 use allod_api::MailboxState;
 use allod_app::server::{Api, rows::Row};
 use allod_core::failure::{Failure, NodeRefusal};
+pub use allod_mail::Service;
 use allod_mail::{Account, Error};
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
-
-pub use allod_mail::Service;
 
 /// A check that changes nothing but the time is written at most this often.
 const LAST_PRECISION: Duration = Duration::from_secs(60);
@@ -95,7 +94,7 @@ pub async fn sender(api: &Api, from: Option<&str>) -> Result<Account, Failure> {
 /// Notes how a check went, and how many mails were read in all. A check with settings that were replaced meanwhile
 /// says nothing about the new ones, and is ignored.
 pub async fn report(api: &Api, mailbox: &Mailbox, state: MailboxState, mails: Option<u64>) -> Result<(), Failure> {
-    let (revision, now) = (mailbox.revision, api.node().clock().now().wall);
+    let (revision, now) = (mailbox.revision, api.now());
     let change = move |row: &mut Mailboxes| {
         let Some(one) = row.all.iter_mut().find(|one| one.revision == revision) else { return };
         let mails = mails.unwrap_or(one.mails);
@@ -109,15 +108,15 @@ pub async fn report(api: &Api, mailbox: &Mailbox, state: MailboxState, mails: Op
 }
 
 #[derive(Default)]
-struct Bell(watch::Sender<()>);
+struct ChangeSignal(watch::Sender<()>);
 
-/// Tells of each mailbox that is saved or removed, and of each lock and unlock.
+/// Signals each mailbox that is saved or removed, and each lock and unlock.
 pub fn changes(api: &Api) -> watch::Receiver<()> {
-    api.kept::<Bell>().0.subscribe()
+    api.kept::<ChangeSignal>().0.subscribe()
 }
 
 pub fn wake(api: &Api) {
-    api.kept::<Bell>().0.send_replace(());
+    api.kept::<ChangeSignal>().0.send_replace(());
 }
 
 /// The refusal for an error of one of an account's servers.

@@ -4,20 +4,20 @@ use std::collections::{BTreeSet, HashSet};
 
 use allod_api::{ListPayments, NO_CURRENCY, PAYMENT_PREFIX, PaymentJson, PaymentsJson, PaymentsTotalJson};
 use allod_app::{
-    records::search::{books, with_index},
+    books::books,
+    index::with_index,
     server::{Api, Reply, Routes, bad_parameter, page},
 };
-use allod_client::{insights::written, payments::categories};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
         Books,
-        sums::{Filter, Flow, Group, INCOME, Line, REFUNDS, Step, Total},
+        sums::{Filter, Flow, Group, INCOME, Line, REFUNDS, Step, Total, categories},
     },
     index::Index,
 };
 use allod_formats::import::mail;
-use allod_messages::insights::figures::label;
+use allod_messages::insights::{figures::label, written};
 use allod_protocol::model::refusal::Code;
 
 use crate::{companies::register::Register, insights::routes::days};
@@ -40,12 +40,12 @@ async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJso
         let next = (lines.len() > limit).then(|| (skip + limit).to_string());
         lines.truncate(limit);
         totals.sort_by_key(|total| std::cmp::Reverse(total.count));
-        Ok(PaymentsJson {
+        PaymentsJson {
             items: lines.iter().map(|line| payment_json(line, index)).collect(),
             next,
             totals: totals.iter().map(total_json).collect(),
             payees: filter.payees.into_iter().flatten().collect(),
-        })
+        }
     };
     Ok(with_index(&api, list).await?)
 }

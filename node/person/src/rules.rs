@@ -9,12 +9,15 @@ use allod_app::server::{
     input::{path, read_purpose},
 };
 use allod_protocol::{
-    exchanges::rules::{self, Deed, Rule, View},
+    exchanges::{
+        rules,
+        rules::{Deed, Rule, View},
+    },
     model::{path::Selector, refusal::Refusal},
     step::command,
 };
 
-use crate::companies::who;
+use crate::companies::lookup;
 
 pub fn routes() -> Routes {
     routes!("rules", [add_rule, list_rules, remove_rule, rule_candidates, rule_loans, keep_rule_loan])
@@ -45,7 +48,7 @@ async fn add_rule(api: Api, new: AddRule) -> Reply<RuleJson> {
     let purposes = new.purposes.iter().map(|word| read_purpose(word).map(|purpose| purpose.to_string()));
     let purposes = purposes.collect::<Result<_, _>>()?;
     let peer = match new.who {
-        Some(name) => Some(who::peer(&api, name).await?),
+        Some(name) => Some(lookup::peer(&api, name).await?),
         None => None,
     };
     let rule = Rule { lends: new.action == RuleAction::Lend, peer, purposes, things: new.what };
@@ -74,7 +77,7 @@ async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCan
 }
 
 async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
-    let ((_, deeds), now) = (api.run(rules::List).await?.0, api.node().clock().now().wall);
+    let ((_, deeds), now) = (api.run(rules::List).await?.0, api.now());
     let loan = |Deed { at, peer, unseen, .. }| {
         unseen.map(|grant| RuleLoanJson {
             grant: grant.shown.long(),

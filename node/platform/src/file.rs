@@ -74,7 +74,7 @@ pub fn others_can_read(path: &Path) -> bool {
     path.is_file() && system::others_can_read(path)
 }
 
-/// The command line by which a person leaves a file or a directory to herself.
+/// The command line that makes a file or a directory private to its owner.
 #[must_use]
 pub fn command_to_hide(path: &Path) -> String {
     system::command_to_hide(&crate::shell::quoted(&path.display().to_string()), path.is_dir())
@@ -85,8 +85,8 @@ pub fn canonical(path: &Path) -> io::Result<PathBuf> {
     dunce::canonicalize(path)
 }
 
-/// The text of a file that holds a secret, or `None` if it is no text. On Windows it may be UTF-16 or begin with a byte
-/// order mark, as PowerShell and Notepad write it.
+/// The text of a file that holds a secret, or `None` if it is not text. On Windows it may be UTF-16 or begin with a
+/// byte order mark, as PowerShell and Notepad write it.
 #[must_use]
 pub fn secret_text(bytes: &[u8]) -> Option<Zeroizing<String>> {
     decoded(bytes, cfg!(windows))

@@ -53,18 +53,18 @@ pub enum HomeError {
 #[derive(Debug)]
 pub struct Pinned {
     path: PathBuf,
-    found: system::Found,
+    found: system::OpenFile,
 }
 
 impl Pinned {
     /// Pins the file or directory that is at this path now. It can still be replaced.
     pub fn of(path: &Path) -> io::Result<Self> {
-        Ok(Self { path: path.to_owned(), found: system::Found::at(path)? })
+        Ok(Self { path: path.to_owned(), found: system::OpenFile::at(path)? })
     }
 
     /// Pins a small file that never changes in place, so that [`Pinned::content`] can read it.
     pub fn with_content(path: &Path) -> io::Result<Self> {
-        Ok(Self { path: path.to_owned(), found: system::Found::with_content(path)? })
+        Ok(Self { path: path.to_owned(), found: system::OpenFile::with_content(path)? })
     }
 
     /// The path at which it was found.
@@ -190,7 +190,7 @@ pub fn sync_directory(dir: &Path) -> io::Result<()> {
 
 /// Opens a file of the home for reading. A pipe or a device is refused, since reading it may never end.
 pub fn open_file(path: &Path) -> io::Result<File> {
-    let file = system::open_at_once(path)?;
+    let file = system::open_nonblocking(path)?;
     match file.metadata()?.file_type() {
         kind if kind.is_file() => Ok(file),
         kind if kind.is_dir() => Err(io::ErrorKind::IsADirectory.into()),

@@ -6,10 +6,12 @@
 //! - [`desktop`] opens the browser, starts the node at login, and uses the keyring and notifications.
 //! - [`caller`] finds out which local user made a connection.
 //! - [`defences`] tries which of these defences this computer really has.
-//! - [`rng()`] is the system's random source.
+//! - [`rng()`] is the system's random source, and [`bucket`] limits a rate by its clock.
 //!
 //! It supports Linux, macOS and Windows. A module holds what they share and the documentation. What differs is in its
 //! submodule `system`, which is a file named after the system.
+//!
+//! WebAssembly gets only the items of this file, [`bucket`], [`shell::quoted`], and the types of the sandbox's limits.
 //!
 //! # Example
 //!
@@ -26,30 +28,46 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 
+pub mod bucket;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod caller;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod defences;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod desktop;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod disk;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod file;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod home;
 #[doc(hidden)]
+#[cfg(not(target_arch = "wasm32"))]
 pub mod isolation;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod local_socket;
 #[cfg(any(target_os = "macos", all(test, unix)))]
 mod lsof;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod process;
+#[cfg_attr(target_arch = "wasm32", path = "sandbox/allowance.rs")]
 pub mod sandbox;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod service;
+#[cfg_attr(target_arch = "wasm32", path = "shell/quoting.rs")]
 pub mod shell;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod signals;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod terminal;
+#[cfg(not(target_arch = "wasm32"))]
 mod user;
 #[cfg(windows)]
 mod win32;
 
 use rand_core::{CryptoRng, UnwrapErr};
 
-/// `linux`, `macos` or `windows`, for sentences whose advice depends on it.
+/// `linux`, `macos` or `windows`, for sentences whose advice depends on it. It is empty in a browser.
 pub const SYSTEM: &str = std::env::consts::OS;
 
 /// Whether a listener should set `SO_REUSEADDR`. On Unix that only ignores closed connections. Windows ignores those

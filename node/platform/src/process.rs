@@ -84,7 +84,7 @@ pub fn is_out_of_files(error: &io::Error) -> bool {
     error.raw_os_error().is_some_and(|code| system::OUT_OF_FILES.contains(&code))
 }
 
-/// A command that starts this program anew.
+/// A command that starts this program again.
 pub fn this_program() -> io::Result<Command> {
     Ok(command_for(std::env::current_exe()?))
 }

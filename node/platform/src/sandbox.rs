@@ -7,6 +7,7 @@
 //! A new parser needs a `static` [`Job`], a function that reads and validates its [`Stream`], and a line in the
 //! program's `program::JOBS`. Everything here blocks.
 
+mod allowance;
 mod child;
 mod frames;
 mod limits;
@@ -26,14 +27,14 @@ use std::{
     sync::Arc,
 };
 
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 pub(crate) use self::probe::escapes;
 use self::process::{Idle, Lease, Slots};
 pub use self::{
+    allowance::{Allowance, Limits, MIB, Stopped},
     child::{Parent, serve},
     frames::{Forward, Stream, sent},
-    limits::{Allowance, Limits, MIB},
     process::{start_children_as_test, stop_all},
 };
 
@@ -114,34 +115,5 @@ impl Sandbox {
         let mut stream = Stream::new(Box::new(child), self.job.limits.output_bytes, file, size_bytes);
         stream.tell(frames::DATA, &order)?;
         Ok(stream)
-    }
-}
-
-/// Why reading a file was aborted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Stopped {
-    Memory,
-    /// The child took too long, or was stuck.
-    Time,
-    /// The output exceeded its limit.
-    Output,
-    /// The child ended early, or sent invalid data.
-    Crashed,
-    /// The system would not start or confine a child. This is no fault of the file.
-    NotStarted,
-}
-
-impl Stopped {
-    /// The name by which a message selects its sentence.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Memory => "memory",
-            Self::Time => "time",
-            Self::Output => "output",
-            Self::Crashed => "crashed",
-            Self::NotStarted => "not-started",
-        }
     }
 }

@@ -1,11 +1,15 @@
 //! What a person types: arguments and paths on their way in, and quoted names for the commands that we suggest.
 
+mod quoting;
+
 use std::{
     ffi::OsString,
     path::{Path, PathBuf},
 };
 
 use wildmatch::WildMatch;
+
+pub use self::quoting::quoted;
 
 /// The program's arguments. On Windows `~\` and patterns such as `*.csv` are expanded here.
 #[must_use]
@@ -39,7 +43,7 @@ fn matches(pattern: &Path) -> Option<Vec<OsString>> {
     Some(found)
 }
 
-/// Resolves a path that a person typed against her own folder. It may have the quotes that Explorer copies with it,
+/// Resolves a path that the user typed against their own folder. It may have the quotes that Explorer copies with it,
 /// begin with a variable such as `%APPDATA%`, or be just a drive.
 #[must_use]
 pub fn typed_path(text: &str) -> PathBuf {
@@ -52,37 +56,6 @@ pub fn typed_path(text: &str) -> PathBuf {
     }
     let rest = ["~", "%USERPROFILE%"].iter().find_map(|own| path.strip_prefix(own).ok());
     std::env::home_dir().unwrap_or_default().join(rest.unwrap_or(&path))
-}
-
-/// Quotes a name or a path for the system's shell, if it needs that. On Windows that is PowerShell.
-#[must_use]
-pub fn quoted(text: &str) -> String {
-    if cfg!(windows) { for_powershell(text) } else { for_sh(text) }
-}
-
-fn is_plain(text: &str, signs: &str) -> bool {
-    !text.is_empty() && text.chars().all(|character| character.is_alphanumeric() || signs.contains(character))
-}
-
-fn for_sh(text: &str) -> String {
-    if is_plain(text, "_./@:+,%=-") { text.to_owned() } else { format!("'{}'", text.replace('\'', "'\\''")) }
-}
-
-/// Double quotes are preferred, since cmd.exe understands them too. PowerShell takes typographic quotes for plain ones.
-///
-/// Its version 5 passes on a plain double quote or a final backslash so that the argument ends there, and its version 7
-/// does not. No form suits both, so they are left out: such a command finds no name, and does nothing else.
-fn for_powershell(text: &str) -> String {
-    if is_plain(text, "_./\\:+=-") {
-        return text.to_owned();
-    }
-    let text = text.trim_end_matches('\\').replace('"', "?");
-    if !text.contains(['$', '`', '“', '”', '„', '%']) {
-        format!("\"{text}\"")
-    } else {
-        let doubled = |character| std::iter::repeat_n(character, if "'‘’‚‛".contains(character) { 2 } else { 1 });
-        format!("'{}'", String::from_iter(text.chars().flat_map(doubled)))
-    }
 }
 
 #[cfg(test)]
@@ -107,20 +80,5 @@ mod tests {
         assert_eq!(expanded("~/notes"), [std::env::home_dir().unwrap().join("notes")]);
         let variable = if cfg!(windows) { "APPDATA" } else { "HOME" };
         assert_eq!(typed_path(&format!("%{variable}%/a")), Path::new(&std::env::var_os(variable).unwrap()).join("a"));
-    }
-
-    #[test]
-    fn powershell_runs_nothing_that_a_name_holds() {
-        for (text, typed) in [
-            (r"C:\Users\Zoë\allod", r"C:\Users\Zoë\allod"),
-            (r"C:\Users\Zoë Müller", r#""C:\Users\Zoë Müller""#),
-            ("a,b; L’Oréal & @co", "\"a,b; L’Oréal & @co\""),
-            ("$(calc)", "'$(calc)'"),
-            ("”; calc; ’; 'x", "'”; calc; ’’; ''x'"),
-            (r#"x" --yes "y\"#, r#""x? --yes ?y""#),
-            ("", "\"\""),
-        ] {
-            assert_eq!(for_powershell(text), typed);
-        }
     }
 }

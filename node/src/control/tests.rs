@@ -9,8 +9,8 @@ use std::{
     time::Duration,
 };
 
-use allod_app::server::socket::{Pace, Socket, serve};
-use allod_core::daemon::limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX};
+use allod_core::limits::{BODY_MAX_BYTES, HEAD_MAX_BYTES, IMPORT_MAX_BYTES, WATCHERS_MAX};
+use allod_daemon::server::socket::{Pace, Socket, serve};
 use allod_platform::{
     home::{User, own_user},
     signals::Farewell,
@@ -119,6 +119,8 @@ async fn what_is_not_well_formed_is_refused_with_its_reason() {
             "invalid",
             "bad-shape",
         ),
+        ("POST", "/v1/backups", json!({ "folder": "" }), "usage", "node-bad-parameter"),
+        ("POST", "/v1/backups", json!({ "folder": " " }), "usage", "node-bad-parameter"),
         ("POST", "/v1/sync", json!([null]), "usage", "node-bad-body"),
         ("GET", "/v1/records?limit=", Value::Null, "usage", "node-bad-parameter"),
         ("GET", "/v1/fields", Value::Null, "usage", "node-bad-parameter"),

@@ -3,9 +3,14 @@
 use std::path::Path;
 
 use allod_core::{
-    config::{KindWord, Ports, Settings},
-    daemon::{disk_reserve::Reserve, limits::GOODBYE, not_listening},
     failure::{Failure, NodeRefusal},
+    kind::KindWord,
+    limits::GOODBYE,
+};
+use allod_daemon::not_listening;
+use allod_home::{
+    config::{Ports, Settings},
+    disk_reserve::Reserve,
 };
 use allod_network::{NetworkCommand, NetworkConfig, StartError};
 use allod_platform::rng;

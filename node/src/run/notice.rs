@@ -6,7 +6,7 @@ use std::{
 };
 
 use allod_api::Text;
-use allod_core::daemon::event_buffer::{EventBuffer, EventJson};
+use allod_core::event_buffer::{EventBuffer, EventJson};
 use allod_messages::{Messages, plain};
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.

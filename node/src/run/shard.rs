@@ -3,18 +3,15 @@
 use std::{path::Path, sync::Arc, time::Duration};
 
 use allod_core::{
-    config::PostgresSettings,
-    daemon::{
-        LISTENING_WITHIN, Node, database,
-        limits::GOODBYE,
-        node::{blocking, with_keys},
-        not_listening,
-        vault_file::Key,
-    },
+    computer::blocking,
     failure::{Failure, NodeRefusal},
+    lease::Ended,
+    limits::GOODBYE,
 };
+use allod_daemon::{LISTENING_WITHIN, Node, node::with_keys, not_listening};
+use allod_home::{config::PostgresSettings, database, vault_file::Key};
 use allod_network::{NetworkCommand, StartError};
-use allod_store::postgres::{DatabaseError, Ended, Pace, Shard, Watched};
+use allod_store::postgres::{DatabaseError, Pace, Shard, Watched};
 use tokio::{
     sync::oneshot,
     time::{Instant, sleep},

@@ -3,19 +3,19 @@
 use std::{path::Path, sync::Arc};
 
 use allod_core::{
-    config::{PostgresSettings, Settings},
-    daemon::{
-        disk_reserve::Reserve,
-        disk_space::{DiskWatch, Space},
-        gate::{Gate, fingerprint},
-        init,
-        node::with_keys,
-        passphrase::Ways,
-        vault_file::{Key, VaultFile},
-    },
     failure::{Failure, NodeRefusal},
+    gate::{Gate, fingerprint},
 };
 use allod_crypto::{ProtectionKind, Vault};
+use allod_daemon::node::with_keys;
+use allod_home::{
+    config::{PostgresSettings, Settings},
+    disk_reserve::Reserve,
+    disk_space::{DiskWatch, Space},
+    init,
+    passphrase::PassphraseSources,
+    vault_file::{Key, VaultFile},
+};
 use allod_platform::{home::Pinned, rng};
 use allod_protocol::step::store::{Store, StoreFault};
 use allod_store::postgres::{PostgresStore, Shard};
@@ -40,7 +40,12 @@ pub struct Storage {
 
 impl Storage {
     /// Opens the home's own store, and its vault unless the start is `locked`.
-    pub async fn in_home(dir: &Path, settings: &Settings, passphrase: Ways, locked: bool) -> Result<Self, Failure> {
+    pub async fn in_home(
+        dir: &Path,
+        settings: &Settings,
+        passphrase: PassphraseSources,
+        locked: bool,
+    ) -> Result<Self, Failure> {
         let vault_file = Arc::new(VaultFile::of(dir));
         let protection = vault_file.read()?.protection();
         // A vault without a passphrase is always opened.
@@ -89,7 +94,7 @@ struct Opened {
 fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
     let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
     if let Some(found) = allod_store::kept_by_other(engine, &store_dir) {
-        let path = dir.join(allod_core::config::FILE).display().to_string();
+        let path = dir.join(allod_home::config::FILE).display().to_string();
         return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
     }
     let attempt = |must_exist| {

@@ -2,11 +2,12 @@
 
 use std::{collections::BTreeMap, fs, path::Path, sync::Arc, time::Duration};
 
-use allod_core::{
-    config::KindWord,
-    daemon::{vault_file::Key, *},
-};
+use allod_core::kind::KindWord;
 use allod_crypto::ProtectionKind;
+use allod_home::{
+    RestoreOptions, restore,
+    vault_file::{self, Key},
+};
 use allod_protocol::{
     model::refusal::{Code, Fact},
     step::{command, store::StoreFault},
@@ -69,7 +70,7 @@ async fn a_second_daemon_is_refused_with_the_process_of_the_first() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_home_of_an_older_program_is_closed_to_it_from_the_first_start_and_keeps_its_settings() {
     let home = TestHome::new(None);
-    let settings = home.dir().join(allod_core::config::FILE);
+    let settings = home.dir().join(allod_home::config::FILE);
     let text = format!("# Was format = 1.\n{}", fs::read_to_string(&settings).unwrap());
     fs::write(&settings, text.replace("format = 2", "format = 1")).unwrap();
     let daemon = home.start(&script(), None).await;
@@ -80,7 +81,7 @@ async fn a_home_of_an_older_program_is_closed_to_it_from_the_first_start_and_kee
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_home_of_a_newer_program_is_refused_untouched() {
     let home = TestHome::new(None);
-    let settings = home.dir().join(allod_core::config::FILE);
+    let settings = home.dir().join(allod_home::config::FILE);
     let text = fs::read_to_string(&settings).unwrap().replace("format = 2", "format = 3\nfleet = true");
     fs::write(&settings, text).unwrap();
     let before = files(&home.dir());
@@ -149,7 +150,7 @@ async fn a_restarted_node_listens_where_it_did() {
 async fn settings_that_name_another_engine_are_told_from_damage() {
     let home = TestHome::new(None);
     stopped(home.start(&script(), None).await).await;
-    let file = home.dir().join(allod_core::config::FILE);
+    let file = home.dir().join(allod_home::config::FILE);
     let settings = fs::read_to_string(&file).unwrap();
     let found = allod_store::EngineName::default();
     fs::write(&file, settings.replace(found.as_str(), found.other().as_str())).unwrap();
@@ -160,8 +161,11 @@ async fn settings_that_name_another_engine_are_told_from_damage() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() {
     let home = TestHome::new(Some("open sesame"));
-    let locked =
-        || Parts { locked: true, passphrase: Ways { file: None, prompt: None }, ..home.parts(&script(), None) };
+    let locked = || Parts {
+        locked: true,
+        passphrase: PassphraseSources { file: None, prompt: None },
+        ..home.parts(&script(), None)
+    };
     let key = || Key::Passphrase("open sesame".to_owned().into());
     // This also holds at the first start, when there is no store yet.
     for _ in 0..2 {
@@ -229,7 +233,7 @@ async fn a_vault_that_is_gone_or_damaged_is_said_to_be() {
     bytes[middle] ^= 1;
     fs::write(&vault, bytes).unwrap();
     assert_eq!(refused(home.parts(&script(), None)).await.id, "node-vault-damaged");
-    fs::write(&vault, vec![0; usize::try_from(allod_core::config::VAULT_MAX_BYTES).unwrap() + 1]).unwrap();
+    fs::write(&vault, vec![0; usize::try_from(allod_core::limits::VAULT_MAX_BYTES).unwrap() + 1]).unwrap();
     assert_eq!(refused(home.parts(&script(), None)).await.id, "node-vault-damaged");
     fs::remove_file(&vault).unwrap();
     let failure = refused(home.parts(&script(), None)).await;
@@ -265,8 +269,8 @@ fn the_catalogues_cover_what_the_node_and_its_doctor_say() {
     use allod_messages::{Lang, Messages};
     for lang in Lang::ALL {
         let messages = Messages::of(lang);
-        let checks =
-            include_str!("../../core/src/daemon/doctor.rs").split('"').filter(|text| text.starts_with("doctor-"));
+        let sources = concat!(include_str!("../../daemon/src/doctor.rs"), include_str!("../../home/src/doctor.rs"));
+        let checks = sources.split('"').filter(|text| text.starts_with("doctor-"));
         let concerns = ["clock-ahead", "clock-behind", "false-claim", "old-keys", "older", "newer", "over-quota"];
         let concerns = concerns.map(|concern| format!("concern-{concern}"));
         let ids = NodeRefusal::CASES.iter().map(|case| case.0).chain(checks).map(str::to_owned).chain(concerns);
@@ -394,7 +398,7 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
     let home = TestHome::new(None);
-    let settings = home.dir().join(allod_core::config::FILE);
+    let settings = home.dir().join(allod_home::config::FILE);
     fs::write(&settings, fs::read_to_string(&settings).unwrap().replace("# carry =", "carry =")).unwrap();
     let daemon = home.start(&script(), None).await;
     let made = daemon.node().backup().await.unwrap();

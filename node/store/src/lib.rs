@@ -37,13 +37,11 @@ mod tests;
 
 use std::{fmt, fs, io, path::Path, thread, time::Duration};
 
+use allod_core::limits::RESERVED_TABLE;
 use allod_protocol::step::store::{Store, StoreFault};
 use serde::{Deserialize, Serialize};
 
 pub use self::memory::MemoryStore;
-
-/// Keys that begin with this byte are reserved for the engines' own rows.
-pub const RESERVED_TABLE: u8 = 0xFE;
 
 /// The database that holds the store, as `store.engine` in the settings names it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -16,7 +16,9 @@
 mod cache;
 mod connection;
 mod database;
+mod failure;
 mod fault;
+mod lease;
 mod marks;
 mod rows;
 mod schema;
@@ -33,6 +35,6 @@ pub use self::{
     rows::PostgresStore,
     schema::COMMIT,
     secret::{SECRET_MIN_BYTES, Secret},
-    shard::{CURRENT_FOR, Calls, Ended, Look, Member, Pace, Shard, Watched},
+    shard::{CURRENT_FOR, Calls, Look, Member, Pace, Shard, Watched},
     target::{BadUrl, Target},
 };

@@ -21,6 +21,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use allod_core::limits::RESERVED_TABLE;
 use allod_platform::{
     file::LOCKS_ARE_MANDATORY,
     home::{self, Pinned},
@@ -28,15 +29,15 @@ use allod_platform::{
 use allod_protocol::step::store::{Batch, Counted, Row, Store, StoreFault, View};
 
 use crate::{
-    RESERVED_TABLE,
     checksum::Content,
-    commit_count::{self, Tally},
+    commit_count,
+    commit_count::Tally,
     damaged, fault_of,
     panic_guard::{Health, caught},
     past_the_lock,
     rollback::Former,
-    shutdown_mark,
-    slices::{self, Head},
+    shutdown_mark, slices,
+    slices::Head,
 };
 
 pub(super) const DATA_FILE: &str = "db";

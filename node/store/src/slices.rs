@@ -5,10 +5,11 @@
 //! slices in the reserved table, all in one batch. A head is `WHOLE` and the value, or `SLICED`, the length and a
 //! digest that reveals stale slices.
 
+use allod_core::limits::RESERVED_TABLE;
 use allod_protocol::step::store::{Row, StoreFault};
 use sha2::{Digest, Sha256};
 
-use crate::{RESERVED_TABLE, damaged};
+use crate::damaged;
 
 /// The longest value that sled is given, including its marker byte.
 pub(super) const STORED_MAX_BYTES: usize = 4 * 1024;

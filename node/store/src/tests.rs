@@ -251,5 +251,5 @@ fn a_row_that_the_disk_refuses_is_not_the_end_of_a_listing() {
 #[test]
 #[should_panic(expected = "engines keep for themselves")]
 fn a_key_of_the_engines_own_table_is_refused() {
-    let _ = MemoryStore::new().commit(&put(&[crate::RESERVED_TABLE, 1], b""));
+    let _ = MemoryStore::new().commit(&put(&[allod_core::limits::RESERVED_TABLE, 1], b""));
 }

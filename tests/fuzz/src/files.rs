@@ -160,7 +160,7 @@ pub fn reply(bytes: &[u8]) {
 pub fn mcp(bytes: &[u8]) {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let (output, mut written) = tokio::io::duplex(1 << 16);
-    let (client, mut lines) = (Client::inside(), String::new());
+    let (client, mut lines) = (Client::inside(allod_core::computer::COMPUTER), String::new());
     let serving = allod_cli::serve_mcp(client, (Cursor::new(bytes.to_vec()), output));
     let (_, read) = runtime.block_on(async { tokio::join!(serving, written.read_to_string(&mut lines)) });
     read.expect("it writes UTF-8");

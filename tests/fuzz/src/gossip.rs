@@ -1,7 +1,7 @@
 //! The fuzz target for what linked markets send each other.
 
 use allod_market::{
-    catch_up::{Page, Request},
+    catch_up::{NoticePage, Request},
     notice::Notice,
 };
 use allod_protocol::model::{codec::Coded, market::MarketUrl};
@@ -12,7 +12,7 @@ pub fn gossip(bytes: &[u8]) {
     if let Ok(request) = Request::decode(bytes) {
         assert_eq!(request.encode(), bytes);
     }
-    if let Some(page) = Page::read(bytes) {
+    if let Some(page) = NoticePage::read(bytes) {
         assert_eq!(page.encode(), bytes);
         page.notices.iter().for_each(|bytes| notice(bytes));
     }

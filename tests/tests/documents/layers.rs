@@ -3,7 +3,7 @@
 //! It reads the paths that begin with `crate::` or `super::` in formatted sources. Tests may import anything.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     path::{Path, PathBuf},
 };
 
@@ -16,7 +16,7 @@ type Imports = BTreeMap<String, BTreeMap<String, String>>;
 const FOLDERS: [&str; 11] =
     ["model", "wire", "step", "peer", "record", "sharing", "exchanges", "dispatch", "link", "operations", "engine"];
 
-pub const CRATES: [&str; 20] = [
+pub const CRATES: [&str; 21] = [
     "crypto",
     "protocol",
     "node",
@@ -26,8 +26,9 @@ pub const CRATES: [&str; 20] = [
     "node/client",
     "node/company",
     "node/core",
+    "node/daemon",
     "node/formats",
-    "node/gateway",
+    "node/home",
     "node/mail",
     "node/market",
     "node/messages",
@@ -49,7 +50,7 @@ fn imports_of(name: &str, layer: fn(&[&str]) -> String) -> Imports {
 #[test]
 fn no_modules_import_each_other_in_a_circle() {
     for name in CRATES {
-        let imports = imports_of(name, module_of);
+        let imports = imports_of(name, if name == "node/page" { module_of_page } else { module_of });
         let shortest = imports.keys().filter_map(|module| circle(&imports, module)).min_by_key(Vec::len);
         assert!(shortest.is_none(), "a circle in {name}/src:\n{}", shortest.unwrap_or_default().join("\n"));
     }
@@ -69,18 +70,31 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
 
 #[test]
 fn no_interface_depends_on_logic_and_a_person_and_a_company_not_on_each_other() {
-    let apart: [(&[&str], &[&str]); 2] = [
-        (&["api", "messages", "client", "page", "cli"], &["app", "person", "company", "page", "cli"]),
-        (&["app", "person", "company"], &["person", "company", "page", "cli"]),
+    let apart: [(&[&str], &[&str]); 3] = [
+        (&["api", "messages", "client", "page", "cli"], &["app", "person", "company", "daemon", "page", "cli"]),
+        (&["app", "person"], &["person", "company", "daemon", "page", "cli"]),
+        (&["daemon", "company"], &["person", "company", "page", "cli"]),
     ];
     for (crates, others) in apart {
         for name in crates {
-            let manifest = std::fs::read_to_string(root().join("node").join(name).join("Cargo.toml")).unwrap();
-            let used = manifest.lines().filter_map(|line| line.strip_prefix("allod-")?.split(['.', ' ']).next());
-            let wrong = Vec::from_iter(used.filter(|used| others.contains(used)));
+            let reached = dependencies_of(name);
+            let wrong = Vec::from_iter(others.iter().filter(|other| reached.contains(**other)));
             assert!(wrong.is_empty(), "{name} depends on {wrong:?}");
         }
     }
+}
+
+/// Our crates that the manifest of this one reaches, also through others, on any target and in its tests.
+fn dependencies_of(name: &str) -> BTreeSet<String> {
+    let (mut reached, mut unread) = (BTreeSet::new(), vec![name.to_owned()]);
+    while let Some(name) = unread.pop() {
+        let folder = CRATES.iter().find(|folder| Path::new(folder).ends_with(&name)).expect("each crate is listed");
+        let manifest = std::fs::read_to_string(root().join(folder).join("Cargo.toml")).unwrap();
+        let used = manifest.lines().filter_map(|line| line.strip_prefix("allod-")?.split(['.', ' ']).next());
+        unread.extend(used.map(str::to_owned).filter(|used| reached.insert(used.clone())));
+    }
+    assert!(reached.contains("protocol"), "the dependencies of {name} were not found");
+    reached
 }
 
 /// A file's lines without its tests and comments, and each module that it declares with its file. A module may have one
@@ -155,6 +169,11 @@ fn paths<'a>(module: &[&'a str], code: &'a str) -> Vec<Vec<&'a str>> {
 fn module_of(path: &[&str]) -> String {
     let is_folder = |name: &&str| FOLDERS.contains(name) && !["wire", "record", "engine"].contains(name);
     path[..path.len().min(if path.first().is_some_and(is_folder) { 2 } else { 1 })].join("::")
+}
+
+/// The same for the page, where each feature of computers counts by itself.
+fn module_of_page(path: &[&str]) -> String {
+    if let ["computer", feature, ..] = path { format!("computer::{feature}") } else { module_of(path) }
 }
 
 /// The shortest chain of imports from a module back to itself.

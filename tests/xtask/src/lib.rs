@@ -22,7 +22,7 @@ Usage: cargo xtask TASK
                     If CI is set, a test that lacks a tool or a permission fails the run.
   shipped           Builds the optimised program, and runs the tests that need it.
   lint              Checks the format, the width of lines, the dependencies (with cargo-deny) and clippy's lints.
-  systems           Checks node/platform for Windows and macOS, and the two lower crates for WebAssembly.
+  systems           Checks node/platform for Windows and macOS, and the portable crates for WebAssembly.
   planted [WORD…]   Checks that the tests catch each planted bug, or those with one of these words in their names.
   long [PART…]      Runs the checks that take too long for every change. All of them take many hours.
   package           Makes a .deb, a .tar.gz and their checksums in target/package.

@@ -11,7 +11,7 @@ use std::{
 };
 
 /// The directories in which bugs are planted.
-const SOURCES: [&str; 17] = [
+const SOURCES: [&str; 19] = [
     "crypto/src",
     "protocol/src",
     "node/api/src",
@@ -20,7 +20,9 @@ const SOURCES: [&str; 17] = [
     "node/client/src",
     "node/company/src",
     "node/core/src",
+    "node/daemon/src",
     "node/formats/src",
+    "node/home/src",
     "node/market/src",
     "node/messages/src",
     "node/network/src",

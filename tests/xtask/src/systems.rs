@@ -16,6 +16,11 @@ const WINDOWS: &str = "x86_64-pc-windows-gnu";
 const ARM: &str = "aarch64-unknown-linux-gnu";
 const MACOS: &str = "aarch64-apple-darwin";
 const WASM: &str = "wasm32-unknown-unknown";
+/// The crates that a phone runs, which need no operating system.
+const PORTABLE: [&str; 10] =
+    ["crypto", "protocol", "formats", "api", "core", "messages", "client", "app", "person", "page"];
+/// The portable crates must not depend on these, although some of them compile for WebAssembly.
+const FOR_COMPUTERS: [&str; 6] = ["clap", "hyper", "libp2p", "rusqlite", "sled", "ureq"];
 
 /// The variables by which the tools are found.
 pub struct Tools(Vec<(String, String)>);
@@ -50,13 +55,19 @@ impl Tools {
     }
 }
 
-/// The short check: `node/platform` for Windows and macOS, and the two lower crates for WebAssembly.
+/// The short check: `node/platform` for Windows and macOS, and the portable crates for WebAssembly.
 pub fn check() -> Done {
     let tools = Tools::of("")?;
     for target in [WINDOWS, MACOS] {
         tools.cargo("clippy", target, "--quiet -p allod-platform --all-targets -- -D warnings")?;
     }
-    tools.cargo("check", WASM, "--quiet -p allod-crypto -p allod-protocol")
+    let packages = PORTABLE.map(|name| format!("-p allod-{name}")).join(" ");
+    let tree =
+        output(&mut tools.command("cargo", &format!("tree --locked --target {WASM} --edges normal {packages}")))?;
+    if let Some(name) = tree.split_whitespace().find(|word| FOR_COMPUTERS.contains(word)) {
+        return Err(format!("A portable crate depends on {name} in WebAssembly.").into());
+    }
+    tools.cargo("clippy", WASM, &format!("--quiet {packages} -- -D warnings"))
 }
 
 /// Makes the packages for all systems, and their checksums.

@@ -117,7 +117,7 @@ pub struct LetterReply {
     pub kept: Vec<String>,
     /// Some of it is only in the mailbox.
     pub cut: bool,
-    /// The person said that it is no answer.
+    /// The person said that it is not an answer.
     pub aside: bool,
 }
 
@@ -131,7 +131,7 @@ impl LetterReply {
         !self.sure && self.matched_by == ReplyMatch::Reference
     }
 
-    /// Whether the company may have written it. A mail server's report is no answer.
+    /// Whether the company may have written it. A mail server's report is not an answer.
     pub fn may_answer(&self) -> bool {
         self.kind != ReplyKind::Bounce && !self.delayed
     }

@@ -5,17 +5,14 @@ use allod_api::{
     GrantedJson, Items, ListAsks, SendAsk, ShowAsk, WithdrawAsk,
 };
 use allod_protocol::{
-    model::answer::SOURCE_COMPUTED,
     sharing::terms::choice::Loan,
     step::command::{self, AskDirection, AskState, Delivery, Lending},
 };
 
 use super::alike;
 use crate::{
-    assistants,
-    records::computed,
     server::{
-        Api, Reply, Routes, bad_parameter,
+        Api, Proved, Reply, Routes, bad_parameter,
         input::{read_mode, read_mode_for, read_purpose, selectors},
         page, read_time,
     },
@@ -23,7 +20,7 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("asks", [ask, asks, ask_detail, answer, decline, withdraw]).merge(super::rounds::routes())
+    routes!("asks", [ask, asks, ask_detail, answer, decline, withdraw])
 }
 
 async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
@@ -60,29 +57,27 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
     let ((ask, mut values), _) = api.run(command::AskDetail { ask: id }).await?;
     let flags = AskFlagJson::of(api.run(allod_protocol::exchanges::rules::FlagsOf(ask.ask.clone())).await?.0);
     let waits = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
-    if waits {
+    if waits && let Some(preview) = api.host.hooks.preview {
         let asked = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
-        computed::preview(&api, &asked, command::Missing::Skipped, &mut values).await?;
+        preview(&api, command::Missing::Skipped, &asked, &mut values).await?;
     }
     let under = if waits { terms::choice_for(&api, &ask.ask).await } else { None };
     let alike = alike::find(&api, &ask, &values).await?;
-    let mut values = Vec::from_iter(values.into_iter().map(FieldJson::from));
-    let agent = assistants::routes::asking(&api, &ask).await?;
-    if agent.is_some() {
-        // A computed answer holds no text to clean, and keeps its type so that it can be worded.
-        let stored = values.iter_mut().filter(|field| field.source != SOURCE_COMPUTED);
-        stored.for_each(|field| field.value = allod_messages::assistants::text::handed(&field.value).into());
+    let values = values.into_iter().map(FieldJson::from).collect();
+    let mut detail = AskDetailJson { ask: ask.clone().into(), values, flags, under, alike, agent: None };
+    if let Some(describe) = api.host.hooks.describe_ask {
+        describe(&api, &ask, &mut detail).await?;
     }
-    Ok(AskDetailJson { ask: ask.into(), values, flags, under, alike, agent })
+    Ok(detail)
 }
 
-async fn answer(
-    api: Api,
-    proved: Option<axum::Extension<crate::server::gate::Proved>>,
-    request: AnswerAsk,
-) -> Reply<GrantedJson> {
+async fn answer(api: Api, proved: Option<axum::Extension<Proved>>, request: AnswerAsk) -> Reply<GrantedJson> {
     let id = request.id;
-    assistants::routes::check_answer(&api, &id, proved).await?;
+    if proved.is_none()
+        && let Some(check) = api.host.hooks.before_unproved_answer
+    {
+        check(&api, &id).await?;
+    }
     let until = request.until.as_deref().map(read_time).transpose()?;
     let mode = request.mode.as_deref().map(read_mode).transpose()?;
     let only = match request.only {
@@ -96,10 +91,8 @@ async fn answer(
     if only.is_empty() {
         return Err(bad_parameter("only", "names nothing").into());
     }
-    let answers = computed::leaving(&api, &only).await?;
     let lend = || command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
-    let command = || command::WithAnswers(answers.clone(), lend());
-    Ok(terms::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), command).await?.into())
+    Ok(terms::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), &only, lend).await?.into())
 }
 
 async fn decline(api: Api, request: DeclineAsk) -> Reply<DoneJson> {

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use allod_core::{domain_file::fetch, failure::Failure};
 use allod_protocol::peer::domain::{Check, Checked, Due};
-use tokio::time::sleep;
 
 use crate::server::Api;
 
@@ -15,7 +14,7 @@ const WAIT_MAX: Duration = Duration::from_secs(3_600);
 
 /// Checks one claim and stores the result.
 pub async fn run(api: &Api, check: Check) -> Result<(), Failure> {
-    let (found, listed) = fetch(&check.claim).await;
+    let (found, listed) = fetch(api.system().environment(), &check.claim).await;
     api.run(Checked(check, found, listed)).await.map(drop)
 }
 
@@ -28,7 +27,7 @@ pub async fn keep_checking(api: Api) {
             tokio::select! {
                 _ = event_buffer.next_of("domain_named", seen) => {}
                 _ = event_buffer.next_of("peer_unreached", seen) => {}
-                () = sleep(wait) => {}
+                () = api.system().sleep(wait) => {}
             }
             seen = event_buffer.newest();
             wait = match api.run(Due(None)).await {

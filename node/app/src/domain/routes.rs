@@ -1,17 +1,8 @@
-//! Routes that manage this node's own domain, and check the domains that peers claim.
+//! Routes that check the domains that peers claim.
 
-use allod_api::{
-    CheckDomain, DomainState, DoneJson, Items, ListLostDomains, LostDomainJson, OwnDomainJson, PeerJson, ProveDomain,
-    RemoveDomain, ShowDomain,
-};
-use allod_core::{
-    daemon::ways,
-    domain_file::{self, key_text},
-    failure::Failure,
-};
+use allod_api::{CheckDomain, Items, ListLostDomains, LostDomainJson, PeerJson};
 use allod_protocol::{
-    model::refusal::Refusal,
-    peer::domain::{Due, Found, Listed, Lost, Ours, usable},
+    peer::domain::{Due, Lost},
     step::command,
 };
 
@@ -22,47 +13,7 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("domain", [prove_domain, show_domain, remove_domain, lost_domains, check_domain])
-}
-
-async fn own(api: &Api, task: Ours, looks: bool) -> Reply<OwnDomainJson> {
-    let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
-    let (status, _) = api.run(command::Status {}).await?;
-    let (found, listed) = if looks { domain_file::fetch(&claim).await } else { (Found::NoAnswer, Listed::default()) };
-    let (file, wanted) = domain_file::write(&claim.key, to_list(api, &status.addresses)?);
-    let is_outdated = found == Found::Named && !domain_file::covers(&listed, &wanted);
-    let state = match found {
-        Found::Named => DomainState::Proven,
-        Found::NotNamed => DomainState::Denied,
-        Found::NoAnswer => DomainState::Unchecked,
-    };
-    let (key, url) = (key_text(&claim.key), domain_file::url(&claim));
-    Ok(OwnDomainJson { domain: claim.domain, key, url, file, state: state.into(), is_outdated })
-}
-
-/// What the file is to list: this node's addresses, or those of each shard if there are several.
-fn to_list(api: &Api, own: &[String]) -> Result<Listed, Failure> {
-    let members = api.node().shards_with_addresses()?;
-    let [_, .., last] = &members[..] else { return Ok(Listed { addresses: usable(own), shards: Vec::new() }) };
-    let mut shards = vec![Vec::new(); usize::from(last.row.shard) + 1];
-    for member in &members {
-        shards[usize::from(member.row.shard)] = usable(&ways::one_for_each_place(&member.row.notice.addresses));
-    }
-    Ok(Listed { addresses: usable(&ways::across(&members)), shards })
-}
-
-async fn prove_domain(api: Api, request: ProveDomain) -> Reply<OwnDomainJson> {
-    own(&api, Ours::Prove(request.domain), true).await
-}
-
-async fn show_domain(api: Api, request: ShowDomain) -> Reply<OwnDomainJson> {
-    own(&api, Ours::Show, !request.unchecked).await
-}
-
-async fn remove_domain(api: Api, _: RemoveDomain) -> Reply<DoneJson> {
-    api.run(Ours::Show).await?.0.ok_or(Refusal::NoDomain {})?;
-    api.run(Ours::Remove).await?;
-    Ok(DoneJson::done())
+    routes!("domain", [lost_domains, check_domain])
 }
 
 async fn lost_domains(api: Api, _: ListLostDomains) -> Reply<Items<LostDomainJson>> {
@@ -75,5 +26,5 @@ async fn check_domain(api: Api, CheckDomain { name }: CheckDomain) -> Reply<Peer
     if let (Some(due), _) = api.run(Due(Some(name.clone()))).await? {
         check::run(&api, due).await?;
     }
-    Ok(peer_json(api.run(command::Peer { name }).await?.0))
+    Ok(peer_json(&api, api.run(command::Peer { name }).await?.0))
 }

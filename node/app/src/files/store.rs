@@ -1,7 +1,7 @@
 //! Puts files into the store a part at a time, and removes those that no record names.
 //!
-//! A file is stored before the record that names it, and a [`Kept`] protects it in between. That protection is in
-//! memory alone, so whatever a crash leaves is removed after the next unlocking.
+//! A file is stored before the record that names it, and a [`StoredFile`] protects it in between. That protection is
+//! in memory alone, so whatever a crash leaves is removed after the next unlocking.
 
 use std::{
     collections::BTreeSet,
@@ -9,13 +9,16 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{ANSWER_FILE_KIND, FILE_NAMING_KINDS, STORED_FILE_MAX_BYTES, safe_name_for};
+use allod_api::{ANSWER_FILE_KIND, FILE_NAMING_KINDS, STORED_FILE_MAX_BYTES, may_name_file, safe_name_for};
 use allod_core::{
-    daemon::node::reached,
     failure::{Failure, NodeRefusal},
+    system::reached,
 };
 use allod_protocol::{
-    model::value::{Scalar, Value},
+    model::{
+        path::Kind,
+        value::{Scalar, Value},
+    },
     record::files::{self, File, ORIGINAL, PART_BYTES},
     step::command::{self, Input, Page, SetItem},
 };
@@ -31,29 +34,29 @@ use crate::server::{
 
 /// The heads or records that one step reads, in a few milliseconds.
 const READ_PER_STEP: usize = 500;
-/// The pause after a look for unnamed files, so that a long import causes few of them.
+/// The pause after a search for unnamed files, so that a long import causes few of them.
 const PAUSE: Duration = Duration::from_secs(10);
-/// The longest time without such a look. It finds the files of records that a rights request erased.
+/// The longest time without such a search. It finds the files of records that a rights request erased.
 const PAUSE_MAX: Duration = Duration::from_secs(600);
 
 #[derive(Default)]
-struct Shared {
+struct Cleanup {
     /// The files whose records may not be written yet. The lock is held while a file is written or any is removed.
     protected: Mutex<Vec<Weak<str>>>,
-    bell: Notify,
+    wake: Notify,
 }
 
 /// A stored file, which is not removed while this exists.
-pub struct Kept {
+pub struct StoredFile {
     pub fingerprint: String,
     pub bytes: u64,
     _protection: Arc<str>,
-    shared: Arc<Shared>,
+    cleanup: Arc<Cleanup>,
 }
 
-impl Drop for Kept {
+impl Drop for StoredFile {
     fn drop(&mut self) {
-        self.shared.bell.notify_one();
+        self.cleanup.wake.notify_one();
     }
 }
 
@@ -64,20 +67,20 @@ pub fn fingerprint(bytes: &[u8]) -> String {
 }
 
 /// Stores a file, unless it is there already. Write the record that names it before dropping the result.
-pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Result<Kept, Failure> {
+pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Result<StoredFile, Failure> {
     if bytes.len() > STORED_FILE_MAX_BYTES {
         return Err(NodeRefusal::FileTooLarge { mebibytes: STORED_FILE_MAX_BYTES as u64 >> 20 }.into());
     }
     let file =
         File { fingerprint: fingerprint(bytes), name: safe_name_for(name, bytes), size_bytes: bytes.len() as u64 };
-    let (shared, protection) = (api.kept::<Shared>(), Arc::from(file.fingerprint.as_str()));
-    let mut protected = shared.protected.lock().await;
+    let (cleanup, protection) = (api.kept::<Cleanup>(), Arc::from(file.fingerprint.as_str()));
+    let mut protected = cleanup.protected.lock().await;
     protected.push(Arc::downgrade(&protection));
-    let kept = Kept {
+    let kept = StoredFile {
         fingerprint: file.fingerprint.clone(),
         bytes: file.size_bytes,
         _protection: protection,
-        shared: Arc::clone(&shared),
+        cleanup: Arc::clone(&cleanup),
     };
     if !has(api, &file.fingerprint).await? {
         let mut parts = bytes.chunks(PART_BYTES);
@@ -122,7 +125,7 @@ pub(super) async fn part(api: &Api, fingerprint: &str, number: u32) -> Result<Ze
     Ok(api.step(move |tx| Ok(files::read(tx, &fingerprint, number)?)).await?.ok_or(NodeRefusal::NoFile {})?)
 }
 
-/// Whether a record names this file, be it stored or not.
+/// Whether a record names this file, even if it is not stored.
 pub async fn is_named(api: &Api, fingerprint: &str) -> Result<bool, Failure> {
     Ok(unnamed(api, BTreeSet::from([fingerprint.to_owned()])).await?.is_empty())
 }
@@ -144,10 +147,10 @@ async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Result<BTreeS
     Ok(fingerprints)
 }
 
-/// Removes the files that no record names and that no [`Kept`] protects.
+/// Removes the files that no record names and that no [`StoredFile`] protects.
 pub async fn remove_unnamed(api: &Api) -> Result<(), Failure> {
-    let shared = api.kept::<Shared>();
-    let mut protected = shared.protected.lock().await;
+    let cleanup = api.kept::<Cleanup>();
+    let mut protected = cleanup.protected.lock().await;
     protected.retain(|protection| protection.strong_count() > 0);
     // This is taken before any record is read, since a file loses its protection only after its record is written.
     let spared: Vec<Arc<str>> = protected.iter().filter_map(Weak::upgrade).collect();
@@ -167,21 +170,26 @@ pub async fn remove_unnamed(api: &Api) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Has [`keep_tidy`] look again, after the node was unlocked.
+/// Removes the unnamed files at once, if a record of this kind may have named one.
+pub async fn after_removal(api: &Api, kind: &Kind) -> Result<(), Failure> {
+    if may_name_file(kind) { remove_unnamed(api).await } else { Ok(()) }
+}
+
+/// Wakes [`keep_tidy`] after the node was unlocked.
 pub fn wake(api: &Api) {
-    api.kept::<Shared>().bell.notify_one();
+    api.kept::<Cleanup>().wake.notify_one();
 }
 
 /// Removes unnamed files until the node stops.
 pub async fn keep_tidy(api: Api) {
-    let shared = api.kept::<Shared>();
+    let cleanup = api.kept::<Cleanup>();
     let tidying = async {
         loop {
             match remove_unnamed(&api).await {
-                Ok(()) => tokio::time::sleep(PAUSE).await,
+                Ok(()) => api.system().sleep(PAUSE).await,
                 Err(failure) => tracing::debug!(id = failure.id, "files that no record names are removed later"),
             }
-            let _ = tokio::time::timeout(PAUSE_MAX, shared.bell.notified()).await;
+            api.system().timeout(PAUSE_MAX, cleanup.wake.notified()).await;
         }
     };
     tokio::select! {

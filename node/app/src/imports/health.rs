@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use allod_core::{daemon::node::blocking, failure::Failure};
+use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::{
     Encoded, Format,
     health::{self, KIND, Series},
@@ -18,25 +18,25 @@ use allod_protocol::{
 };
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
-use crate::{records::search::with_index, server::Api};
+use crate::{index::with_index, server::Api};
 
 /// The records that one step reads, which takes a few milliseconds.
 const LOADED_PER_STEP: usize = 250;
 
 /// Lets one export be merged and written at a time, since each would replace the samples that the other has added.
 #[derive(Default)]
-struct Turn(Arc<Mutex<()>>);
+struct MergeLock(Arc<Mutex<()>>);
 
 /// Merges a file if it is such an export. The caller keeps the guard until the records are written.
 pub async fn merge(api: &Api, name: &str, file: &mut Encoded) -> Result<Option<OwnedMutexGuard<()>>, Failure> {
     if file.format != Format::AppleHealth {
         return Ok(None);
     }
-    let turn = Arc::clone(&api.kept::<Turn>().0).lock_owned().await;
+    let turn = Arc::clone(&api.kept::<MergeLock>().0).lock_owned().await;
     let left = with_index(api, |index| {
         let mut paths = Vec::new();
-        index.each(KIND, &mut |row| paths.extend(format!("{KIND}/{}", row.id).parse::<RecordPath>()))?;
-        Ok(paths)
+        index.each(KIND, &mut |row| paths.extend(format!("{KIND}/{}", row.id).parse::<RecordPath>()));
+        paths
     });
     let mut load = Load { left: left.await?, stored: Vec::new() };
     while !load.left.is_empty() {

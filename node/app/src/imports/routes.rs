@@ -16,16 +16,15 @@ use allod_api::{
     HeldBackJson, ImportFile, ImportJson, ImportedJson, Items, ListImports, STORED_FILE_MAX_BYTES, SkippedJson,
     UndoImport, UndoneJson,
 };
-use allod_client::failure::facts;
 use allod_core::{
-    daemon::node::blocking,
+    computer::blocking,
     failure::{Failure, NodeRefusal},
 };
 use allod_formats::{
     export,
     import::{self, Format, Hints, ImportError, Imported, Position, Reason, Records, Skipped, TableMap, TableMaps},
 };
-use allod_messages::Lang;
+use allod_messages::{Lang, failure::facts};
 use allod_protocol::{
     model::{
         id::ImportId,
@@ -36,18 +35,16 @@ use allod_protocol::{
 };
 
 use self::writing::hold_back;
+pub use self::{originals::is_no_bill, writing::Writing};
 use super::mailed::Mailed;
 use crate::{
-    files,
-    records::search,
+    books, files,
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{Whole, path, read_kind},
         page,
     },
 };
-
-pub use self::{originals::is_no_bill, writing::Writing};
 
 pub fn routes() -> Routes {
     routes!("records", [import_file, imports, undo])
@@ -80,8 +77,8 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     if is_exported_original {
         return Ok(writing.return_original(&api, file.as_ref()).await?);
     }
-    let (home, has_map) = (api.node().home().to_owned(), map.is_some());
-    // A larger file is no paper, and is freed as soon as the child has it.
+    let (home, has_map) = (api.home().to_owned(), map.is_some());
+    // A larger file is not a paper, and is freed as soon as the child has it.
     let original = (file.as_ref().len() <= STORED_FILE_MAX_BYTES).then(|| file.clone());
     let read = move || {
         let (maps, map, about) = (TableMaps::load(&home), map.as_ref(), about.as_deref());
@@ -166,7 +163,7 @@ fn leave_out_kinds(records: &mut Records, kinds: &BTreeSet<Kind>, wants_reserved
     if !unwanted.is_empty() {
         records.retain(|kind, _| unwanted.iter().all(|(other, _)| *other != kind));
     }
-    // A summary of payments that is lent must stay what the person saw, and Allod writes it anew for each ask.
+    // A summary of payments that is lent must stay what the person saw, and Allod writes it again for each ask.
     if kinds.iter().any(|kind| kind.as_str() == "summary") {
         records.retain_items(|item| !allod_protocol::sharing::summary::Summary::is_record(&item.record));
     }
@@ -233,7 +230,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
         hold_back(&mut held_back, &mut held_back_more, page.held_back, page.held_back_more);
         if page.next.is_none() {
             // The removed values leave memory now, and not only at the next search.
-            search::forget(api).await;
+            books::forget(api).await;
             files::remove_unnamed(api).await?;
             tables::forget(api, page.import.import.long()).await?;
             return Ok(UndoneJson {

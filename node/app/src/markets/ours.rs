@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use allod_core::{daemon::node::reached, failure::Failure, market::client::Client};
+use allod_core::{failure::Failure, market::client::Client, system::reached};
 use allod_protocol::{
     model::market::{MarketUrl, NamedBy},
     peer::markets::{self, Market, Markets},
@@ -20,7 +20,7 @@ pub const WAIT_MAX: Duration = Duration::from_secs(5);
 /// While the node is locked. Keep no client beyond one round of work, so that locking ends all contact.
 pub async fn clients(api: &Api) -> Result<Vec<(Market, Client)>, Failure> {
     let with_client = |market: Market| {
-        let client = api.node().markets.get(&market.access());
+        let client = api.markets().get(&market.access());
         (market, client)
     };
     Ok(api.run(Markets::List).await?.0.into_iter().map(with_client).collect())
@@ -29,24 +29,24 @@ pub async fn clients(api: &Api) -> Result<Vec<(Market, Client)>, Failure> {
 /// The client for any market. One that is not ours is contacted only at a public address.
 pub async fn client(api: &Api, url: &MarketUrl) -> Result<Client, Failure> {
     let (ours, _) = api.run(Markets::List).await?;
-    Ok(api.node().markets.get(&markets::access(&ours, url)))
+    Ok(api.markets().get(&markets::access(&ours, url)))
 }
 
 /// Wakes its holder when our markets change, and when the node is locked or unlocked. Take it before [`clients`].
 #[must_use]
 pub fn changes(api: &Api) -> watch::Receiver<()> {
-    api.node().markets.changes()
+    api.markets().changes()
 }
 
-/// Drops the clients of markets that are no longer ours, and wakes all who work at markets.
+/// Drops the clients of markets that are no longer ours, and wakes the tasks that call markets.
 pub fn took_effect(api: &Api, ours: &[Market]) {
     let is_ours = |access: &_| ours.iter().any(|market| market.access() == *access);
-    api.node().markets.retain(|access| access.named_by == NamedBy::Others || is_ours(access));
+    api.markets().retain(|access| access.named_by == NamedBy::Others || is_ours(access));
 }
 
 /// Acts on the changes that other shards make to the company's markets. It returns at once without PostgreSQL.
 pub async fn keep_up(api: Api) {
-    if api.shards().is_none() {
+    if api.host.shard.is_none() {
         return;
     }
     let (mut shared, mut known) = (api.event_buffer().changes.shared(), None);

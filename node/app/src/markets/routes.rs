@@ -6,8 +6,9 @@ use allod_api::{AddMarket, Items, ListMarkets, MarketJson, RemoveMarket};
 use allod_core::{
     domain_file,
     failure::{Failure, NodeRefusal},
-    http_client,
+    http_client::Route,
     market::client::{Client, MarketError},
+    system::Environment,
 };
 use allod_protocol::{
     model::{
@@ -46,16 +47,17 @@ async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
 }
 
 async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
-    let market = read_market(request)?;
+    let environment = api.system().environment();
+    let market = read_market(environment, request)?;
     let (ours, _) = api.run(Markets::List).await?;
     if !market.sells.is_empty() {
         let claim = api.run(Ours::Show).await?.0.ok_or(NodeRefusal::SellerUnproven {})?;
-        if domain_file::fetch(&claim).await.0 != Found::Named {
+        if domain_file::fetch(environment, &claim).await.0 != Found::Named {
             return Err(NodeRefusal::SellerUnproven {}.into());
         }
     }
     if !ours.iter().any(|known| known.access() == market.access()) {
-        confirm(&Client::new(&market.access()), market.proxy.is_some()).await?;
+        confirm(&Client::new(environment, &market.access()), market.proxy.is_some()).await?;
     }
     change(&api, Markets::Add(market)).await?;
     list_markets(api, ListMarkets::new()).await
@@ -88,7 +90,7 @@ async fn confirm(client: &Client, has_proxy: bool) -> Result<(), Failure> {
     }
 }
 
-fn read_market(request: AddMarket) -> Result<Market, NodeRefusal> {
+fn read_market(environment: &dyn Environment, request: AddMarket) -> Result<Market, NodeRefusal> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
     let bad = |what: &str| NodeRefusal::BadSelling { what: what.to_owned() };
     let sells: Option<BTreeSet<_>> = request.sells.iter().map(|word| Category::parse(word)).collect();
@@ -98,19 +100,19 @@ fn read_market(request: AddMarket) -> Result<Market, NodeRefusal> {
     if sells.is_empty() != areas.is_empty() {
         return Err(bad("both"));
     }
-    if request.proxy.as_deref().is_some_and(|proxy| !is_proxy(proxy)) {
+    if request.proxy.as_deref().is_some_and(|proxy| !is_proxy(environment, proxy)) {
         return Err(NodeRefusal::BadProxy {});
     }
     Ok(Market { url, proxy: request.proxy, sells: Vec::from_iter(sells), areas: Vec::from_iter(areas) })
 }
 
 /// SOCKS 4 is left out, since our own name server would learn the market's name.
-fn is_proxy(url: &str) -> bool {
+fn is_proxy(environment: &dyn Environment, url: &str) -> bool {
     let (scheme, rest) = url.split_once("://").unwrap_or_default();
     url.len() <= PROXY_MAX_BYTES
         && matches!(scheme, "http" | "https" | "socks5" | "socks5h")
         && !rest.trim_end_matches('/').contains(['/', '?', '#'])
-        && http_client::agent_through(WAIT_MAX, url).is_some()
+        && environment.connect(Route::Proxy(url.to_owned())).is_some()
 }
 
 fn without_login(proxy: &str) -> String {
@@ -125,6 +127,7 @@ mod tests {
     #[test]
     fn a_proxy_is_shown_without_its_password_and_never_leaves_names_to_our_own_name_server() {
         assert_eq!(without_login("socks5://ana:p@ss@127.0.0.1:9050"), "socks5://127.0.0.1:9050");
+        let is_proxy = |url| is_proxy(allod_core::computer::COMPUTER, url);
         assert!(is_proxy("socks5://ana:secret@127.0.0.1:9050") && is_proxy("http://proxy.example:3128/"));
         for bad in ["socks4://127.0.0.1:9050", "127.0.0.1:9050", "http://ana:1/x@proxy.example", "http://"] {
             assert!(!is_proxy(bad), "{bad}");

@@ -3,28 +3,24 @@
 //! A client waits for the next stage with a long poll. A poll that times out returns the last stage seen, and the
 //! client asks again.
 
-use std::{
-    collections::VecDeque,
-    sync::{Mutex, PoisonError},
-    time::Duration,
-};
+use std::{collections::VecDeque, sync::Mutex, time::Duration};
 
 use allod_api::{
     AcceptInvitation, CancelInvitations, ConfirmPairing, EmojiJson, InvitationJson, Invite, InvitedJson, Items,
     ListInvitations, MovedJson, PairingJson, PairingState, PlannedAskJson, ReportMove, ShowPairing, Time, ToldJson,
 };
-use allod_client::failure::error_json;
 use allod_core::{
-    daemon::limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
     failure::Failure,
+    limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
 };
+use allod_messages::failure::error_json;
 use allod_protocol::{
     model::{
         id::InvitationId,
         limits::{INVITATION_LIFETIME, LASTS_MAX},
         refusal::Refusal,
     },
-    peer::pairing::invitation::read_invitation,
+    peer::pairing::invitation::{Scanned, read_invitation},
     step::command::{self, Answer, Asking, PairingStage, PairingView, WordsAre},
 };
 
@@ -32,7 +28,7 @@ use super::through_markets::{check_consent, explained};
 use crate::server::{
     Api, Reply, Routes, bad_parameter,
     input::{read_mode_for, read_purpose, selectors},
-    read_time,
+    locked, read_time,
 };
 
 pub fn routes() -> Routes {
@@ -79,12 +75,12 @@ pub fn pairing_json(pairing: PairingView) -> PairingJson {
 
 /// The last view of each pairing, which a long poll returns when it times out.
 #[derive(Default)]
-pub struct Shown(Mutex<VecDeque<(InvitationId, PairingJson)>>);
+pub struct LastViews(Mutex<VecDeque<(InvitationId, PairingJson)>>);
 
-impl Shown {
+impl LastViews {
     /// Remembers a pairing's view, and forgets the oldest if there are too many.
     pub fn keep(&self, id: InvitationId, view: &PairingJson) {
-        let mut shown = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut shown = locked(&self.0);
         shown.retain(|(other, _)| *other != id);
         if shown.len() >= PAIRINGS_SHOWN_MAX {
             shown.pop_front();
@@ -94,7 +90,7 @@ impl Shown {
 
     /// The remembered view, or else a bare one at the stage that the caller has seen.
     pub fn last(&self, id: InvitationId, seen: &PairingStage) -> PairingJson {
-        let shown = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let shown = locked(&self.0);
         let known = shown.iter().find(|(other, _)| *other == id).map(|(_, view)| view.clone());
         known.unwrap_or_else(|| PairingJson {
             id: id.long(),
@@ -106,14 +102,14 @@ impl Shown {
 
     /// Forgets all views when the node is locked.
     pub fn clear(&self) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).clear();
+        locked(&self.0).clear();
     }
 }
 
 fn view(api: &Api, (pairing, _): Answer<PairingView>) -> Reply<PairingJson> {
     let id = pairing.id;
     let view = pairing_json(pairing);
-    api.kept::<Shown>().keep(id, &view);
+    api.kept::<LastViews>().keep(id, &view);
     Ok(view)
 }
 
@@ -139,12 +135,19 @@ async fn cancel(api: Api, _: CancelInvitations) -> Reply<Items<InvitationJson>> 
     Ok(Items::all(invitations))
 }
 
+async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_markets: &[String]) -> Result<(), Failure> {
+    check_consent(api, scanned, agreed_markets).await?;
+    if let Some(before_dialling) = api.host.hooks.before_dialling {
+        before_dialling(api, scanned.addresses()).await;
+    }
+    Ok(())
+}
+
 async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
-    // The engine refuses a text that is no invitation.
+    // The engine refuses a text that is not an invitation.
     let scanned = read_invitation(&request.text).ok();
     if let Some(scanned) = &scanned {
-        check_consent(&api, scanned, &request.markets).await?;
-        api.node().expect(scanned.addresses()).await;
+        allow_dialling(&api, scanned, &request.markets).await?;
     }
     let explain = |failure| scanned.iter().fold(failure, explained);
     let answer = api.run(command::Accept { text: request.text, petname: request.name }).await.map_err(explain)?;
@@ -155,8 +158,7 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
 
 async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
     let scanned = read_invitation(&request.text)?;
-    check_consent(&api, &scanned, &request.markets).await?;
-    api.node().expect(scanned.addresses()).await;
+    allow_dialling(&api, &scanned, &request.markets).await?;
     let ((peer, addresses), told) = api.run(command::Moved { text: request.text, peer: request.name }).await?;
     Ok(MovedJson { peer, addresses, told: told.into_iter().map(ToldJson::from).collect() })
 }
@@ -164,9 +166,9 @@ async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
 async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<PairingJson> {
     let id = invitation_id(&id)?;
     let seen = seen.map_or(PairingStage::Open, Into::into);
-    match tokio::time::timeout(LONG_POLL, api.run(command::AwaitPairing { id, seen: seen.clone() })).await {
-        Ok(answer) => view(&api, answer?),
-        Err(_) => Ok(api.kept::<Shown>().last(id, &seen)),
+    match api.system().timeout(LONG_POLL, api.run(command::AwaitPairing { id, seen: seen.clone() })).await {
+        Some(answer) => view(&api, answer?),
+        None => Ok(api.kept::<LastViews>().last(id, &seen)),
     }
 }
 
@@ -210,7 +212,7 @@ mod tests {
 
     #[test]
     fn a_wait_that_ran_out_shows_what_was_shown_last() {
-        let shown = Shown::default();
+        let shown = LastViews::default();
         let id = InvitationId::from_bytes([1; 16]);
         assert_eq!(shown.last(id, &PairingStage::Waiting).stage, PairingState::Waiting);
         let mut view = shown.last(id, &PairingStage::Comparing);

@@ -2,7 +2,7 @@
 
 use allod_api::{
     ExportPageJson, ExportRecords, FieldJson, Items, ListRecords, ReadFields, ReadHistory, RecordJson, RemovePath,
-    RemovedJson, SetFields, SetItemJson, Time, VersionJson, WrittenJson, may_name_file, told,
+    RemovedJson, SetFields, SetItemJson, Time, VersionJson, WrittenJson, told,
 };
 use allod_core::failure::Failure;
 use allod_formats::json;
@@ -10,7 +10,6 @@ use allod_messages::{Lang, typed};
 use allod_protocol::{
     exchanges::rights::CONCLUDED,
     model::{
-        market::ComputedAnswer,
         path::{FieldPath, Path, RecordPath},
         refusal::{Code, Refusal},
         schema::Schema,
@@ -22,20 +21,14 @@ use allod_protocol::{
 use axum::http::{HeaderMap, header::CONTENT_LANGUAGE};
 use data_encoding::BASE64;
 
-use super::computed;
-use crate::{
-    files,
-    server::{
-        Api, Reply, Routes, bad_parameter,
-        input::{field_path, path, read_kind, read_purpose, record_path},
-        page,
-    },
+use crate::server::{
+    Api, Reply, Routes, bad_parameter,
+    input::{field_path, path, read_kind, read_purpose, record_path},
+    page,
 };
 
 pub fn routes() -> Routes {
     routes!("records", [set, fields, records, history, remove, export])
-        .merge(super::search::routes())
-        .merge(super::give::routes())
 }
 
 async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJson> {
@@ -152,8 +145,11 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     if paths.is_empty() {
         return Err(bad_parameter("path", "is missing").into());
     }
-    if from.is_none() && paths.iter().any(|path| record_of(path.clone()).kind.is_computed()) {
-        return Ok(Items::all(computed::get(&api, paths).await?));
+    if from.is_none()
+        && let Some(read) = api.host.hooks.read
+        && let Some(fields) = read(&api, &paths).await?
+    {
+        return Ok(Items::all(fields));
     }
     let (fields, _) = api.run(command::Get { paths, from, why }).await?;
     Ok(Items::all(fields))
@@ -173,8 +169,9 @@ async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
 
 async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
     let page = page(request.limit, request.after)?;
-    if let Some(answer) = ComputedAnswer::parse(&request.path) {
-        let versions = computed::history(&api, answer).await?;
+    if let Some(history) = api.host.hooks.history
+        && let Some(versions) = history(&api, &request.path).await?
+    {
         return Ok(Items::of(page.of(versions, |view| view.version.to_string())));
     }
     let (listing, _) = api.run(command::History { path: field_path(&request.path)?, page }).await?;
@@ -183,12 +180,15 @@ async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
 
 async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
     let path = path(&request.path)?;
-    let may_name_a_file = may_name_file(&record_of(path.clone()).kind);
+    let kind = record_of(path.clone()).kind;
     let (removed, who) = api.run(command::Remove { path }).await?;
-    if may_name_a_file {
-        files::remove_unnamed(&api).await?;
+    if let Some(after_removal) = api.host.hooks.after_removal {
+        after_removal(&api, &kind).await?;
     }
-    let backup_until = crate::daily_backups::schedule::holds_until(&api).await.map(Time);
+    let backup_until = match api.host.hooks.backup_until {
+        Some(backup_until) => backup_until(&api).await.map(Time),
+        None => None,
+    };
     Ok(RemovedJson { removed, told: told(who), backup_until })
 }
 
@@ -196,7 +196,7 @@ async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
     let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
     let page = page(request.limit, request.after)?;
     let (listing, _) = api.run(command::Export { kind, page }).await?;
-    let exported = Time(api.node().clock().now().wall);
+    let exported = Time(api.now());
     Ok(ExportPageJson { exported, page: Items::of(listing) })
 }
 

@@ -3,8 +3,8 @@
 //! `message` and `try` are always English. With `id` and `facts`, a program can format the same two lines in another
 //! language from the catalogue.
 
-use allod_client::failure::error_json;
 use allod_core::failure::{Failure, NodeRefusal};
+use allod_messages::failure::error_json;
 use allod_protocol::model::{time::Timestamp, value::Moment};
 use axum::{
     Json,
@@ -28,9 +28,9 @@ impl IntoResponse for ApiError {
         let status = match self.0.id {
             "node-no-method" => StatusCode::METHOD_NOT_ALLOWED,
             "node-too-slow" => StatusCode::REQUEST_TIMEOUT,
-            _ => allod_client::status(self.0.code),
+            _ => allod_messages::failure::status(self.0.code),
         };
-        // The failure goes along, for a server that words it differently.
+        // The failure is attached, so that the gateway can rewrite the response.
         let body = Json(error_json(&self.0));
         (status, axum::Extension(self.0), body).into_response()
     }

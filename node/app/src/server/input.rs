@@ -12,8 +12,8 @@ use std::{
 
 use allod_api::Operation;
 use allod_core::{
-    daemon::limits::{PAGE_DEFAULT, PAGE_MAX},
     failure::{Failure, NodeRefusal},
+    limits::{PAGE_DEFAULT, PAGE_MAX},
 };
 use allod_protocol::{
     model::{

@@ -67,7 +67,7 @@ impl<const N: usize> From<[Self; N]> for Routes {
 type Erased = Arc<dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Reply<Response>> + Send + Sync>;
 
 #[diagnostic::on_unimplemented(
-    message = "this function is no handler",
+    message = "this function is not a handler",
     note = "write `async fn(Api, Operation) -> Reply<Answer>`, with the answer that `operations!` declares"
 )]
 pub trait Handler<O, Extractors> {

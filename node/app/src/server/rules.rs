@@ -3,7 +3,7 @@
 //! The readers in `input` and the engine enforce them. A name means the same in most requests, so each rule is
 //! stated once, by name.
 
-use allod_core::daemon::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
+use allod_core::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
 use allod_formats::import::Format;
 use allod_protocol::{
     model::{

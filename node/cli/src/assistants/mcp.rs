@@ -6,11 +6,12 @@
 use std::path::{Path, PathBuf};
 
 use allod_api::Url;
-use allod_client::{
-    ANSWER_DEADLINE, Body, Client, ClientError,
-    assistants::{denied::NOT_RUNNING, folders::socket_path},
+use allod_client::{ANSWER_DEADLINE, Body, Client, ClientError};
+use allod_core::assistant_folders::socket_path;
+use allod_messages::assistants::{
+    denied::NOT_RUNNING,
+    text::{FIELDS_MAX, REASON_MAX_CHARS},
 };
-use allod_messages::assistants::text::{FIELDS_MAX, REASON_MAX_CHARS};
 use allod_protocol::{
     model::{
         limits::{AGENT_LOAN, AGENT_LOAN_MAX},

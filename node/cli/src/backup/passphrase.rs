@@ -8,15 +8,12 @@ use std::path::PathBuf;
 
 use allod_api::{ChangePassphrase, Request, Secret};
 use allod_client::ClientError;
-use allod_core::{
-    config::Settings,
-    daemon::{
-        self,
-        vault_file::{Key, VaultFile},
-    },
-    failure::{Failure, NodeRefusal},
-};
+use allod_core::failure::{Failure, NodeRefusal};
 use allod_crypto::ProtectionKind;
+use allod_home::{
+    config::Settings,
+    vault_file::{Key, VaultFile},
+};
 use clap::Args;
 use serde_json::json;
 
@@ -91,7 +88,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     let answer = match (client.call(request.to_call().untyped()).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
             let mut rng = allod_platform::rng();
-            daemon::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut rng)?;
+            allod_home::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut rng)?;
             json!({ "protection": if args.no_passphrase { "none" } else { "passphrase" } })
         }
         (outcome, _) => outcome.map_err(|error| session.explain(error))?,

@@ -10,12 +10,10 @@ use std::{
 };
 
 use allod_api::ReviewJson;
-use allod_client::imports::files::Counted;
-use allod_core::{
-    config::KindWord,
-    daemon::{self, RestoreOptions, restore::read_backup},
-};
+use allod_client::imports::files::CountingFile;
+use allod_core::kind::KindWord;
 use allod_formats::time_text::known_time;
+use allod_home::{RestoreOptions, restore::read_backup};
 use allod_store::EngineName;
 use clap::{Args, ValueEnum};
 use serde_json::json;
@@ -52,7 +50,7 @@ pub enum EngineWord {
 pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     let screen = &session.screen;
     // This is checked before any prompt.
-    daemon::init::confirm_free(&session.home)?;
+    allod_home::init::confirm_free(&session.home)?;
     let (path, shown) = (args.file.clone(), args.file.display().to_string());
     let read = Arc::new(AtomicU64::new(0));
     let (opened, size_bytes) = {
@@ -65,7 +63,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
             if about.is_dir() {
                 return Err(failed(io::ErrorKind::IsADirectory.into()));
             }
-            Ok((read_backup(Counted(file, count), &shown)?, about.len()))
+            Ok((read_backup(CountingFile(file, count), &shown)?, about.len()))
         })
         .await?
     };
@@ -90,7 +88,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         phrase,
         passphrase,
     };
-    let work = blocking(move || Ok(daemon::restore(opened, options)?));
+    let work = blocking(move || Ok(allod_home::restore(opened, options)?));
     let (restored, waiting) = with_progress(screen, work, &read, size_bytes).await?;
     let (is_company, waiting) = (restored.kind == KindWord::Vendor, ReviewJson::from(waiting));
     let (home, at) = (session.home.display().to_string(), known_time(restored.at));

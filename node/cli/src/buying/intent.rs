@@ -1,4 +1,4 @@
-//! The command `intent`, which keeps a wish at home, publishes it, or sends it to one company.
+//! The command `intent`, which keeps a wish private, publishes it, or sends it to one company.
 
 use std::path::PathBuf;
 
@@ -14,7 +14,7 @@ use serde_json::json;
 use super::lines;
 use crate::{
     companies::say_how_to_address,
-    terminal::{Consent, Done, Page, Pages, Screen, Session, answers, asking, forms, letter_files},
+    terminal::{Consent, Done, Pages, PagingArgs, Screen, Session, answers, asking, forms, letter_files},
 };
 
 #[derive(Args, Debug)]
@@ -26,7 +26,7 @@ pub struct IntentArgs {
 #[derive(Subcommand, Debug)]
 enum Action {
     Add(AddArgs),
-    List(Page),
+    List(PagingArgs),
     Publish(TellArgs),
     Send(SendArgs),
     Close {
@@ -74,7 +74,7 @@ struct SendArgs {
 }
 
 pub async fn intent(session: &Session, args: IntentArgs) -> Done {
-    match args.action.unwrap_or(Action::List(Page::default())) {
+    match args.action.unwrap_or(Action::List(PagingArgs::default())) {
         Action::Add(args) => add(session, args).await,
         Action::List(page) => list(session, &page).await,
         Action::Publish(args) => publish(session, args).await,
@@ -99,7 +99,7 @@ async fn add(session: &Session, AddArgs { text, category, area, max, until, term
     ["wishes-added", "wishes-next-type", "wishes-next-list"].iter().try_for_each(|id| screen.say(msg!(id, ..facts)))
 }
 
-async fn list(session: &Session, page: &Page) -> Done {
+async fn list(session: &Session, page: &PagingArgs) -> Done {
     let (screen, mut pages) = (&session.screen, Pages::whole(session, ListWishes::new(), page));
     let Some(wishes) = pages.json_or().await? else { return Ok(()) };
     if wishes.is_empty() {
@@ -180,7 +180,7 @@ async fn send(session: &Session, args: SendArgs) -> Done {
     let to = facts!(peer = preview.to.clone().unwrap_or_default(), id = &args.telling.intent);
     let published = msg!("wishes-also-published", markets = preview.published_at.join(", "), ..to);
     let warning = (!preview.published_at.is_empty()).then(|| screen.text(published));
-    // A letter leaves only when she sends it, so nothing has to be asked.
+    // A letter leaves only when the user sends it, so nothing has to be asked.
     if preview.letter.is_none() {
         let mut lines = vec![screen.text(msg!("wishes-leaves-peer", ..to))];
         lines.extend(need(screen, &preview));

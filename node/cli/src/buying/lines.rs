@@ -154,7 +154,7 @@ fn criterion(screen: &Screen, one: &RequirementJson) -> Facts {
     let mut wanted = Vec::from_iter(one.min.iter().map(|min| bound("wishes-needs-min", min)));
     wanted.extend(one.max.iter().map(|max| bound("wishes-needs-max", max)));
     wanted.extend(one.is.iter().map(|is| {
-        // A text that is not her own answer can be anything.
+        // A text that is not the user's own answer can be anything.
         let said = answer(screen.lang(), &one.answer, is).1;
         if is.is_string() && !one.met { quoted(screen, &said) } else { said }
     }));

@@ -14,7 +14,7 @@ use clap::{Args, Subcommand};
 use super::{intent::confirmed, lines};
 use crate::{
     selling::{self, SellerCommand},
-    terminal::{CliError, Done, Page, Pages, Screen, Session, forms},
+    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, forms},
 };
 
 #[derive(Args, Debug)]
@@ -45,14 +45,14 @@ enum Action {
         #[arg(value_name = "WHO")]
         who: String,
     },
-    Followed(Page),
+    Followed(PagingArgs),
     Block {
         domain: String,
     },
     Unblock {
         domain: String,
     },
-    Blocked(Page),
+    Blocked(PagingArgs),
     #[command(flatten)]
     Sell(SellerCommand),
 }
@@ -64,7 +64,7 @@ struct ListArgs {
     #[arg(long)]
     offline: bool,
     #[command(flatten)]
-    page: Page,
+    page: PagingArgs,
 }
 
 #[derive(Args, Debug)]

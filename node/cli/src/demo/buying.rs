@@ -4,7 +4,7 @@ use std::path::Path;
 
 use allod_messages::Facts;
 
-use super::{Node, Show, Why, check, pair, value_of};
+use super::{DemoError, Narrator, Node, check, pair, value_of};
 
 const NAME: &str = "contact/me/name";
 /// Private words, which no company may get.
@@ -19,12 +19,12 @@ pub(super) struct Company<'a> {
 }
 
 pub(super) fn act(
-    show: &mut Show<'_>,
+    show: &mut Narrator<'_>,
     ana: &Node,
     shop: Company<'_>,
     mover: &mut Node,
     place: &Path,
-) -> Result<(), Why> {
+) -> Result<(), DemoError> {
     show.step("demo-wish");
     mover.json(&["init", "--name", mover.name, "--kind", "vendor", "--no-passphrase"])?;
     mover.start()?;

@@ -7,7 +7,7 @@ use allod_protocol::model::refusal::Code;
 use rand_core::Rng;
 use serde_json::json;
 
-use super::{Node, Why};
+use super::{DemoError, Node};
 use crate::terminal::{CliError, Done, Session, error::Failure};
 
 /// Each customer's given name, family name, street, postcode and city.
@@ -22,7 +22,7 @@ const PEOPLE: [[&str; 5]; 4] = [
 ///
 /// It does not wait for the company to confirm, so that one script can play both sides. After a failure nothing stays.
 pub async fn run(session: &Session, invitation: String) -> Done {
-    let failed = |why: Why| CliError::failed(Code::Failed, msg!("demo-customer-failed", why = why.to_string()));
+    let failed = |why: DemoError| CliError::failed(Code::Failed, msg!("demo-customer-failed", why = why.to_string()));
     let place = tempfile::Builder::new().prefix("allod-demo-").tempdir().map_err(|error| failed(error.into()))?;
     let [given, family, street, postcode, city] = PEOPLE[allod_platform::rng().next_u32() as usize % PEOPLE.len()];
     let mut node = Node::new(place.path(), "customer").map_err(|error| failed(error.into()))?;

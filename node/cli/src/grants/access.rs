@@ -7,7 +7,7 @@ use clap::Args;
 
 use crate::{
     peers::shown,
-    terminal::{CliError, Done, Page, Pages, Screen, Session, forms},
+    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, forms},
 };
 
 #[derive(Args, Debug)]
@@ -15,7 +15,7 @@ pub struct AccessArgs {
     #[arg(value_name = "PATH|PEER")]
     pub target: String,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn access(session: &Session, args: AccessArgs) -> Done {

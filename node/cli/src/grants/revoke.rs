@@ -13,7 +13,7 @@ use clap::Args;
 
 use crate::{
     peers::shown,
-    terminal::{CliError, Consent, Done, Page, Pages, Screen, Session, asking, forms},
+    terminal::{CliError, Consent, Done, Pages, PagingArgs, Screen, Session, asking, forms},
 };
 
 /// The prefix of a grant's short id. No petname begins with it.
@@ -104,7 +104,7 @@ fn had(revoked: &RevokedGrantJson) -> bool {
 /// The active and suspended grants to or from a peer.
 pub async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&GrantJson) -> bool) -> Done<Vec<GrantJson>> {
     // The oldest come first and ended grants are mixed in, so all pages are read.
-    let mut pages = Pages::new(session, ListGrants::new().peer(peer), &Page::default());
+    let mut pages = Pages::new(session, ListGrants::new().peer(peer), &PagingArgs::default());
     Ok(pages.all().await?.into_iter().filter(|grant| grant.is_open() && concerns(grant)).collect())
 }
 

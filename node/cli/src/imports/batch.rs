@@ -14,7 +14,7 @@ use allod_api::{FILE_STOPPED, ImportFile, ImportedFileJson, ImportedFileState, I
 use allod_client::{
     Body,
     imports::{
-        files::{Content, Found},
+        files::{Content, InputFile},
         survey::send_survey,
     },
 };
@@ -27,7 +27,7 @@ use http_body_util::{BodyExt, Full, StreamBody};
 use hyper::body::{Bytes, Frame};
 use tokio::{fs::File, io::AsyncReadExt};
 
-use super::{queue::Files, table_map};
+use super::{queue::FileQueue, table_map};
 use crate::terminal::{CliError, Done, Session, answers, asking, progress::with_progress};
 
 /// The largest file that the node accepts.
@@ -74,7 +74,7 @@ impl<'c> Batch<'c> {
         };
         let (mut all, mut failed, mut left_out) = (ImportedJson::default(), None, 0);
         let mut may_be_payments = None;
-        let mut found = Files::behind(&self.args.file);
+        let mut found = FileQueue::behind(&self.args.file);
         for place in 0.. {
             let Some(file) = found.next(screen).await? else { break };
             let answer = self.ask_and_send(place, &file, all.import.as_deref()).await;
@@ -126,7 +126,7 @@ impl<'c> Batch<'c> {
     /// Resends the files with held-back values after the person has agreed.
     pub async fn again_with_yes(&self, import: Option<&str>) -> Done<Vec<ImportedJson>> {
         let mut answers = Vec::new();
-        let mut found = Files::behind(&self.args.file);
+        let mut found = FileQueue::behind(&self.args.file);
         for place in 0.. {
             let Some(file) = found.next(&self.session.screen).await? else { break };
             if let Some(map) = self.held.get(&(place, file.name.clone())) {
@@ -137,12 +137,12 @@ impl<'c> Batch<'c> {
     }
 
     /// An archive may hold many tables of dates and numbers that are not payments. These are listed without a prompt.
-    fn is_worth_asking(&self, file: &Found, table: &Understood) -> bool {
+    fn is_worth_asking(&self, file: &InputFile, table: &Understood) -> bool {
         file.is_named || self.args.ask || !table.unsure.contains(&Topic::Kind)
     }
 
     /// Sends a file, and asks about it if it is a table that the node is not sure of.
-    async fn ask_and_send(&mut self, place: usize, file: &Found, import: Option<&str>) -> Done<ImportedJson> {
+    async fn ask_and_send(&mut self, place: usize, file: &InputFile, import: Option<&str>) -> Done<ImportedJson> {
         let (screen, mut map) = (&self.session.screen, None);
         let mut answer = self.send(file, Sending::First, import).await;
         let table = answer.as_ref().err().and_then(table_map::of_refusal);
@@ -171,7 +171,7 @@ impl<'c> Batch<'c> {
     }
 
     /// Sends one file to the node and returns the result. `import` is the import that the file belongs to.
-    async fn send(&self, file: &Found, sending: Sending<'_>, import: Option<&str>) -> Done<ImportedJson> {
+    async fn send(&self, file: &InputFile, sending: Sending<'_>, import: Option<&str>) -> Done<ImportedJson> {
         let Self { session, args, .. } = self;
         let (answered, ask, dry_run, yes) = match sending {
             Sending::First => (None, args.ask, args.dry_run, args.yes),

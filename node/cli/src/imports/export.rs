@@ -15,8 +15,8 @@ use clap::{Args, builder::PossibleValuesParser};
 use serde_json::json;
 
 use crate::terminal::{
-    CliError, Done, Page, Pages, Session, answers, forms,
-    new_file::{Former, NewFile},
+    CliError, Done, Pages, PagingArgs, Session, answers, forms,
+    new_file::{ExistingFile, NewFile},
 };
 
 #[derive(Args, Debug)]
@@ -43,7 +43,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
         return Err(CliError::usage("export-needs-kind"));
     }
     let request = ExportRecords::new().kind(args.kind.as_deref().or(format.kind()));
-    let mut pages = Pages::new(session, request, &Page::default());
+    let mut pages = Pages::new(session, request, &PagingArgs::default());
     let Some(to) = args.to else {
         let mut out = io::stdout();
         let failed = |error: io::Error| match error.kind() {
@@ -55,7 +55,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
         return Ok(());
     };
     let failed = |error: io::Error| CliError::file(&to, &error);
-    let mut out = BufWriter::new(NewFile::begin(&to, Former::Kept)?);
+    let mut out = BufWriter::new(NewFile::begin(&to, ExistingFile::Kept)?);
     let records = write_document(session, format, &mut pages, &mut out, failed).await?;
     out.into_inner().map_err(|error| failed(error.into_error()))?.finish()?;
     let screen = &session.screen;

@@ -1,4 +1,4 @@
-//! Hands a command its files one after the other, and shows the progress of reading them.
+//! Yields a command's files in order, and shows the progress of reading them.
 
 use std::{
     fs,
@@ -6,19 +6,19 @@ use std::{
     sync::{Arc, atomic::AtomicU64},
 };
 
-use allod_client::imports::files::{Content, Found, Opened, Unopened, last_part};
+use allod_client::imports::files::{Content, InputFile, Opened, Unopened, last_part};
 use allod_formats::import::{mail::Survey, opening::Opener};
 
 use crate::terminal::{CliError, Done, Screen, progress::with_progress};
 
 /// The files of one command, folders in the order of their names. Archives are unpacked one file at a time.
-pub struct Files {
+pub struct FileQueue {
     rest: Option<Opened>,
     read_bytes: Arc<AtomicU64>,
     size_bytes: u64,
 }
 
-impl Files {
+impl FileQueue {
     pub fn behind(paths: &[PathBuf]) -> Self {
         let (read_bytes, mut size_bytes, mut opened) = (Arc::default(), 0, Vec::new());
         let opener = Opener::default();
@@ -35,7 +35,7 @@ impl Files {
     }
 
     /// The next file. Reading mail may take minutes, so it shows its progress and can be interrupted.
-    pub async fn next(&mut self, screen: &Screen) -> Done<Option<Found>> {
+    pub async fn next(&mut self, screen: &Screen) -> Done<Option<InputFile>> {
         let Some(mut rest) = self.rest.take() else { return Ok(None) };
         let read = tokio::task::spawn_blocking(move || (rest.next(), rest));
         let read = async { read.await.map_err(CliError::internal) };
@@ -46,7 +46,7 @@ impl Files {
 }
 
 /// Joins the one-message files of a Maildir into one mailbox, which comes last.
-fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = Found> {
+fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = InputFile> {
     let mut mails: Option<Survey> = None;
     std::iter::from_fn(move || {
         for file in files.by_ref() {
@@ -55,6 +55,6 @@ fn with_mails_joined(mut files: Opened, name: String) -> impl Iterator<Item = Fo
                 _ => return Some(file),
             }
         }
-        mails.take().map(|mails| Found { name: name.clone(), content: Content::Mail(mails), is_named: false })
+        mails.take().map(|mails| InputFile { name: name.clone(), content: Content::Mail(mails), is_named: false })
     })
 }

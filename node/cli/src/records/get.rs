@@ -15,7 +15,7 @@ use allod_protocol::model::{
 };
 use clap::Args;
 
-use crate::terminal::{Done, Page, Pages, Row, Screen, Session, forms};
+use crate::terminal::{Done, Pages, PagingArgs, Row, Screen, Session, forms};
 
 /// Fields of a record that a line of `list` names.
 const FIELDS_SHOWN: usize = 6;
@@ -104,7 +104,7 @@ pub struct ListArgs {
     #[arg(long, value_name = "PEER")]
     pub from: Option<String>,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn list(session: &Session, args: ListArgs) -> Done {
@@ -146,7 +146,7 @@ fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
 pub struct HistoryArgs {
     pub path: String,
     #[command(flatten)]
-    pub page: Page,
+    pub page: PagingArgs,
 }
 
 pub async fn history(session: &Session, args: HistoryArgs) -> Done {

@@ -14,7 +14,7 @@ use clap::Args;
 use serde_json::json;
 
 use crate::{
-    grants::{Whom, say_granted, show_leaving},
+    grants::{Recipient, say_granted, show_leaving},
     peers::shown,
     terminal::{CliError, Consent, Done, Screen, Session, Table, asking, forms},
 };
@@ -230,8 +230,8 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
     let peer = session.call(ShowPeer::new(&args.peer)).await?;
     shown::can_be_lent_to(&peer)?;
     if consent.required()? == Consent::Asked || !screen.is_json() {
-        let whom = Whom { name: &args.peer, unproven: &shown::unproven(screen, &peer) };
-        show_leaving(screen, whom, &values, &purpose, until.timestamp(), Some("once"), consent)?;
+        let recipient = Recipient { name: &args.peer, unproven: &shown::unproven(screen, &peer) };
+        show_leaving(screen, recipient, &values, &purpose, until.timestamp(), Some("once"), consent)?;
     }
     asking::confirm_or_end(session, consent, msg!("grant-ask", peer = &args.peer)).await?;
     let mut grants = Vec::new();

@@ -9,7 +9,7 @@ use clap::{Args, Subcommand};
 
 /// Which part of a listing.
 #[derive(Args, Debug, Clone, Default)]
-pub struct Page {
+pub struct PagingArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     pub limit: Option<u32>,
     #[arg(long, value_name = "CURSOR")]

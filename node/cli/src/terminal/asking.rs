@@ -10,11 +10,9 @@ use std::{
 };
 
 use allod_api::ShowStatus;
-use allod_core::{
-    daemon::passphrase::{CREDENTIAL, Prompt, read_file},
-    failure::{Failure, NodeRefusal},
-};
+use allod_core::failure::{Failure, NodeRefusal};
 use allod_crypto::Phrase;
+use allod_home::passphrase::{CREDENTIAL, Prompt, read_file};
 use allod_messages::Message;
 use allod_platform::{
     file::{others_can_read, secret_text},
@@ -175,7 +173,7 @@ impl Source {
     /// # Errors
     /// As [`Source::read`], and if the passphrase is invalid or the two entries differ.
     pub async fn read_new(&self, screen: &Screen) -> Done<Zeroizing<String>> {
-        let new = allod_core::daemon::passphrase::checked(self.read(screen, screen.text("ask-new-passphrase")).await?)?;
+        let new = allod_home::passphrase::checked(self.read(screen, screen.text("ask-new-passphrase")).await?)?;
         if matches!(self, Self::Terminal) && hidden(screen.text("ask-passphrase-again")).await? != new {
             return Err(CliError::failed(Code::Locked, "cli-passphrases-differ"));
         }

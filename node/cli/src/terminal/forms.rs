@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+pub use allod_api::value_text as value;
 use allod_api::{FieldJson, MaybeTime, Text, ToldJson, Word};
 use allod_formats::time_text::{self, Meaning, now};
 use allod_messages::{Lang, Message, answers, plain, typed};
@@ -26,8 +27,6 @@ use super::{
     error::{CliError, Done},
     screen::Screen,
 };
-
-pub use allod_api::value_text as value;
 
 /// The words of `--mode`.
 pub const MODES: [&str; 4] = ["follow", "once", "reference", "give"];

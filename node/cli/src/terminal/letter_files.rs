@@ -10,7 +10,7 @@ use allod_messages::letter_format::{self, FORMATS};
 
 use super::{
     error::{CliError, Done},
-    new_file::{Former, NewFile},
+    new_file::{ExistingFile, NewFile},
     screen::Screen,
 };
 
@@ -58,7 +58,7 @@ pub fn free_stem(to: Option<&Path>, stem: &str) -> String {
 
 /// Writes a file that only its owner can read, and returns its path.
 pub fn write_new(path: &Path, bytes: &[u8]) -> Done<String> {
-    let mut file = NewFile::begin(path, Former::Kept)?;
+    let mut file = NewFile::begin(path, ExistingFile::Kept)?;
     file.write_all(bytes).map_err(|error| CliError::file(path, &error))?;
     file.finish()?;
     Ok(path.display().to_string())

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::{
     Session,
     answers::{Answer, read},
-    arguments::Page,
+    arguments::PagingArgs,
     error::{CliError, Done},
     screen::{Screen, Table},
 };
@@ -40,8 +40,8 @@ pub struct Pages<'a, T>(RawPages<'a>, PhantomData<T>);
 
 impl<'a, T: Answer> Pages<'a, T> {
     /// A listing that the node cuts into pages, by `limit` and `after`.
-    pub fn new(session: &'a Session, request: impl Request<Answer: Listing<Item = T>>, page: &Page) -> Self {
-        let (call, Page { limit: wanted, after }) = (request.to_call().untyped(), page.clone());
+    pub fn new(session: &'a Session, request: impl Request<Answer: Listing<Item = T>>, page: &PagingArgs) -> Self {
+        let (call, PagingArgs { limit: wanted, after }) = (request.to_call().untyped(), page.clone());
         Self(
             RawPages { session, call, comes_whole: false, wanted, after, begun: false, about: Value::Null },
             PhantomData,
@@ -49,7 +49,7 @@ impl<'a, T: Answer> Pages<'a, T> {
     }
 
     /// A short listing that comes whole and is cut here. Its cursor is the number of items to skip.
-    pub fn whole(session: &'a Session, request: impl Request<Answer: Listing<Item = T>>, page: &Page) -> Self {
+    pub fn whole(session: &'a Session, request: impl Request<Answer: Listing<Item = T>>, page: &PagingArgs) -> Self {
         Self(RawPages { comes_whole: true, ..Self::new(session, request, page).0 }, PhantomData)
     }
 

@@ -7,10 +7,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_core::{
-    config,
-    daemon::{init::STORE, vault_file},
-};
+use allod_home::{config, init::STORE, vault_file};
 use allod_platform::{file, home::persist};
 use allod_protocol::model::refusal::Code;
 use tempfile::NamedTempFile;
@@ -19,7 +16,7 @@ use super::error::{CliError, Done};
 
 /// What happens to an existing file of the same name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Former {
+pub enum ExistingFile {
     Kept,
     /// `--force`.
     Replaced,
@@ -28,7 +25,7 @@ pub enum Former {
 /// A temporary file in the target's directory. Dropping it unfinished deletes it.
 pub struct NewFile {
     to: PathBuf,
-    former: Former,
+    existing: ExistingFile,
     file: NamedTempFile,
 }
 
@@ -37,11 +34,11 @@ impl NewFile {
     ///
     /// # Errors
     /// The name is taken, or no file can be created in the directory.
-    pub fn begin(to: &Path, former: Former) -> Done<Self> {
+    pub fn begin(to: &Path, existing: ExistingFile) -> Done<Self> {
         let failed = |error: io::Error| CliError::file(to, &error);
         confirm_not_ours(to)?;
         // A device or a directory is never replaced.
-        let replaced = former == Former::Replaced && to.is_file();
+        let replaced = existing == ExistingFile::Replaced && to.is_file();
         if to.symlink_metadata().is_ok() && !replaced {
             return Err(failed(io::ErrorKind::AlreadyExists.into()));
         }
@@ -53,12 +50,12 @@ impl NewFile {
         })?;
         // On Windows it has the rights of its folder so far. A disk without rights, such as a memory stick, may refuse.
         let _ = file::make_private(file.as_file(), file.path());
-        Ok(Self { to: to.to_owned(), former, file })
+        Ok(Self { to: to.to_owned(), existing, file })
     }
 
     /// Like [`Self::begin`], for a file that holds what strangers sent. It replaces none.
     pub fn begin_foreign(to: &Path) -> Done<Self> {
-        let new = Self::begin(to, Former::Kept)?;
+        let new = Self::begin(to, ExistingFile::Kept)?;
         let _ = file::mark_as_downloaded(new.file.path());
         Ok(new)
     }
@@ -68,7 +65,8 @@ impl NewFile {
     /// # Errors
     /// The disk is full or fails. The temporary file is then deleted.
     pub fn finish(self) -> Done {
-        persist(self.file, &self.to, self.former == Former::Replaced).map_err(|error| CliError::file(&self.to, &error))
+        persist(self.file, &self.to, self.existing == ExistingFile::Replaced)
+            .map_err(|error| CliError::file(&self.to, &error))
     }
 }
 
@@ -104,8 +102,8 @@ mod tests {
 
     use super::*;
 
-    fn written(to: &Path, former: Former) -> Done {
-        let mut file = NewFile::begin(to, former)?;
+    fn written(to: &Path, existing: ExistingFile) -> Done {
+        let mut file = NewFile::begin(to, existing)?;
         file.write_all(b"new").unwrap();
         file.finish()
     }
@@ -114,12 +112,12 @@ mod tests {
     fn it_is_private_and_whole_and_takes_nobodys_place_unasked() {
         let place = tempfile::tempdir().unwrap();
         let to = place.path().join("file");
-        written(&to, Former::Kept).unwrap();
+        written(&to, ExistingFile::Kept).unwrap();
         assert_eq!(fs::metadata(&to).unwrap().permissions().mode() & 0o777, 0o600);
         fs::write(&to, "former").unwrap();
-        assert_eq!(written(&to, Former::Kept).unwrap_err().exit(), 1);
+        assert_eq!(written(&to, ExistingFile::Kept).unwrap_err().exit(), 1);
         assert_eq!(fs::read(&to).unwrap(), b"former");
-        written(&to, Former::Replaced).unwrap();
+        written(&to, ExistingFile::Replaced).unwrap();
         assert_eq!(fs::read(&to).unwrap(), b"new");
         assert_eq!(fs::read_dir(place.path()).unwrap().count(), 1);
     }
@@ -133,17 +131,17 @@ mod tests {
         let link = place.path().join("link");
         std::os::unix::fs::symlink(place.path().join("nothing"), &link).unwrap();
         for to in [place.path(), &socket, &link] {
-            for former in [Former::Kept, Former::Replaced] {
-                assert_eq!(written(to, former).unwrap_err().exit(), 1, "{}", to.display());
+            for existing in [ExistingFile::Kept, ExistingFile::Replaced] {
+                assert_eq!(written(to, existing).unwrap_err().exit(), 1, "{}", to.display());
             }
         }
-        assert_eq!(written(&place.path().join("no/file"), Former::Kept).unwrap_err().exit(), 4);
+        assert_eq!(written(&place.path().join("no/file"), ExistingFile::Kept).unwrap_err().exit(), 4);
     }
 
     #[test]
     fn one_that_is_not_finished_leaves_nothing() {
         let place = tempfile::tempdir().unwrap();
-        let mut file = NewFile::begin(&place.path().join("file"), Former::Kept).unwrap();
+        let mut file = NewFile::begin(&place.path().join("file"), ExistingFile::Kept).unwrap();
         file.write_all(b"half").unwrap();
         drop(file);
         assert_eq!(fs::read_dir(place.path()).unwrap().count(), 0);
@@ -156,7 +154,7 @@ mod tests {
         for name in ["vault", "config.toml", "store/db", "ana.backup"] {
             std::fs::write(home.path().join(name), "").unwrap();
         }
-        let may_replace = |name: &str| NewFile::begin(&home.path().join(name), Former::Replaced).is_ok();
+        let may_replace = |name: &str| NewFile::begin(&home.path().join(name), ExistingFile::Replaced).is_ok();
         let names = ["vault", "store/../vault", "config.toml", "store/db", "ana.backup"];
         assert_eq!(names.map(may_replace), [false, false, false, false, true]);
     }

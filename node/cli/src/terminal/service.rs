@@ -3,7 +3,7 @@
 use std::{io, path::Path, time::Duration};
 
 use allod_api::{Request, ShowStatus, Stop};
-use allod_core::config::Settings;
+use allod_home::config::Settings;
 use allod_platform::{
     desktop::autostart::{Autostart, Manager},
     file::canonical,

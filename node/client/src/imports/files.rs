@@ -20,10 +20,10 @@ use allod_formats::import::{
 use allod_mail::Role;
 use allod_platform::sandbox::Stopped;
 
-pub type Opened = Box<dyn Iterator<Item = Found> + Send>;
+pub type Opened = Box<dyn Iterator<Item = InputFile> + Send>;
 
 /// One file to import.
-pub struct Found {
+pub struct InputFile {
     /// Its name. Inside a folder or an archive, this is the path from there.
     pub name: String,
     pub content: Content,
@@ -63,7 +63,7 @@ impl Unopened {
                 let from = waiting.len();
                 for (sort, path) in folder.flatten().filter_map(|entry| Some((entry.file_type().ok()?, entry.path()))) {
                     // Links may form a cycle, and reading a pipe may never end.
-                    if (sort.is_file() || sort.is_dir() && levels > 0) && !is_passed_over(&path) {
+                    if (sort.is_file() || sort.is_dir() && levels > 0) && !should_skip(&path) {
                         let name = Path::new(&this.name).join(last_part(&path)).display().to_string();
                         // Names have the same form as inside an archive, on every system.
                         let name = name.replace(std::path::MAIN_SEPARATOR, "/");
@@ -78,21 +78,23 @@ impl Unopened {
     /// Returns the file, or its members if it is an archive. Adds the bytes read to `read_bytes`.
     pub fn open(self, opener: &Opener, read_bytes: &Arc<AtomicU64>) -> Opened {
         let size_bytes = fs::metadata(&self.path).ok().filter(fs::Metadata::is_file).map(|about| about.len());
-        self.look(opener, read_bytes, size_bytes.map(|size| 0..size)).into_files()
+        self.inspect(opener, read_bytes, size_bytes.map(|size| 0..size)).into_files()
     }
 
     /// Inspects the file up to the end of `new`. In an mbox, only the mails within `new` are read.
     ///
     /// A pipe has no such range and is not inspected, since it can be read only once.
-    pub fn look(self, opener: &Opener, read_bytes: &Arc<AtomicU64>, new: Option<Range<u64>>) -> Looked {
+    pub fn inspect(self, opener: &Opener, read_bytes: &Arc<AtomicU64>, new: Option<Range<u64>>) -> Inspected {
         let Self { path, name, is_named } = self;
         let inside = new.and_then(|new| {
-            let file = Counted(File::open(&path).ok()?, Arc::clone(read_bytes));
+            let file = CountingFile(File::open(&path).ok()?, Arc::clone(read_bytes));
             Some(opener.open(&name, file, Some(new.end), new.start))
         });
         let content = match inside {
             Some(Ok(Inside::Archive(members))) => {
-                return Looked::Archive(Box::new(members.map(move |member| Found::inside(&name, is_named, member))));
+                return Inspected::Archive(Box::new(
+                    members.map(move |member| InputFile::inside(&name, is_named, member)),
+                ));
             }
             Some(Ok(Inside::Condensed(bytes))) => Content::Unpacked(bytes),
             Some(Ok(Inside::Mail(mail))) => Content::Mail(mail),
@@ -100,17 +102,17 @@ impl Unopened {
             Some(Ok(Inside::Plain(_))) | None => Content::OnDisk(path),
             Some(Err(why)) => Content::Stopped(why),
         };
-        Looked::One(Found { name, content, is_named })
+        Inspected::One(InputFile { name, content, is_named })
     }
 }
 
 /// An inspected file. Nothing of an archive is unpacked yet.
-pub enum Looked {
-    One(Found),
+pub enum Inspected {
+    One(InputFile),
     Archive(Opened),
 }
 
-impl Looked {
+impl Inspected {
     pub fn into_files(self) -> Opened {
         match self {
             Self::One(file) => Box::new(once(file)),
@@ -119,7 +121,7 @@ impl Looked {
     }
 }
 
-impl Found {
+impl InputFile {
     /// A member of an archive, or the archive itself if it was given up.
     fn inside(archive: &str, is_named: bool, member: Result<Member, Stopped>) -> Self {
         match member {
@@ -135,7 +137,7 @@ impl Found {
 
 /// Whether to skip a path. Hidden files are skipped, but not a Maildir's folders, which begin with a dot too. A
 /// Maildir's `tmp` holds incomplete mails.
-fn is_passed_over(path: &Path) -> bool {
+fn should_skip(path: &Path) -> bool {
     let (name, is_maildir) = (last_part(path), || path.join("cur").is_dir());
     // These say nothing about the person's companies. Thunderbird numbers a name that is taken, as in `Sent-1`.
     let role = Role::usual_for(name.trim_start_matches('.').trim_end_matches(char::is_numeric).trim_end_matches('-'));
@@ -152,9 +154,9 @@ pub fn last_part(path: &Path) -> String {
 }
 
 /// A file that counts the bytes read from it.
-pub struct Counted(pub File, pub Arc<AtomicU64>);
+pub struct CountingFile(pub File, pub Arc<AtomicU64>);
 
-impl Read for Counted {
+impl Read for CountingFile {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.0.read(buffer)?;
         self.1.fetch_add(read as u64, Ordering::Relaxed);
@@ -162,7 +164,7 @@ impl Read for Counted {
     }
 }
 
-impl Seek for Counted {
+impl Seek for CountingFile {
     fn seek(&mut self, to: SeekFrom) -> io::Result<u64> {
         self.0.seek(to)
     }
@@ -177,7 +179,7 @@ mod tests {
         let folder = tempfile::tempdir().unwrap();
         let is_skipped = |name: &str| {
             fs::write(folder.path().join(name), "").unwrap();
-            is_passed_over(&folder.path().join(name))
+            should_skip(&folder.path().join(name))
         };
         assert_eq!(["Junk", "Junk Email", "Courrier indésirable", "Sent-1"].map(is_skipped), [true; 4]);
         assert_eq!(["INBOX", "Trash", "sent.csv", "2026"].map(is_skipped), [false; 4]);

@@ -6,7 +6,7 @@ use allod_api::{
 };
 use allod_app::{
     server::{Api, Reply, Routes, bad_parameter},
-    shards::{Others, away},
+    shards::Others,
 };
 use allod_client::ClientError;
 use allod_core::failure::Failure;
@@ -22,10 +22,13 @@ use allod_protocol::{
 use serde::de::IgnoredAny;
 
 use super::{
-    file::Sheet,
-    merged,
-    roster::{self, Wanted},
-    rows::{now, row, wanted},
+    roster,
+    roster::CustomerFilter,
+    rows::{row, wanted},
+};
+use crate::{
+    customers::{merge, sheet::Sheet},
+    shards::router::away,
 };
 
 /// Values of one column in a row of a file.
@@ -46,7 +49,7 @@ async fn download_customers(
     let wanted = wanted(search, purpose)?;
     let lang = Lang::ALL.into_iter().find(|lang| lang.as_str() == request.lang.as_deref().unwrap_or("en"));
     let locale = Locale::new(lang.ok_or_else(|| bad_parameter("lang", "is not en or fr"))?);
-    let found = roster::current(&api).await?.find(&wanted, now(&api));
+    let found = roster::current(&api).await?.find(&wanted, api.now());
     let mut elsewhere = others.get(|_| Some(ShowCustomerOrder::new().search(search).purpose(purpose))).await;
     elsewhere.retain(|(_, order)| order.found > 0);
     let missing = others.missing().first().copied();
@@ -80,7 +83,7 @@ async fn download_rows(api: Api, DownloadRows { id, body: request }: DownloadRow
     let (known, _) = api.run(downloads::ListDownloads).await?;
     let id = DownloadId::whole(&id).filter(|id| is_new(id, &known));
     let id = id.ok_or_else(|| bad_parameter("id", "is not the whole id of a new download"))?;
-    let (found, mut rows) = (roster::current(&api).await?.find(&wanted, now(&api)), Vec::new());
+    let (found, mut rows) = (roster::current(&api).await?.find(&wanted, api.now()), Vec::new());
     record(&api, id, &request.file.unwrap_or_default(), &wanted, &found, |row| rows.push(row)).await?;
     Ok(Items::all(rows))
 }
@@ -90,7 +93,7 @@ async fn record(
     api: &Api,
     id: DownloadId,
     file: &str,
-    wanted: &Wanted,
+    wanted: &CustomerFilter,
     found: &[RelationshipId],
     mut add: impl FnMut(ListedCustomerJson),
 ) -> Result<(), Failure> {
@@ -111,7 +114,7 @@ async fn record(
 
 async fn list_downloads(api: Api, others: Others, _: ListDownloads) -> Reply<Items<DownloadJson>> {
     let parts = parts(&api, &others).await?.into_iter().map(|(_, part)| part);
-    Ok(Items::all(merged::downloads(parts)))
+    Ok(Items::all(merge::downloads(parts)))
 }
 
 /// What each shard has recorded, with its number.
@@ -152,7 +155,7 @@ async fn forget_download(api: Api, mut others: Others, ForgetDownload { id }: Fo
     }
     let own = api.clone();
     // A download that was forgotten by half would miss revocations, so this goes on if the caller hangs up.
-    let forgotten = api.node().to_its_end(|_| async move {
+    let forgotten = api.to_its_end(|_| async move {
         while !own.run(downloads::ForgetDownload(id.clone())).await?.0 {}
         Ok(())
     });

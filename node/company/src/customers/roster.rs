@@ -13,7 +13,7 @@ use std::{
 
 use allod_api::CustomerNameJson;
 use allod_app::server::Api;
-use allod_core::{config::KindWord, daemon::node::reached, failure::Failure};
+use allod_core::{failure::Failure, system::reached};
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
     model::{
@@ -59,7 +59,7 @@ pub struct Roster {
     key: RandomState,
     /// They are boxed, since a table that grows has room for three times as many for a moment.
     pub people: HashMap<RelationshipId, Box<Customer>>,
-    /// What the last deeds were about. Most customers lend the same, and a list each would double the roster.
+    /// What the last activities were about. Most customers lend the same, and a list each would double the roster.
     selections: HashSet<Arc<[Selector]>>,
 }
 
@@ -70,7 +70,7 @@ pub struct Customer {
     /// Both, as the search compares them.
     searched: Box<str>,
     pub state: PeerState,
-    /// When the last deed happened, or else the pairing.
+    /// When the last activity happened, or else the pairing.
     pub changed: Timestamp,
     last: Option<(Deed, Arc<[Selector]>)>,
     /// What is lent for, each with the time when the last such loan ends.
@@ -97,7 +97,7 @@ pub struct Standing {
 struct ReadStandings(Vec<RelationshipId>);
 
 impl Task for ReadStandings {
-    /// Each with the last deed.
+    /// Each with the last activity.
     type Output = Vec<(Standing, Option<Activity>)>;
 
     fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
@@ -132,13 +132,13 @@ impl Customer {
 }
 
 /// What is looked for.
-pub struct Wanted {
+pub struct CustomerFilter {
     words: Vec<String>,
     /// Only those who lend for it are wanted, and the words are also looked for in what they lend for it.
     pub purpose: Option<Purpose>,
 }
 
-impl Wanted {
+impl CustomerFilter {
     pub fn new(search: &str, purpose: Option<Purpose>) -> Self {
         let mut words = words(search);
         // Signs alone find nobody, rather than everybody.
@@ -190,7 +190,7 @@ impl Roster {
 
     /// The customers that fit, those who did something last first. A word fits a part of a name or of a customer
     /// number, or a whole word of a value.
-    pub fn find(&self, wanted: &Wanted, now: Timestamp) -> Vec<RelationshipId> {
+    pub fn find(&self, wanted: &CustomerFilter, now: Timestamp) -> Vec<RelationshipId> {
         let hash = |word: &String| wanted.purpose.as_ref().map(|purpose| self.hash(purpose, word));
         let words = Vec::from_iter(wanted.words.iter().map(|word| (word.as_str(), hash(word))));
         let fits = |one: &Customer| {
@@ -325,7 +325,7 @@ pub async fn forget(api: &Api) {
 
 /// Brings a company's roster up to date, as after unlocking.
 pub async fn prepare(api: Api) {
-    if api.node().settings().kind == KindWord::Vendor {
+    if api.is_company() {
         // Whoever needs the roster meets the same failure, and reports it.
         let _ = current(&api).await;
     }

@@ -26,10 +26,11 @@ use allod_protocol::{
 use futures::future::join;
 
 use super::{
-    merged::{self, NAMED},
-    roster::{self, Wanted},
-    rows::{now, row, wanted},
+    roster,
+    roster::CustomerFilter,
+    rows::{row, wanted},
 };
+use crate::customers::{merge, merge::NAMED};
 
 /// Values of one column in a row of the table.
 const COLUMN_LISTED: usize = 5;
@@ -52,8 +53,13 @@ async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Rep
     })
 }
 
-async fn own_table(api: &Api, wanted: &Wanted, skipped: usize, limit: usize) -> Result<CustomerTableJson, Failure> {
-    let (roster, now) = (roster::current(api).await?, now(api));
+async fn own_table(
+    api: &Api,
+    wanted: &CustomerFilter,
+    skipped: usize,
+    limit: usize,
+) -> Result<CustomerTableJson, Failure> {
+    let (roster, now) = (roster::current(api).await?, api.now());
     let found = roster.find(wanted, now);
     let people = Vec::from_iter(found.iter().skip(skipped).take(limit).copied());
     let usage = if wanted.purpose.is_some() { Usage::Counted { reason: String::new() } } else { Usage::NoValues };
@@ -75,7 +81,7 @@ async fn whole_table(
     api: &Api,
     others: &Others,
     request: &ListCustomers,
-    wanted: &Wanted,
+    wanted: &CustomerFilter,
     mut at: Positions,
     (skipped, limit): (usize, usize),
 ) -> Result<CustomerTableJson, Failure> {
@@ -86,7 +92,7 @@ async fn whole_table(
         |shard| Some(ShowCustomerOrder::new().search(search).purpose(purpose).after(start(shard)).first(first));
     let (order, mut orders) = join(own_order(api, wanted, start(own), first), others.get(order_of)).await;
     orders.push((own, order?));
-    let shares = merged::shares(&orders, skipped, limit);
+    let shares = merge::shares(&orders, skipped, limit);
     let share = |shard: u8| {
         let (before, on_it) = shares.get(&shard).copied().unwrap_or_default();
         (start(shard) + before, on_it)
@@ -130,8 +136,13 @@ async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerO
     Ok(own_order(&api, &wanted, request.after.unwrap_or(0), request.first.unwrap_or(0)).await?)
 }
 
-async fn own_order(api: &Api, wanted: &Wanted, skipped: usize, first: usize) -> Result<CustomerOrderJson, Failure> {
-    let (roster, now) = (roster::current(api).await?, now(api));
+async fn own_order(
+    api: &Api,
+    wanted: &CustomerFilter,
+    skipped: usize,
+    first: usize,
+) -> Result<CustomerOrderJson, Failure> {
+    let (roster, now) = (roster::current(api).await?, api.now());
     let found = roster.find(wanted, now);
     Ok(CustomerOrderJson {
         found: found.len(),
@@ -166,13 +177,13 @@ impl Task for WhoHoldsPurges {
 
 async fn customer_news(api: Api, others: Others, _: ShowCustomerNews) -> Reply<CustomerNewsJson> {
     let (own, theirs) = join(own_news(&api), others.repeat()).await;
-    Ok(theirs.into_iter().fold(own?, merged::news))
+    Ok(theirs.into_iter().fold(own?, merge::news))
 }
 
 async fn own_news(api: &Api) -> Result<CustomerNewsJson, Failure> {
     let (activity, _) = api.run(RecentActivity).await?;
     let (purges, _) = api.run(WhoHoldsPurges).await?;
-    let (roster, now) = (roster::current(api).await?, now(api));
+    let (roster, now) = (roster::current(api).await?, api.now());
     let (mut connected, mut lending, mut requests, mut asks, mut doubted) = (0, 0, Vec::new(), Vec::new(), Vec::new());
     for (id, one) in &roster.people {
         connected += usize::from(one.state != PeerState::Closed);

@@ -1,25 +1,21 @@
 //! What the table of customers and its downloads share: who is looked for, and the row of one customer.
 
 use allod_api::{ListedCustomerJson, ListedLoanJson, Time};
-use allod_app::server::{Api, bad_parameter, input::read_purpose};
+use allod_app::server::{bad_parameter, input::read_purpose};
 use allod_core::failure::Failure;
-use allod_protocol::{model::time::Timestamp, step::command::PersonView};
+use allod_protocol::step::command::PersonView;
 
-use super::roster::{Roster, Wanted};
+use super::roster::{CustomerFilter, Roster};
 
 /// The longest search, in bytes.
 const SEARCH_MAX_BYTES: usize = 256;
 
-pub fn wanted(search: Option<&str>, purpose: Option<&str>) -> Result<Wanted, Failure> {
+pub fn wanted(search: Option<&str>, purpose: Option<&str>) -> Result<CustomerFilter, Failure> {
     let search = search.unwrap_or_default();
     if search.len() > SEARCH_MAX_BYTES {
         return Err(bad_parameter("search", &format!("is longer than {SEARCH_MAX_BYTES} bytes")));
     }
-    Ok(Wanted::new(search, purpose.map(read_purpose).transpose()?))
-}
-
-pub fn now(api: &Api) -> Timestamp {
-    api.node().clock().now().wall
+    Ok(CustomerFilter::new(search, purpose.map(read_purpose).transpose()?))
 }
 
 pub fn row(roster: &Roster, view: &PersonView, column_max: usize) -> ListedCustomerJson {

@@ -3,10 +3,9 @@
 use allod_api::{FindShard, ListShards, ShardsJson, WhereJson};
 use allod_app::{
     server::{Api, Reply, Routes},
-    shards::{Others, away},
+    shards::Others,
 };
 use allod_client::shards::listed;
-use allod_gateway::shards::homes_of;
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
     model::{
@@ -20,6 +19,8 @@ use allod_protocol::{
         tx::{StepError, Tx},
     },
 };
+
+use crate::shards::{HasShards, homes_of, router::away};
 
 /// The prefix of an id, and its 26 letters.
 const WHOLE_LENGTH: usize = 28;

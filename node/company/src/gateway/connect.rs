@@ -10,7 +10,7 @@ use allod_app::{
     pairing::routes::{pairing_json, read_planned_ask},
     server::{Api, Reply, bad_parameter, internal},
 };
-use allod_core::{daemon::limits::LONG_POLL, failure::Failure};
+use allod_core::{failure::Failure, limits::LONG_POLL};
 use allod_formats::qr;
 use allod_protocol::{
     model::{id::InvitationId, limits::INVITATION_LIFETIME, refusal::Refusal},
@@ -73,7 +73,7 @@ pub async fn confirm(api: Api, GatewayConfirm { id, body: request }: GatewayConf
 pub async fn ask(api: Api, request: GatewayAsk) -> Reply<AskedJson> {
     let Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms } =
         *read_planned_ask(request.body)?;
-    let until = until.into_iter().chain(lasts.map(|lasts| api.node().clock().now().wall.after(lasts))).min();
+    let until = until.into_iter().chain(lasts.map(|lasts| api.now().after(lasts))).min();
     let lending =
         Lending { peer: person(&api, request.person).await?.long(), selectors: required, purpose, until, mode, terms };
     let (ask, told) = api.run(command::Ask { lending, optional, reason, benefit }).await?;

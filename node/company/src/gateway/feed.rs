@@ -7,7 +7,7 @@ use allod_api::{
     ListedPersonJson,
 };
 use allod_app::server::{Api, Parameters, Reply, bad_parameter, page};
-use allod_core::{daemon::node::reached, failure::Failure};
+use allod_core::{failure::Failure, system::reached};
 use allod_protocol::{
     model::{id::RelationshipId, refusal::Refusal},
     sharing::{
@@ -24,13 +24,13 @@ use super::caller::Caller;
 pub const WAIT_MAX_S: u64 = 60;
 
 /// The parameters of `GET /v1/feed`.
-pub struct Wanted {
+pub struct FeedQuery {
     pub after: Option<Positions>,
     pub limit: usize,
     pub wait: Duration,
 }
 
-impl Wanted {
+impl FeedQuery {
     pub fn read(request: GatewayReadFeed) -> Result<Self, Failure> {
         let after = request.after.map(|text| text.parse()).transpose()?;
         let limit = if request.limit.is_none() { feed::PAGE_MAX } else { page(request.limit, None)?.limit };
@@ -56,7 +56,7 @@ pub async fn list_people(api: Api, query: Parameters, request: GatewayListPeople
 }
 
 pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Reply<FeedJson> {
-    let Wanted { after, limit, wait } = Wanted::read(request)?;
+    let FeedQuery { after, limit, wait } = FeedQuery::read(request)?;
     // A home that was restored from one shard's backup gets the cursors of the whole company.
     let is_of_shards = after.as_ref().is_some_and(|after| after.single().is_none());
     let after = after.and_then(|after| after.single());

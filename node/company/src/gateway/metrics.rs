@@ -12,11 +12,7 @@ use std::{
 use allod_api::GatewayMetrics;
 use allod_app::server::{Api, Reply, locked};
 use allod_core::failure::{Failure, NodeRefusal};
-use allod_gateway::{
-    metrics::{CONTENT_TYPE, Metrics},
-    mirror::{Mirror, State},
-    webhook::Attempts,
-};
+use allod_daemon::HasNode;
 use allod_protocol::{
     exchanges::rights::{Request, Right},
     model::time::Timestamp,
@@ -33,6 +29,14 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use tokio::sync::Mutex;
+
+use crate::{
+    gateway::{
+        open_metrics::{CONTENT_TYPE, Metrics},
+        webhook::Attempts,
+    },
+    mirror::{Mirror, State},
+};
 
 /// Counting reads all that waits. An answer is reused for this many times as long as it took, so that a scraper can
 /// take only that small a share of the engine's time.
@@ -51,7 +55,7 @@ struct Readers(std::sync::Mutex<VecDeque<([u8; 32], Instant)>>);
 
 /// The last answer, and until when it is reused.
 #[derive(Default)]
-struct Last(Mutex<Option<(Instant, String)>>);
+struct CachedMetrics(Mutex<Option<(Instant, String)>>);
 
 /// Lists the right and the deadline of each open request to this company.
 #[derive(Debug)]
@@ -121,7 +125,7 @@ fn of_shard(api: &Api) -> Metrics {
 }
 
 async fn recent_counts(api: &Api) -> Result<String, Failure> {
-    let last = api.kept::<Last>();
+    let last = api.kept::<CachedMetrics>();
     let mut last = last.0.lock().await;
     let began = Instant::now();
     let (until, text) = match last.take().filter(|(until, _)| began < *until) {
@@ -136,7 +140,7 @@ async fn recent_counts(api: &Api) -> Result<String, Failure> {
 }
 
 async fn count(api: &Api) -> Result<Metrics, Failure> {
-    let (mut all, now) = (Metrics::default(), api.node().clock().now().wall);
+    let (mut all, now) = (Metrics::default(), api.now());
     let age_s = |since: Option<Timestamp>| since.map_or(0, |since| now.since(since).as_secs());
 
     let (status, _) = api.run(command::Status {}).await?;

@@ -4,13 +4,10 @@ use allod_api::{
     ChangedPersonJson, GatewayGiveRecord, GatewayReadPerson, GatewaySetCustomer, GatewayUsed, GivenJson,
     LentRecordJson, PersonJson, Time,
 };
-use allod_app::{
-    records::give,
-    server::{
-        Api, Reply, bad_parameter,
-        input::{field_path, read_purpose},
-        internal,
-    },
+use allod_app::server::{
+    Api, Reply, bad_parameter,
+    input::{field_path, read_purpose},
+    internal,
 };
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_formats::json;
@@ -22,6 +19,7 @@ use allod_protocol::{
 };
 
 use super::caller::{Caller, person, told_to};
+use crate::give;
 
 async fn read(api: &Api, command: command::ReadPeople) -> Result<PersonView, Failure> {
     api.run(command).await?.0.pop().ok_or_else(|| internal("people"))

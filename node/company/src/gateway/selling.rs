@@ -16,15 +16,12 @@ use allod_protocol::{
 use tokio::time::Instant;
 
 use super::{caller::Caller, feed::waiting_time};
-use crate::selling::{
-    intents::{self, Wanted},
-    own::{self, Reader},
-};
+use crate::selling::{intents, intents::IntentFilter, offers, offers::Reader};
 
 pub async fn list_intents(api: Api, caller: Caller, request: GatewayListIntents) -> Reply<IntentsJson> {
     let GatewayListIntents { category, area, from, limit, after, wait } = request;
     let until = Instant::now() + waiting_time(wait)?;
-    let wanted = Wanted::read(ListIntents { category, area, from, limit, after, ..ListIntents::new() })?;
+    let wanted = IntentFilter::read(ListIntents { category, area, from, limit, after, ..ListIntents::new() })?;
     let mut listing = intents::await_list(&api, &wanted, until).await?;
     // The key may have ended while the call waited.
     api.run(UseKey(caller.hash)).await?;
@@ -34,32 +31,32 @@ pub async fn list_intents(api: Api, caller: Caller, request: GatewayListIntents)
 
 pub async fn make_quote(api: Api, GatewayMakeQuote { id, body: request }: GatewayMakeQuote) -> Reply<OwnOfferJson> {
     IntentId::whole(&id).ok_or_else(|| unknown(&id, "intents"))?;
-    Ok(own::quote(&api, &id, request, Reader::Program).await.map_err(nameless)?)
+    Ok(offers::quote(&api, &id, request, Reader::Program).await.map_err(nameless)?)
 }
 
 pub async fn list_offers(api: Api, request: GatewayListOffers) -> Reply<Items<OwnOfferJson>> {
-    Ok(own::list(&api, page(request.limit, request.after)?, Reader::Program).await?)
+    Ok(offers::list(&api, page(request.limit, request.after)?, Reader::Program).await?)
 }
 
 pub async fn publish_offer(api: Api, GatewayPublishOffer { body: file }: GatewayPublishOffer) -> Reply<OwnOfferJson> {
-    Ok(own::publish(&api, &file, Reader::Program).await?)
+    Ok(offers::publish(&api, &file, Reader::Program).await?)
 }
 
 pub async fn show_offer(api: Api, GatewayShowOffer { id }: GatewayShowOffer) -> Reply<OwnOfferJson> {
     OfferId::whole(&id).ok_or_else(|| unknown(&id, "offers"))?;
-    Ok(own::show(&api, &id, Reader::Program).await?)
+    Ok(offers::show(&api, &id, Reader::Program).await?)
 }
 
 pub async fn withdraw_offer(api: Api, GatewayWithdrawOffer { id }: GatewayWithdrawOffer) -> Reply<OwnOfferJson> {
     OfferId::whole(&id).ok_or_else(|| unknown(&id, "offers"))?;
-    Ok(own::withdraw(&api, id, Reader::Program).await.map_err(nameless)?)
+    Ok(offers::withdraw(&api, id, Reader::Program).await.map_err(nameless)?)
 }
 
 fn unknown(id: &str, verb: &str) -> Refusal {
     Refusal::NoSuchCase { id: id.chars().take(64).collect(), verb: verb.to_owned() }
 }
 
-/// These paths name no customer, so the door can't put the id in the place of the name.
+/// These paths name no customer, so the server can't put the id in the place of the name.
 fn nameless(mut failure: Failure) -> Failure {
     let names = failure.facts.iter_mut().filter(|(name, _)| *name == "peer");
     names.for_each(|(_, name)| *name = Fact::Text("this customer".to_owned()));

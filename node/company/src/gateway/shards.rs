@@ -4,18 +4,17 @@
 //! on with the caller's key, or makes one answer of those of all shards. A call that another node has passed on is
 //! answered here or refused.
 
+pub(crate) mod balancing;
 mod call;
-pub(crate) mod emptiest;
 mod feed;
-pub(crate) mod key;
 mod listing;
+pub(crate) mod remote_key_lookup;
 
 use allod_api::{
     ErrorJson, GatewayConfirm, GatewayDone, GatewayInvite, GatewayListPeople, GatewayListRights, GatewayMetrics,
     GatewayPairing, GatewayReadFeed, Operation, Route,
 };
 use allod_app::server::{Api, FromShard};
-use allod_gateway::shards::homes_of;
 use allod_protocol::model::{
     id::{InvitationId, RelationshipId},
     refusal::Refusal,
@@ -29,10 +28,13 @@ use axum::{
 };
 
 use self::call::Call;
-use super::refusals::refusal;
+use crate::{
+    gateway::errors::refusal,
+    shards::{HasShards, homes_of},
+};
 
 /// Answers a call whose key and scope have been checked.
-pub async fn direct(Extension(api): Extension<Api>, route: MatchedPath, request: Request, next: Next) -> Response {
+pub async fn dispatch(Extension(api): Extension<Api>, route: MatchedPath, request: Request, next: Next) -> Response {
     let Some(shards) = api.shards().cloned() else { return next.run(request).await };
     let is = |declared: Route| declared.path == route.as_str();
     if is(GatewayMetrics::ROUTE) {
@@ -44,7 +46,7 @@ pub async fn direct(Extension(api): Extension<Api>, route: MatchedPath, request:
     }
     let answer = match id_in(&mut call.head, is(GatewayPairing::ROUTE) || is(GatewayConfirm::ROUTE)).await {
         Some(id) => by_id(&call, &id).await,
-        _ if is(GatewayInvite::ROUTE) => Ok(emptiest::invite(&call).await),
+        _ if is(GatewayInvite::ROUTE) => Ok(balancing::invite(&call).await),
         _ if is(GatewayListPeople::ROUTE) => listing::people(&call).await,
         _ if is(GatewayListRights::ROUTE) => listing::rights(&call).await,
         _ if is(GatewayReadFeed::ROUTE) => feed::read(&call).await,

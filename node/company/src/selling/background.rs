@@ -1,15 +1,19 @@
 //! The background task that reads boards, posts offers and takes choices at a company's markets.
 
 use allod_app::{markets, server::Api};
-use allod_core::{config::KindWord, daemon::node::reached};
+use allod_core::system::reached;
 use allod_protocol::exchanges::offers::SELLING_SHARD;
 use futures::future::join_all;
 
-use super::{choices, following, intents, posting};
+use super::{choices, intents};
+use crate::{
+    selling::{board_sync, outbox},
+    shards::HasShards,
+};
 
 /// Works at a company's markets until the node stops. All begins anew when they change, and rests while it is locked.
 pub async fn keep_selling(api: Api) {
-    if api.node().settings().kind != KindWord::Vendor || !works_at_markets(&api) {
+    if !api.is_company() || !works_at_markets(&api) {
         return;
     }
     let mut changes = markets::ours::changes(&api);
@@ -29,17 +33,17 @@ pub fn works_at_markets(api: &Api) -> bool {
 }
 
 async fn work(api: &Api) {
-    api.kept::<posting::Outbox>().forget();
+    api.kept::<outbox::Outbox>().forget();
     let Ok(mut ours) = markets::ours::clients(api).await else {
         intents::forget(api).await;
-        api.kept::<following::Following>().follow(&[]);
+        api.kept::<board_sync::BoardSync>().follow(&[]);
         // An unlock ends this pause. It passes by itself only if the engine was busy.
-        return tokio::time::sleep(posting::LOOK_EVERY).await;
+        return tokio::time::sleep(outbox::LOOK_EVERY).await;
     };
     ours.retain(|(market, _)| !market.sells.is_empty());
-    api.kept::<following::Following>().follow(&ours);
+    api.kept::<board_sync::BoardSync>().follow(&ours);
     let at_markets = ours.iter().map(|(_, client)| async {
-        tokio::join!(following::keep_following(api, client), choices::keep_taking(api, client))
+        tokio::join!(board_sync::keep_following(api, client), choices::keep_taking(api, client))
     });
-    tokio::join!(join_all(at_markets), posting::keep_posting(api));
+    tokio::join!(join_all(at_markets), outbox::keep_posting(api));
 }

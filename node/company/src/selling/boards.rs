@@ -58,14 +58,14 @@ struct Listed {
 /// Each wish once, under a number that grows.
 #[derive(Default)]
 struct Merged {
-    wishes: BTreeMap<u64, Heard>,
+    wishes: BTreeMap<u64, BoardWish>,
     numbers: BTreeMap<IntentId, u64>,
     keys: BTreeMap<u64, Inbox>,
     last: u64,
 }
 
 /// One wish on a board.
-pub struct Heard {
+pub struct BoardWish {
     pub id: IntentId,
     pub need: Need,
     /// How many markets list it.
@@ -185,12 +185,12 @@ impl Boards {
     }
 
     /// All wishes by their numbers.
-    pub fn wishes(&self) -> &BTreeMap<u64, Heard> {
+    pub fn wishes(&self) -> &BTreeMap<u64, BoardWish> {
         &self.heard.wishes
     }
 
     /// The wishes whose id begins like this.
-    pub fn named(&self, beginning: &str) -> impl Iterator<Item = &Heard> {
+    pub fn named(&self, beginning: &str) -> impl Iterator<Item = &BoardWish> {
         let bytes = IntentId::beginning(beginning);
         let first = std::array::from_fn(|index| bytes.iter().flatten().nth(index).copied().unwrap_or(0));
         let near = self.heard.numbers.range(IntentId::from_bytes(first)..);
@@ -243,7 +243,7 @@ impl Listed {
         let is_new = !merged.numbers.contains_key(&id);
         merged.last += u64::from(is_new);
         let number = *merged.numbers.entry(id).or_insert(merged.last);
-        let heard = merged.wishes.entry(number).or_insert(Heard { id, need, listed_by: 0 });
+        let heard = merged.wishes.entry(number).or_insert(BoardWish { id, need, listed_by: 0 });
         if self.wishes.insert(number, Arc::clone(&self.after)).is_none() {
             heard.listed_by += 1;
             self.bytes += heard.bytes();
@@ -278,7 +278,7 @@ impl Listed {
     }
 }
 
-impl Heard {
+impl BoardWish {
     fn bytes(&self) -> usize {
         WISH_BYTES + self.need.says.len()
     }

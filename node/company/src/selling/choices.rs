@@ -19,7 +19,7 @@ use tokio::{
     time::{Instant, sleep, sleep_until, timeout},
 };
 
-use super::posting::{LOOK_EVERY, Outbox};
+use crate::selling::outbox::{LOOK_EVERY, Outbox};
 
 /// The pause after a first failure, of the market or of a connection. It doubles up to the second.
 const RETRY_FIRST: Duration = Duration::from_secs(1);

@@ -11,9 +11,8 @@ use std::{
 use allod_api::{IntentJson, IntentsJson, ListIntents, Time};
 use allod_app::server::{Api, bad_parameter, page};
 use allod_core::{
-    config::KindWord,
-    daemon::node::reached,
     failure::{Failure, NodeRefusal},
+    system::reached,
 };
 use allod_formats::{json::to_json, time_text::now};
 use allod_messages::quotable;
@@ -36,8 +35,13 @@ use tokio::{
     time::{Instant, sleep, sleep_until},
 };
 
-use super::following::{self, EVENT, Following};
-use crate::customers::roster;
+use crate::{
+    customers::roster,
+    selling::{
+        board_sync,
+        board_sync::{BoardSync, EVENT},
+    },
+};
 
 /// The customers' wishes that one step reads.
 const READ_AT_ONCE: usize = 200;
@@ -45,21 +49,21 @@ const READ_AT_ONCE: usize = 200;
 const LOOKS_APART: Duration = Duration::from_millis(100);
 
 /// The open wishes of customers.
-struct Sent {
+struct CustomerWishes {
     /// Tells the cursors of this cache from those of an earlier one.
     run: u64,
     /// The revision of the relationships at which it was read.
     revision: Option<u64>,
-    wishes: BTreeMap<u64, Brief>,
+    wishes: BTreeMap<u64, WishSummary>,
 }
 
-impl Default for Sent {
+impl Default for CustomerWishes {
     fn default() -> Self {
         Self { run: allod_platform::rng().next_u64(), revision: None, wishes: BTreeMap::new() }
     }
 }
 
-struct Brief {
+struct WishSummary {
     id: IntentId,
     category: Category,
     area: Area,
@@ -75,7 +79,7 @@ enum Source {
 }
 
 /// Which wishes are listed.
-pub struct Wanted {
+pub struct IntentFilter {
     category: Option<Category>,
     area: Option<Area>,
     source: Option<Source>,
@@ -83,7 +87,7 @@ pub struct Wanted {
     is_newest_first: bool,
 }
 
-impl Wanted {
+impl IntentFilter {
     pub fn read(request: ListIntents) -> Result<Self, Failure> {
         let bad = |what: &str| NodeRefusal::BadSelling { what: what.to_owned() };
         let category = request.category.map(|word| Category::parse(&word).ok_or_else(|| bad("category")));
@@ -130,24 +134,24 @@ pub fn before_all(cursor: &str) -> String {
 
 /// An open wish, of either kind.
 pub enum Open {
-    Sent(Box<PeerWishView>),
+    OfCustomer(Box<PeerWishView>),
     OnBoard(IntentId, Need),
 }
 
 /// Refuses on a person's node.
 pub fn only_companies(api: &Api) -> Result<(), Failure> {
-    if api.node().settings().kind == KindWord::Vendor { Ok(()) } else { Err(NodeRefusal::OnlySellers {}.into()) }
+    if api.is_company() { Ok(()) } else { Err(NodeRefusal::OnlySellers {}.into()) }
 }
 
 /// Drops the cache. The engine must be locked already.
 pub async fn forget(api: &Api) {
-    *api.kept::<Mutex<Sent>>().lock().await = Sent::default();
+    *api.kept::<Mutex<CustomerWishes>>().lock().await = CustomerWishes::default();
 }
 
 /// The wishes of customers as they are now.
-async fn sent(api: &Api) -> Result<OwnedMutexGuard<Sent>, Failure> {
+async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
     only_companies(api)?;
-    let mut sent = api.kept::<Mutex<Sent>>().lock_owned().await;
+    let mut sent = api.kept::<Mutex<CustomerWishes>>().lock_owned().await;
     let (revision, _) = api.event_buffer().changes.after(None);
     if sent.revision == Some(revision) {
         return Ok(sent);
@@ -157,7 +161,7 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<Sent>, Failure> {
         let (listing, _) = api.run(PeerWishes(page.clone())).await?;
         open.extend(listing.items.into_iter().map(|PeerWishView { id, arrived, need, quotes, .. }| {
             let (until, is_answered) = (need.until(), !quotes.is_empty());
-            (arrived, Brief { id, category: need.category, area: need.area, until, is_answered })
+            (arrived, WishSummary { id, category: need.category, area: need.area, until, is_answered })
         }));
         page.after = listing.next;
         if page.after.is_none() {
@@ -166,7 +170,7 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<Sent>, Failure> {
     }
     open.sort_by_key(|(arrived, _)| *arrived);
     let numbers: HashMap<IntentId, u64> = sent.wishes.iter().map(|(number, brief)| (brief.id, *number)).collect();
-    let following = api.kept::<Following>();
+    let following = api.kept::<BoardSync>();
     let number = |id| numbers.get(&id).copied().unwrap_or_else(|| following.boards().next_number());
     sent.wishes = open.into_iter().map(|(_, brief)| (number(brief.id), brief)).collect();
     sent.revision = Some(revision);
@@ -177,12 +181,12 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<Sent>, Failure> {
 pub async fn counts(api: &Api) -> Result<(usize, usize), Failure> {
     let (sent, now) = (sent(api).await?, now());
     let unanswered = sent.wishes.values().filter(|brief| !brief.is_answered && now < brief.until).count();
-    Ok((unanswered, api.kept::<Following>().boards().wishes().len()))
+    Ok((unanswered, api.kept::<BoardSync>().boards().wishes().len()))
 }
 
 /// One page of what is in memory. No market is asked.
-pub async fn list(api: &Api, wanted: &Wanted) -> Result<IntentsJson, Failure> {
-    let (following, sent) = (api.kept::<Following>(), sent(api).await?);
+pub async fn list(api: &Api, wanted: &IntentFilter) -> Result<IntentsJson, Failure> {
+    let (following, sent) = (api.kept::<BoardSync>(), sent(api).await?);
     let (mut listing, shown) = select(&following, &sent, wanted)?;
     drop(sent);
     let mut open = Vec::new();
@@ -196,10 +200,14 @@ pub async fn list(api: &Api, wanted: &Wanted) -> Result<IntentsJson, Failure> {
     Ok(listing)
 }
 
-type Shown = Vec<(IntentId, Option<Need>)>;
+type PageIds = Vec<(IntentId, Option<Need>)>;
 
 /// The page without its items, and their ids. Those of boards come with their need.
-fn select(following: &Following, sent: &Sent, wanted: &Wanted) -> Result<(IntentsJson, Shown), Failure> {
+fn select(
+    following: &BoardSync,
+    sent: &CustomerWishes,
+    wanted: &IntentFilter,
+) -> Result<(IntentsJson, PageIds), Failure> {
     let (behind, after, now) = (following.behind(), wanted.after(sent.run)?, now());
     let boards = following.boards();
     let of_customers = (sent.wishes.iter())
@@ -228,7 +236,7 @@ fn select(following: &Following, sent: &Sent, wanted: &Wanted) -> Result<(Intent
 }
 
 /// Like [`list`], but waits until a wish fits or the time has come.
-pub async fn await_list(api: &Api, wanted: &Wanted, until: Instant) -> Result<IntentsJson, Failure> {
+pub async fn await_list(api: &Api, wanted: &IntentFilter, until: Instant) -> Result<IntentsJson, Failure> {
     let events = api.event_buffer();
     loop {
         let seen = events.newest();
@@ -253,14 +261,14 @@ pub async fn named(api: &Api, beginning: &str) -> Result<Open, Failure> {
     only_companies(api)?;
     let known = async || {
         let sent = of_customer(api, beginning).await?;
-        let following = api.kept::<Following>();
+        let following = api.kept::<BoardSync>();
         let boards = following.boards();
         let heard = boards.named(beginning).take(8).map(|heard| Open::OnBoard(heard.id, heard.need.clone()));
         Ok::<_, Failure>(Vec::from_iter(sent.into_iter().chain(heard)))
     };
     let mut fitting = known().await?;
     if fitting.is_empty() {
-        following::ask(api).await?;
+        board_sync::ask(api).await?;
         fitting = known().await?;
     }
     if fitting.len() > 1 {
@@ -276,7 +284,7 @@ pub async fn named(api: &Api, beginning: &str) -> Result<Open, Failure> {
 
 async fn of_customer(api: &Api, beginning: &str) -> Result<Option<Open>, Failure> {
     match api.run(ShowPeerWish(beginning.to_owned())).await {
-        Ok((wish, _)) => Ok(Some(Open::Sent(Box::new(wish)))),
+        Ok((wish, _)) => Ok(Some(Open::OfCustomer(Box::new(wish)))),
         Err(failure) if failure.code == Code::NotFound => Ok(None),
         Err(failure) => Err(failure),
     }
@@ -285,14 +293,14 @@ async fn of_customer(api: &Api, beginning: &str) -> Result<Option<Open>, Failure
 impl Open {
     fn id(&self) -> IntentId {
         match self {
-            Self::Sent(wish) => wish.id,
+            Self::OfCustomer(wish) => wish.id,
             Self::OnBoard(id, _) => *id,
         }
     }
 
     pub fn need(&self) -> &Need {
         match self {
-            Self::Sent(wish) => &wish.need,
+            Self::OfCustomer(wish) => &wish.need,
             Self::OnBoard(_, need) => need,
         }
     }
@@ -322,7 +330,7 @@ pub async fn described(api: &Api, open: Vec<Open>) -> Result<Vec<IntentJson>, Fa
     let roster = roster::current(api).await?;
     let describe = |(open, quotes): (Open, Vec<_>)| {
         let mut json = open.as_posted();
-        let left = if let Open::Sent(wish) = open {
+        let left = if let Open::OfCustomer(wish) = open {
             json.who = Some(roster.who(wish.person));
             json.clauses = wish.terms.iter().map(Into::into).collect();
             json.quotes = wish.quotes.iter().map(|id| id.long()).collect();
@@ -330,8 +338,11 @@ pub async fn described(api: &Api, open: Vec<Open>) -> Result<Vec<IntentJson>, Fa
             (json.peer, json.accepts_terms) = (Some(wish.peer), Some(wish.accepts_terms));
             wish.quotes_left
         } else {
-            json.quotes =
-                quotes.iter().filter(|quote| super::own::can_be_chosen(quote)).map(|one| one.id.long()).collect();
+            json.quotes = quotes
+                .iter()
+                .filter(|quote| crate::selling::offers::can_be_chosen(quote))
+                .map(|one| one.id.long())
+                .collect();
             QUOTES_PER_SELLER_MAX.saturating_sub(quotes.len())
         };
         IntentJson { quotes_left: (left < QUOTES_PER_SELLER_MAX).then_some(left), ..json }

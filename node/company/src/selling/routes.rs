@@ -6,11 +6,8 @@ use allod_api::{
 };
 use allod_app::server::{Api, Reply, Routes, internal, page};
 
-use super::{
-    following,
-    intents::{self, Wanted},
-    own::{self, Reader},
-};
+use super::{intents, intents::IntentFilter};
+use crate::selling::{board_sync, offers, offers::Reader};
 
 pub fn routes() -> Routes {
     routes!(
@@ -30,9 +27,9 @@ pub fn routes() -> Routes {
 
 async fn list_intents(api: Api, request: ListIntents) -> Reply<IntentsJson> {
     intents::only_companies(&api)?;
-    let (is_offline, wanted) = (request.offline, Wanted::read(request)?);
+    let (is_offline, wanted) = (request.offline, IntentFilter::read(request)?);
     if !is_offline && wanted.begins_with_markets() {
-        following::ask(&api).await?;
+        board_sync::ask(&api).await?;
     }
     Ok(intents::list(&api, &wanted).await?)
 }
@@ -43,25 +40,25 @@ async fn show_intent(api: Api, ShowIntent { id }: ShowIntent) -> Reply<IntentJso
 }
 
 async fn make_quote(api: Api, MakeQuote { id, body: request }: MakeQuote) -> Reply<OwnOfferJson> {
-    Ok(own::quote(&api, &id, request, Reader::Owner).await?)
+    Ok(offers::quote(&api, &id, request, Reader::Owner).await?)
 }
 
 async fn list_own_offers(api: Api, request: ListOwnOffers) -> Reply<Items<OwnOfferJson>> {
-    Ok(own::list(&api, page(request.limit, request.after)?, Reader::Owner).await?)
+    Ok(offers::list(&api, page(request.limit, request.after)?, Reader::Owner).await?)
 }
 
 async fn publish_offer(api: Api, PublishOffer { body: file }: PublishOffer) -> Reply<OwnOfferJson> {
-    Ok(own::publish(&api, &file, Reader::Owner).await?)
+    Ok(offers::publish(&api, &file, Reader::Owner).await?)
 }
 
 async fn show_own_offer(api: Api, ShowOwnOffer { id }: ShowOwnOffer) -> Reply<OwnOfferJson> {
-    Ok(own::show(&api, &id, Reader::Owner).await?)
+    Ok(offers::show(&api, &id, Reader::Owner).await?)
 }
 
 async fn withdraw_offer(api: Api, WithdrawOffer { id }: WithdrawOffer) -> Reply<OwnOfferJson> {
-    Ok(own::withdraw(&api, id, Reader::Owner).await?)
+    Ok(offers::withdraw(&api, id, Reader::Owner).await?)
 }
 
 async fn selling(api: Api, _: ShowSelling) -> Reply<SellingJson> {
-    Ok(own::selling(&api).await?)
+    Ok(offers::selling(&api).await?)
 }

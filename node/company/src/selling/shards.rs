@@ -5,7 +5,7 @@
 //! layer puts a request to the shards and makes one answer of theirs, which names in `missing` those that gave none.
 
 mod call;
-mod merging;
+mod merge;
 
 use std::time::Duration;
 
@@ -17,7 +17,7 @@ use allod_app::{
     server::{Api, page},
     shards::Positions,
 };
-use allod_core::daemon::node::reached;
+use allod_core::system::reached;
 use axum::{
     Extension, Router,
     extract::{MatchedPath, Request, State},
@@ -27,7 +27,7 @@ use axum::{
 use tokio::time::{Instant, sleep};
 
 use self::call::{Call, Outcome};
-use super::own::Reader;
+use crate::{selling::offers::Reader, shards::HasShards};
 
 /// How often a listing that waits asks the shards again.
 const WAITING_PAUSE: Duration = Duration::from_secs(1);
@@ -60,10 +60,10 @@ async fn across(api: Api, reader: Reader, route: MatchedPath, request: Request, 
         let call = Call::new(shards, reader, request, next)?;
         match route.as_str() {
             path if path == ListIntents::ROUTE.path => wishes(&api, &call).await,
-            path if path == ShowSelling::ROUTE.path => Ok(call.answer(&merging::selling(call.gather().await?))),
+            path if path == ShowSelling::ROUTE.path => Ok(call.answer(&merge::selling(call.gather().await?))),
             path if path == ListOwnOffers::ROUTE.path && is_read => {
                 let limit = page(call.operation::<ListOwnOffers>()?.limit, None)?.limit;
-                Ok(call.answer(&merging::page(call.gather::<Items<OwnOfferJson>>().await?, limit)))
+                Ok(call.answer(&merge::page(call.gather::<Items<OwnOfferJson>>().await?, limit)))
             }
             path if path == PublishOffer::ROUTE.path => whole_offer(&call, call.at_own().await?, POSTING_LOOKS).await,
             path if path.starts_with(ShowOwnOffer::ROUTE.path) => {
@@ -88,7 +88,7 @@ async fn whole_offer(call: &Call, (holder, first): (u8, OwnOfferJson), looks: us
             |view: &OwnOfferJson| view.markets.iter().all(|at| at.state == OfferDelivery::Sent || at.problem.is_some());
         if views.iter().all(|(shard, view)| *shard == holder || is_posted(view)) || looks.next().is_none() {
             let is_whole = call.missing().is_empty();
-            return Ok(call.answer(&merging::offers(views.into_values(), is_whole).pop()));
+            return Ok(call.answer(&merge::offers(views.into_values(), is_whole).pop()));
         }
         sleep(POSTING_PAUSE).await;
     }

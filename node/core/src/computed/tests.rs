@@ -18,9 +18,8 @@ fn books(of: &str, records: &[String]) -> Books {
                 pairs.map(|(field, text)| Cell { field: field.into(), of: None, text: text.into(), is_typed: false });
             visit(&Row { id: place.to_string(), source: "import:file.csv".into(), cells: cells.collect() });
         }
-        Ok(())
     };
-    Books::read("Camille Roussel", date(2026, 12, 25), each).unwrap()
+    Books::read("Camille Roussel", date(2026, 12, 25), each)
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! What the person said about payees and companies, which wins over every guess.
+//! The user's corrections of payees and companies, which override every guess.
 //!
 //! Each correction is one record of the kind `company`, which no gift and no stranger's file can write. They are
 //! replayed in the order in which they were made, so that removing any one record undoes that correction alone. A

@@ -12,7 +12,7 @@ use std::{
     ops::{Range, RangeInclusive},
 };
 
-use allod_formats::payee;
+use allod_formats::payee::{self, category};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -24,6 +24,11 @@ pub const INCOME: &str = "income";
 pub const REFUNDS: &str = "refunds";
 /// The categories that are no spending.
 pub const NOT_SPENT: [&str; 5] = [INCOME, REFUNDS, OWN, REPAID, FUTURE];
+
+/// Every category that can be asked for, those of spending first.
+pub fn categories() -> impl Iterator<Item = &'static str> {
+    category::ALL.into_iter().chain([category::TRANSFERS, category::CARD, category::OTHER]).chain(NOT_SPENT)
+}
 
 /// What is added up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

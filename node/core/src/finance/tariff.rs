@@ -1,4 +1,4 @@
-//! Judges an offer at home: what it would cost for the person's own readings, and whether she meets its criteria.
+//! Evaluates an offer locally: what it would cost for the user's own readings, and whether they meet its criteria.
 //!
 //! The price is the first year's: `once`, twelve times `monthly`, and the energy of the newest 365 days of readings.
 //! It is computed in integers and rounded once. A route calls [`super::Books::cost`], which caches the year.
@@ -85,8 +85,8 @@ pub fn cost(price: &Price, year: &Year, off_peak: &[HourRange]) -> Result<Cost, 
     buckets.costs(&bands).and_then(|energy| add_up(price, year, &energy)).ok_or(Unpriced::OutOfRange)
 }
 
-/// The zone of a price's hours, unless its clock is the person's. The meter's hours are always by her own clock, or a
-/// seller could move them into her daytime.
+/// The zone of a price's hours, unless its clock is the user's. The meter's hours always follow the user's clock, or a
+/// seller could move them into the daytime.
 #[must_use]
 pub fn other_zone<'p>(price: &'p Price, year: &Year) -> Option<&'p str> {
     let has_hours = price.rates.iter().any(|rate| rate.hours != Hours::Meter);

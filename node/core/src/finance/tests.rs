@@ -36,9 +36,8 @@ fn books_of(name: &str, lines: &str) -> Books {
             .lines()
             .filter(|line| kind == "transaction" && !line.trim().is_empty())
             .for_each(|line| visit(&row(line)));
-        Ok(())
     };
-    Books::read(name, jiff::civil::date(2026, 12, 25), each).unwrap()
+    Books::read(name, jiff::civil::date(2026, 12, 25), each)
 }
 
 fn spent(books: &Books) -> String {

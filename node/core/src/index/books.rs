@@ -22,10 +22,10 @@ pub struct LazyBooks {
     today: Date,
     /// The records by kind, until the books are made.
     snapshot: Mutex<BTreeMap<&'static str, Pages>>,
-    made: OnceLock<Made>,
+    made: OnceLock<CachedBooks>,
 }
 
-struct Made {
+struct CachedBooks {
     books: Arc<Books>,
     /// The companies from whose answers to a letter some payments were imported.
     answering: BTreeSet<String>,
@@ -39,22 +39,21 @@ impl LazyBooks {
     }
 
     /// The books. This blocks while they are being made.
-    pub fn get(&self) -> rusqlite::Result<Arc<Books>> {
+    pub fn get(&self) -> Arc<Books> {
         let mut snapshot = self.snapshot.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(books) = self.made() {
-            return Ok(books);
+            return books;
         }
         let each = |kind: &str, visit: &mut dyn FnMut(&Row)| {
             snapshot.get(kind).into_iter().for_each(|pages| pages.each(visit));
-            Ok(())
         };
-        let books = Arc::new(Books::read(&self.owner, self.today, each)?);
+        let books = Arc::new(Books::read(&self.owner, self.today, each));
         let payments = snapshot.get("transaction").into_iter().flat_map(Pages::records);
         let sources = payments.filter_map(|payment| Some(as_str(payment.own_fields().next()?.source)));
         let answering: BTreeSet<&str> = sources.filter_map(finance::row::folder).collect();
         let answering = answering.into_iter().map(str::to_owned).collect();
         snapshot.clear();
-        Ok(Arc::clone(&self.made.get_or_init(|| Made { books, answering }).books))
+        Arc::clone(&self.made.get_or_init(|| CachedBooks { books, answering }).books)
     }
 
     /// Whether they would be different if a record were replaced by another.
@@ -92,7 +91,7 @@ impl Index {
     }
 
     /// The payments and readings, cached until one of them changes or the day ends.
-    pub fn books(&mut self) -> rusqlite::Result<Arc<Books>> {
+    pub fn books(&mut self) -> Arc<Books> {
         self.lazy_books().get()
     }
 }

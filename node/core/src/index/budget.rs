@@ -17,7 +17,7 @@ pub(super) const MAIL_FIELDS: [&str; 2] = ["text", "received_at"];
 /// What is charged.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Class {
-    /// Given values that wait for a yes.
+    /// Given values that await acceptance.
     Waiting,
     /// The long values of accepted gifts and of answers to requests. Payments and readings have none.
     Given,

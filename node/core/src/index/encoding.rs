@@ -24,7 +24,7 @@ use serde_json::{Value as Json, json};
 
 use super::{budget::MAIL_FIELDS, words};
 
-/// Only this much of a text is searched, and kept of a value that waits for a yes.
+/// Only this much of a text is searched, and kept of a value that awaits acceptance.
 pub(super) const TEXT_MAX_BYTES: usize = 4_096;
 
 /// Fields by which a person would name a record, best first.
@@ -189,7 +189,7 @@ impl<'a> Record<'a> {
         Fields { rest, at: 0, source: &[] }
     }
 
-    /// The fields that do not wait for a yes.
+    /// The fields that do not await acceptance.
     pub(super) fn own_fields(self) -> impl Iterator<Item = Field<'a>> {
         self.fields().filter(|field| !field.waits)
     }

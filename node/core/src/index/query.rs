@@ -116,7 +116,7 @@ impl Index {
             if let Err(error) = insert.execute(params_from_iter(values)) {
                 outcome = Err(error);
             }
-        })?;
+        });
         outcome
     }
 }

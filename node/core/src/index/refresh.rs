@@ -7,13 +7,18 @@ use allod_protocol::{
     model::path::RecordPath,
     operations::scan,
     step::{
+        command::Command,
         task::Task,
         tx::{RecordChange, StepError, Tx},
     },
 };
 
 use super::Index;
-use crate::{daemon::Node, failure::Failure};
+use crate::{
+    changes::Changes,
+    failure::Failure,
+    system::{System, typed},
+};
 
 /// Records that one step reads in the store's order, and by their paths. Either takes a few milliseconds.
 const SCANNED_PER_STEP: usize = 1_000;
@@ -21,9 +26,14 @@ const LOOKED_UP_PER_STEP: usize = 250;
 
 impl Index {
     /// Returns this index, or a new one, with all that was committed so far. After a failure there is no index.
-    pub async fn refreshed(index: Option<Self>, node: &Node) -> Result<Self, Failure> {
-        let Some((changes, mut index)) = node.event_buffer().changes.take_records().zip(index) else {
-            return Self::filled(node).await;
+    pub async fn refreshed(
+        index: Option<Self>,
+        system: &dyn System,
+        changes: &Changes,
+        owner: &str,
+    ) -> Result<Self, Failure> {
+        let Some((changes, mut index)) = changes.take_records().zip(index) else {
+            return Self::filled(system, owner).await;
         };
         let mut stale = Vec::new();
         for change in changes {
@@ -36,21 +46,21 @@ impl Index {
             }
         }
         while !stale.is_empty() {
-            (ReadAgain { index, stale }, _) = node.engine().run(ReadAgain { index, stale }).await?;
+            (ReadAgain { index, stale }, _) = typed(system.read_erased(ReadAgain { index, stale }.erase()).await?)?;
         }
         if index.budgets.is_worth_refilling() {
             drop(index);
-            return Self::filled(node).await;
+            return Self::filled(system, owner).await;
         }
         // Freeing the books takes too long for the engine's thread, so a step only marks them.
         index.books.take_if(|_| index.are_books_stale);
         Ok(index)
     }
 
-    async fn filled(node: &Node) -> Result<Self, Failure> {
-        let mut fill = Fill { index: Self::new(&node.settings().name), after: None };
+    async fn filled(system: &dyn System, owner: &str) -> Result<Self, Failure> {
+        let mut fill = Fill { index: Self::new(owner), after: None };
         loop {
-            (fill, _) = node.engine().run(fill).await?;
+            (fill, _) = typed(system.read_erased(fill.erase()).await?)?;
             if fill.after.is_none() {
                 return Ok(fill.index);
             }

@@ -1,4 +1,4 @@
-//! Finds and ranks the fields in which some words stand.
+//! Finds and ranks the fields that contain the search words.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -18,7 +18,7 @@ const DATED_BYTES: usize = 40;
 const BESIDE: [&str; 4] = ["date", "amount", "currency", "unit"];
 
 /// A field that matched a search.
-pub struct Found {
+pub struct SearchHit {
     pub path: String,
     /// The record's name, unless that is the matched field itself.
     pub record: Option<String>,
@@ -30,7 +30,7 @@ pub struct Found {
     pub source: String,
 }
 
-impl Found {
+impl SearchHit {
     fn new(kind: &str, record: Record<'_>, field: &Field<'_>) -> Self {
         let name = record.name().filter(|name| name.text != field.text).map(|name| as_str(name.text));
         Self {
@@ -60,7 +60,7 @@ impl Index {
     /// The fields in which each word begins a word. Whole words come first. Among those that fit equally well, short
     /// texts come before long ones, and dated records newest first.
     #[must_use]
-    pub fn search(&self, text: &str, kind: Option<&str>, limit: usize) -> Vec<Found> {
+    pub fn search(&self, text: &str, kind: Option<&str>, limit: usize) -> Vec<SearchHit> {
         let Some(words) = Words::of(text, usize::MAX) else { return Vec::new() };
         let (mut best, mut met) = (BTreeMap::new(), 0);
         // The rank that a hit must beat, once there are enough.
@@ -88,6 +88,6 @@ impl Index {
                 }
             });
         }
-        best.into_values().map(|(kind, record, field)| Found::new(kind, record, &field)).collect()
+        best.into_values().map(|(kind, record, field)| SearchHit::new(kind, record, &field)).collect()
     }
 }

@@ -22,9 +22,9 @@ const PAGE_BYTES: usize = 16 << 10;
 const SHRINK_EVERY: usize = 1 << 14;
 
 #[derive(Default)]
-struct Page(Zeroizing<Vec<u8>>);
+struct RecordPage(Zeroizing<Vec<u8>>);
 
-impl Page {
+impl RecordPage {
     fn of(bytes: &[u8], capacity: usize) -> Self {
         let mut page = Vec::with_capacity(capacity.max(bytes.len()));
         page.extend_from_slice(bytes);
@@ -42,7 +42,7 @@ impl Page {
     }
 }
 
-impl Clone for Page {
+impl Clone for RecordPage {
     fn clone(&self) -> Self {
         Self::of(&self.0, self.0.capacity())
     }
@@ -50,7 +50,7 @@ impl Clone for Page {
 
 /// The pages of a [`Table`]. A clone is a snapshot, which shares each page until the table changes it.
 #[derive(Clone, Default)]
-pub(super) struct Pages(Vec<Arc<Page>>);
+pub(super) struct Pages(Vec<Arc<RecordPage>>);
 
 impl Pages {
     /// All records, in no particular order.
@@ -58,7 +58,7 @@ impl Pages {
         self.0.iter().flat_map(|page| page.records().map(|(_, record)| record))
     }
 
-    /// Visits at least those records in whose searched texts these folded bytes stand.
+    /// Visits at least those records whose searched texts contain these folded bytes.
     pub(super) fn scan<'a>(&'a self, folded: &[u8], mut visit: impl FnMut(Record<'a>)) {
         let finder = Finder::new(folded);
         let longest = self.0.iter().map(|page| page.0.len()).max().unwrap_or_default();
@@ -141,12 +141,12 @@ impl Table {
             }
             // A small kind gets a small page, since a giver can invent many kinds.
             Some(page) if page.0.len() + bytes.len() <= PAGE_BYTES => {
-                let mut larger = Page::of(&page.0, PAGE_BYTES.min(2 * (page.0.len() + bytes.len())));
+                let mut larger = RecordPage::of(&page.0, PAGE_BYTES.min(2 * (page.0.len() + bytes.len())));
                 larger.0.extend_from_slice(bytes);
                 *page = Arc::new(larger);
             }
             full => {
-                let page = Arc::new(Page::of(bytes, full.map_or(0, |_| PAGE_BYTES)));
+                let page = Arc::new(RecordPage::of(bytes, full.map_or(0, |_| PAGE_BYTES)));
                 let former = std::mem::replace(&mut self.open, self.empty.pop().unwrap_or(pages.len()));
                 match pages.get_mut(self.open) {
                     Some(empty) => *empty = page,
@@ -184,7 +184,7 @@ impl Table {
     fn shrink(&mut self, number: usize) {
         let page = &mut self.pages.0[number];
         if number != self.open && page.0.len() * 2 < page.0.capacity() {
-            *page = Arc::new(Page::of(&page.0, 0));
+            *page = Arc::new(RecordPage::of(&page.0, 0));
             self.empty.extend(page.0.is_empty().then_some(number));
         }
     }

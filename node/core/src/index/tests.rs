@@ -76,7 +76,7 @@ fn many_changes_leave_each_record_once_in_its_place_and_no_room_behind() {
     assert_eq!(Vec::from_iter(listed), newest_first);
     assert_eq!(paths(&index, "word")[9], format!("{}/text", newest_first[9]));
     let mut visited = Vec::new();
-    index.each("note", &mut |row| visited.push((row.id.clone(), row.text("text").to_owned()))).unwrap();
+    index.each("note", &mut |row| visited.push((row.id.clone(), row.text("text").to_owned())));
     let by_id = BTreeMap::from_iter(model.iter().map(|(number, text)| (number.to_string(), text.clone())));
     assert_eq!(visited, Vec::from_iter(by_id));
     assert!(index.bytes() < 3 * model.values().map(|text| text.len() as u64 + 60).sum::<u64>());
@@ -130,9 +130,9 @@ fn the_books_are_made_again_only_for_a_change_that_they_show() {
     let mut index = Index::new("");
     index.put(&answer);
     let mut are_kept = |change: Scanned<'_>| {
-        let before = index.books().unwrap();
+        let before = index.books();
         index.put(&change);
-        Arc::ptr_eq(&before, &index.books().unwrap())
+        Arc::ptr_eq(&before, &index.books())
     };
     assert!(are_kept(record("request/1", &[("who", "Ondelle"), ("state", "draft")])));
     assert!(are_kept(record("contact/friend", &[("name", "Bo")])));
@@ -151,7 +151,7 @@ fn books_that_are_being_made_keep_their_snapshot_while_the_index_changes() {
     let mut index = index_of(&[("transaction/1", &[("date", "2026-01-05"), ("amount", "-3")])]);
     let earlier = index.lazy_books();
     index.put(&record("transaction/2", &[("date", "2026-01-06"), ("amount", "-4")]));
-    assert_eq!([earlier.get(), index.books()].map(|books| books.unwrap().payments.len()), [1, 2]);
+    assert_eq!([earlier.get(), index.books()].map(|books| books.payments.len()), [1, 2]);
 }
 
 #[test]
@@ -185,7 +185,7 @@ fn what_waits_for_a_yes_is_found_but_never_visited_and_takes_bounded_room() {
     }
     index.put(&record("note/own", &[("a", "chair")]));
     let mut visited = Vec::new();
-    index.each("note", &mut |row| visited.push(row.id.clone())).unwrap();
+    index.each("note", &mut |row| visited.push(row.id.clone()));
     assert_eq!((visited, paths(&index, "lamp").len()), (vec!["own".to_owned()], 10));
     assert_eq!((index.gifts(), index.text("note/given-0", "a")), (vec![(GIVER, "note".to_owned(), 5_000)], None));
     assert!(index.bytes() < 2 * budget::Class::Waiting.max_bytes()[0] as u64);

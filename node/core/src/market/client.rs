@@ -1,27 +1,24 @@
 //! Calls one market. Every answer is capped, and none is believed beyond what its messages prove.
 
 use std::{
-    io::Read as _,
     sync::{Arc, Mutex, MutexGuard, PoisonError},
-    time::{Duration, Instant},
+    time::Duration,
 };
 
 use allod_protocol::model::market::{Board, BoxName, BoxSecret, MarketAccess, MarketUrl, NamedBy};
 use data_encoding::{BASE64, HEXLOWER};
+use http::{Method, Request};
 use serde::de::{DeserializeOwned, IgnoredAny};
-use tokio::{sync::Semaphore, time::timeout};
-use ureq::{
-    Agent,
-    http::{Method, Request},
-};
+use tokio::sync::Semaphore;
 
 use super::json::{
     About, BoardPage, Item, Mail, Opened, Posted, ProblemCode, Read, ReadBox, Refused, WAIT_MAX_S, is_cursor,
 };
 use crate::{
     failure::{Failure, NodeRefusal},
-    http_client::{self, Reach},
+    http_client::{Connection, HttpCall, Reach, Route, WebError},
     lease::Lease,
+    system::{Environment, Instant},
 };
 
 /// How long a call may take, beside the wait of a read. A market may have to fetch a domain's file first.
@@ -83,9 +80,8 @@ pub struct Client(Arc<Shared>);
 struct Shared {
     access: MarketAccess,
     /// `None` if the market may not be contacted.
-    agent: Option<Agent>,
-    /// Each waiting read has an agent to itself, since only a whole agent can be interrupted.
-    idle_readers: Mutex<Vec<Agent>>,
+    connection: Option<Box<dyn Connection>>,
+    environment: &'static dyn Environment,
     posts: Semaphore,
     /// When the last call ended, and whether a market answered it.
     last: Mutex<Option<(Instant, bool)>>,
@@ -94,34 +90,24 @@ struct Shared {
     lease: Lease,
 }
 
-/// Cuts an agent's connections when it is dropped with the agent still inside.
-struct Interrupter(Option<Agent>);
-
-impl Drop for Interrupter {
-    fn drop(&mut self) {
-        self.0.take().into_iter().for_each(Agent::shutdown);
-    }
-}
-
 impl Client {
     /// Contacts nobody yet.
     #[must_use]
-    pub fn new(access: &MarketAccess) -> Self {
-        Self::under(access, Lease::default())
+    pub fn new(environment: &'static dyn Environment, access: &MarketAccess) -> Self {
+        Self::under(environment, access, Lease::default())
     }
 
     /// A client whose calls wait for this lease. A node that was replaced must neither post nor empty the boxes.
-    pub(super) fn under(access: &MarketAccess, lease: Lease) -> Self {
-        let (idle_readers, last, posts) = (Mutex::default(), Mutex::default(), Semaphore::new(POSTS_AT_ONCE));
-        let (agent, limit) = (agent(access), Mutex::default());
-        Self(Arc::new(Shared { access: access.clone(), agent, idle_readers, posts, last, limit, lease }))
+    pub(super) fn under(environment: &'static dyn Environment, access: &MarketAccess, lease: Lease) -> Self {
+        let (last, limit, posts) = (Mutex::default(), Mutex::default(), Semaphore::new(POSTS_AT_ONCE));
+        let connection = route(access).and_then(|route| environment.connect(route));
+        Self(Arc::new(Shared { access: access.clone(), connection, environment, posts, last, limit, lease }))
     }
 
     /// Cuts its connections. Every later call of it and its clones fails.
     pub(super) fn shut_down(&self) {
         self.0.posts.close();
-        let readers = std::mem::take(&mut *lock(&self.0.idle_readers));
-        readers.into_iter().chain(self.0.agent.clone()).for_each(Agent::shutdown);
+        self.0.connection.iter().for_each(|connection| connection.shut_down());
     }
 
     #[must_use]
@@ -144,8 +130,8 @@ impl Client {
 
     /// Like [`Client::about`], but a market that takes longer than this counts as unreachable.
     pub async fn about_within(&self, time: Duration) -> Result<About, MarketError> {
-        let about = timeout(time, self.about()).await;
-        about.unwrap_or_else(|_| self.noted(Err(MarketError::Unreachable)))
+        let about = self.0.environment.timeout(time, self.about()).await;
+        about.unwrap_or_else(|| self.noted(Err(MarketError::Unreachable)))
     }
 
     pub async fn about(&self) -> Result<About, MarketError> {
@@ -165,8 +151,8 @@ impl Client {
 
     /// Posts to somebody's box. Posting the same bytes again changes nothing, unless they are a frame.
     pub async fn post(&self, to: BoxName, post: Vec<u8>) -> Result<Posted, MarketError> {
-        let turn = timeout(ANSWER_WITHIN, self.0.posts.acquire()).await;
-        let _turn = turn.ok().and_then(Result::ok).ok_or(MarketError::Unreachable)?;
+        let turn = self.0.environment.timeout(ANSWER_WITHIN, self.0.posts.acquire()).await;
+        let _turn = turn.and_then(Result::ok).ok_or(MarketError::Unreachable)?;
         self.call(Method::POST, box_path(to), None, post, 0).await
     }
 
@@ -196,7 +182,6 @@ impl Client {
         self.call(Method::GET, format!("boards/{board}?after={after}"), None, Vec::new(), 0).await
     }
 
-    /// Runs the request on a thread of its own, so that a read that still waits never holds up a shutdown.
     async fn call<T: DeserializeOwned>(
         &self,
         method: Method,
@@ -208,28 +193,24 @@ impl Client {
         if !self.0.lease.held().await || self.0.posts.is_closed() {
             return Err(MarketError::Unreachable);
         }
-        let reader = || lock(&self.0.idle_readers).pop().or_else(|| agent(&self.0.access));
-        let agent = if wait_s > 0 { reader() } else { self.0.agent.clone() }.ok_or(MarketError::NotAllowed)?;
-        let mut interrupter = Interrupter((wait_s > 0).then(|| agent.clone()));
+        let connection = self.0.connection.as_ref().ok_or(MarketError::NotAllowed)?;
         let content = if path == "read" { "application/json" } else { "application/octet-stream" };
         let mut request = Request::builder().method(&method).uri(format!("{}/v1/{path}", self.url()));
         if let Some(secret) = secret {
             request = request.header("authorization", format!("Bearer {}", HEXLOWER.encode(secret.expose())));
         }
         let within = ANSWER_WITHIN + Duration::from_secs(wait_s) + time_to_carry(body.len());
-        let (done, answer) = tokio::sync::oneshot::channel();
-        let call = move || {
-            let answer = match method {
-                Method::GET | Method::DELETE => exchange(&agent, request.body(()), within),
-                _ => exchange(&agent, request.header("content-type", content).body(body), within),
-            };
-            // Nobody waits if the caller gave up.
-            let _ = done.send(answer);
+        let request = match method {
+            Method::GET | Method::DELETE => request.body(None),
+            _ => request.header("content-type", content).body(Some(body)),
         };
-        std::thread::Builder::new().name("market".to_owned()).spawn(call).map_err(|_| MarketError::Unreachable)?;
-        let answer = answer.await.unwrap_or(Err(MarketError::Unreachable));
-        lock(&self.0.idle_readers).extend(interrupter.0.take());
-        self.noted(answer.and_then(|(status, bytes)| understood(status, &bytes)))
+        let Ok(request) = request else { return self.noted(Err(MarketError::NotAllowed)) };
+        let call = HttpCall { request, within, answer_max_bytes: ANSWER_MAX_BYTES, is_long_poll: wait_s > 0 };
+        let answer = connection.send(call).await.map_err(|error| match error {
+            WebError::NotAllowed => MarketError::NotAllowed,
+            _ => MarketError::Unreachable,
+        });
+        self.noted(answer.and_then(|(status, bytes)| parse_answer(status, &bytes)))
     }
 
     fn noted<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
@@ -249,13 +230,14 @@ pub(super) fn time_to_carry(bytes: usize) -> Duration {
     Duration::from_millis(bytes as u64 / BYTES_PER_MILLISECOND)
 }
 
-fn agent(access: &MarketAccess) -> Option<Agent> {
+fn route(access: &MarketAccess) -> Option<Route> {
     let is_plain = access.url.as_str().starts_with("http:");
     match &access.named_by {
         NamedBy::Others if is_plain => None,
-        NamedBy::Others => Some(http_client::agent(ANSWER_WITHIN, Reach::PublicOnly, true)),
-        NamedBy::Us { proxy: None } => Some(http_client::agent(ANSWER_WITHIN, Reach::Any, is_plain)),
-        NamedBy::Us { proxy: Some(proxy) } => http_client::agent_through(ANSWER_WITHIN, proxy),
+        NamedBy::Others => Some(Route::Direct(Reach::PublicOnly)),
+        NamedBy::Us { proxy: None } if is_plain => Some(Route::Direct(Reach::Any)),
+        NamedBy::Us { proxy: None } => Some(Route::Default),
+        NamedBy::Us { proxy: Some(proxy) } => Some(Route::Proxy(proxy.clone())),
     }
 }
 
@@ -263,7 +245,7 @@ fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
     mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-fn understood<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, MarketError> {
+fn parse_answer<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, MarketError> {
     if (200..300).contains(&status) {
         return serde_json::from_slice(bytes).map_err(|_| MarketError::NotAMarket);
     }
@@ -285,21 +267,4 @@ impl Item {
 
 fn box_path(name: BoxName) -> String {
     format!("boxes/{}", HEXLOWER.encode(&name.0))
-}
-
-fn exchange(
-    agent: &Agent,
-    request: Result<Request<impl ureq::AsSendBody>, ureq::http::Error>,
-    within: Duration,
-) -> Result<(u16, Vec<u8>), MarketError> {
-    let request = agent.configure_request(request.map_err(|_| MarketError::NotAllowed)?);
-    let response = agent.run(request.timeout_global(Some(within)).http_status_as_error(false).build());
-    let response = response.map_err(|error| match error {
-        ureq::Error::BadUri(_) => MarketError::NotAllowed,
-        _ => MarketError::Unreachable,
-    })?;
-    let (status, mut bytes) = (response.status().as_u16(), Vec::new());
-    let mut body = response.into_body().into_reader().take(ANSWER_MAX_BYTES);
-    body.read_to_end(&mut bytes).map_err(|_| MarketError::Unreachable)?;
-    Ok((status, bytes))
 }

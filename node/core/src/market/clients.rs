@@ -9,24 +9,25 @@ use allod_protocol::model::market::{MarketAccess, NamedBy};
 use tokio::sync::watch;
 
 use super::client::Client;
-use crate::lease::Lease;
+use crate::{lease::Lease, system::Environment};
 
-/// Strangers name markets too. Beyond this many, the clients of those are made anew.
+/// Strangers name markets too. Beyond this many, the clients of those are dropped.
 const CACHED_MAX: usize = 64;
 
 /// One client for each market. Clones share them.
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub struct Clients {
     cached: Arc<Mutex<HashMap<MarketAccess, Client>>>,
     changed: watch::Sender<()>,
     lease: Lease,
+    environment: &'static dyn Environment,
 }
 
 impl Clients {
     /// Clients whose calls wait for this lease.
     #[must_use]
-    pub fn under(lease: Lease) -> Self {
-        Self { lease, ..Self::default() }
+    pub fn new(environment: &'static dyn Environment, lease: Lease) -> Self {
+        Self { cached: Arc::default(), changed: watch::Sender::default(), lease, environment }
     }
 
     /// The client for this market. It contacts nobody yet.
@@ -36,7 +37,10 @@ impl Clients {
         if cached.len() >= CACHED_MAX && !cached.contains_key(access) {
             cached.retain(|known, _| known.named_by != NamedBy::Others);
         }
-        cached.entry(access.clone()).or_insert_with(|| Client::under(access, self.lease.clone())).clone()
+        cached
+            .entry(access.clone())
+            .or_insert_with(|| Client::under(self.environment, access, self.lease.clone()))
+            .clone()
     }
 
     /// Drops the clients that `stays` turns down, with their connections and proxy passwords, and wakes the watchers.

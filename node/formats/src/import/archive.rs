@@ -2,6 +2,7 @@
 //!
 //! Nothing is written to disk, so their names are never used as paths.
 
+#[cfg(not(target_arch = "wasm32"))]
 pub(super) mod arriving;
 
 use std::io::{self, Read, Seek};
@@ -44,6 +45,7 @@ impl UnpackBudget {
 
     /// Whether this many bytes may still be unpacked.
     #[must_use]
+    #[cfg(not(target_arch = "wasm32"))]
     pub const fn allows(&self, size_bytes: u64) -> bool {
         size_bytes <= self.all
     }

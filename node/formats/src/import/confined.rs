@@ -9,9 +9,11 @@ use allod_platform::{
     process::give_back_memory,
     sandbox::{Job, Parent, Stopped, Stream},
 };
+use allod_protocol::model::path::Kind;
+use serde::Deserialize;
 
 use super::{
-    Encoded, Format, Hints, ImportError, OwnedHints, Records,
+    Encoded, Format, Hints, ImportError, Records, TableMap, TableMaps,
     budget::Budget,
     limits::{FILE_MAX_BYTES, LABEL_MAX_BYTES, OUTCOME_MAX_BYTES, READING, WORD_MAX_BYTES, WORDS_MAX},
     paper,
@@ -52,6 +54,32 @@ impl<B: AsRef<[u8]>> Read for ReadOnce<B> {
 impl<B: AsRef<[u8]>> Seek for ReadOnce<B> {
     fn seek(&mut self, to: io::SeekFrom) -> io::Result<u64> {
         self.0.as_mut().map_or(Ok(0), |bytes| bytes.seek(to))
+    }
+}
+
+/// [`Hints`] as they are deserialised. The two have the same fields.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct OwnedHints {
+    name: String,
+    format: Option<Format>,
+    kind: Option<Kind>,
+    map: Option<TableMap>,
+    maps: Option<TableMaps>,
+    about: Option<String>,
+}
+
+impl OwnedHints {
+    /// The hints that readers take.
+    fn as_hints(&self) -> Hints<'_> {
+        Hints {
+            name: &self.name,
+            format: self.format,
+            kind: self.kind.as_ref(),
+            map: self.map.as_ref(),
+            maps: self.maps.as_ref(),
+            about: self.about.as_deref(),
+        }
     }
 }
 

@@ -14,7 +14,6 @@ mod tests;
 
 use std::io::{self, Read};
 
-use allod_platform::process::give_back_memory;
 use serde::{Deserialize, Serialize};
 
 #[doc(hidden)]
@@ -89,7 +88,8 @@ pub(super) fn condense(file: &mut dyn Read) -> io::Result<Vec<u8>> {
         .map_err(io::Error::other)?;
     // This child stays for the next file, while three other processes hold the samples.
     drop(export);
-    give_back_memory();
+    #[cfg(not(target_arch = "wasm32"))]
+    allod_platform::process::give_back_memory();
     Ok(bytes)
 }
 

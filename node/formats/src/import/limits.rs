@@ -1,6 +1,12 @@
 //! The limits of the importers, each with its reason.
 
-use allod_platform::sandbox::{Allowance, Limits, MIB};
+#[cfg(not(target_arch = "wasm32"))]
+mod children;
+
+use allod_platform::sandbox::{Allowance, MIB};
+
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use self::children::*;
 
 /// The largest file. It is read into memory, and its encoded records take about twice as much.
 pub const FILE_MAX_BYTES: usize = 256 * 1024 * 1024;
@@ -12,8 +18,6 @@ pub(crate) const WORDS_MAX: usize = 16_384;
 pub(crate) const WORD_MAX_BYTES: usize = 120;
 /// The most natural keys of a record. A reader makes one for a field at most, and a few for the whole.
 pub(crate) const NATURAL_KEYS_MAX: usize = 1_024;
-/// The size of an encoded record without its fields. Its identifier and its subject come from a cell each.
-pub(crate) const HEAD_MAX_BYTES: usize = 1024 * 1024;
 /// The most skips that are listed. Further ones are only counted.
 pub(crate) const SKIPS_MAX: usize = 10_000;
 /// The total size of the texts that the listed skips quote, such as a column's title for each row.
@@ -54,8 +58,6 @@ pub(crate) const MAIL_HEAD_MAX_BYTES: usize = 64 * 1024;
 pub(crate) const MAIL_BLOCK_BYTES: usize = 512 * 1024;
 /// The most companies in one survey of mail, and the most people. Twenty years of mail have a few thousand.
 pub(crate) const SENDERS_MAX: usize = 20_000;
-/// The size of one sender or person of a survey as JSON, several times the longest names and addresses.
-pub(crate) const SENDER_MAX_BYTES: usize = 8 * 1024;
 /// The longest address for unsubscribing. Those of mailing services reach 1,000 bytes.
 pub(crate) const UNSUBSCRIBE_MAX_BYTES: usize = 2_000;
 /// The most samples that are kept of a health export, each in about four bytes. A gigabyte of XML has two million.
@@ -64,8 +66,6 @@ pub(crate) const HEALTH_SAMPLES_MAX: usize = 20_000_000;
 pub(crate) const HEALTH_DAYS_MAX: usize = 250_000;
 /// The most sources of a health export, and the most lists that are named as left out. HealthKit has about 200 types.
 pub(crate) const HEALTH_NAMES_MAX: usize = 1_000;
-/// The longest name of a file in an archive, including its folders.
-pub(crate) const MEMBER_NAME_MAX_BYTES: usize = 1024;
 /// The largest bill or other paper, enough for a long contract from a scanner.
 pub const PAPER_MAX_BYTES: usize = 32 * 1024 * 1024;
 /// The text of a paper that is kept for search, about twenty full pages.
@@ -76,8 +76,6 @@ pub(crate) const PAGES_MAX: usize = 50;
 pub(crate) const PAGE_LETTERS_MAX: usize = 50_000;
 /// How deep the forms of a PDF and the parents of a page are followed. Either may form a circle.
 pub(crate) const PDF_DEPTH_MAX: usize = 12;
-/// The size of a reader's result as JSON, without the records. Most of it is the listed skips.
-pub(crate) const OUTCOME_MAX_BYTES: usize = 8 * 1024 * 1024;
 
 /// The memory that a file's records would take if all were decoded. Bank rows take 15 times their size, and terse
 /// readings or a compressed workbook up to 60 times. The base is small, since each file of an archive gets its own.
@@ -86,34 +84,3 @@ pub(crate) const PRODUCED_BYTES: Allowance = Allowance { base: MIB / 4, per_mib:
 pub(crate) const COLLECTED_RATIO_MAX: u64 = 4;
 /// The papers of a collected archive may take this much in any case, since invoices in XML shrink far more than that.
 pub(crate) const COLLECTED_ORIGINALS_BYTES: u64 = MIB;
-/// In an optimised build, a MiB of rows takes under a second, and a MiB of a workbook a few seconds.
-const PROCESSOR_SECONDS: Allowance = Allowance { base: 30, per_mib: 30, most: 1_800 };
-/// The limits of the child that reads records. While it works, a reader holds up to three times what it produces.
-pub(crate) const READING: Limits = Limits {
-    memory_bytes: Allowance { base: 512 * MIB, per_mib: 192 * MIB, most: 12_288 * MIB },
-    processor_seconds: PROCESSOR_SECONDS,
-    output_bytes: Allowance { base: 64 * MIB, ..PRODUCED_BYTES },
-    children: 2,
-};
-/// The limits of the child that unpacks archives and summarises mail. It holds one member, in a buffer that doubles as
-/// it grows.
-pub(crate) const OPENING: Limits = Limits {
-    memory_bytes: Allowance::fixed(1_536 * MIB),
-    processor_seconds: PROCESSOR_SECONDS,
-    output_bytes: Allowance { base: 16 * MIB, per_mib: RATIO_MAX * MIB, most: 2 * ARCHIVE_MAX_BYTES },
-    children: 4,
-};
-/// The limits of the child that reads the headers of a mailbox. A MiB of them takes a few milliseconds.
-pub(crate) const HEADING: Limits = Limits {
-    memory_bytes: Allowance::fixed(512 * MIB),
-    processor_seconds: Allowance { base: 10, per_mib: 2, most: 120 },
-    output_bytes: Allowance { base: 16 * MIB, per_mib: 8 * MIB, most: 256 * MIB },
-    children: 2,
-};
-/// The limits of the child that reads a paper. Anybody can mail one, so they don't grow with the file.
-pub(crate) const PAPER_READING: Limits = Limits {
-    memory_bytes: Allowance::fixed(512 * MIB),
-    processor_seconds: Allowance::fixed(10),
-    output_bytes: Allowance::fixed(MIB),
-    children: 2,
-};

@@ -5,6 +5,7 @@
 //! each company. A connected mailbox is read mail by mail instead, as a [`Head`] for each.
 
 mod fields;
+#[cfg(not(target_arch = "wasm32"))]
 mod head;
 mod headers;
 mod results;
@@ -20,9 +21,10 @@ use memchr::memmem::Finder;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+#[cfg(not(target_arch = "wasm32"))]
+pub use self::head::{HEADS, Head, Heads};
 use self::headers::Author;
 pub use self::{
-    head::{HEADS, Head, Heads},
     headers::{is_filler, is_mailer, is_provider, key, label, short_key},
     results::Provider,
 };

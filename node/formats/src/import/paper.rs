@@ -2,22 +2,17 @@
 //!
 //! An invoice in XML is exact, alone or inside a PDF. All that is taken from the text of a PDF is a guess, and the
 //! record lists it as one. A PDF of which nothing can be read is still a paper.
-//!
-//! The child sends a [`Reading`] as JSON each time that it knows more, and the last one counts. So a page that kills
-//! the parser does not cost what was read before it. The node computes the fingerprint itself.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod confined;
 mod guess;
 mod iban;
 mod invoice;
 mod pdf;
 mod rows;
 
-use std::{
-    io::{self, Cursor, Read, Seek},
-    path::Path,
-};
+use std::path::Path;
 
-use allod_platform::sandbox::{Job, Parent, Stopped, Stream};
 use allod_protocol::model::{
     path::{FieldName, RecordPath},
     value::{Date, Decimal, Scalar, Value},
@@ -25,22 +20,16 @@ use allod_protocol::model::{
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
+#[cfg(not(target_arch = "wasm32"))]
+pub use self::confined::*;
 pub(super) use self::invoice::{is_cii, is_ubl};
 pub use super::limits::PAPER_MAX_BYTES;
 use super::{
-    Encoded, Format, Hints, ImportError, ImportItem, Imported, LooksLike, Notes,
-    budget::label,
-    detect,
-    limits::{PAPER_READING, PAPER_TEXT_MAX_BYTES},
-    words::is_code,
+    Encoded, Format, Hints, ImportError, ImportItem, Imported, LooksLike, Notes, budget::label, detect,
+    limits::PAPER_TEXT_MAX_BYTES, words::is_code,
 };
 use crate::text::{plain, plain_lines};
 
-/// The sandbox job that reads one paper.
-pub static PAPER: Job = Job::new("paper", PAPER_READING, work);
-
-/// A reading as JSON, in which each byte of the text may be escaped.
-const READING_MAX_BYTES: usize = 3 * PAPER_TEXT_MAX_BYTES;
 /// With 96 bits in the id, nobody can make a file that takes the place of another person's bill.
 const ID_DIGITS: usize = 24;
 
@@ -90,23 +79,6 @@ pub enum Category {
     Other,
 }
 
-/// Reads a file in a child of its own, whatever its name says. This blocks.
-///
-/// Returns `None` for a file that is neither a PDF nor an invoice in XML, or that exceeds [`PAPER_MAX_BYTES`].
-///
-/// # Errors
-/// Only [`Stopped::NotStarted`], which is no fault of the file.
-pub fn read(bytes: &[u8], name: &str) -> Result<Option<Paper>, Stopped> {
-    if bytes.len() > PAPER_MAX_BYTES {
-        return Ok(None);
-    }
-    let last = match PAPER.run(&(), Cursor::new(bytes), Some(bytes.len() as u64)).and_then(receive) {
-        Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
-        last => last.unwrap_or_default(),
-    };
-    Ok(Paper::of(bytes, name, last))
-}
-
 /// The SHA-256 of a file, in hex.
 #[must_use]
 pub fn fingerprint(bytes: &[u8]) -> String {
@@ -116,7 +88,7 @@ pub fn fingerprint(bytes: &[u8]) -> String {
 /// The record of the file with this [`fingerprint`], by whichever way it came.
 ///
 /// # Panics
-/// If that is no fingerprint.
+/// If that is not a fingerprint.
 #[must_use]
 pub fn record_of(fingerprint: &str) -> RecordPath {
     format!("document/{}", &fingerprint[..ID_DIGITS]).parse().expect("hex digits are an id")
@@ -237,28 +209,10 @@ impl Category {
     }
 }
 
-/// Reads and validates the last reading that a child sent before it ended or was stopped.
-pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Option<(Format, Reading)>, Stopped> {
-    let mut last = None;
-    loop {
-        match stream.next_json::<(Format, Reading)>(READING_MAX_BYTES) {
-            Ok(Some((format, reading))) => last = Some((format, reading.checked())),
-            Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
-            Ok(None) | Err(_) => return Ok(last),
-        }
-    }
-}
-
 /// Whether a file begins like a PDF. Some web servers put a byte order mark or an empty line in front.
 #[must_use]
 pub fn is_pdf(bytes: &[u8]) -> bool {
     bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes).trim_ascii_start().starts_with(b"%PDF")
-}
-
-/// Imports a paper through a child of its own.
-pub(super) fn import_confined(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
-    let paper = read(bytes, hints.name).map_err(|why| ImportError::Stopped { file: hints.name.to_owned(), why })?;
-    imported(bytes, paper)
 }
 
 /// Imports a paper in this process.
@@ -280,15 +234,6 @@ fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> 
     };
     let records = [paper.item()].into_iter().collect();
     Ok(Imported { format: paper.format, records, skipped: Vec::new(), notes: Notes::default(), shape: None })
-}
-
-fn work(parent: &Parent) -> io::Result<()> {
-    let mut sent = Ok(());
-    // The bytes of a frame wait in a buffer, where they would be lost with the child.
-    parse(&parent.whole_file()?, &mut |format, reading| {
-        sent = parent.send_json(&(format, reading)).and_then(|()| parent.flush());
-    });
-    sent
 }
 
 /// Calls `found` each time that more of the file is known.

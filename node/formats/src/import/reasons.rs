@@ -116,7 +116,7 @@ allod_protocol::refusals! {
     NoObject { noun: Text } = "import-skip-no-object";
     /// A list beside the one whose items were taken.
     OtherList { count: Number, taken: Text } = "import-skip-other-list";
-    /// A member of an export that is no record.
+    /// A member of an export that is not a record.
     NoRecord { } = "import-skip-no-record";
     /// A record of a kind that was not asked for.
     OtherKind { kind: Text, wanted: Text } = "import-skip-other-kind";
@@ -140,7 +140,7 @@ allod_protocol::refusals! {
     OutsideCards { lines: Number } = "import-skip-outside-cards";
     /// A property that exceeds the size limit.
     PropertyTooLarge { bytes: Number, most: Number } = "import-skip-property-too-large";
-    /// A line that is no property.
+    /// A line that is not a property.
     NoColon { } = "import-skip-no-colon";
     /// A property whose value cannot be decoded.
     Unreadable { property: Text } = "import-skip-unreadable";

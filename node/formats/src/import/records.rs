@@ -5,6 +5,8 @@
 
 mod blocks;
 mod encoding;
+#[cfg(not(target_arch = "wasm32"))]
+mod frames;
 #[cfg(test)]
 mod tests;
 
@@ -15,15 +17,11 @@ use std::{
     ops::Range,
 };
 
-use allod_platform::sandbox::Stopped;
-use allod_protocol::model::{limits::FIELDS_PER_RECORD_MAX, path::Kind, value::Value};
+use allod_protocol::model::path::Kind;
 
 use self::encoding::Label;
 pub(super) use self::{blocks::Blocks, encoding::Words};
-use super::{
-    Budget, ImportItem,
-    limits::{HEAD_MAX_BYTES, RECORDS_MAX},
-};
+use super::ImportItem;
 
 const SOUND: &str = "a record was encoded here, or checked when it came";
 
@@ -37,38 +35,6 @@ pub struct Records {
 }
 
 impl Records {
-    /// Begins a list with the first frame of [`Self::frames`].
-    pub(super) fn with_words(frame: &[u8]) -> Result<Self, Stopped> {
-        Ok(Self { words: Words::decode(frame).ok_or(Stopped::Crashed)?, ..Self::default() })
-    }
-
-    /// Adds a record that a child sent, if it is one that a reader could have made within this budget.
-    pub(super) fn push_checked(&mut self, frame: &[u8], budget: &mut Budget) -> Result<(), Stopped> {
-        let (mut rest, mut count, mut why) = (frame, 0, Stopped::Crashed);
-        let mut item = self.words.take_head(&mut rest).ok_or(why)?;
-        if frame.len() - rest.len() > HEAD_MAX_BYTES {
-            return Err(Stopped::Output);
-        }
-        let check = |value: Value| {
-            count += 1;
-            let value = value.checked().ok().filter(|_| count <= FIELDS_PER_RECORD_MAX)?;
-            if !budget.takes_value(&value) {
-                why = Stopped::Output;
-                return None;
-            }
-            Some(value)
-        };
-        item.fields = self.words.take_fields(&mut rest, check).ok_or(why)?;
-        if item.fields.is_empty() || !rest.is_empty() {
-            return Err(Stopped::Crashed);
-        }
-        if !budget.takes_record(&item) || self.len() == RECORDS_MAX {
-            return Err(Stopped::Output);
-        }
-        self.rows.push(frame);
-        Ok(())
-    }
-
     /// Adds a record, which must keep the limits of records.
     pub fn push(&mut self, item: &ImportItem) {
         self.scratch.clear();
@@ -179,12 +145,6 @@ impl Records {
             *counts.entry(about.into_owned()).or_default() += 1;
         }
         counts
-    }
-
-    /// The file's words, and then each record.
-    pub(super) fn frames<E>(&self, frame: &mut dyn FnMut(&[u8]) -> Result<(), E>) -> Result<(), E> {
-        frame(&self.words.encode())?;
-        (0..self.len()).try_for_each(|index| frame(self.rows.get(index)))
     }
 
     fn label(&self, index: usize) -> Label<'_> {

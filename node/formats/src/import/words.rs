@@ -18,7 +18,7 @@ pub(super) static WORDS: LazyLock<Words> =
     LazyLock::new(|| toml::from_str(include_str!("words.toml")).expect("the tests of this file read it"));
 static MEASURES: LazyLock<HashMap<&str, &str>> = LazyLock::new(|| WORDS.measures.by_sign());
 static PLAIN_MEASURES: LazyLock<HashMap<String, &str>> = LazyLock::new(|| {
-    // `R$` without its sign is no currency. The order makes the result the same in every run.
+    // `R$` without its sign is not a currency. The order makes the result the same in every run.
     let all: BTreeMap<_, _> = MEASURES.iter().filter(|(sign, _)| !sign.contains('$')).collect();
     all.into_iter().filter_map(|(sign, measure)| Some((plain_name(sign, "")?, *measure))).collect()
 });

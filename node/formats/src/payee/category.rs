@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use super::trades::{self, Vocabulary};
+use super::trades::{self, Keywords};
 
 /// What money can be spent on.
 pub const ALL: [&str; 19] = [
@@ -33,7 +33,7 @@ pub const CARD: &str = "card";
 /// A payment about which nothing is known.
 pub const OTHER: &str = "other";
 
-static HEADINGS: LazyLock<Vocabulary> = LazyLock::new(|| Vocabulary::read(include_str!("trades/headings.txt")));
+static HEADINGS: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/headings.txt")));
 
 /// The category with exactly this id: one of [`ALL`], [`TRANSFERS`], [`CARD`] or [`OTHER`].
 #[must_use]

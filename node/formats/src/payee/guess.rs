@@ -242,7 +242,7 @@ fn by_evidence(cut: &Cut, told: Option<Means>, code: Option<u16>) -> Option<&'st
 /// The category that the words of the name or of the purpose give.
 fn by_words(cut: &Cut, told: Option<Means>, whole: &str) -> Option<&'static str> {
     let purpose = || trades::of_purpose(whole);
-    // A club's fee is no bank's, and cash for a friend is no withdrawal.
+    // A club's fee is not a bank fee, and cash for a friend is not a withdrawal.
     let for_payee = || purpose().filter(|category| !matches!(*category, "bank" | "cash"));
     match cut.sort {
         Sort::Name if cut.brand.is_some() => purpose().filter(|_| told != Some(Means::Card)),

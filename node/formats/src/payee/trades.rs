@@ -18,8 +18,8 @@ const STREET_BEFORE: [&str; 7] = ["rue", "ru", "avenu", "av", "bd", "boulevard",
 /// The word before one of these is the name of a street.
 const STREET_AFTER: [&str; 9] = ["street", "road", "rd", "lane", "ave", "blvd", "strasse", "str", "platz"];
 
-static TRADES: LazyLock<Vocabulary> = LazyLock::new(|| Vocabulary::read(include_str!("trades/trades.txt")));
-static PURPOSES: LazyLock<Vocabulary> = LazyLock::new(|| Vocabulary::read(include_str!("trades/purposes.txt")));
+static TRADES: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/trades.txt")));
+static PURPOSES: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/purposes.txt")));
 
 /// The category of the trade that a name mentions. Streets and the towns that are known are passed over.
 #[must_use]
@@ -46,21 +46,21 @@ pub(super) fn leading(words: &[String]) -> Option<(&'static str, usize)> {
 
 /// A list of words with their categories.
 #[derive(Default)]
-pub(super) struct Vocabulary {
-    phrases: HashMap<String, Found>,
-    beginnings: HashMap<String, Found>,
-    endings: HashMap<String, Found>,
+pub(super) struct Keywords {
+    phrases: HashMap<String, KeywordMatch>,
+    beginnings: HashMap<String, KeywordMatch>,
+    endings: HashMap<String, KeywordMatch>,
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Found {
+pub(super) struct KeywordMatch {
     pub(super) category: Option<&'static str>,
     is_weak: bool,
     /// The position of its first word in the text.
     at: usize,
 }
 
-impl Vocabulary {
+impl Keywords {
     pub(super) fn read(list: &'static str) -> Self {
         let mut all = Self::default();
         for (title, entry) in spelling::entries(list) {
@@ -69,20 +69,20 @@ impl Vocabulary {
                 _ if entry.contains('*') => &mut all.endings,
                 _ => &mut all.phrases,
             };
-            let found = Found { category: category::named(title), is_weak: entry.starts_with('?'), at: 0 };
+            let found = KeywordMatch { category: category::named(title), is_weak: entry.starts_with('?'), at: 0 };
             table.insert(without_and(spelling::words(entry)).join(" "), found);
         }
         all
     }
 
-    pub(super) fn find(&self, text: &str) -> Option<Found> {
+    pub(super) fn find(&self, text: &str) -> Option<KeywordMatch> {
         self.find_in(spelling::words(text))
     }
 
-    fn find_in(&self, words: Vec<String>) -> Option<Found> {
+    fn find_in(&self, words: Vec<String>) -> Option<KeywordMatch> {
         let words = without_and(words);
         let is_in = |list: &[&str], at: usize| words.get(at).is_some_and(|word| list.contains(&word.as_str()));
-        let (mut at, mut weak) = (0, None::<Found>);
+        let (mut at, mut weak) = (0, None::<KeywordMatch>);
         while at < words.len() {
             let town = spelling::town_length(&words[at..]).unwrap_or(0);
             let Some((found, length)) = self.leading(&words[at..]).filter(|(_, length)| *length > town) else {
@@ -96,9 +96,9 @@ impl Vocabulary {
                 || (follows(&PREPOSITIONS, 2) && weak.is_some_and(|weak| weak.category != Some("bank")));
             match found.is_weak {
                 _ if is_place => {}
-                false if found.category.is_some() => return Some(Found { at, ..found }),
+                false if found.category.is_some() => return Some(KeywordMatch { at, ..found }),
                 _ if weak.is_some_and(|weak| weak.category.is_some()) => {}
-                _ => weak = Some(Found { at, ..found }),
+                _ => weak = Some(KeywordMatch { at, ..found }),
             }
             at += length;
         }
@@ -106,7 +106,7 @@ impl Vocabulary {
     }
 
     /// The longest entry with which these words begin, and its number of words.
-    fn leading(&self, words: &[String]) -> Option<(Found, usize)> {
+    fn leading(&self, words: &[String]) -> Option<(KeywordMatch, usize)> {
         let (mut key, mut phrase) = (String::with_capacity(64), None);
         for (word, length) in words.iter().zip(1..=PHRASE_WORDS_MAX) {
             key.push_str(word);

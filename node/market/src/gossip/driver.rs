@@ -26,7 +26,7 @@ use crate::{
     config::Carried,
     context::Context,
     limits::{GOSSIP_FLOOD, PAGE_PACE},
-    quota::Tally,
+    quota::Quota,
 };
 
 /// How soon a link whose task has ended loses its connections.
@@ -83,12 +83,12 @@ pub(super) struct Driver {
     seats: HashMap<MarketUrl, Seat>,
     asked: HashMap<OutboundRequestId, oneshot::Sender<Outcome>>,
     pages: JoinSet<Option<ReadyPage>>,
-    gossiped: Tally,
+    gossiped: Quota,
 }
 
 impl Driver {
     pub(super) fn new(swarm: Swarm<Behaviour>, topics: Topics, context: Arc<Context>) -> Self {
-        let gossiped = Tally::new(GOSSIP_FLOOD, Duration::from_secs(10));
+        let gossiped = Quota::new(GOSSIP_FLOOD, Duration::from_secs(10));
         Self { swarm, topics, context, seats: HashMap::new(), asked: HashMap::new(), pages: JoinSet::new(), gossiped }
     }
 

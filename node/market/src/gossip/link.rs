@@ -6,7 +6,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use allod_core::daemon::logging::Seldom;
+use allod_core::log_limiter::LogLimiter;
 use allod_protocol::model::{
     address::is_public,
     codec::Coded,
@@ -25,7 +25,7 @@ use super::{
     swarm::{multiaddr_of, socket_of, topic},
 };
 use crate::{
-    catch_up::{Page, Request},
+    catch_up::{NoticePage, Request},
     config::Carried,
     context::Context,
     limits::{
@@ -79,7 +79,7 @@ impl Link {
     }
 
     pub(super) async fn run(mut self) {
-        let (mut pause, mut cut_off, signals) = (SECOND, Seldom::default(), Arc::clone(&self.signals));
+        let (mut pause, mut cut_off, signals) = (SECOND, LogLimiter::default(), Arc::clone(&self.signals));
         loop {
             let broken = tokio::select! {
                 Err(broken) = self.work() => broken,
@@ -186,7 +186,7 @@ impl Link {
         place: &Place,
         after: &str,
         origin: Option<MarketUrl>,
-    ) -> Result<(Page, Vec<Verdict>), Broken> {
+    ) -> Result<(NoticePage, Vec<Verdict>), Broken> {
         let (Carried { countries, categories }, began) = (self.context.config.carried.clone(), Instant::now());
         let (request, (reply, outcome)) =
             (Request::Read { after: after.to_owned(), origin, countries, categories }, oneshot::channel());
@@ -195,7 +195,7 @@ impl Link {
             OutboundFailure::ConnectionClosed | OutboundFailure::Io(_) => Broken::HungUp,
             _ => Broken::Failed,
         })?;
-        let page = Page::read(&bytes).filter(|page| page.market == self.url).ok_or(Broken::Failed)?;
+        let page = NoticePage::read(&bytes).filter(|page| page.market == self.url).ok_or(Broken::Failed)?;
         if self.state != Some(LinkState::Linked) {
             self.admit(place.0, true).await?;
             self.note(LinkState::Linked).await;

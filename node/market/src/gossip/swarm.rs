@@ -28,7 +28,7 @@ use libp2p::{
 };
 
 use crate::{
-    catch_up::{CATCH_UP, GOSSIP, Page, Request},
+    catch_up::{CATCH_UP, GOSSIP, NoticePage, Request},
     limits::{CATCH_UP_EVERY, TOPICS_MAX},
     notice::Notice,
     quota::locked,
@@ -162,7 +162,7 @@ impl request_response::Codec for Whole {
         _: &StreamProtocol,
         io: &mut T,
     ) -> io::Result<Vec<u8>> {
-        read(io, Page::MAX_BYTES).await
+        read(io, NoticePage::MAX_BYTES).await
     }
 
     async fn write_request<T>(&mut self, _: &StreamProtocol, io: &mut T, bytes: Vec<u8>) -> io::Result<()>

@@ -25,7 +25,7 @@ use super::{
 };
 use crate::{
     LinkState,
-    catch_up::{Page, Request},
+    catch_up::{NoticePage, Request},
     context::Context,
     limits::{DAY, INVALID_MAX, NOTICES_A_PAGE, ORIGINS_A_DOMAIN},
     notice::{Content, Notice, Statement},
@@ -102,7 +102,7 @@ fn page(log: &[Vec<u8>], request: &[u8]) -> Vec<u8> {
     let from = after.parse().unwrap_or(0);
     let to = log.len().min(from + NOTICES_A_PAGE);
     let notices = log[from..to].iter().cloned().map(Into::into).collect();
-    Page { market: url("evil"), notices, next: to.to_string(), more: to < log.len() }.encode()
+    NoticePage { market: url("evil"), notices, next: to.to_string(), more: to < log.len() }.encode()
 }
 
 /// Makes a market's routes name the key of its name.

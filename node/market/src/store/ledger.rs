@@ -23,7 +23,7 @@ use super::{boxes::Watchers, frames::Frames};
 use crate::{
     limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS, WEIGHT_MIN_BYTES},
     outside::Outside,
-    quota::{Address, Tally},
+    quota::{Address, Quota},
     refusal::{Answer, Refusal},
 };
 
@@ -53,25 +53,25 @@ pub(crate) struct Ledger {
     pub(super) touched: HashSet<BoxName>,
     pub(super) daily: Daily,
     /// What each address has read in this minute.
-    pub(super) reads: Tally,
+    pub(super) reads: Quota,
     /// What was read of each box beyond its reader's allowance.
-    pub(super) spare_reads: Tally,
+    pub(super) spare_reads: Quota,
     /// Is notified when a notice was stored.
     pub(crate) news: Arc<Notify>,
 }
 
 /// What each address has used today.
 pub(super) struct Daily {
-    pub(super) wishes: Tally,
-    pub(super) choices: Tally,
-    pub(super) boxes: Tally,
-    pub(super) frame_bytes: Tally,
+    pub(super) wishes: Quota,
+    pub(super) choices: Quota,
+    pub(super) boxes: Quota,
+    pub(super) frame_bytes: Quota,
     /// These three count by address and box.
-    pub(super) short_frames: Tally,
-    pub(super) short_frames_this_minute: Tally,
-    pub(super) pairing_frames: Tally,
-    bytes: Tally,
-    network_bytes: Tally,
+    pub(super) short_frames: Quota,
+    pub(super) short_frames_this_minute: Quota,
+    pub(super) pairing_frames: Quota,
+    bytes: Quota,
+    network_bytes: Quota,
 }
 
 impl Daily {
@@ -108,15 +108,15 @@ impl Ledger {
         let (url, seed, disk): (String, [u8; 32], i64) =
             db.query_row("SELECT url, seed, disk FROM market", [], |row| row.try_into())?;
         let daily = Daily {
-            wishes: Tally::new(limits::WISHES_A_DAY, DAY),
-            choices: Tally::new(limits::CHOICES_A_DAY, DAY),
-            boxes: Tally::new(limits::BOXES_A_DAY, DAY),
-            frame_bytes: Tally::new(limits::FRAME_BYTES_A_DAY, DAY),
-            short_frames: Tally::new(limits::SHORT_FRAMES_A_DAY, DAY),
-            short_frames_this_minute: Tally::new(limits::SHORT_FRAMES_A_MINUTE, Duration::from_secs(60)),
-            pairing_frames: Tally::new(limits::PAIRING_FRAMES_A_DAY, DAY),
-            bytes: Tally::new(limits::BYTES_A_DAY, DAY),
-            network_bytes: Tally::new(limits::NETWORK_BYTES_A_DAY, DAY),
+            wishes: Quota::new(limits::WISHES_A_DAY, DAY),
+            choices: Quota::new(limits::CHOICES_A_DAY, DAY),
+            boxes: Quota::new(limits::BOXES_A_DAY, DAY),
+            frame_bytes: Quota::new(limits::FRAME_BYTES_A_DAY, DAY),
+            short_frames: Quota::new(limits::SHORT_FRAMES_A_DAY, DAY),
+            short_frames_this_minute: Quota::new(limits::SHORT_FRAMES_A_MINUTE, Duration::from_secs(60)),
+            pairing_frames: Quota::new(limits::PAIRING_FRAMES_A_DAY, DAY),
+            bytes: Quota::new(limits::BYTES_A_DAY, DAY),
+            network_bytes: Quota::new(limits::NETWORK_BYTES_A_DAY, DAY),
         };
         Ok(Some(Self {
             db,
@@ -131,8 +131,8 @@ impl Ledger {
             watchers: Watchers::default(),
             touched: HashSet::new(),
             daily,
-            reads: Tally::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
-            spare_reads: Tally::new(limits::SPARE_READ_BYTES_A_MINUTE, Duration::from_secs(60)),
+            reads: Quota::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
+            spare_reads: Quota::new(limits::SPARE_READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             news: Arc::default(),
         }))
     }

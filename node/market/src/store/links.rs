@@ -8,7 +8,7 @@ use rusqlite::params;
 
 use super::ledger::{Ledger, millis};
 use crate::{
-    catch_up::Page,
+    catch_up::NoticePage,
     config::Carried,
     limits::{GAP_PAUSE, LINKS_MAX, NOTICES_A_PAGE, ORIGINS_A_LINK, ROWS_A_PAGE},
     refusal::Answer,
@@ -140,7 +140,7 @@ impl Ledger {
         of: Option<&MarketUrl>,
         wanted: &Carried,
         asker: &MarketUrl,
-    ) -> Answer<Page> {
+    ) -> Answer<NoticePage> {
         let [mut seq] = self.positions(after)?.unwrap_or([0]);
         let condition = if of.is_some() { "origin = ?1" } else { "?1 IS NULL" };
         let rows = format!(
@@ -161,7 +161,7 @@ impl Ledger {
                     .extend(self.value::<Vec<u8>>("SELECT signed FROM notices WHERE seq = ?", [seq])?.map(Into::into));
             }
         }
-        Ok(Page { market: self.url.clone(), notices, next: self.cursor(&[seq]), more })
+        Ok(NoticePage { market: self.url.clone(), notices, next: self.cursor(&[seq]), more })
     }
 
     /// The positions and boards of the notices after a position, with the bytes of those that are our own.

@@ -10,7 +10,7 @@ use allod_protocol::{
 
 use super::{posts::key, *};
 use crate::{
-    catch_up::{Page, Request},
+    catch_up::{NoticePage, Request},
     notice::{Content, Notice, Statement},
 };
 
@@ -38,7 +38,8 @@ fn the_vectors_are_what_the_program_writes_and_reads() {
     let (hex, notices) = (|bytes: &[u8]| HEXLOWER.encode(bytes), notices());
     let (countries, categories) = (vec![Area::parse("FR").unwrap()], vec![Category::Phone]);
     let read = Request::Read { after: "5.2a".to_owned(), origin: Some(url("two")), countries, categories };
-    let page = Page { market: url("one"), notices: vec![notices[1].1.clone().into()], next: "5.2b".into(), more: true };
+    let page =
+        NoticePage { market: url("one"), notices: vec![notices[1].1.clone().into()], next: "5.2b".into(), more: true };
     let listed = notices.iter().map(|(name, bytes, is_valid)| {
         assert_eq!(Notice::decode(bytes).is_ok_and(|notice| notice.is_valid()), *is_valid, "{name}");
         json!({ "name": name, "bytes": hex(bytes), "is_valid": is_valid })

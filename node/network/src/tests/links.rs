@@ -193,7 +193,7 @@ async fn two_companies_never_see_one_key_of_a_customer() {
                 Noticed::Identify { is_spoken } => Some(*is_spoken),
                 _ => None,
             };
-            assert!(!company.until(identified).await, "identify would tell the key with which she listens");
+            assert!(!company.until(identified).await, "identify would tell the key with which the person listens");
         }
     }
 }

@@ -6,7 +6,7 @@ use allod_client::{Client, ClientError, Pending, Typed, read};
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use serde::de::DeserializeOwned;
 
-use super::{auth::PageContext, frame::PageError};
+use super::{context::PageContext, frame::PageError};
 
 impl PageContext {
     pub fn try_call<R: Typed>(&self, request: R) -> Pending<'static, R::Answer> {

@@ -1,9 +1,8 @@
 //! The HTML document around a screen, and the screens for a visitor who is not signed in.
 
-use allod_core::failure::Failure;
 use allod_messages::{Lang, locale::Locale, plain};
 use axum::{
-    http::{Method, StatusCode, header::CONTENT_TYPE},
+    http::{StatusCode, header::CONTENT_TYPE},
     response::{IntoResponse, Response},
 };
 use maud::{DOCTYPE, Markup, PreEscaped, html};
@@ -51,21 +50,4 @@ pub fn come_in_first(page: &Page) -> Response {
         pre.code { "allod open" }
     };
     bare(&locale, StatusCode::FORBIDDEN, &locale.text("page-come-in"), &content)
-}
-
-/// Says why a node on PostgreSQL does not serve now.
-pub fn not_serving(page: &Page, failure: &Failure, method: &Method) -> Response {
-    let locale = page.locale();
-    let id = match failure.id {
-        "node-standby" => "page-standby",
-        "node-database-awaited" => "page-database-awaited",
-        _ => "page-shard-left",
-    };
-    let next = if allod_client::lease::is_of_lease(failure) { "page-trouble-safe" } else { "page-trouble-unsure" };
-    let content = html! {
-        (locale.heading(id, format!("{id}-lead")))
-        @if !method.is_safe() { p { (locale.say(next)) } }
-        div.actions { a.button href=(if method.is_safe() { "" } else { "/" }) { (locale.say("page-try-now")) } }
-    };
-    bare(&locale, StatusCode::SERVICE_UNAVAILABLE, &locale.text(id), &content)
 }

@@ -3,7 +3,7 @@
 use allod_messages::locale::Locale;
 use maud::{Markup, Render, html};
 
-use super::auth::PageContext;
+use super::context::PageContext;
 
 /// A form that searches the list at `path`.
 pub fn search_form(locale: &Locale, path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
@@ -42,7 +42,7 @@ impl<'f> Field<'f> {
     pub fn new_passphrase(locale: &Locale, label: &str, is_wrong: bool) -> Markup {
         let field =
             |name, id| Field { name, label: locale.say(id), kind: "password", complete: "new-password", value: "" };
-        let words = allod_core::daemon::passphrase::suggestion();
+        let words = allod_core::passphrase::suggestion();
         html! {
             (field("p1", label).checked(is_wrong)) (field("p2", "page-passphrase-again"))
             p.soft { (locale.say("page-passphrase-suggestion")) " " b lang="en" { (words) } }

@@ -1,8 +1,9 @@
 //! The fields that a form or a query sent.
 
 use allod_api::Url;
-use allod_client::{ClientError, failure::error_json};
+use allod_client::ClientError;
 use allod_core::failure::NodeRefusal;
+use allod_messages::failure::error_json;
 use axum::{
     body::Bytes,
     extract::{Form, FromRequest, Multipart, Query, Request, multipart::MultipartError},
@@ -67,7 +68,7 @@ impl FormData {
     pub fn new_passphrase(&self) -> Result<&str, &'static str> {
         match self.exact("p1") {
             "" => Err("page-passphrase-none"),
-            typed if allod_core::daemon::passphrase::is_weak(typed) => Err("page-passphrase-weak"),
+            typed if allod_core::passphrase::is_weak(typed) => Err("page-passphrase-weak"),
             typed if typed != self.exact("p2") => Err("page-passphrase-differs"),
             typed => Ok(typed),
         }

@@ -17,7 +17,7 @@ use axum::{
 use maud::{Markup, PreEscaped, Render, html};
 
 use super::{
-    auth::{IDLE_MAX, PageContext},
+    context::{IDLE_MAX, PageContext},
     document::{LOGO, document},
     late,
     shards::{AWAY, leading_to},
@@ -40,25 +40,17 @@ pub enum Tab {
     Settings,
 }
 
+/// A tab with its path and the id of its name.
+pub type TabLink = (Tab, &'static str, &'static str);
+
 impl Tab {
-    const OF_A_PERSON: &[(Self, &str, &str)] = &[
-        (Self::Today, "/", "page-place-today"),
-        (Self::Data, "/data", "page-place-data"),
-        (Self::Companies, "/companies", "page-place-companies"),
-        (Self::Buy, "/buy", "page-place-buy"),
-        (Self::Settings, "/settings", "page-place-settings"),
-    ];
-    const OF_A_COMPANY: &[(Self, &str, &str)] = &[
-        (Self::Today, "/", "page-place-today"),
-        (Self::Customers, "/customers", "page-place-customers"),
-        (Self::Offers, "/shop/offers", "offers-place"),
-        (Self::Requests, "/requests", "page-place-requests"),
-        (Self::Data, "/data", "page-place-data"),
-        (Self::Settings, "/settings", "page-place-settings"),
-    ];
+    pub const TODAY: TabLink = (Self::Today, "/", "page-place-today");
+    pub const DATA: TabLink = (Self::Data, "/data", "page-place-data");
+    pub const COMPANIES: TabLink = (Self::Companies, "/companies", "page-place-companies");
+    pub const SETTINGS: TabLink = (Self::Settings, "/settings", "page-place-settings");
 }
 
-/// The response that is sent instead of a screen that failed.
+/// The response that is sent instead of a screen that failed or was handed over.
 pub struct PageError(Box<Response>);
 
 impl IntoResponse for PageError {
@@ -89,11 +81,12 @@ pub async fn nothing_there(context: PageContext) -> Response {
 impl PageContext {
     fn framed(&self, room: Tab, class: &str, title: &str, content: &Markup) -> Response {
         let locale = &self.locale;
-        let (tabs, room) = match room {
-            _ if !self.is_company() => (Tab::OF_A_PERSON, room),
-            Tab::Companies if self.here.path().starts_with("/requests") => (Tab::OF_A_COMPANY, Tab::Requests),
-            Tab::Companies => (Tab::OF_A_COMPANY, Tab::Customers),
-            _ => (Tab::OF_A_COMPANY, room),
+        let tabs = self.page.features().tabs(self.is_company());
+        let room = match room {
+            _ if !self.is_company() => room,
+            Tab::Companies if self.here.path().starts_with("/requests") => Tab::Requests,
+            Tab::Companies => Tab::Customers,
+            _ => room,
         };
         let body = html! {
             a.skip href="#page" { (locale.say("page-skip")) }
@@ -106,7 +99,7 @@ impl PageContext {
                         }
                     }
                 }
-                @if !self.page.is_of_shard() {
+                @if !self.page.host().is_of_shard() {
                     form.lock method="post" action=(self.to("/lock")) { button.plain { (locale.say("page-lock")) } }
                 }
             }
@@ -167,9 +160,9 @@ impl PageContext {
                     _ => "page-trouble-refused",
                 };
                 // The title is enough for something that is gone. The terminal's sentence would only add ids.
-                (id, allod_client::status(code), (code != Code::NotFound).then(|| self.reason(error)))
+                (id, allod_messages::failure::status(code), (code != Code::NotFound).then(|| self.reason(error)))
             }
-            ClientError::NotRunning if self.page.0.first.is_under_way() => {
+            ClientError::NotRunning if self.page.host().is_first_visit() => {
                 return go("/first").into();
             }
             ClientError::NotRunning | ClientError::Refused(_) => {

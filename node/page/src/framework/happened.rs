@@ -13,7 +13,7 @@ use maud::{Markup, Render, html};
 
 use super::{
     Page,
-    auth::PageContext,
+    context::PageContext,
     form::search_form,
     form_data::FormData,
     frame::{PageError, PageResult, Tab, back, company_path},

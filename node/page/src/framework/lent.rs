@@ -9,7 +9,7 @@ use allod_protocol::{
     step::command::{GrantState, Mode},
 };
 
-use super::{auth::PageContext, frame::PageError};
+use super::{context::PageContext, frame::PageError};
 
 /// What is lent to whom now.
 pub struct Lent {

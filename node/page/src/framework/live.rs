@@ -14,7 +14,7 @@ use axum::{
 };
 use futures::{Stream, StreamExt, future::ready, stream};
 
-use super::{Page, auth, document::come_in_first};
+use super::{Page, document::come_in_first};
 
 /// How often an open page looks at the other shards, whose events do not come here.
 const SHARDS_EVERY: Duration = Duration::from_secs(4);
@@ -24,7 +24,7 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
-    if !auth::is_known(&page, &headers) {
+    if !page.host().is_known(&headers) {
         return come_in_first(&page);
     }
     let Ok(events) = page.0.client.watch(None).await else {
@@ -38,19 +38,19 @@ async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
     });
     let told = stream::select(told.map(Some).chain(stream::once(ready(None))), ticks(page.clone()).map(Some));
     let told = told.take_while(|event| ready(event.is_some())).filter_map(ready);
-    Sse::new(told.take_while(move |_| ready(auth::is_known(&page, &headers)))).into_response()
+    Sse::new(told.take_while(move |_| ready(page.host().is_known(&headers)))).into_response()
 }
 
 /// Asks for a refresh now and then while the company has other shards. Without PostgreSQL it ends at once.
 fn ticks(page: Page) -> impl Stream<Item = Result<Event, Infallible>> {
     stream::unfold(page, |page| async move {
-        page.0.shards.get()?;
-        loop {
-            tokio::time::sleep(SHARDS_EVERY).await;
-            if page.several_shards().is_some() {
+        while page.host().is_of_shard() {
+            page.client().environment().sleep(SHARDS_EVERY).await;
+            if page.host().several_shards().is_some() {
                 return Some((news(), page));
             }
         }
+        None
     })
 }
 

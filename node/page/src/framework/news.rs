@@ -1,7 +1,7 @@
 //! The ranked list of news behind Today and the notifications.
 //!
 //! A feature adds to it with a function `async fn(&Reader) -> Result<Vec<Item>, ClientError>` and one line in
-//! `screens/news.rs`.
+//! `screens/news.rs`, or in `computer.rs` if a phone does not run it.
 
 use std::time::Duration;
 
@@ -11,10 +11,13 @@ use allod_messages::locale::Locale;
 use maud::{Markup, Render, html};
 use serde::de::DeserializeOwned;
 
-use super::{Page, auth::PageContext};
+use super::{Page, context::PageContext};
 
 /// A deadline is near from this long before it.
 pub const NEAR: Duration = Duration::from_secs(3 * 86_400);
+
+/// A source's items, still to be awaited.
+pub type Source<'r> = Pending<'r, Vec<Item>>;
 
 /// What sort of news an item is, the most important first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -13,7 +13,7 @@ use allod_messages::things::texts;
 use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
 
-use super::{auth::PageContext, frame::PageError};
+use super::{context::PageContext, frame::PageError};
 
 /// How many log entries are cached.
 pub const LATEST: usize = 500;

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 
-use super::auth::PageContext;
+use super::context::PageContext;
 
 /// Lines of one page: with the longest names they stay below 100 KB.
 pub const LINES: usize = 50;

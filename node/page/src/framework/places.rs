@@ -56,22 +56,6 @@ pub fn customer_path(id: &str) -> String {
     Url::new("/customers").part(id).as_str().to_owned()
 }
 
-const DATA_PLACES: [(&str, &str); 5] = [
-    ("/data", "page-data-records"),
-    ("/documents", "documents-place"),
-    ("/answers", "answers-place"),
-    ("/insights", "insights-place"),
-    ("/import", "page-data-import"),
-];
-
-/// Renders the navigation within My data.
-#[must_use]
-pub fn data_places(locale: &Locale, here: &str) -> Markup {
-    let [records, .., import] = DATA_PLACES;
-    let of_a_company = [records, import];
-    local(locale, "page-place-data", here, if locale.for_company { &of_a_company } else { &DATA_PLACES })
-}
-
 /// Returns the path of the screen that revokes these selectors, or everything if there are none.
 #[must_use]
 pub fn take_back_path(peer: &str, selectors: &[String]) -> String {

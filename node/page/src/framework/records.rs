@@ -6,7 +6,7 @@ use allod_messages::things::{self, ME};
 use maud::html;
 
 use super::{
-    auth::PageContext,
+    context::PageContext,
     frame::{PageError, Tab},
     places::record_path,
 };
@@ -17,7 +17,7 @@ const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 /// Calls a route that needs the search index. If the index is still being built, after unlocking or a large import,
 /// returns a waiting screen instead.
 pub async fn indexed<R: Typed>(context: &PageContext, request: R) -> Result<R::Answer, PageError> {
-    tokio::time::timeout(INDEX_AWAITED, context.call(request)).await.unwrap_or_else(|_| {
+    context.within(INDEX_AWAITED, context.call(request)).await.unwrap_or_else(|| {
         let locale = &context.locale;
         let content = html! {
             (locale.heading("page-data-reading", "page-data-reading-how"))

@@ -12,7 +12,7 @@ use axum::{
 };
 use futures::{FutureExt, future::BoxFuture};
 
-use super::{Page, auth::PageContext, form_data::FormData, frame::go, places::instead_for_a_company};
+use super::{Page, context::PageContext, form_data::FormData, frame::go, places::instead_for_a_company};
 
 type Erased = Arc<dyn Fn(PageContext, String, FormData) -> BoxFuture<'static, Response> + Send + Sync>;
 

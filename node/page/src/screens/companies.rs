@@ -6,7 +6,6 @@ use allod_api::{
     AskJson, FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, ListUses, OptionalWord, PeerJson,
     ReadFields, RenamePeer, ResumePeer, ShowPeer, Text, Time, Url, UsedJson,
 };
-use allod_formats::import::mail::key;
 use allod_messages::things::{self, gather, of_fields, of_selectors};
 use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed};
 use axum::Router;
@@ -14,15 +13,13 @@ use maud::{Markup, html};
 
 use crate::{
     asks::{needs, things as asked_things},
-    assistants, bills, companies,
     framework::{
-        FormData, Holding, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company,
-        company_path, company_places, concerns, covers, get, get_post, go, happened, lent::is_running, marked,
-        mention_own, post, search_form, take_back_path, tally, texts, time, usual,
+        FormData, Handover, Holding, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi,
+        company, company_path, company_places, concerns, covers, get, get_post, go, happened, lent::is_running, marked,
+        mention_own, nothing_there, post, search_form, take_back_path, tally, texts, time, usual,
     },
     grants::values,
     peers::{untold, views},
-    rights::open_requests,
 };
 
 /// How many of one company's values its page shows.
@@ -53,7 +50,7 @@ pub fn things_until(locale: &Locale, holding: &Holding) -> Markup {
 /// Lists the companies. `q` filters by name, and `has` by a thing that they hold, such as `address` or a path.
 async fn all(context: PageContext, wanted: FormData) -> PageResult {
     if let Some(what) = wanted.some("has") {
-        return companies::having(&context, what).await;
+        context.hand_over(Handover::Having(what)).await?;
     }
     let (overview, lent) = (context.overview().await?, Lent::all(&context).await?);
     let (asks, words) = (&overview.asks, wanted.one("q").to_lowercase());
@@ -62,26 +59,20 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)).collect();
     let mut names: Vec<&str> =
         overview.companies.iter().filter(|(_, company)| !company.is_closed).map(|(name, _)| name.as_str()).collect();
-    let agents = assistants::all(&context).await?;
-    names.retain(|name| agents.iter().all(|agent| agent.agent != *name));
-    let lent_to = holdings.len() - agents.iter().filter(|agent| holdings.contains_key(&agent.agent)).count();
-    let (has_agents, agents) = (!agents.is_empty(), assistants::section(&context, &agents).await?);
-    let mut others = companies::without_allod(&context).await?;
-    let known = names.len() + others.len();
-    let sought = key(&words);
-    others.retain(|other| sought.is_empty() || key(&other.who.company).contains(&sought));
-    let requests = if others.is_empty() { Vec::new() } else { open_requests(&context).await? };
-    let without_allod = companies::section(&context, &others, &requests, wanted.one("q"));
+    let others = context.page.features().other_companies(&context, wanted.one("q")).await?;
+    names.retain(|name| others.peers.iter().all(|peer| peer != name));
+    let lent_to = holdings.len() - others.peers.iter().filter(|peer| holdings.contains_key(*peer)).count();
+    let known = names.len() + others.known;
     names.retain(|name| name.to_lowercase().contains(&words));
     names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
     let peers = views(&context, context.paged(&names)).await?;
     let last_use =
         |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant.last_use)).max();
     let title = if !words.is_empty() {
-        let count = names.len() + others.len();
+        let count = names.len() + others.found;
         locale.say(msg!("page-companies-found", count, words = wanted.exact("q")))
-    } else if names.is_empty() && !others.is_empty() {
-        locale.say(msg!("page-register-count", count = others.len()))
+    } else if names.is_empty() && others.found > 0 {
+        locale.say(msg!("page-register-count", count = others.found))
     } else {
         locale.say(msg!("page-companies-title", count = lent_to))
     };
@@ -129,12 +120,10 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
                 }
             }
         }
-        // The register can be many screens long.
-        @if has_agents { (agents) }
-        (without_allod)
-        (context.pager(names.len().max(others.len())))
+        (others.above_pager)
+        (context.pager(names.len().max(others.found)))
         @if known > 0 { div.actions { a.button href="/connect" { (locale.say("page-connect-title")) } } }
-        @if !has_agents { (agents) }
+        (others.last)
     };
     Ok(context.screen(Tab::Companies, &locale.text("page-place-companies"), &content))
 }
@@ -150,23 +139,17 @@ fn standing(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
 }
 
 async fn one(context: PageContext, name: String) -> PageResult {
-    if let Some(screen) = super::customer::instead_of_company(&context, &name).await? {
-        return Ok(screen);
-    }
+    context.hand_over(Handover::Company(&name)).await?;
     let context = context.about(&name).await;
-    if assistants::all(&context).await?.iter().any(|agent| agent.agent == name) {
-        return Ok(go(&crate::assistants::shown::path(&name, "")));
-    }
     let Some(peer) = context.call_or_none(ShowPeer::new(&name)).await? else {
-        let bills = bills::of_company(&context, &name).await?;
-        return companies::one(&context, &name, open_requests(&context).await?, bills).await;
+        context.hand_over(Handover::Unconnected(&name)).await?;
+        return Ok(nothing_there(context).await);
     };
     if peer.peer != name {
         return Ok(go(&company_path(&peer.peer)));
     }
-    let entry = companies::read(&context, &peer.id).await?;
-    let (besides, is_company) = (companies::besides_loans(&context, &entry).await?, peer.kind.is(NodeKind::Vendor));
-    let bills = bills::of_company(&context, &peer.id).await?;
+    let added = context.page.features().company_sections(&context, &peer).await?;
+    let is_company = peer.kind.is(NodeKind::Vendor);
     let lent = Lent::to(&context, &name).await?;
     let events = happened::of_late(&context, Some(&name), 8).await?;
     let asks: Vec<AskJson> = context.overview().await?.asks.iter().filter(|ask| ask.peer == name).cloned().collect();
@@ -180,10 +163,6 @@ async fn one(context: PageContext, name: String) -> PageResult {
         super::lending::requests(&context, &peer).await?
     } else {
         html! {}
-    };
-    let offers = match may_ask && peer.state == PeerState::Paired {
-        true => crate::buying::sources::of_company(&context, &peer).await?,
-        false => Markup::default(),
     };
     let held = context.at_least(1_000, ListGrants::new().direction(GrantDirection::Held).peer(&name)).await?;
     let told = told_us(&context, &name, &held).await?;
@@ -206,7 +185,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
             }
             (crate::markets::way(locale, &peer))
             (crate::peers::notes(&context, &peer))
-            @if is_company { (companies::same::namesakes(&context, &entry)) }
+            (added.notes)
             @if let Some(note) = untold::note(locale, &peer) { (note) }
             @if let Some(said) = unconfirmed { div.note { p { (said) } } }
             @if let Some(ended) = ended_early { div.note { p { (ended) } } }
@@ -237,9 +216,8 @@ async fn one(context: PageContext, name: String) -> PageResult {
         @if may_ask && peer.state == PeerState::Paired {
             div.actions { a.button.second href=(super::lending::path(&peer.id)) { (locale.say("page-lend-link")) } }
         }
-        (besides)
-        (bills)
-        (crate::codes::six_words(locale, &peer))
+        (added.below_loans)
+        (crate::pairing::six_words(locale, &peer))
         (uses(locale, &name, &used))
         (crate::breaches::why_form(&context, &name, &used))
         @if !told.is_empty() {
@@ -259,7 +237,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
         }
         (crate::grants::gift::held(locale, &held))
         (requests)
-        (offers)
+        (added.below_requests)
         @if !events.is_empty() {
             section.part {
                 h2 { (locale.say("page-happened-short")) }
@@ -267,7 +245,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
                 p { (locale.link(Url::new("/happened").with("peer", &name).as_str(), "page-happened-title")) }
             }
         }
-        @if is_company { (companies::same::section(&context, &entry)) }
+        (added.below_events)
         @let new_name = crate::peers::name_field(locale, &peer);
         (context.drawer(
             locale.say("page-company-rename"),

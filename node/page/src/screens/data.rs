@@ -1,10 +1,6 @@
-//! The "My data" screens: the list of kinds, the search, and each record with its holders and sources.
+//! The "My data" screens: the list of kinds, and each record with its holders and sources.
 
-use std::collections::BTreeSet;
-
-use allod_api::{
-    FieldJson, FoundJson, ListKinds, ListOfKind, ReadFields, ReadHistory, Search, SortedRecordJson, Text, Url,
-};
+use allod_api::{FieldJson, ListKinds, ListOfKind, ReadFields, ReadHistory, SortedRecordJson, Text, Url};
 use allod_messages::{
     insights::figures::day_title,
     record_text::text_in,
@@ -16,13 +12,11 @@ use futures::future::try_join_all;
 use maud::{Markup, html};
 
 use crate::{
-    companies::{self, Holders},
-    customer_list,
     framework::{
-        Field, FormData, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, beside,
-        company, data_places, get, go, indexed, marked, own_details, record_path, search_form, take_back_path, tally,
+        Field, FormData, Handover, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Section, Tab, back,
+        bdi, beside, company, get, go, indexed, marked, own_details, record_path, take_back_path, tally,
     },
-    payments::{self, table::ROWS},
+    screens::holders::{Holders, holders_among},
 };
 
 /// Companies that are named under one value.
@@ -48,32 +42,27 @@ pub fn routes() -> Router<Page> {
 }
 
 /// Returns the path and title of the screen that replaces the raw records of this kind or path.
-fn own_screen(path: &str) -> Option<(&'static str, &'static str)> {
+pub fn own_screen(path: &str) -> Option<(&'static str, &'static str)> {
     OWN_SCREENS.into_iter().find(|(kind, ..)| *kind == parts(path).0).map(|(_, screen, name)| (screen, name))
-}
-
-fn search_box(locale: &Locale, value: &str) -> Markup {
-    search_form(locale, "/data", ["page-data-search", "page-data-search-for"], value)
 }
 
 async fn all(context: PageContext, asked: FormData) -> PageResult {
     if let Some(words) = asked.some("q") {
-        return found(&context, words).await;
+        context.hand_over(Handover::Found(words)).await?;
     }
     let kinds = indexed(&context, ListKinds::new()).await?;
     let mine = own_details(&context).await?;
     let lent = Lent::all(&context).await?;
-    let (locale, others) = (&context.locale, companies::without_allod(&context).await?);
-    let holders =
-        others.chunks(1).filter(|one| mine.iter().any(|field| companies::holders(one, field).sure > 0)).count();
+    let (locale, others) = (&context.locale, context.page.features().other_holders(&context).await?);
+    let holders = others.chunks(1).filter(|one| mine.iter().any(|field| holders_among(one, field).sure > 0)).count();
     let is_marked = |path: &String| {
         let mut fields = mine.iter().filter(|field| field.path == *path);
-        !lent.holders(path).is_empty() || fields.any(|field| companies::holders(&others, field).sure > 0)
+        !lent.holders(path).is_empty() || fields.any(|field| holders_among(&others, field).sure > 0)
     };
     let content = html! {
-        div.top { h1 { (locale.say("page-place-data")) } (data_places(locale, "/data")) }
+        div.top { h1 { (locale.say("page-place-data")) } (context.section(Section::DataPlaces).await?) }
         (context.shard_places("page-shards-records", "/data"))
-        (search_box(locale, ""))
+        (context.section(Section::AboveRecords).await?)
         ul.ledger {
             li {
                 div.row {
@@ -137,77 +126,6 @@ fn who_has_some(locale: &Locale, count: usize) -> Markup {
     html! { p.end.until { (tally(count)) (locale.say(msg!("page-have-some", count))) } }
 }
 
-async fn found(context: &PageContext, words: &str) -> PageResult {
-    let answer = indexed(context, Search::new(words).limit(LINES)).await?;
-    let (locale, lent) = (&context.locale, Lent::all(context).await?);
-    let (mine, others) = (own_details(context).await?, companies::without_allod(context).await?);
-    let elsewhere =
-        |path: &str| mine.iter().find(|own| own.path == path).map_or(0, |own| companies::holders(&others, own).sure);
-    let screen_of = |field: &FoundJson| own_screen(&field.path);
-    let screens: BTreeSet<_> = answer.items.iter().filter_map(screen_of).collect();
-    let found: Vec<&FoundJson> = answer.items.iter().filter(|field| screen_of(field).is_none()).collect();
-    let has_payments = !context.is_company() && found.iter().any(|field| parts(&field.path).0 == "transaction");
-    let paid = if has_payments { payments::of_search(context, words).await } else { Markup::default() };
-    let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
-    let content = html! {
-        (back("/data", locale.say("page-place-data")))
-        div.top {
-            h1 { (locale.say(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words))) }
-        }
-        (context.shard_places("page-shards-records", Url::new("/data").with("q", words).as_str()))
-        (search_box(locale, words))
-        (paid)
-        ul.ledger {
-            @for (screen, title) in screens { li { a href=(screen) { (locale.say(title)) } } }
-            @for field in found {
-                @let path = &field.path;
-                @let (kind, _, name) = parts(path);
-                @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(locale, &field.beside));
-                li {
-                    div.row {
-                        a.yours href=(record_path(path)) {
-                            @let value = things::written(locale, path, field.r#type.as_str(), &field.value);
-                            @let shown = hits(&value, words);
-                            @if holders > 0 { (marked(shown)) } @else { (shown) }
-                        }
-                        @if !context.is_company() {
-                            p.end.until { (locale.say(msg!("page-have", count = holders))) }
-                        }
-                    }
-                    p.small.soft {
-                        @if things::is_mine(path) {
-                            (locale.say("page-about-me"))
-                        } @else {
-                            (kind_label(locale, kind))
-                        }
-                        ", "
-                        (field_label(locale, kind, name))
-                        @if let Some(of) = &field.record { ", " (bdi(of)) }
-                        @if !beside.is_empty() { ", " (beside) }
-                    }
-                }
-            }
-        }
-        p.soft { (locale.say("page-found-not")) }
-    };
-    Ok(context.screen(Tab::Data, words, &content))
-}
-
-/// The text with what was searched for in bold.
-pub fn hits(value: &str, words: &str) -> Markup {
-    let shown = things::shortened(value);
-    let lower = shown.to_lowercase();
-    let first = words.split_whitespace().next().unwrap_or_default().to_lowercase();
-    // The offsets only fit the original if lowercasing kept its length.
-    match lower.find(&first).filter(|_| lower.len() == shown.len() && !first.is_empty()) {
-        Some(start) if shown.is_char_boundary(start) && shown.is_char_boundary(start + first.len()) => {
-            let end = start + first.len();
-            html! { (&shown[..start]) b { (&shown[start..end]) } (&shown[end..]) }
-        }
-        _ => html! { (shown) },
-    }
-}
-
 async fn of_kind(context: PageContext, kind: String) -> PageResult {
     if let Some((screen, _)) = own_screen(&kind) {
         return Ok(go(screen));
@@ -217,14 +135,12 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
         context.said.iter().for_each(|said| context.say_next(said.clone()));
         return Ok(go("/data"));
     }
-    if kind == "transaction" && !context.is_company() {
-        return money(&context, &records).await;
-    }
+    context.hand_over(Handover::Kind(&kind, &records)).await?;
     let locale = &context.locale;
     let content = html! {
         (back("/data", locale.say("page-place-data")))
         div.top { h1 { (kind_label(locale, &kind)) } (context.one_shard_note("page-shards-records")) }
-        (search_box(locale, ""))
+        (context.section(Section::AboveRecords).await?)
         ul.ledger {
             @for record in records.iter().take(LINES).filter(|record| record.record != ME) {
                 @let (name, more) = row_of(locale, record);
@@ -248,18 +164,6 @@ fn row_of(locale: &Locale, SortedRecordJson { record, fields }: &SortedRecordJso
         Some(title) => (title, things::shortened(&value("source"))),
         None => (name_of(record, value), beside(locale, fields)),
     }
-}
-
-async fn money(context: &PageContext, records: &[SortedRecordJson]) -> PageResult {
-    let (locale, title) = (&context.locale, kind_label(&context.locale, "transaction"));
-    let table = payments::of_records(context, &records[..records.len().min(ROWS)]).await?;
-    let content = html! {
-        (back("/data", locale.say("page-place-data")))
-        div.top { h1 { (title) } p { (locale.link("/insights", "page-import-spending")) } }
-        (search_box(locale, ""))
-        div.part { (table) (context.pager_by(context.skipped() + records.len(), ROWS)) }
-    };
-    Ok(context.screen(Tab::Data, &title, &content))
 }
 
 /// What a person would call a record.
@@ -291,37 +195,27 @@ async fn record(context: PageContext, path: String) -> PageResult {
     };
     let lent = Lent::all(&context).await?;
     let following = lent.following();
-    let others = if path == ME { companies::without_allod(&context).await? } else { Vec::new() };
+    let others = if path == ME { context.page.features().other_holders(&context).await? } else { Vec::new() };
     let histories = try_join_all(context.paged(&fields).iter().map(|field| history(&context, field))).await?;
     let locale = &context.locale;
     let title = title_of(locale, &path, &fields);
-    let can_be_linked = context.is_company() && path != ME && !fields.is_empty();
-    let link = if can_be_linked {
-        customer_list::section(&context, &path, &title).await?
-    } else {
-        html! {}
-    };
     let (up, up_name) = if path == ME || fields.is_empty() {
         ("/data".to_owned(), locale.text("page-place-data"))
     } else {
         (format!("/data/{kind}"), kind_label(locale, &kind))
     };
-    let guess = companies::correct::payment(&context, &path).await?;
-    let bill = crate::bills::of_record(&context, &path).await?;
     let content = html! {
         (back(&up, up_name))
         div.top { h1 { (bdi(&title)) } p { (locale.say("page-record-marked")) } }
-        (link)
-        (guess)
-        (bill)
+        (context.section(Section::AboveFields { path: &path, title: &title, is_empty: fields.is_empty() }).await?)
         dl.record {
             @for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
-                @let holders = companies::holders(&others, &as_changed(field, versions));
+                @let holders = holders_among(&others, &as_changed(field, versions));
                 (one_field(&context, [&lent, &following], holders, place, field, versions))
             }
         }
         (context.pager(fields.len()))
-        @if path == ME && !context.is_company() { p { (locale.link("/move", "page-move-link")) } }
+        (context.section(Section::BelowFields(&path)).await?)
         details open[fields.is_empty()] {
             summary.button.second { (locale.say("page-add-line")) }
             form.opened method="post" action=(context.to("/set")) {

@@ -9,7 +9,7 @@ use maud::{Markup, html};
 
 use super::data::{ADDED, title_of};
 use crate::framework::{
-    Field, FormData, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, covers, get_post, go,
+    Field, FormData, Lent, Locale, Page, PageContext, PageError, PageResult, Section, Tab, back, covers, get_post, go,
     is_refusal, post, record_path,
 };
 
@@ -175,13 +175,12 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
     let record = format!("{kind}/{id}/");
     let holders = lent.having(|selector| covers(selector, &path) || (name.is_empty() && selector.starts_with(&record)));
     let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
-    let holding = crate::daily_backups::holding(&context).await;
     let content = html! {
         (back(&record_path(&path), locale.say("page-place-data")))
         div.top { h1 { (locale.say(msg!("page-remove-title", thing = &what))) } }
         ul.terms {
             li { span { (locale.say("page-remove-gone")) } }
-            @if let Some(holding) = &holding { li { span { (holding) } } }
+            (context.section(Section::Removal).await?)
             @if context.is_company() { li { span { (locale.say("page-remove-customers")) } } }
             @if !holders.is_empty() { li { span { (locale.about_all("page-remove-told", &holders)) } } }
         }

@@ -2,12 +2,9 @@
 
 use allod_api::{
     ChangePassphrase, CheckJson, DownloadBackup, ExportPageJson, ExportRecords, Lock, NodeReach, RunDoctor, Secret,
-    ShowBackups, ShowStatus, Unlock, Url, VaultState, ZIP_FORMAT,
+    ShowStatus, Unlock, Url, VaultState,
 };
-use allod_client::{
-    ClientError,
-    files::{Archive, Piece},
-};
+use allod_client::ClientError;
 use allod_formats::{
     export::{Document, ExportFormat},
     time_text,
@@ -21,17 +18,13 @@ use axum::{
     response::{IntoResponse, Response},
     routing,
 };
-use futures::stream;
 use maud::{Markup, html};
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::{
-    daily_backups,
-    framework::{
-        Field, FormData, Page, PageContext, PageResult, Tab, auth::Sleeper, back, document::bare, get, go, late, post,
-        time,
-    },
+use crate::framework::{
+    Field, FormData, Handover, Page, PageContext, PageResult, Section, Tab, back, context::Sleeper, document::bare,
+    get, go, late, post,
 };
 
 pub fn routes() -> Router<Page> {
@@ -50,8 +43,7 @@ pub fn routes() -> Router<Page> {
 async fn settings(context: PageContext) -> PageResult {
     let status = context.call(ShowStatus::new().brief(context.is_company())).await?;
     let locale = &context.locale;
-    let backups = context.call(ShowBackups::new()).await?;
-    let copied = time(&backups.last).or_else(|| time(&context.page.place().copied));
+    let (copied, automatic_backups) = context.page.features().backups(&context).await?;
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
     let is_old = days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
     let began = time_text::now().before(std::time::Duration::from_secs(status.uptime_s));
@@ -122,25 +114,12 @@ async fn settings(context: PageContext) -> PageResult {
             }
             p { (locale.link("/settings/check", "page-settings-check")) }
         }
-        @if context.is_company() {
-            section.part {
-                h2 { (locale.say("page-settings-firm")) }
-                ul.ledger {
-                    @for name in ["terms", "domain", "leak"] {
-                        li {
-                            h3 { a href={ "/shop/" (name) } { (locale.say(format!("page-settings-firm-{name}"))) } }
-                            p { (locale.say(format!("page-settings-firm-{name}-how"))) }
-                        }
-                    }
-                }
-            }
-        }
-        (crate::assistants::setting(locale))
+        (context.section(Section::Settings).await?)
         (crate::markets::setting(locale, status.reach.as_str()))
         section.part {
             h2 { (locale.say("page-settings-in")) }
             ul.ledger {
-                @if !context.page.is_of_shard() {
+                @if !context.page.host().is_of_shard() {
                     li {
                         h3 { (locale.say("page-passphrase")) } p { (locale.say("page-passphrase-what")) }
                         details { summary { (locale.say("page-change-it")) } (passphrase_form(&context)) }
@@ -155,8 +134,8 @@ async fn settings(context: PageContext) -> PageResult {
                         }
                     }
                 }
-                @if context.is_protected() { (super::restart::setting(&context)) }
-                @if !context.page.is_of_shard() {
+                @if context.page.host().is_protected() { (context.section(Section::Unlocking).await?) }
+                @if !context.page.host().is_of_shard() {
                     li {
                         h3 { (locale.say("page-lock")) }
                         p { (locale.say("page-lock-what")) }
@@ -189,13 +168,13 @@ async fn settings(context: PageContext) -> PageResult {
             form method="post" action=(context.to("/settings/copy")) data-download {
                 button.plain { (locale.say("page-copy-do")) }
             }
-            (daily_backups::setting(&context, &backups))
+            (automatic_backups)
         }
         section.part {
             h2 { (locale.say("page-leaving")) }
             p { (locale.say("page-leaving-what")) }
             (context.one_shard_note("page-shards-copy"))
-            p { a href={ "/settings/everything?format=" (ZIP_FORMAT) } { (locale.say("page-leaving-do")) } }
+            (context.section(Section::Exports).await?)
             @for (wanted, id) in [
                 ("json", "page-files-export"),
                 ("vcard", "page-export-contacts"),
@@ -254,7 +233,7 @@ async fn words(context: PageContext, sent: FormData) -> PageResult {
 }
 
 async fn language(context: PageContext, sent: FormData) -> Response {
-    context.page.speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
+    context.page.host().speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
     go("/settings")
 }
 
@@ -294,7 +273,7 @@ async fn check(context: PageContext) -> PageResult {
     Ok(context.screen(Tab::Settings, &locale.text("page-place-settings"), &content))
 }
 
-fn attached(name: &str, kind: &'static str, body: Body) -> Response {
+pub fn attached(name: &str, kind: &'static str, body: Body) -> Response {
     let day = time_text::rfc3339(time_text::now()).get(..10).unwrap_or_default().to_owned();
     allod_messages::letter_format::attachment(&format!("allod-{day}.{name}"), kind, body)
 }
@@ -308,9 +287,7 @@ async fn copy(context: PageContext) -> PageResult {
 
 /// All records, or those of one kind, as one document for other programs.
 async fn everything(context: PageContext, wanted: FormData) -> PageResult {
-    if wanted.some("format") == Some(ZIP_FORMAT) {
-        return with_originals(context).await;
-    }
+    context.hand_over(Handover::Export(wanted.one("format"))).await?;
     let format = ExportFormat::deserialize(json!(wanted.some("format").unwrap_or("json")));
     let format = format.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
     let request = || ExportRecords::new().limit(500).kind(wanted.some("kind").or(format.kind()));
@@ -329,33 +306,13 @@ async fn everything(context: PageContext, wanted: FormData) -> PageResult {
     Ok(attached(extension, media_type, written.into()))
 }
 
-async fn with_originals(context: PageContext) -> PageResult {
-    let archive = Archive::begin(context.page.client(), None).await.map_err(|error| context.trouble(&error))?;
-    let pieces = stream::try_unfold(archive, |mut archive| async move {
-        match archive.next().await {
-            Ok(Piece::Bytes(bytes)) => Ok(Some((bytes, archive))),
-            Ok(Piece::End(_)) => Ok(None),
-            Err(_) => Err(std::io::Error::from(std::io::ErrorKind::UnexpectedEof)),
-        }
-    });
-    Ok(attached(ZIP_FORMAT, "application/zip", Body::from_stream(pieces)))
-}
-
 async fn lock(context: PageContext) -> PageResult {
     context.call(Lock::new()).await?;
     Ok(go("/open"))
 }
 
-impl PageContext {
-    /// Whether the home has a passphrase. This only chooses what a form shows: the node checks what is sent.
-    fn is_protected(&self) -> bool {
-        let vault = allod_core::daemon::vault_file::VaultFile::of(self.page.home()).read();
-        !self.page.is_of_shard() && !vault.is_ok_and(|vault| vault.protection() == allod_crypto::ProtectionKind::None)
-    }
-}
-
 async fn ask_first(Sleeper(context): Sleeper) -> PageResult {
-    if context.page.first().is_under_way() {
+    if context.page.host().is_first_visit() {
         return Ok(go("/first"));
     }
     Ok(ask(&context, "", None).await)
@@ -366,7 +323,7 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
     let locale = &context.locale;
     let status = context.try_call(ShowStatus::new().brief(true)).await;
     let sealed = !status.is_ok_and(|status| status.vault == VaultState::Open);
-    let (title, lead) = match (sealed, context.page.auth().is_guarded()) {
+    let (title, lead) = match (sealed, context.page.host().is_guarded()) {
         (true, _) => ("page-locked-title", "page-locked-lead"),
         (false, true) => ("agent-door", "agent-door-why"),
         (false, false) => ("page-closed-title", "page-closed-lead"),
@@ -374,7 +331,7 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
     let (action, by_words) =
         (context.to(Url::new("/open").with("then", &context.query.then()).as_str()), !words.is_empty());
     let wrong_pass = wrong.filter(|_| !by_words);
-    let is_protected = context.is_protected();
+    let is_protected = context.page.host().is_protected();
     let content = html! {
         (locale.heading(title, lead))
         form.part method="post" action=(action) {

@@ -1,17 +1,17 @@
 //! The Today screen, which shows what needs the person, what happened, and who holds what.
 
-use allod_api::{ListMailboxes, ShowStatus, Text};
+use allod_api::{ShowStatus, Text};
 use allod_messages::things::ME;
 use axum::{Router, response::Response, routing};
 use futures::future::join_all;
 use maud::{Markup, html};
 
-use super::{companies::things_until, news::sources};
+use super::companies::things_until;
 use crate::{
     asks::{NEEDS_SHOWN, all_asks, ask_items},
     framework::{
-        Field, Item, Lent, Locale, Page, PageContext, PageError, PageResult, Reader, Tab, bdi, company, frame, get,
-        happened, own_details,
+        Field, Handover, Item, Lent, Locale, Page, PageContext, PageError, PageResult, Reader, Section, Tab, bdi,
+        company, frame, get, happened, own_details,
     },
 };
 
@@ -29,9 +29,7 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn today(context: PageContext) -> PageResult {
-    if context.is_company() {
-        return super::shop::today(context).await;
-    }
+    context.hand_over(Handover::Today).await?;
     let mine = own_details(&context).await?;
     let find = |name: &str| mine.iter().find(|field| field.path == format!("{ME}/{name}"));
     let name = find("given_name").or_else(|| find("name")).map(|field| field.value.as_text()).unwrap_or_default();
@@ -50,10 +48,10 @@ async fn today(context: PageContext) -> PageResult {
     news.sort_by_key(|item| item.rank);
     let is_alone = lent.grants.is_empty() && events.is_empty();
     let ways = if is_alone { ways(&context).await? } else { Markup::default() };
-    let no_backup = crate::daily_backups::reminder(&context).await;
+    let notes = context.section(Section::BelowNews).await?;
     if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
         let screen = if has_address { what_now } else { begin };
-        return Ok(screen(&context, &first_name, &html! { (ways) (no_backup) }));
+        return Ok(screen(&context, &first_name, &html! { (ways) (notes) }));
     }
     let locale = &context.locale;
     let greeting = msg!(
@@ -75,7 +73,7 @@ async fn today(context: PageContext) -> PageResult {
             h2 { (locale.say(msg!("page-today-also", count = others.len()))) }
         }
         (listed(locale, others, NEEDS_SHOWN))
-        (no_backup)
+        (notes)
         @if !is_complete {
             p.soft { (locale.say("page-today-incomplete")) " " (locale.link("/", "page-look-again")) }
         }
@@ -134,11 +132,11 @@ pub fn listed(locale: &Locale, items: &[Item], most: usize) -> Markup {
 async fn gather(context: &PageContext) -> (Vec<Item>, bool) {
     let reader = Reader::of(context);
     let mut awaited = Vec::new();
-    for source in sources(&reader) {
-        awaited.push(tokio::time::timeout(NEWS_AWAITED, source));
+    for source in context.page.features().news(&reader) {
+        awaited.push(context.within(NEWS_AWAITED, source));
     }
     let answers = join_all(awaited).await;
-    let is_complete = answers.iter().all(|answer| matches!(answer, Ok(Ok(_))));
+    let is_complete = answers.iter().all(|answer| matches!(answer, Some(Ok(_))));
     (answers.into_iter().flatten().flatten().flatten().collect(), is_complete)
 }
 
@@ -190,14 +188,10 @@ fn what_now(context: &PageContext, name: &str, ways: &Markup) -> Response {
 }
 
 async fn ways(context: &PageContext) -> Result<Markup, PageError> {
-    let (locale, mailboxes) = (&context.locale, context.items(ListMailboxes::new()).await?);
     Ok(html! {
         ul.ledger {
-            (way(locale, "/import", "page-now-import", "page-now-import-how"))
-            @if mailboxes.is_empty() {
-                (way(locale, "/mail", "page-mailbox-title", "page-mailbox-lead"))
-            }
-            (way(locale, "/connect", "page-now-connect", "page-now-connect-how"))
+            (context.section(Section::WaysToBegin).await?)
+            (way(&context.locale, "/connect", "page-now-connect", "page-now-connect-how"))
         }
     })
 }

@@ -1,4 +1,4 @@
-//! One document as its record describes it, and what the person said about documents.
+//! One document as its record describes it, and what the user confirmed or denied.
 
 use std::collections::BTreeSet;
 
@@ -165,22 +165,22 @@ pub fn compact(text: &str) -> String {
     text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_uppercase()).collect()
 }
 
-/// What the person confirmed and denied. It is no record, so no file and no gift can add to it.
+/// What the person confirmed and denied. It is not a record, so no file and no gift can add to it.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-pub struct Said {
+pub struct Confirmations {
     /// Each [`Document::issuer`] with the accounts of a document. They are empty where the document named none.
     pub confirmed: BTreeSet<(String, String)>,
     /// Ids of documents, each with a `transaction` record that did not pay it.
     pub not_paid_by: BTreeSet<(String, String)>,
 }
 
-impl Coded for Said {}
+impl Coded for Confirmations {}
 
-impl Row for Said {
+impl Row for Confirmations {
     const NAME: &'static str = "documents.said";
 }
 
-impl Said {
+impl Confirmations {
     pub fn knows(&self, issuer: &str) -> bool {
         self.accounts(issuer).next().is_some()
     }

@@ -1,42 +1,36 @@
-//! Routes under `/v1/documents`, which list documents and take what the person says about one.
+//! Routes under `/v1/documents`, which list, correct and confirm documents.
 
 use allod_api::{
-    AcceptDocuments, AcceptedDocumentsJson, BillState, ConfirmDocument, CorrectDocument, DOCUMENT_NEW_DAYS,
-    DocumentJson, ID_PREFIX, Items, ListDocuments, PayDocument, ShowDocument,
+    BillState, ConfirmDocument, CorrectDocument, DOCUMENT_NEW_DAYS, DocumentJson, ID_PREFIX, Items, ListDocuments,
+    PayDocument, ShowDocument,
 };
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::{failure::Failure, finance::days_between};
 use allod_formats::import::mail::{key, short_key};
 use allod_protocol::model::refusal::Code;
 
-use super::{
-    correcting, keeping,
-    shelf::{self, Shelved},
-};
+use super::{corrections, listing, listing::ListedDocument};
 use crate::companies::register::Register;
 
 pub fn routes() -> Routes {
-    routes!(
-        "documents",
-        [list_documents, one_document, correct_document, pay_document, confirm_document, accept_documents]
-    )
+    routes!("documents", [list_documents, one_document, correct_document, pay_document, confirm_document])
 }
 
 async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<DocumentJson>> {
-    let (is_due, is_current, today) = (request.due, request.current, shelf::today(&api));
-    let mut all = shelf::read(&api, &request.q.unwrap_or_default()).await?;
+    let (is_due, is_current, today) = (request.due, request.current, listing::today(&api));
+    let mut all = listing::read(&api, &request.q.unwrap_or_default()).await?;
     if let Some(who) = request.company {
         let ids = company_ids(&api, &who, &all).await?;
         all.retain(|one| ids.contains(&one.document.company_id));
     }
-    all.retain(|Shelved { document, json, .. }| {
+    all.retain(|ListedDocument { document, json, .. }| {
         let is_new = document.received_on().is_some_and(|day| days_between(day, today) <= DOCUMENT_NEW_DAYS);
         json.state == BillState::Due || !is_due && (!is_current || is_new || document.is_waiting)
     });
     Ok(Items::all(all.into_iter().map(|one| one.json).collect::<Vec<_>>()))
 }
 
-async fn company_ids(api: &Api, who: &str, all: &[Shelved]) -> Result<Vec<String>, Failure> {
+async fn company_ids(api: &Api, who: &str, all: &[ListedDocument]) -> Result<Vec<String>, Failure> {
     let sellers = [key(who), short_key(who)].map(|name| format!("{ID_PREFIX}{name}"));
     match Register::find(api, who).await {
         Ok(entry) => Ok(entry.ids().collect()),
@@ -54,30 +48,26 @@ async fn one_document(api: Api, ShowDocument { id }: ShowDocument) -> Reply<Docu
 }
 
 async fn shown(api: &Api, id: &str) -> Reply<DocumentJson> {
-    Ok(shelf::one(api, id).await?.json)
+    Ok(listing::one(api, id).await?.json)
 }
 
 async fn correct_document(api: Api, request: CorrectDocument) -> Reply<DocumentJson> {
-    let document = shelf::one(&api, &request.id).await?.document;
-    correcting::correct(&api, &document, request).await?;
+    let document = listing::one(&api, &request.id).await?.document;
+    corrections::correct(&api, &document, request).await?;
     shown(&api, &document.id).await
 }
 
 async fn pay_document(api: Api, request: PayDocument) -> Reply<DocumentJson> {
-    let bill = shelf::one(&api, &request.id).await?;
+    let bill = listing::one(&api, &request.id).await?;
     match request.undo {
-        true => correcting::mark_unpaid(&api, &bill).await?,
-        false => correcting::mark_paid(&api, &bill, request.payment).await?,
+        true => corrections::mark_unpaid(&api, &bill).await?,
+        false => corrections::mark_paid(&api, &bill, request.payment).await?,
     }
     shown(&api, &bill.document.id).await
 }
 
 async fn confirm_document(api: Api, request: ConfirmDocument) -> Reply<DocumentJson> {
-    let document = shelf::one(&api, &request.id).await?.document;
-    correcting::confirm(&api, &document, request.undo).await?;
+    let document = listing::one(&api, &request.id).await?.document;
+    corrections::confirm(&api, &document, request.undo).await?;
     shown(&api, &document.id).await
-}
-
-async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedDocumentsJson> {
-    Ok(AcceptedDocumentsJson { accepted: keeping::accept_waiting(&api, &request.documents).await? })
 }

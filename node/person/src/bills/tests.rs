@@ -6,10 +6,10 @@ use allod_api::BillWarning::{self, *};
 use jiff::civil::{Date, date};
 
 use super::{
-    document::{BILL, BY_HAND, Document, Origin, Said},
-    room::Room,
-    settling::Debit,
-    trust::{Paid, judge},
+    document::{BILL, BY_HAND, Confirmations, Document, Origin},
+    fraud_warnings::{PaymentHistory, judge},
+    payment_matching::Debit,
+    quota::Quota,
 };
 
 const OURS: &str = "FR7630006000011234567890189";
@@ -42,22 +42,22 @@ fn debit(on: i64, company: &str, label: &str) -> Debit {
     Debit { record, day: day(on), amount: 20.into(), company_id, label, is_transfer: true, ..Debit::default() }
 }
 
-fn paying(debits: Vec<Debit>) -> Paid {
-    Paid { companies: [(COMPANY.to_owned(), BTreeSet::new())].into(), debits, ..Paid::default() }
+fn paying(debits: Vec<Debit>) -> PaymentHistory {
+    PaymentHistory { companies: [(COMPANY.to_owned(), BTreeSet::new())].into(), debits, ..PaymentHistory::default() }
 }
 
-fn confirming(bill: &Document) -> Said {
-    Said { confirmed: [(bill.issuer(), bill.account.clone())].into(), ..Said::default() }
+fn confirming(bill: &Document) -> Confirmations {
+    Confirmations { confirmed: [(bill.issuer(), bill.account.clone())].into(), ..Confirmations::default() }
 }
 
-fn warnings(bills: &[Document], paid: &Paid, said: &Said) -> Vec<Vec<BillWarning>> {
-    judge(bills, paid, said).into_iter().map(|verdict| verdict.warnings).collect()
+fn warnings(bills: &[Document], paid: &PaymentHistory, confirmations: &Confirmations) -> Vec<Vec<BillWarning>> {
+    judge(bills, paid, confirmations).into_iter().map(|verdict| verdict.warnings).collect()
 }
 
 /// The day of each bill's payment, with `?` if it is a guess.
-fn settled(bills: &[Document], debits: Vec<Debit>, said: &Said) -> Vec<String> {
+fn settled(bills: &[Document], debits: Vec<Debit>, confirmations: &Confirmations) -> Vec<String> {
     let paid = paying(debits);
-    let all = judge(bills, &paid, said).into_iter().map(|verdict| verdict.settlement);
+    let all = judge(bills, &paid, confirmations).into_iter().map(|verdict| verdict.settlement);
     let shown =
         all.map(|by| by.map(|by| by.debit.record.replace("transaction/", "") + ["", "?"][usize::from(by.is_guess)]));
     shown.map(Option::unwrap_or_default).collect()
@@ -72,21 +72,21 @@ fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount(
     let expected = [vec![], vec![UnknownSender], vec![UnknownSender], vec![UnknownSender, AccountChanged]];
     assert_eq!(warnings(&bills, &paid, &confirming(&real)), expected);
     // Nothing shows which of the two the person answered, so neither gains by it.
-    assert_eq!(warnings(&bills, &paid, &Said::default())[..2], [[UnknownSender], [UnknownSender]]);
-    assert_eq!(warnings(&bills[..1], &paid, &Said::default()), [[]]);
-    assert_eq!(settled(&bills, paid.debits, &Said::default()), ["5", "", "", "35?"]);
+    assert_eq!(warnings(&bills, &paid, &Confirmations::default())[..2], [[UnknownSender], [UnknownSender]]);
+    assert_eq!(warnings(&bills[..1], &paid, &Confirmations::default()), [[]]);
+    assert_eq!(settled(&bills, paid.debits, &Confirmations::default()), ["5", "", "", "35?"]);
 
     // He is no better off where the real company never writes.
     let mut paid = paying(vec![debit(35, COMPANY, &format!("KUNDE123456 {OURS}")), debit(65, COMPANY, "KUNDE123456")]);
     paid.accounts.insert(OURS.to_owned(), day(5));
     let alone = Document { reference: "Kunde 123456".to_owned(), ..bill("ondelle.xyz", 30, OURS) };
-    assert_eq!(warnings(&[alone], &paid, &Said::default()), [[UnknownSender]]);
+    assert_eq!(warnings(&[alone], &paid, &Confirmations::default()), [[UnknownSender]]);
     let foreseen = Document { reference: "ECH/050227".to_owned(), ..bill("ondelle.xyz", 30, "") };
     let debited = Debit { is_transfer: false, ..debit(35, COMPANY, "PRLVONDELLEECH050227") };
-    assert_eq!(warnings(&[foreseen], &paying(vec![debited]), &Said::default()), [[UnknownSender]]);
+    assert_eq!(warnings(&[foreseen], &paying(vec![debited]), &Confirmations::default()), [[UnknownSender]]);
     let late_copy = Document { received: bills[2].received, ..bill("ondelle.xyz", 0, "") };
     assert_eq!(
-        warnings(&[late_copy], &paying(vec![debit(5, COMPANY, "F2027000")]), &Said::default()),
+        warnings(&[late_copy], &paying(vec![debit(5, COMPANY, "F2027000")]), &Confirmations::default()),
         [[UnknownSender]]
     );
 }
@@ -95,26 +95,26 @@ fn a_look_alike_inherits_nothing_from_a_name_a_copied_bill_or_a_foreseen_amount(
 fn a_new_account_stays_marked_however_often_it_is_repeated_or_backdated() {
     let backdated = Document { date: Some(day(-400)), ..bill("ondelle.fr", 31, HIS) };
     let bills = [backdated, bill("ondelle.fr", 30, HIS), bill("ondelle.fr", 0, OURS), bill("ondelle.fr", 60, OURS)];
-    let (paid, mut said) = (Paid::default(), confirming(&bills[2]));
-    assert_eq!(warnings(&bills, &paid, &said), [vec![AccountChanged], vec![AccountChanged], vec![], vec![]]);
-    said.confirmed.insert((bills[0].issuer(), HIS.to_owned()));
-    assert!(warnings(&bills, &paid, &said).concat().is_empty());
+    let (paid, mut confirmations) = (PaymentHistory::default(), confirming(&bills[2]));
+    assert_eq!(warnings(&bills, &paid, &confirmations), [vec![AccountChanged], vec![AccountChanged], vec![], vec![]]);
+    confirmations.confirmed.insert((bills[0].issuer(), HIS.to_owned()));
+    assert!(warnings(&bills, &paid, &confirmations).concat().is_empty());
 
     let debited = [bill("ondelle.fr", 0, ""), bill("ondelle.fr", 30, HIS)];
     assert_eq!(warnings(&debited, &paid, &confirming(&debited[0])), [vec![], vec![AccountChanged]]);
     let mut paid = paying(Vec::new());
     paid.brands.insert("ondelle.fr".to_owned());
     paid.companies.insert(COMPANY.to_owned(), [OURS.to_owned()].into());
-    assert_eq!(warnings(&debited[1..], &paid, &Said::default()), [[AccountChanged]]);
+    assert_eq!(warnings(&debited[1..], &paid, &Confirmations::default()), [[AccountChanged]]);
     let files =
         [OURS, HIS].map(|account| Document { origin: Origin::File, received: None, ..bill(account, 0, account) });
-    assert_eq!(warnings(&files, &paying(Vec::new()), &Said::default()), [[AccountChanged], [AccountChanged]]);
+    assert_eq!(warnings(&files, &paying(Vec::new()), &Confirmations::default()), [[AccountChanged], [AccountChanged]]);
 }
 
 #[test]
 fn confirming_a_bill_vouches_for_nobody_who_can_borrow_its_sender() {
     let unconfirmed = |on| Document { origin: Origin::Unconfirmed, ..bill("", on, OURS) };
-    let (bills, paid) = ([unconfirmed(0), unconfirmed(1)], Paid::default());
+    let (bills, paid) = ([unconfirmed(0), unconfirmed(1)], PaymentHistory::default());
     assert_eq!(warnings(&bills, &paid, &confirming(&bills[0])), [vec![], vec![UnconfirmedSender]]);
     let bills = [(0, OURS), (30, OURS), (31, ""), (32, HIS)].map(|(on, to)| bill("ondelle via @sendgrid.net", on, to));
     let expected = [vec![], vec![], vec![NeverPaid], vec![NeverPaid, AccountChanged]];
@@ -126,30 +126,30 @@ fn paying_a_new_account_after_its_bill_came_vouches_for_that_account_alone() {
     let mut paid = paying(vec![debit(5, COMPANY, OURS)]);
     paid.accounts.insert(OURS.to_owned(), day(5));
     let bills = [bill("ondelle.fr", 0, OURS), bill("ondelle.fr", 30, OURS), bill("ondelle.fr", 60, "")];
-    assert_eq!(warnings(&bills, &paid, &Said::default()), [vec![], vec![], vec![UnknownSender]]);
+    assert_eq!(warnings(&bills, &paid, &Confirmations::default()), [vec![], vec![], vec![UnknownSender]]);
 }
 
 #[test]
 fn a_payment_settles_one_bill_and_an_amount_alone_is_a_guess() {
-    let (mut bills, mut said) = ([0, 30, 60].map(|on| bill("ondelle.fr", on, "")), Said::default());
-    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &said), ["", "33", ""]);
-    assert_eq!(settled(&bills, vec![debit(33, "", "F2027000")], &said), ["33", "", ""]);
-    assert_eq!(settled(&bills, vec![debit(28, COMPANY, ""), debit(62, "", "")], &said), ["28", "", "62?"]);
-    assert_eq!(settled(&bills[1..], vec![debit(28, COMPANY, "")], &said), ["28?", ""]);
+    let (mut bills, mut confirmations) = ([0, 30, 60].map(|on| bill("ondelle.fr", on, "")), Confirmations::default());
+    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &confirmations), ["", "33", ""]);
+    assert_eq!(settled(&bills, vec![debit(33, "", "F2027000")], &confirmations), ["33", "", ""]);
+    assert_eq!(settled(&bills, vec![debit(28, COMPANY, ""), debit(62, "", "")], &confirmations), ["28", "", "62?"]);
+    assert_eq!(settled(&bills[1..], vec![debit(28, COMPANY, "")], &confirmations), ["28?", ""]);
     let in_dollars = Debit { currency: "USD".to_owned(), ..debit(33, COMPANY, "") };
-    assert_eq!(settled(&bills, vec![in_dollars, debit(200, COMPANY, "")], &said), ["", "", ""]);
+    assert_eq!(settled(&bills, vec![in_dollars, debit(200, COMPANY, "")], &confirmations), ["", "", ""]);
 
     bills[1].paid_by = BY_HAND.to_owned();
-    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &said), ["", "33", ""]);
-    said.not_paid_by.insert((bills[1].id.clone(), "transaction/33".to_owned()));
-    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &said), ["33", "", ""]);
+    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &confirmations), ["", "33", ""]);
+    confirmations.not_paid_by.insert((bills[1].id.clone(), "transaction/33".to_owned()));
+    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &confirmations), ["33", "", ""]);
     bills[2].paid_by = "transaction/33".to_owned();
-    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &said), ["", "", "33"]);
+    assert_eq!(settled(&bills, vec![debit(33, COMPANY, "")], &confirmations), ["", "", "33"]);
 }
 
 #[test]
 fn paying_the_real_bill_neither_settles_its_copy_nor_vouches_for_it() {
-    let (real, said) = (bill("ondelle.fr", 0, OURS), Said::default());
+    let (real, confirmations) = (bill("ondelle.fr", 0, OURS), Confirmations::default());
     let copy = |accounts: &str| Document {
         company_id: "company/ondellefactures".to_owned(),
         reference: real.reference.clone(),
@@ -160,14 +160,14 @@ fn paying_the_real_bill_neither_settles_its_copy_nor_vouches_for_it() {
     let paid = paying(vec![to_ours.clone()]);
     for accounts in [HIS.to_owned(), format!("{OURS}, {HIS}")] {
         let bills = [copy(&accounts), real.clone()];
-        assert_eq!(settled(&bills, vec![to_ours.clone()], &said), ["", "14"]);
-        assert_eq!(settled(&bills, vec![debit(14, "", "F2027000")], &said), ["", "14"]);
-        assert_eq!(warnings(&bills[..1], &paid, &said), [[LookAlike]]);
+        assert_eq!(settled(&bills, vec![to_ours.clone()], &confirmations), ["", "14"]);
+        assert_eq!(settled(&bills, vec![debit(14, "", "F2027000")], &confirmations), ["", "14"]);
+        assert_eq!(warnings(&bills[..1], &paid, &confirmations), [[LookAlike]]);
     }
-    assert_eq!(warnings(&[copy(HIS), real.clone()], &paid, &said), [vec![LookAlike], vec![]]);
-    assert_eq!(settled(&[copy(HIS)], vec![to_ours], &said), ["14?"]);
-    assert_eq!(settled(&[copy(HIS)], vec![debit(14, COMPANY, "F2027000")], &said), ["14?"]);
-    assert_eq!(warnings(&[copy(HIS)], &paying(vec![debit(14, "", "F2027000")]), &said), [[LookAlike]]);
+    assert_eq!(warnings(&[copy(HIS), real.clone()], &paid, &confirmations), [vec![LookAlike], vec![]]);
+    assert_eq!(settled(&[copy(HIS)], vec![to_ours], &confirmations), ["14?"]);
+    assert_eq!(settled(&[copy(HIS)], vec![debit(14, COMPANY, "F2027000")], &confirmations), ["14?"]);
+    assert_eq!(warnings(&[copy(HIS)], &paying(vec![debit(14, "", "F2027000")]), &confirmations), [[LookAlike]]);
 }
 
 #[test]
@@ -176,14 +176,14 @@ fn a_second_account_a_missing_one_and_that_of_a_file_are_marked() {
     let mut bills =
         [(0, OURS), (1, both.as_str()), (2, HIS), (3, ""), (4, "")].map(|(on, to)| bill("ondelle.fr", on, to));
     (bills[2].is_debited, bills[4].is_debited) = (true, true);
-    let (paid, mut said) = (paying(Vec::new()), confirming(&bills[0]));
+    let (paid, mut confirmations) = (paying(Vec::new()), confirming(&bills[0]));
     let marked = vec![AccountChanged];
-    assert_eq!(warnings(&bills, &paid, &said), [vec![], marked.clone(), marked.clone(), marked, vec![]]);
-    said.confirmed.extend([(bills[0].issuer(), both), (bills[0].issuer(), String::new())]);
-    assert!(warnings(&bills, &paid, &said).concat().is_empty());
+    assert_eq!(warnings(&bills, &paid, &confirmations), [vec![], marked.clone(), marked.clone(), marked, vec![]]);
+    confirmations.confirmed.extend([(bills[0].issuer(), both), (bills[0].issuer(), String::new())]);
+    assert!(warnings(&bills, &paid, &confirmations).concat().is_empty());
 
     let file = [Document { origin: Origin::File, received: None, ..bill("", 0, HIS) }];
-    assert_eq!(warnings(&file, &paid, &Said::default()), [[UnknownAccount]]);
+    assert_eq!(warnings(&file, &paid, &Confirmations::default()), [[UnknownAccount]]);
     assert_eq!(warnings(&file, &paid, &confirming(&file[0])), [[]]);
 }
 
@@ -195,13 +195,16 @@ fn a_name_that_begins_like_an_earlier_sender_is_marked_and_a_new_name_is_not() {
         ..bill(sender, on, "")
     };
     let bills = [bill("ondelle.fr", 0, ""), named(1, "compta.xyz", "Ondelle SAS"), named(2, "roux.fr", "Roux")];
-    assert_eq!(warnings(&bills, &Paid::default(), &Said::default()), [[NeverPaid], [LookAlike], [NeverPaid]]);
+    assert_eq!(
+        warnings(&bills, &PaymentHistory::default(), &Confirmations::default()),
+        [[NeverPaid], [LookAlike], [NeverPaid]]
+    );
 }
 
 #[test]
 fn a_payment_to_another_company_or_at_a_till_is_not_even_a_guess() {
     let debits = vec![debit(1, "company/carrefour", ""), Debit { is_at_till: true, ..debit(2, "", "") }];
-    assert_eq!(settled(&[bill("ondelle.fr", 0, "")], debits, &Said::default()), [""]);
+    assert_eq!(settled(&[bill("ondelle.fr", 0, "")], debits, &Confirmations::default()), [""]);
 }
 
 #[test]
@@ -209,7 +212,7 @@ fn one_sender_has_a_limit_and_strangers_share_one() {
     let sent = |sender: &str, mebibytes: u64| Document { bytes: mebibytes << 20, ..bill(sender, 0, "") };
     let mut all = vec![(sent("ondelle.fr", 1), true), (sent("a.xyz", 512), false)];
     let fits = |all: &[(Document, bool)]| {
-        [Some("ondelle.fr"), Some("a.xyz"), Some("new.fr"), None].map(|sender| Room::of(all).fits(sender, 1))
+        [Some("ondelle.fr"), Some("a.xyz"), Some("new.fr"), None].map(|sender| Quota::of(all).fits(sender, 1))
     };
     assert_eq!(fits(&all), [true, false, true, true]);
     all.push((Document { origin: Origin::Unconfirmed, ..sent("", 512) }, false));
@@ -226,6 +229,6 @@ fn one_sender_has_a_limit_and_strangers_share_one() {
 fn a_known_sender_vouches_for_no_account() {
     let (bills, mut paid) = ([bill("ondelle.fr", 0, HIS)], paying(Vec::new()));
     paid.brands.insert("ondelle.fr".to_owned());
-    assert_eq!(warnings(&bills, &paid, &Said::default()), [[UnknownAccount]]);
+    assert_eq!(warnings(&bills, &paid, &Confirmations::default()), [[UnknownAccount]]);
     assert_eq!(warnings(&bills, &paid, &confirming(&bills[0])), [[]]);
 }

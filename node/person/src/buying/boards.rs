@@ -31,7 +31,7 @@ const PAGES_MAX: usize = 100;
 
 type Shared = Arc<tokio::sync::Mutex<Cached>>;
 
-/// The boards that were read last. It shows what she looks for, so `lock` drops it.
+/// The boards that were read last. It shows what the user looks for, so `lock` drops it.
 #[derive(Default)]
 pub struct Boards(Mutex<VecDeque<(MarketUrl, Board, Shared)>>);
 

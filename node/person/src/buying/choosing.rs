@@ -1,11 +1,11 @@
-//! Chooses an offer. All that can be checked at home comes first, and only then is the seller's web site asked.
+//! Chooses an offer. All local checks come first, and only then is the seller's web site asked.
 
 use std::{collections::BTreeSet, time::Duration};
 
 use allod_api::{ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time};
 use allod_app::{
+    computed,
     markets::ours::WAIT_MAX,
-    records::computed,
     server::{Api, input::field_path, internal},
 };
 use allod_core::{
@@ -14,7 +14,10 @@ use allod_core::{
 };
 use allod_formats::{text::registered_domain, time_text::now};
 use allod_protocol::{
-    exchanges::wishes::{self, DealState, Origin, Plan, Show, WishState, WishView},
+    exchanges::{
+        wishes,
+        wishes::{DealState, Origin, Plan, Show, WishState, WishView},
+    },
     model::{
         id::some_of,
         market::{ComputedAnswer, IntentId, MarketUrl, OfferId},
@@ -22,10 +25,14 @@ use allod_protocol::{
         refusal::Refusal,
     },
     peer::{
-        domain::{self, Claim, State},
+        domain,
+        domain::{Claim, State},
         markets::Markets,
     },
-    step::command::{self, ChooseOffer, Hindrance, Missing, Picked, WithAnswers},
+    step::{
+        command,
+        command::{ChooseOffer, Hindrance, Missing, Picked, WithAnswers},
+    },
     wire::post::SignedOffer,
 };
 use futures::future::try_join_all;
@@ -33,19 +40,19 @@ use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::{
-    fetching::{Contact, Found, gather},
+    fetching::{Contact, FoundOffer, fetch_offers},
     market_sync,
-    ranking::{Judge, is_metered},
+    ranking::{Ranker, is_metered},
     views,
 };
 
 /// How often a choice is looked at while its caller waits for the loan.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
 
-/// What would leave, in the engine's form and in hers.
-pub struct Previewed {
+/// What would be sent, as the engine takes it and as the user sees it.
+pub struct ChoicePreview {
     wish: WishView,
-    found: Found,
+    found: FoundOffer,
     choice: ChooseOffer,
     lends: Vec<FieldPath>,
     /// What the seller's web site has to confirm.
@@ -58,28 +65,28 @@ fn can_choose(wish: &WishView) -> bool {
 }
 
 /// The offer whose id begins like this, and its wish. Markets are asked only if it is not here, as after a restart.
-async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Result<(WishView, Found), Failure> {
+async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Result<(WishView, FoundOffer), Failure> {
     let missing = || Refusal::NoSuchOffer { id: beginning.chars().take(64).collect() };
     OfferId::beginning(beginning).ok_or_else(missing)?;
     let wishes = match wish {
         Some(id) => vec![api.run(Show(id)).await?.0],
         None => api.run(wishes::List).await?.0,
     };
-    let fits = |found: &Found| found.view.id.long().starts_with(beginning);
+    let fits = |found: &FoundOffer| found.view.id.long().starts_with(beginning);
     let mut fitting = Vec::new();
     for wish in &wishes {
-        let chosen = wish.deal.iter().map(|deal| Found { view: deal.offer.clone(), signed: None });
-        let mut offers = gather(api, wish, Contact::Nobody).await?.offers;
+        let chosen = wish.deal.iter().map(|deal| FoundOffer { view: deal.offer.clone(), signed: None });
+        let mut offers = fetch_offers(api, wish, Contact::Nobody).await?.offers;
         offers.extend(chosen.filter(|_| !can_choose(wish)));
         fitting.extend(offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
     }
     if fitting.is_empty() {
-        // Reading a board tells the market its category, so a mistyped id must not reveal all her wishes.
+        // Reading a board tells the market its category, so a mistyped id must not reveal all the user's wishes.
         let open = Vec::from_iter(wishes.iter().filter(|wish| can_choose(wish)));
         let asked = Vec::from_iter(open.iter().copied().filter(|wish| open.len() == 1 || wish.published.is_some()));
-        let gathered = try_join_all(asked.iter().map(|wish| gather(api, wish, Contact::Markets))).await?;
-        for (wish, gathered) in asked.into_iter().zip(gathered) {
-            fitting.extend(gathered.offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
+        let fetched = try_join_all(asked.iter().map(|wish| fetch_offers(api, wish, Contact::Markets))).await?;
+        for (wish, fetched) in asked.into_iter().zip(fetched) {
+            fitting.extend(fetched.offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
         }
     }
     if fitting.iter().any(|(wish, _)| can_choose(wish)) {
@@ -103,7 +110,7 @@ fn is_delicate(answer: &str) -> bool {
 /// The choice in the engine's form.
 fn to_choose(
     wish: IntentId,
-    found: &Found,
+    found: &FoundOffer,
     request: &ChoiceRequest,
     shunned: Vec<MarketUrl>,
 ) -> Result<ChooseOffer, Failure> {
@@ -112,7 +119,7 @@ fn to_choose(
     let paths = |only: &Vec<String>| only.iter().map(|path| field_path(path)).collect::<Result<Vec<_>, _>>();
     let mut only = request.only.as_ref().map(paths).transpose()?;
     if let Some(only) = &mut only {
-        // She names a delicate criterion to allow it, and the engine takes only what the offer asks for.
+        // The user names a sensitive criterion to allow it, and the engine takes only what the offer asks for.
         let (asks, requires) = (&found.view.offer.asks, &found.view.offer.requires);
         let is_revealed = |path: &str| is_delicate(path) && requires.iter().any(|one| one.answer == path);
         only.retain(|path| asks.contains(path) || !is_revealed(&path.to_string()));
@@ -142,7 +149,7 @@ fn claim(origin: &Origin) -> Option<Claim> {
     }
 }
 
-/// Those of her markets and of the seller's that another company of hers runs.
+/// The markets of the user and of the seller that are run by another connected company.
 async fn shunned(api: &Api, origin: &Origin) -> Result<Vec<(MarketUrl, MarketUseJson)>, Failure> {
     let Origin::Market { seller, markets } = origin else { return Ok(Vec::new()) };
     let ((ours, _), (peers, _)) = (api.run(Markets::List).await?, api.run(command::Peers {}).await?);
@@ -152,17 +159,17 @@ async fn shunned(api: &Api, origin: &Origin) -> Result<Vec<(MarketUrl, MarketUse
     Ok(each.filter(|(_, usage)| usage.peer.is_some()).collect())
 }
 
-/// Checks all that can be checked at home. Nothing leaves, and nothing is stored.
-pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Previewed, Failure> {
+/// Runs all local checks. Nothing is sent or stored.
+pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<ChoicePreview, Failure> {
     let (wish, found) = find(api, id, request.wish.clone()).await?;
     let (view, id) = (&found.view, found.view.id.long());
     let mut watched = shunned(api, &view.origin).await?;
     let choice = || to_choose(wish.id, &found, request, watched.iter().map(|(url, _)| url.clone()).collect());
     let (planned, choice) = (wishes::Preview(choice()?), choice()?);
     let (Plan { lends, terms, takes_terms, route }, _) = api.run(planned).await?;
-    let others = gather(api, &wish, Contact::Nobody).await?.offers;
+    let others = fetch_offers(api, &wish, Contact::Nobody).await?.offers;
     let is_metered = is_metered(others.iter().filter(|other| !other.has_ended()).map(|other| &other.view));
-    let (mut offer, _) = Judge::of(api, &wish).await?.judge(view, is_metered);
+    let (mut offer, _) = Ranker::of(api, &wish).await?.judge(view, is_metered);
     if let Some(failed) = offer.requires.iter().find(|one| !one.met) {
         return Err(NodeRefusal::NotEligible { answer: failed.answer.clone(), wish: wish.id.long() }.into());
     }
@@ -190,10 +197,10 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Pre
     let values = Vec::from_iter(json.values.iter().map(|field| (&field.path, &field.value)));
     let shown = json!([id, values, json.introduced_as, json.clauses, json.site, json.markets, json.watched]);
     json.digest = views::digest(&shown);
-    Ok(Previewed { wish, found, choice, lends, claim, json })
+    Ok(ChoicePreview { wish, found, choice, lends, claim, json })
 }
 
-/// Refuses unless she has seen and allowed all that would leave.
+/// Refuses unless the user has seen and allowed everything that would be sent.
 fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Result<(), Failure> {
     if request.digest.as_ref().is_some_and(|seen| *seen != preview.digest) {
         return Err(NodeRefusal::PreviewChanged {}.into());
@@ -212,23 +219,23 @@ fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Result
 pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Result<ChoiceJson, Failure> {
     let seen = preview(api, id, request).await?;
     check_consent(&seen.json, request)?;
-    let Previewed { wish, found, claim, json, .. } = seen;
+    let ChoicePreview { wish, found, claim, json, .. } = seen;
     if found.signed.is_some() {
-        let there = gather(api, &wish, Contact::Markets).await?.offers;
+        let there = fetch_offers(api, &wish, Contact::Markets).await?.offers;
         if there.iter().all(|other| other.view.id != found.view.id) {
             return Err(NodeRefusal::OfferGone { wish: wish.id.long() }.into());
         }
     }
     if let Some(claim) = claim {
-        match domain_file::fetch(&claim).await.0 {
+        match domain_file::fetch(api.system().environment(), &claim).await.0 {
             domain::Found::Named => {}
             domain::Found::NotNamed => return Err(NodeRefusal::SellerDenied { domain: claim.domain }.into()),
             domain::Found::NoAnswer => return Err(NodeRefusal::SellerSilent { domain: claim.domain }.into()),
         }
     }
-    // Those calls took time, in which a value or her terms may have changed.
+    // Those calls took time, in which a value or the user's terms may have changed.
     let again = ChoiceRequest { wish: Some(json.wish), digest: Some(json.digest), ..request.clone() };
-    let Previewed { choice, lends, json, .. } = preview(api, &json.offer.offer, &again).await?;
+    let ChoicePreview { choice, lends, json, .. } = preview(api, &json.offer.offer, &again).await?;
     check_consent(&json, &again)?;
     let answers = computed::leaving(api, &Vec::from_iter(lends.into_iter().map(Selector::Field))).await?;
     let end = Instant::now() + WAIT_MAX;
@@ -241,7 +248,7 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Choi
 }
 
 async fn outcome(api: &Api, id: IntentId, end: Instant) -> Result<ChoiceJson, Failure> {
-    market_sync::hurry(api, id, end).await?;
+    market_sync::run_now(api, id, end).await?;
     loop {
         let (wish, _) = api.run(Show(id.long())).await?;
         let state = wish.deal.as_ref().map(|deal| deal.state.clone());

@@ -22,7 +22,8 @@ use tokio::time::Instant;
 
 use super::{
     boards::{Boards, Extent},
-    market_sync::{self, Schedule, problem},
+    market_sync,
+    market_sync::{Schedule, problem},
     views,
 };
 
@@ -35,12 +36,12 @@ pub enum Contact {
 
 /// An offer, with its signed form if only a board has it.
 #[derive(Clone)]
-pub struct Found {
+pub struct FoundOffer {
     pub view: OfferView,
     pub signed: Option<Arc<SignedOffer>>,
 }
 
-impl Found {
+impl FoundOffer {
     /// A typed offer lasts as long as its wish.
     pub fn has_ended(&self) -> bool {
         !matches!(self.view.origin, Origin::Typed { .. }) && self.view.offer.until <= now()
@@ -59,10 +60,10 @@ impl Found {
 }
 
 /// All that was found for a wish. Offers that have ended are among it.
-pub struct Gathered {
-    pub offers: Vec<Found>,
+pub struct FetchedOffers {
+    pub offers: Vec<FoundOffer>,
     pub markets: Vec<MarketUseJson>,
-    /// How many offers of boards are left out since she blocked their domain.
+    /// How many offers of boards are left out since the user blocked their domain.
     pub blocked: u64,
 }
 
@@ -71,7 +72,7 @@ pub fn is_open(wish: &WishView) -> bool {
 }
 
 /// Waits for markets for at most [`WAIT_MAX`]. None is contacted for a wish that has ended.
-pub async fn gather(api: &Api, wish: &WishView, contact: Contact) -> Result<Gathered, Failure> {
+pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Result<FetchedOffers, Failure> {
     let board = wish.area.as_ref().filter(|_| is_open(wish)).map(|at| Board::of(BoardKind::Offers, wish.category, at));
     let (mut markets, mut signed) = (Vec::new(), Vec::new());
     if let Some(board) = board {
@@ -87,13 +88,13 @@ pub async fn gather(api: &Api, wish: &WishView, contact: Contact) -> Result<Gath
         }
     }
     let (held, _) = api.run(Offers(wish.id.long())).await?;
-    let mut offers = Vec::from_iter(held.into_iter().map(|view| Found { view, signed: None }));
+    let mut offers = Vec::from_iter(held.into_iter().map(|view| FoundOffer { view, signed: None }));
     offers.extend(viewed(api, wish, signed).await?);
     let mut offers = choosable(api, newest(offers)).await?;
 
     let ((blocked, _), before) = (api.run(Blocked::List).await?, offers.len());
     offers.retain(|one| one.signed.as_ref().is_none_or(|signed| !Blocked::covers(&blocked, &signed.seller.domain)));
-    Ok(Gathered { blocked: (before - offers.len()) as u64, offers, markets })
+    Ok(FetchedOffers { blocked: (before - offers.len()) as u64, offers, markets })
 }
 
 /// Whether a seller can ask for this: it can be lent, and it reads as what it is.
@@ -102,13 +103,13 @@ fn can_be_asked(path: &FieldPath) -> bool {
     !path.record.kind.is_reserved() && quotable(&written) == written
 }
 
-/// Whether a choice can be left at this market. Plain `http` is on this machine, where only her own markets are called.
+/// Whether a choice can be left at this market. Plain `http` is local, so it must be one of the user's markets.
 fn can_be_called(market: &MarketUrl, ours: &[String]) -> bool {
     market.as_str().starts_with("https://") || ours.iter().any(|url| url == market.as_str())
 }
 
 /// Leaves out the offers of others that could never be chosen.
-async fn choosable(api: &Api, mut offers: Vec<Found>) -> Result<Vec<Found>, Failure> {
+async fn choosable(api: &Api, mut offers: Vec<FoundOffer>) -> Result<Vec<FoundOffer>, Failure> {
     let ours = Vec::from_iter(views::markets(api).await?.into_iter().map(|(usage, _)| usage.market));
     let (peers, _) = api.run(command::Peers {}).await?;
     let connected = Vec::from_iter(peers.into_iter().filter_map(|peer| peer.domain).map(|domain| domain.key));
@@ -136,7 +137,7 @@ async fn ask(
     let (boards, end) = (api.kept::<Boards>(), Instant::now() + WAIT_MAX);
     let mut asked = Vec::from_iter(ours.iter_mut().filter_map(|(usage, client)| Some((usage, client.as_ref()?))));
     let reads = join_all(asked.iter().map(|(_, client)| boards.read(client, board, now(), end)));
-    let (reads, slow) = tokio::join!(reads, market_sync::hurry(api, wish.id, end));
+    let (reads, slow) = tokio::join!(reads, market_sync::run_now(api, wish.id, end));
     let (slow, schedule) = (slow?, api.kept::<Schedule>());
     for ((usage, client), read) in asked.iter_mut().zip(reads) {
         let lacks_quotes = slow.contains(client.url()) || schedule.reading_error(wish.id, client.url()).is_some();
@@ -149,8 +150,8 @@ async fn ask(
     Ok(())
 }
 
-/// The offers of boards that can be had in the wish's area. None takes terms that she has removed.
-async fn viewed(api: &Api, wish: &WishView, signed: Vec<Arc<SignedOffer>>) -> Result<Vec<Found>, Failure> {
+/// The offers of boards that can be had in the wish's area. None takes terms that the user has removed.
+async fn viewed(api: &Api, wish: &WishView, signed: Vec<Arc<SignedOffer>>) -> Result<Vec<FoundOffer>, Failure> {
     let (mut found, mut terms) = (Vec::new(), BTreeMap::new());
     for signed in signed {
         if !signed.offer.areas.iter().any(|there| wish.area.as_ref().is_some_and(|here| here.overlaps(there))) {
@@ -166,14 +167,14 @@ async fn viewed(api: &Api, wish: &WishView, signed: Vec<Arc<SignedOffer>>) -> Re
             };
             terms.insert(name.clone(), set);
         }
-        found.push(Found { view: OfferView::of_board(&signed, terms[&name].as_ref()), signed: Some(signed) });
+        found.push(FoundOffer { view: OfferView::of_board(&signed, terms[&name].as_ref()), signed: Some(signed) });
     }
     Ok(found)
 }
 
 /// Keeps the newest version of each standing offer. Of two that are equally new the first stays, which is a peer's.
-fn newest(offers: Vec<Found>) -> Vec<Found> {
-    let (mut kept, mut places) = (Vec::<Found>::new(), BTreeMap::new());
+fn newest(offers: Vec<FoundOffer>) -> Vec<FoundOffer> {
+    let (mut kept, mut places) = (Vec::<FoundOffer>::new(), BTreeMap::new());
     for one in offers {
         let place = one.identity().map_or(kept.len(), |identity| *places.entry(identity).or_insert(kept.len()));
         match kept.get_mut(place) {

@@ -1,6 +1,6 @@
 //! Writes a wish as a letter that asks a company without Allod for an offer.
 //!
-//! It says what the preview of any other way says, and gives her name and one way to answer.
+//! It has the same content as a published wish, and adds the user's name and one way to answer.
 
 use allod_api::{Letter, Who, WishPreviewJson};
 use allod_app::server::Api;
@@ -8,9 +8,9 @@ use allod_core::failure::Failure;
 use allod_messages::{Lang, Messages, buying, letter_format::long_date};
 use jiff::civil::Date;
 
-use crate::terms::letter::addressed;
+use crate::letters::terms::addressed;
 
-/// Composes the letter, with the clauses of her terms if it has any.
+/// Composes the letter, with the clauses of the user's terms if it has any.
 pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) -> Result<Letter, Failure> {
     let messages = Messages::of(lang);
     let day = wish.last_day.parse::<Date>().map(|day| long_date(day, lang)).unwrap_or_default();

@@ -1,6 +1,6 @@
 //! Runs the engine's pending work at markets: posting wishes and choices, reading quotes, and closing boxes.
 //!
-//! What is left to do is durable in the engine, so it goes on after a restart. Memory holds only when each errand is
+//! What is left to do is durable in the engine, so it goes on after a restart. Memory holds only when each job is
 //! due and why it failed last. One visit at a time goes to a market, so that no box is opened after it was closed.
 
 use std::{
@@ -51,16 +51,16 @@ const WAIT_MAX: Duration = Duration::from_secs(600);
 const BUSY_PAUSE: Duration = Duration::from_secs(10);
 /// A box holds one page of quotes. A market that sends more is not read to its end.
 const READS_MAX: usize = 4;
-/// The events after which the engine may have new errands.
+/// The events after which the engine may have new jobs.
 const EVENTS: [&str; 4] = ["intent_changed", "choice_due", "choice_lent", "choice_failed"];
 
 /// One piece of work at a market.
-enum Errand {
+enum Job {
     Box(WishBox),
     Choice(ChoicePost),
 }
 
-/// What an errand does. A renewed choice is another errand.
+/// What a job does. A renewed choice is another job.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Work {
     Post,
@@ -71,7 +71,7 @@ enum Work {
 
 type Key = (IntentId, MarketUrl, Work);
 
-impl Errand {
+impl Job {
     async fn all(api: &Api) -> Result<Vec<Self>, Failure> {
         let ((boxes, choices), _) = api.run(Errands).await?;
         Ok(choices.into_iter().map(Self::Choice).chain(boxes.into_iter().map(Self::Box)).collect())
@@ -93,17 +93,17 @@ impl Errand {
     }
 }
 
-/// How an errand went last.
-struct Tried {
+/// How a job went last.
+struct Attempt {
     at: Timestamp,
     pause: Duration,
     error: Option<MarketError>,
 }
 
-/// When errands are due, and whose turn it is at each market.
+/// When jobs are due, and whose turn it is at each market.
 #[derive(Default)]
 pub struct Schedule {
-    tried: Mutex<BTreeMap<Key, Tried>>,
+    tried: Mutex<BTreeMap<Key, Attempt>>,
     turns: Mutex<BTreeMap<MarketUrl, Arc<tokio::sync::Mutex<()>>>>,
     wake: Notify,
 }
@@ -119,10 +119,10 @@ impl Schedule {
         locked(&self.tried).get(&(wish, market.clone(), Work::Read))?.error.clone()
     }
 
-    /// The time until an errand is due. One that seems to have been tried in the future is due now.
-    fn wait(&self, errand: &Errand) -> Duration {
+    /// The time until a job is due. One that seems to have been tried in the future is due now.
+    fn wait(&self, job: &Job) -> Duration {
         let (tried, now) = (locked(&self.tried), now());
-        let last = tried.get(&errand.key()).filter(|last| last.at <= now);
+        let last = tried.get(&job.key()).filter(|last| last.at <= now);
         last.map_or(Duration::ZERO, |last| last.pause.saturating_sub(now.since(last.at)))
     }
 
@@ -135,15 +135,15 @@ impl Schedule {
         });
         // Only reading is repeated after it has succeeded.
         if error.is_some() || key.2 == Work::Read {
-            tried.insert(key, Tried { at: now(), pause, error });
+            tried.insert(key, Attempt { at: now(), pause, error });
         } else {
             tried.remove(&key);
         }
     }
 
-    /// Forgets all errands but these.
-    fn keep(&self, errands: &[Errand]) {
-        let keys: BTreeSet<Key> = errands.iter().map(Errand::key).collect();
+    /// Forgets all jobs but these.
+    fn keep(&self, jobs: &[Job]) {
+        let keys: BTreeSet<Key> = jobs.iter().map(Job::key).collect();
         locked(&self.tried).retain(|key, _| keys.contains(key));
         locked(&self.turns).retain(|_, turn| Arc::strong_count(turn) > 1);
     }
@@ -172,7 +172,7 @@ pub fn problem(error: &MarketError) -> &'static str {
     }
 }
 
-/// Runs the errands that are due, until the node stops.
+/// Runs the jobs that are due, until the node stops.
 pub async fn keep_running(api: Api) {
     let (schedule, events, mut stopping) = (api.kept::<Schedule>(), api.event_buffer(), api.stopping());
     let running = async {
@@ -208,21 +208,21 @@ pub async fn keep_running(api: Api) {
 
 /// Returns how long nothing more is due.
 async fn run_due(api: &Api) -> Result<Duration, Failure> {
-    let (schedule, errands) = (api.kept::<Schedule>(), Errand::all(api).await?);
-    schedule.keep(&errands);
-    let due = errands.iter().filter(|errand| schedule.wait(errand).is_zero());
-    let markets: BTreeSet<MarketUrl> = due.map(|errand| errand.market().url.clone()).collect();
+    let (schedule, jobs) = (api.kept::<Schedule>(), Job::all(api).await?);
+    schedule.keep(&jobs);
+    let due = jobs.iter().filter(|job| schedule.wait(job).is_zero());
+    let markets: BTreeSet<MarketUrl> = due.map(|job| job.market().url.clone()).collect();
     if markets.is_empty() {
-        return Ok(errands.iter().map(|errand| schedule.wait(errand)).fold(WAIT_MAX, Duration::min));
+        return Ok(jobs.iter().map(|job| schedule.wait(job)).fold(WAIT_MAX, Duration::min));
     }
     let visits = markets.iter().map(|market| async { visit(api, market, None, schedule.turn(market).await).await });
     join_all(visits).await.into_iter().collect::<Result<(), Failure>>()?;
     Ok(Duration::ZERO)
 }
 
-/// Runs the errands of one wish now, and waits for them until `end`. Returns the markets that took longer.
-pub async fn hurry(api: &Api, wish: IntentId, end: Instant) -> Result<Vec<MarketUrl>, Failure> {
-    let (schedule, keys) = (api.kept::<Schedule>(), Errand::all(api).await?.into_iter().map(|errand| errand.key()));
+/// Runs the jobs of one wish now, and waits for them until `end`. Returns the markets that took longer.
+pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Result<Vec<MarketUrl>, Failure> {
+    let (schedule, keys) = (api.kept::<Schedule>(), Job::all(api).await?.into_iter().map(|job| job.key()));
     let markets: BTreeSet<MarketUrl> = keys.filter(|key| key.0 == wish).map(|key| key.1).collect();
     let visit_one = |market: MarketUrl| {
         let (api, schedule) = (api.clone(), Arc::clone(&schedule));
@@ -245,27 +245,27 @@ pub async fn hurry(api: &Api, wish: IntentId, end: Instant) -> Result<Vec<Market
     Ok(join_all(markets.into_iter().map(visit_one)).await.into_iter().flatten().collect())
 }
 
-/// Takes back a wish that every market refused, so that it does not leave after she was told that it failed.
+/// Takes back a wish that every market refused, so that it is not posted after its failure was reported.
 pub async fn unpublish(api: &Api, wish: IntentId, end: Instant) -> Result<(), Failure> {
     let schedule = api.kept::<Schedule>();
     for one in api.run(Errands).await?.0.0.into_iter().filter(|one| one.wish == wish) {
         let _turn = schedule.turn(&one.market.url).await;
         api.run(Report::Closed(wish, one.market.url.clone())).await?;
         // An empty box that stays open harms nobody, and ends by itself.
-        let _ = timeout_at(end, api.node().markets.get(&one.market).close(&one.secret)).await;
+        let _ = timeout_at(end, api.markets().get(&one.market).close(&one.secret)).await;
     }
     Ok(())
 }
 
-/// Runs all errands of one wish at a market, or else those that are due there.
+/// Runs all jobs of one wish at a market, or else those that are due there.
 async fn visit(api: &Api, market: &MarketUrl, wish: Option<IntentId>, _: OwnedMutexGuard<()>) -> Result<(), Failure> {
     let (schedule, mut is_silent) = (api.kept::<Schedule>(), false);
-    for errand in Errand::all(api).await? {
-        let key = errand.key();
-        if key.1 != *market || !wish.map_or_else(|| schedule.wait(&errand).is_zero(), |wish| wish == key.0) {
+    for job in Job::all(api).await? {
+        let key = job.key();
+        if key.1 != *market || !wish.map_or_else(|| schedule.wait(&job).is_zero(), |wish| wish == key.0) {
             continue;
         }
-        let outcome = if is_silent { Err(MarketError::Unreachable) } else { run(api, &errand).await? };
+        let outcome = if is_silent { Err(MarketError::Unreachable) } else { run(api, &job).await? };
         is_silent = outcome == Err(MarketError::Unreachable);
         schedule.note(key, outcome.err());
     }
@@ -275,14 +275,14 @@ async fn visit(api: &Api, market: &MarketUrl, wish: Option<IntentId>, _: OwnedMu
 /// What the market answered, unless the engine failed.
 type Outcome = Result<Result<(), MarketError>, Failure>;
 
-async fn run(api: &Api, errand: &Errand) -> Outcome {
-    let (client, (wish, market, _)) = (api.node().markets.get(errand.market()), errand.key());
-    match errand {
-        Errand::Choice(ChoicePost { to, post, .. }) => {
+async fn run(api: &Api, job: &Job) -> Outcome {
+    let (client, (wish, market, _)) = (api.markets().get(job.market()), job.key());
+    match job {
+        Job::Choice(ChoicePost { to, post, .. }) => {
             let posted = client.post(*to, post.clone()).await.map(drop);
             report(api, posted, Report::ChoicePosted(wish, market, Post::id(post))).await
         }
-        Errand::Box(one) => match one.state {
+        Job::Box(one) => match one.state {
             BoxState::ToPost => post(api, &client, one).await,
             BoxState::ToRead => read(api, &client, one).await,
             BoxState::ToClose => {

@@ -2,8 +2,8 @@
 
 use allod_api::{MarketUseJson, TellRequest, WishChannel, WishJson, WishPreviewJson, WishSentJson, needs_letter, told};
 use allod_app::{
+    computed,
     markets::ours::WAIT_MAX,
-    records::computed,
     server::{Api, bad_parameter},
 };
 use allod_core::failure::{Failure, NodeRefusal};
@@ -27,15 +27,15 @@ use serde_json::json;
 use tokio::time::Instant;
 
 use super::{
-    letter,
-    market_sync::{self, Schedule, is_refusal},
+    letter, market_sync,
+    market_sync::{Schedule, is_refusal},
     ranking::scalar,
     views,
 };
-use crate::companies::who;
+use crate::companies::lookup;
 
-/// What would leave, in the engine's form and in hers.
-pub struct Previewed {
+/// What would be sent, as the engine takes it and as the user sees it.
+pub struct WishPreview {
     wish: WishView,
     need: Need,
     answers: MonthlyAnswers,
@@ -59,13 +59,13 @@ async fn tells(api: &Api, paths: &[String]) -> Result<MonthlyAnswers, Failure> {
     computed::leaving(api, &selectors).await
 }
 
-/// Checks all that can be checked at home. Nothing leaves, and nothing is stored.
-pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Previewed, Failure> {
+/// Runs all local checks. Nothing is sent or stored.
+pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<WishPreview, Failure> {
     let (wish, _) = api.run(Show(id)).await?;
     let (answers, says) = (tells(api, &request.tell).await?, request.say.clone().unwrap_or_default());
     let draft = |peer| Draft { wish: wish.id.long(), peer, tells: answers.values.clone(), says: says.clone() };
     let company = match &request.who {
-        Some(name) => Some(who::resolve(api, name).await?),
+        Some(name) => Some(lookup::resolve(api, name).await?),
         None => None,
     };
     let mut peer = company.as_ref().and_then(|company| company.peer.clone());
@@ -105,7 +105,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Pre
         json.markets = markets_for(api, &wish).await?;
     }
     json.digest = views::digest(&json!(json));
-    Ok(Previewed { wish, need, answers, peer, json })
+    Ok(WishPreview { wish, need, answers, peer, json })
 }
 
 /// The markets that a wish would go to. One that is out already names its markets in its bytes, and keeps them.
@@ -123,8 +123,8 @@ async fn markets_for(api: &Api, wish: &WishView) -> Result<Vec<MarketUseJson>, F
     }
 }
 
-/// The preview, if it is the one that she saw.
-async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Result<Previewed, Failure> {
+/// The preview, if it is the one that the user saw.
+async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Result<WishPreview, Failure> {
     let previewed = preview(api, id, request).await?;
     if request.digest.as_ref().is_some_and(|seen| *seen != previewed.json.digest) {
         return Err(NodeRefusal::PreviewChanged {}.into());
@@ -132,18 +132,18 @@ async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Result<Preview
     Ok(previewed)
 }
 
-/// Posts a wish at once. If no market answers it stays queued, and if all refuse it stays at home.
+/// Posts a wish at once. If no market answers it stays queued, and if all refuse it stays unpublished.
 pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Result<WishJson, Failure> {
     if request.who.is_some() {
         return Err(bad_parameter("who", "goes with sending, not with publishing"));
     }
-    let Previewed { wish, need: Need { tells, says, .. }, answers, json, .. } = as_seen(api, id, request).await?;
+    let WishPreview { wish, need: Need { tells, says, .. }, answers, json, .. } = as_seen(api, id, request).await?;
     let usable = json.markets.iter().filter(|one| one.problem.is_none());
     let markets = usable.filter_map(|one| MarketUrl::parse(&one.market)).collect();
     api.run(WithAnswers(answers, Publish { wish: wish.id.long(), tells, says, markets })).await?;
 
     let end = Instant::now() + WAIT_MAX;
-    market_sync::hurry(api, wish.id, end).await?;
+    market_sync::run_now(api, wish.id, end).await?;
     let ((wish, _), schedule) = (api.run(Show(wish.id.long())).await?, api.kept::<Schedule>());
     let refusal = |(market, has): &(MarketUrl, bool)| {
         let error = schedule.posting_error(wish.id, market).filter(|error| !has && is_refusal(error))?;
@@ -157,12 +157,12 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Result<Wis
     views::wish(api, wish).await
 }
 
-/// Asks one company in her name. A letter is only written, and she sends it herself.
+/// Asks one company in the user's name. A letter is only written, and they send it themselves.
 pub async fn send(api: &Api, id: String, request: &TellRequest) -> Result<WishSentJson, Failure> {
     if request.who.is_none() {
         return Err(bad_parameter("who", "is missing"));
     }
-    let Previewed { wish, need: Need { tells, says, .. }, answers, peer, json } = as_seen(api, id, request).await?;
+    let WishPreview { wish, need: Need { tells, says, .. }, answers, peer, json } = as_seen(api, id, request).await?;
     let peers = match peer {
         Some(peer) => api.run(WithAnswers(answers, SendTo { wish: wish.id.long(), peer, tells, says })).await?.1,
         None => api.run(Fix(answers)).await?.1,

@@ -6,21 +6,15 @@ use allod_api::{
     CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, RequirementJson, TariffJson, TariffRateJson,
     Time, UsageJson,
 };
-use allod_app::{
-    records::{computed, search},
-    server::Api,
-};
+use allod_app::{books::books, computed, server::Api};
 use allod_core::{
     failure::Failure,
     finance::{
-        Books,
-        tariff::{self, Cost, Verdict},
+        Books, tariff,
+        tariff::{Cost, Verdict},
     },
 };
-use allod_formats::{
-    json::to_json,
-    offer::{self, Amount},
-};
+use allod_formats::{json::to_json, offer, offer::Amount};
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::wishes::{OfferView, Origin, WishView},
@@ -33,13 +27,13 @@ use allod_protocol::{
     wire::offer::{Criterion, Hours, Offer, Price, Rate},
 };
 
-use super::views::{self, is_proven};
+use super::{views, views::is_proven};
 
-/// What she knows that bears on offers.
-pub struct Judge {
+/// The user's data by which offers are priced and ranked.
+pub struct Ranker {
     books: Arc<Books>,
     answers: Vec<(ComputedAnswer, Option<Scalar>)>,
-    /// The domains and keys that her own node has checked.
+    /// The domains and keys that this node has checked.
     proven: Vec<Standing>,
     highest: Option<Amount>,
     is_for_energy: bool,
@@ -52,11 +46,11 @@ pub struct Ranking {
     pub usage: Option<UsageJson>,
 }
 
-impl Judge {
+impl Ranker {
     pub async fn of(api: &Api, wish: &WishView) -> Result<Self, Failure> {
         let (peers, _) = api.run(command::Peers {}).await?;
         Ok(Self {
-            books: search::books(api).await?,
+            books: books(api).await?,
             answers: computed::current(api).await?,
             proven: peers.into_iter().filter_map(|peer| peer.domain).filter(is_proven).collect(),
             highest: views::highest_price(wish),
@@ -64,7 +58,7 @@ impl Judge {
         })
     }
 
-    /// Judges offers side by side. A thousand tariffs take most of a second, so call it where blocking is allowed.
+    /// Ranks offers against each other. A thousand tariffs take most of a second, so call it where blocking is allowed.
     pub fn rank(&self, offers: &[OfferView]) -> Ranking {
         let current = offers.iter().find(|view| matches!(view.origin, Origin::Typed { is_current: true, .. }));
         let currency = current.map(|view| &view.offer.price.currency);
@@ -133,7 +127,7 @@ impl Judge {
             tariff: stated(&offer.price, tariff::other_zone(&offer.price, self.books.year())),
             months: cost.iter().filter(|_| offer.price.kwh.is_some()).flat_map(|cost| self.months(cost)).collect(),
             other_currency: false,
-            // What she pays now may be a monthly sum that covers her use.
+            // What the user pays now may be a monthly sum that covers their consumption.
             omits_kwh: self.is_for_energy && is_metered && offer.price.kwh.is_none() && !current,
             same_as: None,
             over_max: room.is_some_and(|room| room.cents < 0),

@@ -16,12 +16,16 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 use allod_formats::{
-    offer::{self, Amount, Defaults},
+    offer,
+    offer::{Amount, Defaults},
     text::registered_domain,
     time_text::now,
 };
 use allod_protocol::{
-    exchanges::wishes::{self, AddOffer, Blocked, DealState, Follow, FollowView, Follows, RemoveOffer, Show},
+    exchanges::{
+        wishes,
+        wishes::{AddOffer, Blocked, DealState, Follow, FollowView, Follows, RemoveOffer, Show},
+    },
     model::{
         address::read_domain,
         market::{Area, Category},
@@ -33,12 +37,12 @@ use tokio::time::Instant;
 
 use super::{
     choosing,
-    fetching::{Contact, gather},
+    fetching::{Contact, fetch_offers},
     market_sync, publishing,
-    ranking::{Judge, Ranking},
+    ranking::{Ranker, Ranking},
     views,
 };
-use crate::companies::who;
+use crate::companies::lookup;
 
 pub fn routes() -> Routes {
     routes!(
@@ -115,7 +119,7 @@ async fn show_wish(api: Api, ShowWish { id }: ShowWish) -> Reply<WishJson> {
 
 async fn close_wish(api: Api, CloseWish { id }: CloseWish) -> Reply<WishJson> {
     let (wish, _) = api.run(wishes::Close(id)).await?;
-    market_sync::hurry(&api, wish.id, Instant::now() + WAIT_MAX).await?;
+    market_sync::run_now(&api, wish.id, Instant::now() + WAIT_MAX).await?;
     Ok(views::wish(&api, wish).await?)
 }
 
@@ -128,8 +132,7 @@ async fn preview_wish(api: Api, request: PreviewWish) -> Reply<WishPreviewJson> 
 }
 
 async fn publish_wish(api: Api, request: PublishWish) -> Reply<WishJson> {
-    let own = api.clone();
-    Ok(api.node().to_its_end(|_| async move { publishing::publish(&own, request.id, &request.body).await }).await?)
+    Ok(api.to_its_end(|api| async move { publishing::publish(&api, request.id, &request.body).await }).await?)
 }
 
 async fn send_wish(api: Api, request: SendWish) -> Reply<WishSentJson> {
@@ -139,15 +142,15 @@ async fn send_wish(api: Api, request: SendWish) -> Reply<WishSentJson> {
 async fn compare_offers(api: Api, CompareOffers { id, offline }: CompareOffers) -> Reply<ComparisonJson> {
     let contact = if offline { Contact::Nobody } else { Contact::Markets };
     let (wish, _) = api.run(Show(id)).await?;
-    let (gathered, judge) = tokio::try_join!(gather(&api, &wish, contact), Judge::of(&api, &wish))?;
-    let mut offers = Vec::from_iter(gathered.offers.into_iter().filter(|one| !one.has_ended()).map(|one| one.view));
-    // What she chose stays in sight after its seller has taken it back.
+    let (fetched, ranker) = tokio::try_join!(fetch_offers(&api, &wish, contact), Ranker::of(&api, &wish))?;
+    let mut offers = Vec::from_iter(fetched.offers.into_iter().filter(|one| !one.has_ended()).map(|one| one.view));
+    // The chosen offer stays listed after its seller withdraws it.
     let chosen = wish.deal.iter().filter(|deal| !matches!(deal.state, DealState::Failed(_))).map(|deal| &deal.offer);
     offers.extend(Vec::from_iter(chosen.filter(|chosen| offers.iter().all(|one| one.id != chosen.id)).cloned()));
-    let ranking = tokio::task::spawn_blocking(move || judge.rank(&offers)).await;
+    let ranking = tokio::task::spawn_blocking(move || ranker.rank(&offers)).await;
     let Ranking { items, currency, usage } = ranking.map_err(|_| internal("comparison"))?;
     let wish = views::wish(&api, api.run(Show(wish.id.long())).await?.0).await?;
-    Ok(ComparisonJson { items, wish, currency, usage, markets: gathered.markets, blocked: gathered.blocked })
+    Ok(ComparisonJson { items, wish, currency, usage, markets: fetched.markets, blocked: fetched.blocked })
 }
 
 async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
@@ -211,7 +214,7 @@ async fn list_followed(api: Api, _: ListFollowed) -> Reply<Items<FollowedJson>> 
 }
 
 async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Result<FollowedJson, Failure> {
-    let peer = api.run(command::Peer { name: who::peer(api, name).await? }).await?.0.peer;
+    let peer = api.run(command::Peer { name: lookup::peer(api, name).await? }).await?.0.peer;
     let ((), peers) = api.run(Follow { peer: peer.clone(), categories }).await?;
     let now = api.run(Follows).await?.0.into_iter().find(|one| one.peer == peer);
     let now = now.unwrap_or(FollowView { peer, categories: Vec::new(), offers: Vec::new() });

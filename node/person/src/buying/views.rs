@@ -9,10 +9,13 @@ use allod_core::{failure::Failure, market::client::Client};
 use allod_formats::{offer::Amount, text::registered_domain};
 use allod_messages::quotable;
 use allod_protocol::{
-    exchanges::wishes::{self, BoxState, ChoicePost, DealState, DealView, Errands, Origin, WishView},
+    exchanges::{
+        wishes,
+        wishes::{BoxState, ChoicePost, DealState, DealView, Errands, Origin, WishView},
+    },
     model::{market::MarketUrl, refusal::Code},
     peer::domain::{Standing, State},
-    step::command::{self, PeerView},
+    step::{command, command::PeerView},
 };
 
 use super::market_sync::{Schedule, problem};
@@ -29,7 +32,7 @@ pub fn market_use(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
     MarketUseJson { peer: peer.map(|peer| peer.peer.clone()), ..MarketUseJson::new(market, peer.map(|_| "of_peer")) }
 }
 
-/// Her markets. One that somebody who knows her runs has no client, since it could tell that she is behind an address.
+/// The user's markets. One that a peer runs gets no client, since that peer could link an address to the user.
 pub async fn markets(api: &Api) -> Result<Vec<(MarketUseJson, Option<Client>)>, Failure> {
     let (ours, (peers, _)) = (markets::ours::clients(api).await?, api.run(command::Peers {}).await?);
     let each = ours.into_iter().map(|(market, client)| {

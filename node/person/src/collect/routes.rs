@@ -6,11 +6,8 @@ use allod_api::{
     AddFolder, CollectWaitingJson, CollectWhy, CollectedJson, Items, ListFolders, RemoveFolder, RetryFile, Time,
 };
 use allod_app::server::{Api, Reply, Routes};
-use allod_core::{
-    daemon::{limits::PAGE_MAX, node::blocking},
-    failure::NodeRefusal,
-};
-use allod_protocol::step::command::{self, Page};
+use allod_core::{computer::blocking, failure::NodeRefusal, limits::PAGE_MAX};
+use allod_protocol::step::{command, command::Page};
 
 use super::{
     folders::{FOLDERS_MAX, Folder, Folders, Waiting},

@@ -23,16 +23,11 @@ use allod_app::{
     },
     server::{Api, rows::fingerprint},
 };
-use allod_client::imports::files::{Content, Found, Looked, Opened, last_part};
-use allod_core::{
-    daemon::{
-        limits::IMPORT_MAX_BYTES,
-        node::{blocking, reached},
-    },
-    failure::Failure,
-};
-use allod_formats::import::{
-    self, Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener,
+use allod_client::imports::files::{Content, InputFile, Inspected, Opened, last_part};
+use allod_core::{computer::blocking, failure::Failure, limits::IMPORT_MAX_BYTES, system::reached};
+use allod_formats::{
+    import,
+    import::{Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener},
 };
 use allod_protocol::{
     model::{path::Kind, refusal::Code},
@@ -41,11 +36,12 @@ use allod_protocol::{
 use tokio::sync::Notify;
 
 use super::{
-    disk::{self, Seen},
     folders::{Folder, Folders, MARKS_MAX, Mark, WAITING_MAX, Waiting, why_given_up},
     given_up::GivenUp,
+    scan,
+    scan::ScannedFile,
 };
-use crate::companies::mail;
+use crate::companies::mail_senders;
 
 /// The records that one folder brings by itself: thirty years of meter readings. Further files wait for the person.
 const FOLDER_RECORDS_MAX: u64 = 1_000_000;
@@ -56,11 +52,11 @@ const PAUSE_FACTOR: u32 = 200;
 const PAUSE_MAX: Duration = Duration::from_secs(60);
 
 #[derive(Default)]
-struct Bell(Notify);
+struct ScanSignal(Notify);
 
 /// Starts a scan, after the folders changed or the node was unlocked.
 pub fn wake(api: &Api) {
-    api.kept::<Bell>().0.notify_one();
+    api.kept::<ScanSignal>().0.notify_one();
 }
 
 /// The stamps of a folder's files.
@@ -69,19 +65,19 @@ struct Stamps {
     done: HashSet<u64>,
     /// Files that the last scan found and that were not read yet.
     settling: HashSet<u64>,
-    look_took: Option<Duration>,
+    scan_took: Option<Duration>,
     pause: Duration,
 }
 
 /// Runs until the node stops. Without a folder, and while the node is locked, it only waits for [`wake`].
 pub async fn watch(api: Api) {
-    let (bell, mut known) = (api.kept::<Bell>(), HashMap::new());
+    let (bell, mut known) = (api.kept::<ScanSignal>(), HashMap::new());
     let watching = async {
         loop {
             let mut before = std::mem::take(&mut known);
             for (path, folder) in api.row::<Folders>().await.unwrap_or_default().0 {
                 let id = fingerprint(path.as_bytes());
-                let visit = Visit::of(&api, path, folder);
+                let visit = FolderScan::of(&api, path, folder);
                 let stamps = visit.run(before.remove(&id).unwrap_or_default()).await.unwrap_or_else(|failure| {
                     tracing::debug!(id = failure.id, "a collected folder is read again later");
                     Stamps { pause: PAUSE_MAX, ..Stamps::default() }
@@ -102,7 +98,7 @@ pub async fn watch(api: Api) {
 }
 
 /// One scan of one folder.
-struct Visit<'v> {
+struct FolderScan<'v> {
     api: &'v Api,
     path: String,
     folder: Folder,
@@ -114,7 +110,7 @@ struct Visit<'v> {
     noted: HashSet<String>,
 }
 
-impl<'v> Visit<'v> {
+impl<'v> FolderScan<'v> {
     fn of(api: &'v Api, path: String, folder: Folder) -> Self {
         let (mails, opener, noted) = Default::default();
         Self { api, path, saved: folder.clone(), folder, mails, opener, noted }
@@ -126,11 +122,11 @@ impl<'v> Visit<'v> {
             before.done.insert(note.stamp);
             self.noted.insert(note.waiting.file);
         }
-        let (path, home) = (PathBuf::from(&self.path), self.api.node().home().to_owned());
+        let (path, home) = (PathBuf::from(&self.path), self.api.home().to_owned());
         let mut gone: HashSet<u64> = self.folder.marks.keys().copied().collect();
         let (mut stamps, ready, gone) = blocking(move || {
             let (began, mut stamps, mut ready) = (Instant::now(), Stamps::default(), Vec::new());
-            for seen in disk::look(&path, &home) {
+            for seen in scan::files(&path, &home) {
                 gone.remove(&seen.id());
                 if before.done.contains(&seen.stamp) {
                     stamps.done.insert(seen.stamp);
@@ -139,8 +135,8 @@ impl<'v> Visit<'v> {
                 }
             }
             // Use the faster of the last two scans, since the disk may have been asleep.
-            stamps.pause = began.elapsed().min(before.look_took.unwrap_or_default()) * PAUSE_FACTOR;
-            stamps.look_took = Some(began.elapsed());
+            stamps.pause = began.elapsed().min(before.scan_took.unwrap_or_default()) * PAUSE_FACTOR;
+            stamps.scan_took = Some(began.elapsed());
             if !ready.is_empty() {
                 let open = allod_platform::file::being_written(ready.iter().map(|seen| &*seen.file.path));
                 ready.retain(|seen| !open.contains(&seen.file.path));
@@ -175,28 +171,28 @@ impl<'v> Visit<'v> {
         Ok(self.api.change_row(change).await?.0.contains_key(&self.path))
     }
 
-    async fn read(&mut self, seen: &Seen) -> Result<(), Failure> {
+    async fn read(&mut self, seen: &ScannedFile) -> Result<(), Failure> {
         let (own, opener, before) = (seen.clone(), self.opener.clone(), self.folder.marks.get(&seen.id()).cloned());
         let (mark, before, looked) = blocking(move || {
             let before = before.filter(|before| own.continues(before));
             let new = before.as_ref().map_or(0, |before| before.size_bytes)..own.size_bytes;
-            Ok((own.mark(), before, own.file.look(&opener, &Arc::default(), Some(new))))
+            Ok((own.mark(), before, own.file.inspect(&opener, &Arc::default(), Some(new))))
         })
         .await?;
         let file = seen.file.path.strip_prefix(&self.path).unwrap_or(&seen.file.path).display().to_string();
         self.folder.waiting.retain(|waiting| waiting.file != file);
         // So far the node holds only a few checked words about the file. Most files end here, and cost no write.
         let files = match looked {
-            Looked::One(Found { content: Content::Mail(mail), .. }) if mail.mails == 1 && before.is_none() => {
+            Inspected::One(InputFile { content: Content::Mail(mail), .. }) if mail.mails == 1 && before.is_none() => {
                 self.mails.add(mail);
                 return self.clear(&file).await;
             }
-            Looked::One(Found { content: Content::LeftOut(_), .. }) => return self.clear(&file).await,
+            Inspected::One(InputFile { content: Content::LeftOut(_), .. }) => return self.clear(&file).await,
             looked => looked.into_files(),
         };
         self.note(seen, self.waiting(&file, &seen.file.name, CollectWhy::Interrupted)).await?;
         let cut = before.and_then(|before| before.open_ended.filter(|_| before.size_bytes < seen.size_bytes));
-        match self.bring_all(seen, &file, files, mark, cut).await? {
+        match self.import_all(seen, &file, files, mark, cut).await? {
             Some(given_up) => self.note(seen, given_up).await,
             None => self.clear(&file).await,
         }
@@ -204,9 +200,9 @@ impl<'v> Visit<'v> {
 
     /// Imports a file, or the files in an archive, and marks it as read. If a file was given up, returns it and sets no
     /// mark.
-    async fn bring_all(
+    async fn import_all(
         &mut self,
-        seen: &Seen,
+        seen: &ScannedFile,
         file: &str,
         mut files: Opened,
         mut mark: Mark,
@@ -214,7 +210,7 @@ impl<'v> Visit<'v> {
     ) -> Result<Option<Waiting>, Failure> {
         let (mut import, mut waits, mut given_up) = (None, None, None);
         let mut budget = Budget::of_collected(seen.size_bytes);
-        while let (Some(Found { name, content, .. }), rest) = blocking(move || Ok((files.next(), files))).await? {
+        while let (Some(InputFile { name, content, .. }), rest) = blocking(move || Ok((files.next(), files))).await? {
             files = rest;
             // These belong to an export, which is never collected.
             if allod_formats::export::is_original(&name) {
@@ -242,7 +238,7 @@ impl<'v> Visit<'v> {
                 _ => continue,
             };
             let is_open_ended = is_whole_file && !bytes.ends_with(b"\n");
-            let why = match self.bring(&name, bytes, &mut budget, &mut import, cut.take()).await {
+            let why = match self.import(&name, bytes, &mut budget, &mut import, cut.take()).await {
                 // One file that the engine refuses must not keep the others waiting.
                 Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Some(CollectWhy::Question),
                 outcome => outcome?,
@@ -266,10 +262,10 @@ impl<'v> Visit<'v> {
     /// `file` is the path within the folder, and `name` is that of the file itself or of one inside it.
     fn waiting(&self, file: &str, name: &str, why: CollectWhy) -> Waiting {
         let name = last_part(Path::new(name)).chars().take(255).collect();
-        Waiting { file: file.to_owned(), name, why, at: self.api.node().clock().now().wall }
+        Waiting { file: file.to_owned(), name, why, at: self.api.now() }
     }
 
-    async fn note(&mut self, seen: &Seen, waiting: Waiting) -> Result<(), Failure> {
+    async fn note(&mut self, seen: &ScannedFile, waiting: Waiting) -> Result<(), Failure> {
         self.noted.insert(waiting.file.clone());
         GivenUp::note(self.api, &self.path, seen.stamp, waiting).await
     }
@@ -283,7 +279,7 @@ impl<'v> Visit<'v> {
 
     /// Imports what needs no confirmation, and returns why the file waits if it does. `cut` is the import of an
     /// earlier, incomplete version of the file.
-    async fn bring(
+    async fn import(
         &mut self,
         name: &str,
         bytes: Vec<u8>,
@@ -291,7 +287,7 @@ impl<'v> Visit<'v> {
         import: &mut Option<String>,
         cut: Option<String>,
     ) -> Result<Option<CollectWhy>, Failure> {
-        let (home, own_name) = (self.api.node().home().to_owned(), name.to_owned());
+        let (home, own_name) = (self.api.home().to_owned(), name.to_owned());
         let read = blocking(move || {
             let maps = TableMaps::load(&home);
             let read = import::confined::read(&bytes, Hints { maps: Some(&maps), ..Hints::of(&own_name, None, None) });
@@ -344,7 +340,7 @@ impl<'v> Visit<'v> {
         if !survey.senders.is_empty() {
             let (name, senders) = (last_part(Path::new(&self.path)), survey.senders.into_values().collect());
             let request = ImportSenders { name, senders, import: self.folder.mail_import.clone(), dry_run: false };
-            let imported = mail::keep(self.api, request).await?;
+            let imported = mail_senders::import(self.api, request).await?;
             self.count(&imported);
             self.folder.mail_import = imported.import;
         }
@@ -354,7 +350,7 @@ impl<'v> Visit<'v> {
     fn count(&mut self, imported: &ImportedJson) {
         if imported.new + imported.changed > 0 {
             self.folder.records += imported.new;
-            self.folder.last = Some(self.api.node().clock().now().wall);
+            self.folder.last = Some(self.api.now());
         }
     }
 }

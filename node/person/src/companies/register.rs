@@ -9,10 +9,7 @@ mod entry;
 use std::{cmp::Reverse, collections::HashMap, sync::Arc};
 
 use allod_api::ID_PREFIX;
-use allod_app::{
-    records::search::{books, with_index},
-    server::Api,
-};
+use allod_app::{books::books, index::with_index, server::Api};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
@@ -20,46 +17,47 @@ use allod_core::{
         corrections::{Change, Correction, Corrections, Said},
     },
 };
+pub use allod_formats::import::mail::short_key;
 use allod_formats::{
     import::mail::{Sender, key, label},
     payee::brands,
 };
-use allod_protocol::step::command::{self, NodeKind, PeerState, PeerView};
+use allod_protocol::step::{
+    command,
+    command::{NodeKind, PeerState, PeerView},
+};
 use tokio::sync::Mutex;
 
-use super::{cache, paid::Tally, stored::Stored};
-
-pub use allod_formats::import::mail::short_key;
-
 pub use self::entry::{Entry, undo};
+use super::{payee_summary::PayeeSummary, peer_cache, stored_record::StoredRecord};
 
 /// The data from which the register is built.
 pub struct Sources {
     pub books: Arc<Books>,
-    known: Arc<Known>,
+    known: Arc<CachedSources>,
     pub peers: Vec<PeerView>,
 }
 
 /// What is cached with the books, and read again when a `company` record has changed.
-struct Known {
+struct CachedSources {
     revision: u64,
-    typed: Vec<Stored>,
+    typed: Vec<StoredRecord>,
     /// The best evidence comes first.
     senders: Vec<Sender>,
-    payees: Arc<Vec<Tally>>,
+    payees: Arc<Vec<PayeeSummary>>,
 }
 
-impl Known {
+impl CachedSources {
     async fn read(api: &Api, books: &Books, revision: u64) -> Result<Arc<Self>, Failure> {
         let (mut typed, mut senders) = (Vec::new(), Vec::new());
-        for record in Stored::all(api, "company").await?.into_iter().filter(|record| !record.is_correction()) {
+        for record in StoredRecord::all(api, "company").await?.into_iter().filter(|record| !record.is_correction()) {
             match record.sender() {
                 Some(sender) => senders.push(sender),
                 None => typed.push(record),
             }
         }
         senders.sort_by_key(|sender| (sender.sender.contains('@'), !sender.proven, Reverse(sender.mails)));
-        Ok(Arc::new(Self { revision, typed, senders, payees: books.derived(Tally::all) }))
+        Ok(Arc::new(Self { revision, typed, senders, payees: books.derived(PayeeSummary::all) }))
     }
 }
 
@@ -70,19 +68,19 @@ impl Sources {
 
     pub async fn without_peers(api: &Api) -> Result<Self, Failure> {
         let books = books(api).await?;
-        let revision = with_index(api, |index| Ok(index.revision("company"))).await?;
-        let shared = books.derived(|_| Mutex::<Option<Arc<Known>>>::default());
+        let revision = with_index(api, |index| index.revision("company")).await?;
+        let shared = books.derived(|_| Mutex::<Option<Arc<CachedSources>>>::default());
         let mut cached = shared.lock().await;
         let known = match cached.take().filter(|known| known.revision == revision) {
             Some(known) => known,
-            None => Known::read(api, &books, revision).await?,
+            None => CachedSources::read(api, &books, revision).await?,
         };
         *cached = Some(Arc::clone(&known));
         Ok(Self { books, known, peers: Vec::new() })
     }
 
     pub async fn with_peers(self, api: &Api) -> Result<Self, Failure> {
-        Ok(Self { peers: cache::peers(api, &self.books).await?, ..self })
+        Ok(Self { peers: peer_cache::peers(api, &self.books).await?, ..self })
     }
 
     /// A number that changes with the `company` records, as long as the books are the same.
@@ -92,7 +90,7 @@ impl Sources {
 
     /// Whether there is nothing to join the relationships with. Then they need not be read, and there may be thousands.
     pub fn is_empty(&self) -> bool {
-        let Known { typed, senders, payees, .. } = &*self.known;
+        let CachedSources { typed, senders, payees, .. } = &*self.known;
         typed.is_empty() && senders.is_empty() && payees.is_empty() && self.books.corrections.all().is_empty()
     }
 
@@ -201,7 +199,7 @@ impl Register {
         entry.peers.push(peer);
     }
 
-    fn add_typed(&mut self, record: Stored) {
+    fn add_typed(&mut self, record: StoredRecord) {
         let place = match record.text("relationship") {
             // An export may come from a home with other relationships.
             Some(id) => self.relationships.get(&id).copied(),

@@ -1,17 +1,11 @@
-//! Handlers for the register and the public list.
+//! Handlers for the register.
 
 use std::collections::BTreeSet;
 
-use allod_api::{
-    AddCompany, CompanyJson, DirectoryJson, DirectoryListsJson, DiscoverCompanies, Items, ListCompanies,
-    ListedCompanyJson, NoteCompany, SearchDirectory, ShowCompany, ShowDirectoryLists, UpdateDirectory, things,
-};
-use allod_app::{
-    records::sender::sender,
-    server::{
-        Api, Reply, Routes, read_time,
-        rows::{Row, fingerprint},
-    },
+use allod_api::{AddCompany, CompanyJson, DiscoverCompanies, Items, ListCompanies, NoteCompany, ShowCompany, things};
+use allod_app::server::{
+    Api, Reply, Routes, read_time,
+    rows::{Row, fingerprint},
 };
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_formats::{import::mail::key, time_text::known_time};
@@ -23,56 +17,36 @@ use allod_protocol::model::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    directory::{self, Directory},
+    directory, lookup,
     register::Register,
-    stored::{Stored, lock, now},
-    who,
+    stored_record::{StoredRecord, lock, now},
 };
 
 /// The longest name or note, in characters.
 const WORDS_MAX: usize = 200;
 /// The longest email, postal or web address.
 const DETAIL_MAX_BYTES: usize = 1_000;
-/// The most companies that a search of the public list returns.
-const FOUND_MAX: usize = 200;
 /// How many companies `discover` remembers having listed. This many fit in one row.
 const DISCOVERED_MAX: usize = 25_000;
 
 pub fn routes() -> Routes {
-    routes!(
-        "companies",
-        [
-            companies_list,
-            companies_add,
-            companies_show,
-            companies_note,
-            companies_discover,
-            companies_find,
-            companies_update,
-            companies_lists
-        ]
-    )
-    .merge(super::mail::routes())
-    .merge(super::correct::routes())
-    .merge(super::correction::routes())
-    .merge(super::unknown::routes())
-    .merge(super::unsubscribe::routes())
+    routes!("companies", [companies_list, companies_add, companies_show, companies_note, companies_discover])
 }
 
 async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<CompanyJson>> {
     Ok(Items::all(match request.has {
-        Some(what) => who::having(&api, &what).await?,
-        None if request.brief => who::without_allod(&api).await?,
-        None => who::all(&api).await?,
+        Some(what) => lookup::having(&api, &what).await?,
+        None if request.brief => lookup::without_allod(&api).await?,
+        None => lookup::all(&api).await?,
     }))
 }
 
 async fn companies_show(api: Api, request: ShowCompany) -> Reply<CompanyJson> {
     if request.all {
         let entry = Register::read(&api).await?.with_all().take(&request.who)?;
-        return Ok(who::described(&api, &[entry]).await?.remove(0));
+        return Ok(lookup::described(&api, &[entry]).await?.remove(0));
     }
-    Ok(who::one(&api, &request.who).await?)
+    Ok(lookup::one(&api, &request.who).await?)
 }
 
 fn bad(what: &str) -> Failure {
@@ -107,14 +81,14 @@ async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
     let entry = Register::read(&api).await?.take_or_add(&name)?;
     entry.write(&api, entry.addressed().or(entry.noted()), fields).await?;
-    Ok(who::one(&api, &entry.id()).await?)
+    Ok(lookup::one(&api, &entry.id()).await?)
 }
 
 async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
     let entry = Register::find(&api, &request.who).await?;
     let since = request.since.as_deref().map(read_time).transpose()?.map_or_else(|| now(&api), known_time);
-    let mut notes = entry.noted().map(Stored::notes).unwrap_or_default();
+    let mut notes = entry.noted().map(StoredRecord::notes).unwrap_or_default();
     for what in &request.what {
         let what = words(what, "thing")?;
         let what = if things::is_path(&what) { &what } else { things::thing(&what) };
@@ -127,7 +101,7 @@ async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
     }
     let notes = notes.into_iter().map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
     entry.write(&api, entry.noted(), vec![("has", Value::Map(notes.collect()))]).await?;
-    Ok(who::one(&api, &entry.id()).await?)
+    Ok(lookup::one(&api, &entry.id()).await?)
 }
 
 /// The fingerprints of the companies that `discover` listed last.
@@ -143,33 +117,11 @@ impl Row for Discovered {
 async fn companies_discover(api: Api, _: DiscoverCompanies) -> Reply<Items<CompanyJson>> {
     let mut entries = Register::read(&api).await?.listed();
     entries.retain(|entry| entry.paid.is_some() || !entry.senders.is_empty());
-    let mut companies = who::described(&api, &entries).await?;
+    let mut companies = lookup::described(&api, &entries).await?;
     let listed = entries.iter().map(|entry| fingerprint(key(&entry.name).as_bytes())).take(DISCOVERED_MAX).collect();
     let before = api.change_row(move |row| *row = Discovered(listed)).await?;
     entries.retain(|entry| !entry.keys.iter().any(|key| before.0.contains(&fingerprint(key.as_bytes()))));
     let new: BTreeSet<&String> = entries.iter().map(|entry| &entry.name).collect();
     companies.iter_mut().for_each(|company| company.new = Some(new.contains(&company.who.company)));
     Ok(Items::all(companies))
-}
-
-async fn companies_find(api: Api, request: SearchDirectory) -> Reply<DirectoryJson> {
-    let text = request.q.unwrap_or_default();
-    let (entries, directory) = (Register::read(&api).await?.listed(), Directory::load(&api).await?);
-    let (matches, found) = (directory.matches(&entries, &sender(&api).await?.country), directory.find(&text));
-    let item = |listed: &&ListedCompanyJson| {
-        let place = matches.iter().position(|known| known.listed.is_some_and(|known| std::ptr::eq(known, *listed)));
-        ListedCompanyJson { known_as: place.map(|place| entries[place].handle()), ..(*listed).clone() }
-    };
-    let (found, items) = (found.len(), found.iter().take(FOUND_MAX).map(item).collect());
-    Ok(DirectoryJson { companies: directory.companies.len(), date: directory.date.clone(), found, items })
-}
-
-async fn companies_update(api: Api, request: UpdateDirectory) -> Reply<DirectoryJson> {
-    Directory::update(&api, request.from.unwrap_or_else(|| directory::SOURCE.to_owned())).await?;
-    let Directory { date, companies } = &*Directory::load(&api).await?;
-    Ok(DirectoryJson { companies: companies.len(), date: date.clone(), found: 0, items: Vec::new() })
-}
-
-async fn companies_lists(api: Api, _: ShowDirectoryLists) -> Reply<DirectoryListsJson> {
-    Ok(directory::lists(&api).await?)
 }

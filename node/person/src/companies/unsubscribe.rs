@@ -1,4 +1,4 @@
-//! Leaves a company's newsletters by RFC 8058, and notices when advertising goes on.
+//! Unsubscribes from a company's newsletters by RFC 8058, and detects when advertising continues.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -10,18 +10,19 @@ use allod_app::server::{
     Api, Reply, Routes,
     rows::{Row, fingerprint},
 };
-use allod_client::companies::offered_by;
 use allod_core::{
+    computer::web::post_one_click,
     failure::{Failure, NodeRefusal},
-    http_client::{WebError, post_one_click},
+    http_client::WebError,
 };
 use allod_formats::{import::mail::Sender, time_text::parse_rfc3339};
+use allod_messages::imports::offered_by;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
 
 use super::{
     register::{Entry, Register, Sources},
-    stored::Stored,
+    stored_record::StoredRecord,
 };
 
 /// How long a company's site may take to answer.
@@ -35,7 +36,7 @@ pub fn routes() -> Routes {
     routes!("companies", [companies_unsubscribe, companies_unsubscribed])
 }
 
-/// When the person last left each sender's newsletters, by the fingerprint of the sender.
+/// When the person last unsubscribed from each sender's newsletters, by the fingerprint of the sender.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Unsubscribed(BTreeMap<u64, Timestamp>);
 
@@ -83,7 +84,7 @@ async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Result<
         fault: error.as_str().to_owned(),
     };
     post_one_click(&sender.unsubscribe, ANSWER_WITHIN).await.map_err(refusal)?;
-    let (sender, now) = (fingerprint(sender.sender.as_bytes()), api.node().clock().now().wall);
+    let (sender, now) = (fingerprint(sender.sender.as_bytes()), api.now());
     api.change_row(move |row: &mut Unsubscribed| row.add(sender, now)).await.map(drop)
 }
 
@@ -92,7 +93,7 @@ async fn companies_unsubscribed(api: Api, _: ListUnsubscribed) -> Reply<Items<Un
     if left.is_empty() {
         return Ok(Items::all(all));
     }
-    let mut objections = Stored::all(&api, "request").await?;
+    let mut objections = StoredRecord::all(&api, "request").await?;
     objections.retain(|letter| letter.text("right").is_some_and(|right| right == "object"));
     let objected_to = objections.iter().map(|letter| {
         let [id, name] = ["company", "who"].map(|field| letter.text(field).unwrap_or_default());

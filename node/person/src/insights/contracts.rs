@@ -3,16 +3,15 @@
 use std::collections::HashMap;
 
 use allod_api::{CancelledJson, ContractJson, LateDebitJson, PAYMENT_PREFIX};
-use allod_app::{records::search::with_index, server::Api};
-use allod_client::insights::contract_json;
+use allod_app::{index::with_index, server::Api};
 use allod_core::{
     failure::Failure,
     finance::{Books, contracts::Contract},
     index::Index,
 };
-use allod_messages::insights::figures::label;
+use allod_messages::insights::{contract_json, figures::label};
 
-use crate::letters::cancelling::Cancellation;
+use crate::letters::cancellations::Cancellation;
 
 /// Returns the contracts, each with its cancellation, and all cancellations. Some end a contract that has stopped.
 pub async fn read(api: &Api, books: &Books) -> Result<(Vec<ContractJson>, Vec<CancelledJson>), Failure> {
@@ -62,7 +61,7 @@ async fn labels(api: &Api, books: &Books) -> Result<HashMap<String, String>, Fai
             let texts = ["counterparty", "description"].map(|field| index.text(&record, field).unwrap_or_default());
             found.insert(id, label(texts));
         }
-        Ok(found)
+        found
     })
     .await
 }

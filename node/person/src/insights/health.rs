@@ -3,7 +3,7 @@
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
 use allod_api::IN_BED;
-use allod_app::{records::search::with_index, server::Api};
+use allod_app::{index::with_index, server::Api};
 use allod_core::{
     failure::Failure,
     finance::{row::Row, sums::Step},
@@ -25,7 +25,7 @@ pub struct Mean {
     pub days: u64,
 }
 
-/// The means of one of [`AVERAGED`], oldest first.
+/// The means of one of [`allod_api::AVERAGED`], oldest first.
 pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) -> Result<Vec<Mean>, Failure> {
     let (kind, measure, unit) = match of {
         "sleep" => ("sleep", "sleep", "h"),
@@ -42,8 +42,8 @@ pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) 
             if best.get(&day).is_none_or(|(known, ..)| ranked < *known) {
                 best.insert(day, (ranked, group, value));
             }
-        })?;
-        Ok(best)
+        });
+        best
     });
     let mut sums: BTreeMap<_, (Decimal, u64)> = BTreeMap::new();
     for (day, (_, group, value)) in figures.await? {

@@ -1,16 +1,15 @@
-//! Handlers for SQL queries, sums and contracts.
+//! Handlers for sums and contracts.
 
-use std::{cmp::Reverse, collections::BTreeMap, num::NonZeroUsize, ops::RangeInclusive, time::Duration};
+use std::{cmp::Reverse, collections::BTreeMap, ops::RangeInclusive};
 
 use allod_api::{
     AVERAGED, ContractJson, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums, MeterJson, MeterSourceJson,
-    QueryRowJson, RunQuery, ShowInsights, SumGroup, SumJson, SumPeriod,
+    ShowInsights, SumGroup, SumJson, SumPeriod,
 };
 use allod_app::{
-    records::search::{books, with_index},
-    server::{Api, Reply, Routes, bad_parameter, internal},
+    books::books,
+    server::{Api, Reply, Routes, bad_parameter},
 };
-use allod_client::insights::written;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::{
@@ -19,46 +18,14 @@ use allod_core::{
         sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total},
     },
 };
+use allod_messages::insights::written;
 use jiff::civil::Date;
-use rusqlite::ErrorCode;
 use rust_decimal::Decimal;
 
-use super::{
-    contracts,
-    health::{self, Mean},
-};
-
-const QUERY_WITHIN: Duration = Duration::from_secs(20);
+use super::{contracts, health, health::Mean};
 
 pub fn routes() -> Routes {
-    routes!("insights", [run_query, insights_sums, insights_contracts, insights_overview])
-}
-
-async fn run_query(api: Api, request: RunQuery) -> Reply<Items<QueryRowJson>> {
-    let RunQuery { sql, limit, after } = request;
-    let skip = after.map_or(Ok(0), |after| after.parse()).map_err(|_| bad_parameter("after", "is not a cursor"))?;
-    let query = with_index(&api, move |index| index.query(&sql)).await?;
-    let stopping = api.stopping();
-    let must_end = move || *stopping.borrow();
-    let limit = limit.map_or(usize::MAX, NonZeroUsize::get);
-    let run = tokio::task::spawn_blocking(move || query.run(skip, limit, QUERY_WITHIN, must_end));
-    let refuse =
-        |error: rusqlite::Error| if *api.stopping().borrow() { NodeRefusal::Stopping {} } else { refusal(error) };
-    let (rows, has_more) = run.await.map_err(|_| internal("query"))?.map_err(refuse)?;
-    let next = has_more.then(|| (skip + rows.len()).to_string());
-    Ok(Items { items: rows.into_iter().map(QueryRowJson).collect(), next })
-}
-
-fn refusal(error: rusqlite::Error) -> NodeRefusal {
-    use rusqlite::Error::{InvalidQuery, MultipleStatement, SqlInputError};
-    match (error.sqlite_error_code(), error) {
-        (Some(ErrorCode::AuthorizationForStatementDenied), _) | (_, InvalidQuery | MultipleStatement) => {
-            NodeRefusal::QueryOnlyReads {}
-        }
-        (Some(ErrorCode::OperationInterrupted | ErrorCode::TooBig), _) => NodeRefusal::QueryTooLarge {},
-        (_, SqlInputError { msg, .. }) => NodeRefusal::BadQuery { why: msg },
-        (_, other) => NodeRefusal::BadQuery { why: other.to_string() },
-    }
+    routes!("insights", [insights_sums, insights_contracts, insights_overview])
 }
 
 /// A sum of payments, with its period cut to the days that were asked for.

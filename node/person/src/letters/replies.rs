@@ -15,9 +15,11 @@ use allod_app::{
     server::{Api, Reply, Routes},
 };
 use allod_core::failure::Failure;
+pub use allod_formats::reply::MAIL_MAX_BYTES;
 use allod_formats::{
     import::mail::{Head, is_mailer, is_provider},
-    reply::{self, Contents, Delivery},
+    reply,
+    reply::{Contents, Delivery},
     text::registered_domain,
     time_text::{known_time, parse_rfc3339},
 };
@@ -26,12 +28,11 @@ use allod_platform::sandbox::Stopped;
 use allod_protocol::model::time::Timestamp;
 
 use super::{
-    routes::{described, find, today},
-    store::{self, Writing},
+    listing::{described, find, today},
+    store,
+    store::WriteLock,
 };
 use crate::mailboxes;
-
-pub use allod_formats::reply::MAIL_MAX_BYTES;
 
 /// How far the provider's clock may be behind ours.
 const CLOCK_SLACK: Duration = Duration::from_secs(86_400);
@@ -49,15 +50,15 @@ pub fn routes() -> Routes {
 }
 
 /// The requests that may get a reply.
-pub struct Awaited {
+pub struct OpenRequests {
     requests: Vec<Proceeding>,
-    /// The person's own addresses. What they write is no reply.
+    /// The person's own addresses. What they write is not a reply.
     own: Vec<String>,
 }
 
 /// What became of a mail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Filed {
+pub enum FilingOutcome {
     New,
     Known,
     /// It is a reply, but its request keeps no more of its sort.
@@ -67,7 +68,7 @@ pub enum Filed {
 
 /// Reads the requests that may get a reply. Call it after fetching the mails to test, so that it knows every letter
 /// that they can answer.
-pub async fn awaited(api: &Api) -> Result<Awaited, Failure> {
+pub async fn awaited(api: &Api) -> Result<OpenRequests, Failure> {
     let (mut requests, mut own) = (store::all(api, "").await?, Vec::new());
     requests.retain(|request| request.last(StepKind::Withdrawn).is_none());
     if !requests.is_empty() {
@@ -75,10 +76,10 @@ pub async fn awaited(api: &Api) -> Result<Awaited, Failure> {
         own.push(sender(api).await?.email.to_lowercase());
         own.retain(|address| !address.is_empty());
     }
-    Ok(Awaited { requests, own })
+    Ok(OpenRequests { requests, own })
 }
 
-impl Awaited {
+impl OpenRequests {
     pub fn is_empty(&self) -> bool {
         self.requests.is_empty()
     }
@@ -169,10 +170,16 @@ pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> 
 ///
 /// # Errors
 /// Only if the store or the sandbox fails. A mail that can't be parsed is kept by its headers.
-pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_whole: bool) -> Result<Filed, Failure> {
+pub async fn file(
+    api: &Api,
+    head: &Head,
+    arrived: Timestamp,
+    mail: Vec<u8>,
+    is_whole: bool,
+) -> Result<FilingOutcome, Failure> {
     let (id, before) = (format!("{:010x}", head.digest >> 24), awaited(api).await?);
     if before.requests.iter().any(|request| request.reply(&id).is_some()) {
-        return Ok(Filed::Known);
+        return Ok(FilingOutcome::Known);
     }
     let sought = before.sought();
     let contents = match tokio::task::spawn_blocking(move || reply::read(&mail, &sought)).await {
@@ -180,11 +187,11 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
         Ok(Err(Stopped::NotStarted)) => return Err(Failure::stopped(Stopped::NotStarted, &head.from)),
         _ => Contents { is_cut: true, ..Contents::default() },
     };
-    let Some((request, mailing)) = before.matched(head, &contents) else { return Ok(Filed::NoReply) };
+    let Some((request, mailing)) = before.matched(head, &contents) else { return Ok(FilingOutcome::NoReply) };
 
-    let writing = api.kept::<Writing>();
-    let _turn = writing.0.lock().await;
-    let Some(mut request) = store::named(api, &request.request).await? else { return Ok(Filed::NoReply) };
+    let lock = api.kept::<WriteLock>();
+    let _turn = lock.0.lock().await;
+    let Some(mut request) = store::named(api, &request.request).await? else { return Ok(FilingOutcome::NoReply) };
     let mut reply = LetterReply {
         reply: id,
         at: known_time(arrived),
@@ -206,9 +213,9 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
     let has_bounced =
         |place: usize| request.mailings.get(place).is_none_or(|one| one.outcome == MailingOutcome::Bounced);
     if request.reply(&reply.reply).is_some() || bounced.is_some_and(has_bounced) {
-        return Ok(Filed::Known);
+        return Ok(FilingOutcome::Known);
     } else if !request.has_room_for(&reply) {
-        return Ok(Filed::TooMany);
+        return Ok(FilingOutcome::TooMany);
     }
     // The files of a report are the person's own letter, and the last file of a cut mail is broken.
     let mut room = if reply.is_doubtful() { DOUBTFUL_MAX_BYTES } else { MAIL_MAX_BYTES };
@@ -233,12 +240,12 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
     }
     request.replies.push(reply);
     store::write(api, &request, &changed).await?;
-    Ok(Filed::New)
+    Ok(FilingOutcome::New)
 }
 
 async fn set_reply_aside(api: Api, SetReplyAside { id, reply }: SetReplyAside) -> Reply<RequestJson> {
-    let writing = api.kept::<Writing>();
-    let _turn = writing.0.lock().await;
+    let lock = api.kept::<WriteLock>();
+    let _turn = lock.0.lock().await;
     let mut request = find(&api, &id).await?.letter.ok_or(LetterRefusal::OverAllod { id })?.proceeding;
     let place = request.replies.iter().position(|one| one.reply == reply);
     let place = place.ok_or_else(|| LetterRefusal::NoReply { id: request.reference() })?;

@@ -3,129 +3,41 @@
 //! `/v1/rights` lists and shows these requests too.
 
 use allod_api::{
-    ADDRESS_PATH, AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson, Items, LetterJson,
-    LetterMove, LetterReply, LetterStep, MailingOutcome, Medium, MoveRole, NextStep, NextStepJson, NoticeRequest,
-    Proceeding, RequestDirection, RequestJson, RightOutcomeJson, RightWord, SentRequestJson, StepKind, Time, Who,
-    WriteLetter,
+    ADDRESS_PATH, AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson, LetterMove,
+    LetterReply, LetterStep, Medium, MoveRole, NoticeRequest, Proceeding, RequestJson, RightWord, SentRequestJson,
+    StepKind, Time, Who, WriteLetter,
 };
 use allod_app::{
-    records::sender::{self, Sender},
+    records::{sender, sender::Sender},
     server::{Api, Reply, Routes, bad_parameter, internal},
 };
-use allod_client::letters;
 use allod_core::failure::Failure;
-use allod_formats::time_text::{known_time, parse_rfc3339};
+use allod_formats::time_text::known_time;
 use allod_messages::{
     Lang,
-    letters::{contracts::country_of, law, refusal::LetterRefusal, standing},
+    letters::{contracts::country_of, coverage::covered, law, refusal::LetterRefusal, standing},
     typed,
 };
-use allod_protocol::{
-    exchanges::rights::{self, RequestId},
-    model::refusal::Refusal,
-    step::command::{self, Page},
-};
+use allod_protocol::{exchanges::rights::RequestId, step::command};
 
 use super::{
-    cancelling,
-    compose::{Composer, Correction},
-    store::{self, Writing},
+    cancellations,
+    composer::{Composer, Correction},
+    listing::{described, find, today},
+    store,
+    store::WriteLock,
 };
-use crate::{companies::who, mailboxes};
+use crate::{companies::lookup, mailboxes};
 
 /// The limit for the person's own text in one step, in characters. This is about two pages.
 const TEXT_MAX: usize = 8_000;
 
 pub fn routes() -> Routes {
-    routes!("rights", [write_letter, add_letter_step]).merge(cancelling::routes())
-}
-
-pub(super) fn today(api: &Api) -> Day {
-    Day::of(api.node().clock().now().wall)
-}
-
-pub(super) fn described(mut proceeding: Proceeding, today: Day, over_allod: bool) -> RequestJson {
-    unaddress_draft(&mut proceeding);
-    let (standing, sent) =
-        (standing::on(&proceeding, today), proceeding.last_posted(StepKind::Request).map(|first| first.sent));
-    let explained = |step: &LetterStep| ExplanationJson {
-        at: step.on.noon(),
-        ground: step.ground.clone(),
-        text: step.text.clone(),
-        passed_to: step.told.clone(),
-    };
-    let next = NextStepJson { what: standing.next.clone(), to: standing.next_to.clone(), on: standing.next_on.end() };
-    RequestJson {
-        request: proceeding.request.clone(),
-        who: proceeding.who.clone(),
-        person: None,
-        shard: None,
-        direction: RequestDirection::Out.into(),
-        right: proceeding.right,
-        paths: proceeding.paths.clone(),
-        text: proceeding.text.clone(),
-        state: standing.state.clone(),
-        asked: sent.map_or_else(|| Time(parse_rfc3339(&proceeding.written).unwrap_or_default()), |sent| sent.on.noon()),
-        received: sent.and_then(|sent| sent.received).map(Day::noon),
-        due: standing.due.end(),
-        next: Some(next).filter(|next| next.what != NextStep::Nothing),
-        extension: proceeding.last(StepKind::Extended).map(explained),
-        answer: proceeding.answer().map(explained),
-        in_doubt: false,
-        outcome: RightOutcomeJson {
-            records: proceeding.answer().map(|answer| answer.found.records),
-            ..Default::default()
-        },
-        sent: proceeding.mailings.iter().rfind(|mailing| mailing.outcome == MailingOutcome::Sent).cloned(),
-        replies: Some(proceeding.arrived().into_iter().cloned().collect()),
-        letter: Some(LetterJson { proceeding, standing, over_allod, outgoing: None }),
-    }
-}
-
-/// Removes a guessed recipient from an unsent letter with values. Older versions of Allod wrote such letters.
-fn unaddress_draft(proceeding: &mut Proceeding) {
-    let has_values = proceeding.has_values();
-    if let Some(step) = proceeding.steps.last_mut().filter(|step| step.guessed && has_values) {
-        (step.address, step.web, step.guessed) = (String::new(), String::new(), false);
-        if let Some(letter) = &mut step.letter {
-            letter.email.clear();
-            letter.to = vec![proceeding.who.clone()];
-        }
-    }
+    routes!("rights", [write_letter, add_letter_step]).merge(cancellations::routes())
 }
 
 fn reply(request: RequestJson) -> Reply<SentRequestJson> {
     Ok(SentRequestJson::new(request, "letter", Vec::new()))
-}
-
-/// One page of all requests, by letter and over Allod, oldest first.
-pub async fn list(api: &Api, ours: Option<bool>, page: Page) -> Result<Items<RequestJson>, Failure> {
-    let letters = if ours == Some(false) { Vec::new() } else { store::all(api, "").await? };
-    if letters.is_empty() {
-        return Ok(Items::of(api.run(rights::List { ours, page }).await?.0));
-    }
-    let (others, _) = api.run(rights::List { ours, page: Page { limit: usize::MAX, after: None } }).await?;
-    let mut all = Items::<RequestJson>::of(others).items;
-    for mut proceeding in letters {
-        proceeding.steps.iter_mut().for_each(|step| step.letter = None);
-        proceeding.replies.iter_mut().for_each(|reply| reply.text.clear());
-        all.push(described(proceeding, today(api), false));
-    }
-    all.sort_by_key(|request| request.asked);
-    Ok(Items::of(page.of(all, |request| request.request.clone())))
-}
-
-/// The request whose id begins like this, by letter or over Allod.
-pub async fn find(api: &Api, beginning: &str) -> Result<RequestJson, Failure> {
-    let other = api.run(rights::Show(beginning.to_owned())).await.map(|(view, _)| RequestJson::from(view));
-    match (store::named(api, beginning).await?, other) {
-        (Some(letter), Ok(other)) => {
-            let fits = format!("{}, {}", letter.request, other.request);
-            Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
-        }
-        (Some(letter), Err(failure)) if failure.id != "ambiguous-id" => Ok(described(letter, today(api), false)),
-        (_, other) => other,
-    }
 }
 
 fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), LetterRefusal> {
@@ -135,7 +47,7 @@ fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), Lett
 
 /// Returns the sender, the recipient, and whether that company is known to have the current postal address.
 async fn parties(api: &Api, name: &str) -> Result<(Sender, CompanyJson, bool), Failure> {
-    let (company, mut sender) = (who::one(api, name).await?, sender::sender(api).await?);
+    let (company, mut sender) = (lookup::one(api, name).await?, sender::sender(api).await?);
     if sender.name.is_empty() {
         return Err(LetterRefusal::NoName {}.into());
     }
@@ -194,8 +106,8 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
     if return_address && sender.address.is_empty() {
         return Err(LetterRefusal::NoAddress {}.into());
     }
-    let writing = api.kept::<Writing>();
-    let _turn = writing.0.lock().await;
+    let lock = api.kept::<WriteLock>();
+    let _turn = lock.0.lock().await;
     let mut proceeding = Proceeding {
         request: new_id(&api, request).await?,
         who: company.who.company.clone(),
@@ -204,7 +116,7 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
         law,
         lang: lang.as_str().to_owned(),
         authority: String::new(),
-        written: known_time(api.node().clock().now().wall),
+        written: known_time(api.now()),
         paths,
         text: text.trim().to_owned(),
         notice,
@@ -254,7 +166,7 @@ async fn notice(
     }
     Ok(Some(ContractNotice {
         number,
-        ..cancelling::notice(asked, api, company, country_of(&sender.country, new.law)).await?
+        ..cancellations::notice(asked, api, company, country_of(&sender.country, new.law)).await?
     }))
 }
 
@@ -314,9 +226,9 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
     if matches!(what, StepKind::Request | StepKind::Escalation | StepKind::Bounced) {
         return Err(bad_parameter("what", "is not a step that can be added").into());
     }
-    let (lang, today, writing) = (Lang::of_locale(&new.lang), today(&api), api.kept::<Writing>());
+    let (lang, today, lock) = (Lang::of_locale(&new.lang), today(&api), api.kept::<WriteLock>());
     let (mut on, mut received, mut by) = (typed_day(&new.on, lang)?, typed_day(&new.received, lang)?, by);
-    let _turn = writing.0.lock().await;
+    let _turn = lock.0.lock().await;
     let (mut proceeding, over_allod) = match find(&api, &id).await? {
         RequestJson { letter: Some(letter), .. } => (letter.proceeding, false),
         request if request.is_ours() && what.is_letter() => (adopted(&api, request, lang).await?, true),
@@ -333,10 +245,10 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         // The provider's clock and the day that the person noted may both be a little off.
         let sent_on = proceeding.posted().first().map(|first| first.sent.on);
         on = on.or(Some(reply.day().min(today)).max(sent_on));
-        found.covers.extend(letters::covered(&proceeding, &reply.text).into_iter().filter(|_| what.is_answer()));
+        found.covers.extend(covered(&proceeding, &reply.text).into_iter().filter(|_| what.is_answer()));
     }
     if what.is_answer() {
-        found.covers.extend(letters::covered(&proceeding, &text));
+        found.covers.extend(covered(&proceeding, &text));
     }
     let on = on.or(received).unwrap_or(today);
     let ends = typed_day(&new.ends, lang)?;
@@ -359,7 +271,7 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         let has_address = has_address || first.is_some_and(|(letter, street)| letter.from.contains(street));
         let what =
             if what == StepKind::Complaint && standing::escalates(&proceeding) { StepKind::Escalation } else { what };
-        // A complaint goes to the authority, whose address is no guess.
+        // A complaint goes to the authority, whose address is not a guess.
         if what != StepKind::Complaint && (proceeding.has_values() || !step.text.is_empty()) {
             confirmed(&company, proceeding.family())?;
         }

@@ -1,7 +1,7 @@
 //! Sends a letter through the person's mailbox.
 //!
-//! The caller must return the fingerprint of the mail that it showed. Each attempt changes that fingerprint, so one yes
-//! sends one mail at most. Only the control API has this route: no rule, assistant or gateway leads here.
+//! The caller must return the fingerprint of the mail that it showed. Each attempt changes that fingerprint, so one
+//! approval sends one mail at most. Only the control API has this route: no rule, assistant or gateway leads here.
 
 use allod_api::{
     LetterJson, LetterStep, MAILINGS_MAX, MailedRequestJson, Mailing, MailingOutcome, Medium, OutgoingMail, Proceeding,
@@ -20,20 +20,20 @@ use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::{
-    routes::{described, find, recipient, today},
-    store::{self, Writing},
+    listing::{described, find, today},
+    routes::recipient,
+    store,
+    store::WriteLock,
 };
-use crate::{
-    companies::who,
-    mailboxes::{self, Service},
-};
+use crate::{companies::lookup, mailboxes, mailboxes::Service};
 
 pub fn routes() -> Routes {
     routes!("rights", [send_letter])
 }
 
-/// Adds the mail that Allod would send, if the request has a letter that waits and can go by email.
-pub async fn with_outgoing(api: &Api, mut request: RequestJson) -> Result<RequestJson, Failure> {
+/// Finds a request, and adds the mail that Allod would send if it has an unsent letter that can go by email.
+pub async fn with_outgoing(api: &Api, id: &str) -> Result<RequestJson, Failure> {
+    let mut request = find(api, id).await?;
     let Some(LetterJson { proceeding, outgoing, .. }) = &mut request.letter else { return Ok(request) };
     let place = proceeding.newest();
     let has_email = proceeding.steps[place].letter.as_ref().is_some_and(|letter| !letter.email.is_empty());
@@ -41,7 +41,7 @@ pub async fn with_outgoing(api: &Api, mut request: RequestJson) -> Result<Reques
         return Ok(request);
     }
     // The person may have corrected the address since, such as after a bounce. A newer guess changes nothing.
-    let company = who::one(api, &proceeding.addressee()).await.ok();
+    let company = lookup::one(api, &proceeding.addressee()).await.ok();
     let company = company.map(|company| recipient(company.who, proceeding, place));
     let confirmed = company.and_then(|company| company.email.filter(|_| !company.guessed));
     let (enclosed, step) = (proceeding.enclosed(place), &mut proceeding.steps[place]);
@@ -61,16 +61,15 @@ pub async fn with_outgoing(api: &Api, mut request: RequestJson) -> Result<Reques
 
 async fn send_letter(api: Api, asked: SendLetter) -> Reply<MailedRequestJson> {
     // A caller that hangs up must not leave the outcome unknown.
-    let own = api.clone();
-    Ok(api.node().to_its_end(|_| async move { send(&own, asked).await }).await?)
+    Ok(api.to_its_end(|api| async move { send(&api, asked).await }).await?)
 }
 
 async fn send(api: &Api, asked: SendLetter) -> Result<MailedRequestJson, Failure> {
     // A second click and a quick bounce both wait here until the outcome is stored.
-    let writing = api.kept::<Writing>();
-    let turn = writing.0.lock().await;
+    let lock = api.kept::<WriteLock>();
+    let turn = lock.0.lock().await;
     let id = asked.id;
-    let mut request = with_outgoing(api, find(api, &id).await?).await?;
+    let mut request = with_outgoing(api, &id).await?;
     let LetterJson { proceeding, outgoing, .. } = request.letter.as_mut().ok_or(LetterRefusal::OverAllod { id })?;
     let id = proceeding.reference();
     let outgoing = match outgoing {
@@ -88,7 +87,7 @@ async fn send(api: &Api, asked: SendLetter) -> Result<MailedRequestJson, Failure
     } else if asked.fingerprint != outgoing.fingerprint {
         return Err(LetterRefusal::Changed { id }.into());
     }
-    let (message_id, mail) = hand_over(api, proceeding, &account, &outgoing.to).await?;
+    let (message_id, mail) = submit(api, proceeding, &account, &outgoing.to).await?;
     drop(turn);
     let in_sent_folder = keep_copy(&account, &message_id, &mail).await.unwrap_or(false);
     Ok(MailedRequestJson { request: described(proceeding.clone(), today(api), false), in_sent_folder })
@@ -101,13 +100,13 @@ fn free_place(proceeding: &Proceeding) -> usize {
 }
 
 /// Gives the newest letter to the mail server, and returns its Message-ID and its bytes.
-async fn hand_over(
+async fn submit(
     api: &Api,
     proceeding: &mut Proceeding,
     account: &Account,
     to: &str,
 ) -> Result<(String, Vec<u8>), Failure> {
-    let (letter, place, now) = (proceeding.newest(), free_place(proceeding), api.node().clock().now().wall);
+    let (letter, place, now) = (proceeding.newest(), free_place(proceeding), api.now());
     let sent = LetterStep { what: StepKind::Sent, on: today(api), by: Some(Medium::Email), ..LetterStep::default() };
     standing::allows(proceeding, &sent, sent.on)?;
     let mut random = [0; 16];

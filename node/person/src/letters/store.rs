@@ -11,20 +11,23 @@ use allod_app::{
         input::{field_path, read_kind},
     },
 };
-use allod_core::{daemon::limits::PAGE_MAX, failure::Failure};
+use allod_core::{failure::Failure, limits::PAGE_MAX};
 use allod_formats::json;
 use allod_protocol::{
     model::{
         refusal::Refusal,
         value::{Type, Value},
     },
-    step::command::{self, FieldView, Input, Page, SetItem},
+    step::{
+        command,
+        command::{FieldView, Input, Page, SetItem},
+    },
 };
 use serde_json::Value as Json;
 
 /// Lock held from reading a request to storing what is new, so that two steps or replies can't get the same index.
 #[derive(Default)]
-pub struct Writing(pub tokio::sync::Mutex<()>);
+pub struct WriteLock(pub tokio::sync::Mutex<()>);
 
 /// The address before the street last changed, as one line.
 pub async fn former_address(api: &Api) -> Result<Option<String>, Failure> {

@@ -10,11 +10,11 @@ use allod_api::{
     StepKind, Who,
 };
 use allod_app::records::sender::Sender;
-use allod_client::letters::covered;
 use allod_messages::{
     Lang, letter_format,
     letters::{
         contracts,
+        coverage::covered,
         law::{self, LAWS},
         moving::Group,
         standing,
@@ -23,7 +23,7 @@ use allod_messages::{
 use clap::ValueEnum;
 
 use super::{
-    compose::{Composer, Correction},
+    composer::{Composer, Correction},
     replies::is_recipient,
 };
 

@@ -1,4 +1,4 @@
-//! What is stored about the reading: a cursor for each folder, a digest of each mail, and a tally for each company.
+//! The stored progress of reading mail: a cursor for each folder, a digest of each mail, and a tally for each company.
 //!
 //! One commit moves a cursor, notes the digests and adds to the tallies. A mail whose digest is known adds nothing,
 //! in whatever folder and under whatever number it appears. The register then gets whole tallies, never increments, so
@@ -87,14 +87,14 @@ pub struct Batch {
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Bucket {
     digests: Vec<u64>,
-    tallies: BTreeMap<u64, Tally>,
+    tallies: BTreeMap<u64, SenderTotals>,
 }
 
 impl Coded for Bucket {}
 
 /// All mail of one company, either confirmed or unconfirmed. It names the company only until the register has it.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
-struct Tally {
+struct SenderTotals {
     first: String,
     mails: u32,
     purchases: u32,
@@ -103,7 +103,7 @@ struct Tally {
     waiting: Option<String>,
 }
 
-impl Tally {
+impl SenderTotals {
     fn add(&mut self, mut mail: Sender) {
         self.mails = self.mails.saturating_add(1);
         self.purchases = self.purchases.saturating_add(mail.purchases);
@@ -215,7 +215,7 @@ pub async fn waiting(api: &Api, first: u8) -> Result<(Vec<Sender>, u8), Failure>
     api.step(move |tx| {
         let mut senders = Vec::new();
         for number in first..=u8::MAX {
-            senders.extend(Buckets::read(tx, number)?.tallies.values().filter_map(Tally::sender));
+            senders.extend(Buckets::read(tx, number)?.tallies.values().filter_map(SenderTotals::sender));
             if senders.len() >= WAITING_PAGE {
                 return Ok((senders, number));
             }

@@ -4,7 +4,7 @@ use std::{collections::HashMap, time::Duration};
 
 use allod_api::{MailSkippedJson, MailboxState};
 use allod_app::server::Api;
-use allod_core::{daemon::node::reached, failure::Failure};
+use allod_core::{failure::Failure, system::reached};
 use allod_protocol::model::refusal::Code;
 use tokio::{sync::Mutex, time::Instant};
 
@@ -16,7 +16,7 @@ const PAUSE: Duration = Duration::from_secs(60);
 
 /// The lock that lets one reading run at a time.
 #[derive(Default)]
-struct Turn(Mutex<()>);
+struct ReadingLock(Mutex<()>);
 
 /// Who wants a reading.
 #[derive(Clone, Copy, PartialEq)]
@@ -71,7 +71,7 @@ async fn poll(api: &Api, due: &mut HashMap<(String, u64), Instant>) -> Result<()
 /// Reads a mailbox when its turn comes, and returns what is left. It ends at once if the node is locked or the mailbox
 /// is removed, and starts again if the mailbox gets other settings.
 pub async fn read(api: &Api, address: &str, cause: Cause) -> Result<Vec<MailSkippedJson>, Failure> {
-    let turn = api.kept::<Turn>();
+    let turn = api.kept::<ReadingLock>();
     let _turn = turn.0.lock().await;
     let mut changes = mailboxes::changes(api);
     loop {

@@ -1,4 +1,4 @@
-//! One reading of one mailbox, from its folders to the register.
+//! Reads the new mail of one mailbox, and adds its senders to the register.
 //!
 //! Replies and documents are stored before the cursor passes their mail, and storing them again changes nothing. So a
 //! reading may be dropped at any moment.
@@ -13,7 +13,7 @@ use allod_app::{
     imports::mailed,
     server::{Api, rows::fingerprint},
 };
-use allod_core::{daemon::node::blocking, failure::Failure};
+use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::{
     import::mail::{Head, Heads, Provider, Sender},
     time_text::known_time,
@@ -21,12 +21,19 @@ use allod_formats::{
 use allod_mail::{Account, BATCH_MAX, Error, Examined, Folder, Imap, Part, Role};
 use allod_protocol::model::{refusal::Code, time::Timestamp};
 
-use super::ledger::{self, Batch, Cursor, Ledger};
+use super::{
+    ledger,
+    ledger::{Batch, Cursor, Ledger},
+};
 use crate::{
-    bills::keeping::{self, Attachment, Kept},
+    bills::{
+        attachments,
+        attachments::{Attachment, ImportOutcome},
+    },
     companies,
-    letters::replies::{self, Filed},
-    mailboxes::{self, Mailbox, Service},
+    letters::{replies, replies::FilingOutcome},
+    mailboxes,
+    mailboxes::{Mailbox, Service},
 };
 
 /// The most files of one mail that are read. A hostile one takes ten seconds.
@@ -55,14 +62,14 @@ impl From<Failure> for Stop {
 }
 
 /// A connection that is opened again, at the same folder, after it broke.
-struct Line<'l> {
+struct Connection<'l> {
     account: &'l Account,
     imap: Option<Imap>,
     /// The folder's name and UIDVALIDITY.
     folder: Option<(String, u32)>,
 }
 
-impl Line<'_> {
+impl Connection<'_> {
     async fn imap(&mut self) -> Result<&mut Imap, Stop> {
         if let Some(imap) = self.imap.take() {
             return Ok(self.imap.insert(imap));
@@ -90,7 +97,7 @@ impl Line<'_> {
 }
 
 /// A folder while it is read.
-struct Place {
+struct OpenFolder {
     id: u64,
     name: String,
     is_junk: bool,
@@ -98,13 +105,13 @@ struct Place {
     batch: Batch,
 }
 
-impl Place {
+impl OpenFolder {
     fn skip(&mut self, mail: &str, why: MailWhy) {
         self.batch.skipped.push(MailSkippedJson { place: format!("{}, {mail}", self.name), why });
     }
 
     /// Moves the cursor past a mail at which the server failed.
-    fn put_off(&mut self, uid: u32, error: &Error) {
+    fn postpone(&mut self, uid: u32, error: &Error) {
         self.cursor.last = self.cursor.last.max(uid);
         let tries = self.cursor.again.remove(&uid).unwrap_or_default() + 1;
         match error {
@@ -123,7 +130,7 @@ impl Place {
 struct Reading<'r> {
     api: &'r Api,
     mailbox: &'r Mailbox,
-    line: Line<'r>,
+    line: Connection<'r>,
     heads: Heads,
     batches: usize,
     /// What is left for a later reading.
@@ -135,8 +142,10 @@ struct Reading<'r> {
 /// Only one reading may run at a time, since all mailboxes share the tallies.
 pub async fn read(api: &Api, mailbox: &Mailbox) -> Result<Vec<MailSkippedJson>, Failure> {
     let account = &mailbox.account;
-    let (line, heads) =
-        (Line { account, imap: None, folder: None }, Heads::of(Provider::of(&account.address, &account.imap.host)));
+    let (line, heads) = (
+        Connection { account, imap: None, folder: None },
+        Heads::of(Provider::of(&account.address, &account.imap.host)),
+    );
     let mut reading = Reading { api, mailbox, line, heads, batches: 0, left: Vec::new() };
     let error = match reading.folders().await {
         Ok(()) | Err(Stop::Moved) => None,
@@ -202,7 +211,7 @@ impl Reading<'_> {
             let name = allod_formats::text::plain(&folder.shown()).chars().take(100).collect();
             let (id, is_junk) = (id(&folder), folder.role == Role::Junk);
             let cursor = cursors.remove(&id).unwrap_or_default();
-            let mut place = Place { id, name, is_junk, cursor, batch: Batch::default() };
+            let mut place = OpenFolder { id, name, is_junk, cursor, batch: Batch::default() };
             let why = match self.folder(&folder.name, &mut place).await {
                 Ok(()) => (!place.cursor.again.is_empty()).then_some(MailWhy::Later),
                 Err(Stop::Server(Error::Rejected(_))) if folder.role == Role::Other || is_junk => {
@@ -215,7 +224,7 @@ impl Reading<'_> {
         Ok(())
     }
 
-    async fn folder(&mut self, name: &str, place: &mut Place) -> Result<(), Stop> {
+    async fn folder(&mut self, name: &str, place: &mut OpenFolder) -> Result<(), Stop> {
         let Examined { uid_validity, uid_next, .. } = self.line.examine(name).await?;
         let (before, newest) = (place.cursor.clone(), uid_next.map(|next| next.saturating_sub(1)));
         if uid_validity != before.uid_validity || newest.is_some_and(|newest| newest < before.last) {
@@ -243,7 +252,7 @@ impl Reading<'_> {
                 Err(error) => {
                     self.line.failed(error.clone());
                     if let [uid] = some {
-                        place.put_off(*uid, &error);
+                        place.postpone(*uid, &error);
                     } else {
                         let (earlier, later) = some.split_at(some.len() / 2);
                         rest.extend([later, earlier]);
@@ -268,7 +277,7 @@ impl Reading<'_> {
         Ok(())
     }
 
-    async fn commit(&self, place: &mut Place) -> Result<u64, Failure> {
+    async fn commit(&self, place: &mut OpenFolder) -> Result<u64, Failure> {
         let (address, batch) = (self.mailbox.account.address.clone(), std::mem::take(&mut place.batch));
         ledger::commit(self.api, address, place.id, place.cursor.clone(), batch).await
     }
@@ -278,7 +287,7 @@ impl Reading<'_> {
         &mut self,
         uids: &[u32],
         mut mails: Vec<allod_mail::Head>,
-        place: &mut Place,
+        place: &mut OpenFolder,
     ) -> Result<usize, Stop> {
         let heads = self.parse(mails.iter_mut().map(|mail| std::mem::take(&mut mail.header)).collect()).await?;
         let with_files = mails.iter().zip(&heads).filter(|(mail, _)| mail.parts.iter().any(may_be_document));
@@ -289,7 +298,7 @@ impl Reading<'_> {
         for (done, uid) in uids.iter().enumerate() {
             let outcome = match mails.remove(uid) {
                 Some((mail, Some(head))) => {
-                    let now = self.api.node().clock().now().wall;
+                    let now = self.api.now();
                     let at = mail.arrived.and_then(|seconds| u64::try_from(seconds).ok()?.checked_mul(1_000));
                     let arrived = at.map_or(now, Timestamp::from_millis).min(now);
                     let is_reply = awaited.wants(&head, arrived);
@@ -302,7 +311,7 @@ impl Reading<'_> {
             match outcome {
                 Ok(()) | Err(Stop::Moved) => place.pass(*uid),
                 Err(Stop::Fetch(error)) => {
-                    place.put_off(*uid, &error);
+                    place.postpone(*uid, &error);
                     if place.cursor.again.len() >= AGAIN_MAX {
                         return Ok(done + 1);
                     }
@@ -322,11 +331,11 @@ impl Reading<'_> {
         .await
     }
 
-    async fn mail(&mut self, mail: Mail, place: &mut Place) -> Result<(), Stop> {
+    async fn mail(&mut self, mail: Mail, place: &mut OpenFolder) -> Result<(), Stop> {
         let Mail { mail, mut head, arrived, is_reply, is_known } = mail;
         let at = known_time(arrived);
         let day = at.split('T').next().unwrap_or_default();
-        let mut filed = Filed::NoReply;
+        let mut filed = FilingOutcome::NoReply;
         if is_reply {
             let whole = self.line.imap().await?.mail(mail.uid, replies::MAIL_MAX_BYTES).await;
             let whole = whole.map_err(|error| self.line.failed(error))?.ok_or(Stop::Moved)?;
@@ -334,9 +343,9 @@ impl Reading<'_> {
             filed = replies::file(self.api, &head, arrived, whole, is_whole).await?;
         }
         match filed {
-            Filed::New => place.batch.replies += 1,
-            Filed::TooMany => place.skip(day, MailWhy::RequestFull),
-            Filed::Known | Filed::NoReply => {}
+            FilingOutcome::New => place.batch.replies += 1,
+            FilingOutcome::TooMany => place.skip(day, MailWhy::RequestFull),
+            FilingOutcome::Known | FilingOutcome::NoReply => {}
         }
         // Junk gets no digest, so that a mail counts once the person takes it out of there.
         if place.is_junk {
@@ -350,11 +359,11 @@ impl Reading<'_> {
             company.first.clone_from(&company.last);
             company.last_ad = if company.ads > 0 { at.clone() } else { String::new() };
         }
-        if let Some(company) = head.company.as_ref().filter(|_| !is_known && matches!(filed, Filed::NoReply)) {
+        if let Some(company) = head.company.as_ref().filter(|_| !is_known && matches!(filed, FilingOutcome::NoReply)) {
             let mut parts = mail.parts.iter().filter(|part| may_be_document(part));
             for part in parts.by_ref().take(FILES_MAX) {
                 match self.document(mail.uid, part, company, arrived).await? {
-                    Ok(kept) => place.batch.documents += u64::from(kept == Kept::New),
+                    Ok(kept) => place.batch.documents += u64::from(kept == ImportOutcome::New),
                     Err(why) => place.skip(day, why),
                 }
             }
@@ -372,7 +381,7 @@ impl Reading<'_> {
         part: &Part,
         sender: &Sender,
         arrived: Timestamp,
-    ) -> Result<Result<Kept, MailWhy>, Stop> {
+    ) -> Result<Result<ImportOutcome, MailWhy>, Stop> {
         let bytes = self.line.imap().await?.part(uid, part, STORED_FILE_MAX_BYTES).await;
         let Some(bytes) = bytes.map_err(|error| self.line.failed(error))? else {
             let still_there = self.line.imap().await?.heads(&[uid]).await;
@@ -391,10 +400,10 @@ impl Reading<'_> {
             let header = format!("Subject: {}\n\n", allod_formats::text::plain(&name)).into_bytes();
             name = self.parse(vec![header]).await?.pop().flatten().map(|head| head.subject).unwrap_or_default();
         }
-        match keeping::keep(self.api, Attachment { bytes, name: &name, sender, arrived }).await {
+        match attachments::import(self.api, Attachment { bytes, name: &name, sender, arrived }).await {
             // One file that the engine refuses must not keep the others waiting.
             Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Ok(Err(MailWhy::Unreadable)),
-            Ok(Kept::NoRoom) => Ok(Err(MailWhy::NoRoom)),
+            Ok(ImportOutcome::NoRoom) => Ok(Err(MailWhy::NoRoom)),
             kept => Ok(Ok(kept?)),
         }
     }
@@ -418,7 +427,7 @@ impl Reading<'_> {
                 import: import.clone(),
                 dry_run: false,
             };
-            let imported = companies::mail::keep(api, request).await?;
+            let imported = companies::mail_senders::import(api, request).await?;
             mailed::note(api, imported.import.clone(), mailed::COMPANIES).await?;
             ledger::written(api, first, last).await?;
             import = imported.import.or(import);

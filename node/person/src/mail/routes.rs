@@ -3,10 +3,7 @@
 use allod_api::{Items, MailSyncedJson, SyncMail};
 use allod_app::server::{Api, Reply, Routes};
 
-use super::{
-    ledger::Ledger,
-    polling::{self, Cause},
-};
+use super::{ledger::Ledger, polling, polling::Cause};
 use crate::mailboxes;
 
 pub fn routes() -> Routes {

@@ -2,8 +2,11 @@
 
 use std::time::Duration;
 
-use allod_core::http_client::{self, Reach};
-use allod_mail::provider::{self, AUTOCONFIG_MAX_BYTES, Provider};
+use allod_core::{computer::web, http_client::Reach};
+use allod_mail::{
+    provider,
+    provider::{AUTOCONFIG_MAX_BYTES, Provider},
+};
 
 /// For each of the three places.
 const WITHIN: Duration = Duration::from_secs(6);
@@ -14,7 +17,7 @@ pub async fn discover(address: &str) -> Option<Provider> {
         return Some(listed);
     }
     for url in provider::autoconfig_urls(address.split_once('@')?.1) {
-        let file = http_client::get(&url, AUTOCONFIG_MAX_BYTES, WITHIN, Reach::PublicOnly).await;
+        let file = web::get(&url, AUTOCONFIG_MAX_BYTES, WITHIN, Reach::PublicOnly).await;
         if let Some(found) = file.ok().and_then(|file| provider::from_autoconfig(&file, address)) {
             return Some(found);
         }

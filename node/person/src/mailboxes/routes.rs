@@ -11,8 +11,8 @@ use allod_api::{
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_mail::{
-    Account, Error, Imap, Password, Server, Service, Smtp,
-    provider::{self, Provider, Settings},
+    Account, Error, Imap, Password, Server, Service, Smtp, provider,
+    provider::{Provider, Settings},
 };
 
 use super::{Mailbox, Mailboxes, discovery::discover, failure};
@@ -43,14 +43,14 @@ fn setting<G, T>(what: &str, given: Option<G>, read: impl FnOnce(G) -> Option<T>
 }
 
 /// The settings that both requests have, validated.
-struct Given {
+struct GivenSettings {
     address: String,
     imap: Option<Server>,
     smtp: Option<Server>,
     user: Option<String>,
 }
 
-impl Given {
+impl GivenSettings {
     fn read(FindMailServers { mailbox, imap, smtp, user }: FindMailServers) -> Result<Self, Failure> {
         let address = Some(mailbox.trim().to_ascii_lowercase()).filter(|address| allod_mail::is_address(address));
         let address = address.ok_or_else(|| bad("address"))?;
@@ -69,7 +69,7 @@ async fn mail_list(api: Api, _: ListMailboxes) -> Reply<Items<MailboxJson>> {
 }
 
 async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJson> {
-    let Given { address: mailbox, imap, smtp, user } = Given::read(request)?;
+    let GivenSettings { address: mailbox, imap, smtp, user } = GivenSettings::read(request)?;
     let known = super::find(&api, &mailbox).await?.filter(|_| imap.is_none());
     let connected = known.is_some();
     let found = match (imap, known.map(|known| known.account)) {
@@ -95,7 +95,8 @@ async fn mail_servers(api: Api, request: FindMailServers) -> Reply<MailServersJs
 
 async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
     let AddMailbox { mailbox, password, imap, smtp, user, ca, every_s } = request;
-    let Given { address, imap, smtp, user } = Given::read(FindMailServers { mailbox, imap, smtp, user })?;
+    let GivenSettings { address, imap, smtp, user } =
+        GivenSettings::read(FindMailServers { mailbox, imap, smtp, user })?;
     let password = Password::new(&password.wiped()).ok_or_else(|| bad("password"))?;
     let ca =
         setting("ca", ca, |pem| (pem.len() <= MAILBOX_CA_MAX_BYTES && allod_mail::is_authority(&pem)).then_some(pem))?;

@@ -63,12 +63,12 @@ pub fn recall(node: &str) -> Result<Vec<u8>, KeyringError> {
     item.get_secret()
 }
 
-pub struct Shown {
+pub struct Popup {
     bus: Connection,
     id: u32,
 }
 
-impl Shown {
+impl Popup {
     pub fn new(title: &str, line: &str, action: Option<&str>) -> Option<Self> {
         let bus = Connection::new_session().ok()?;
         bus.add_match_no_cb(&format!("type='signal',sender='{SERVICE}',interface='{SERVICE}'")).ok()?;

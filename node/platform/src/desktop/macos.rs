@@ -43,9 +43,9 @@ pub fn recall(node: &str) -> Result<Vec<u8>, KeyringError> {
 }
 
 /// A notification that AppleScript has shown. Only a signed application bundle may show its own, and hear of a click.
-pub struct Shown;
+pub struct Popup;
 
-impl Shown {
+impl Popup {
     pub fn new(title: &str, line: &str, _action: Option<&str>) -> Option<Self> {
         let mut command = Command::new("/usr/bin/osascript");
         let mut child = command.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null()).spawn().ok()?;

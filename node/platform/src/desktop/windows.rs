@@ -48,9 +48,9 @@ pub fn recall(node: &str) -> Result<Vec<u8>, KeyringError> {
 }
 
 /// A toast, and whether it was clicked or closed.
-pub struct Shown(mpsc::Receiver<bool>);
+pub struct Popup(mpsc::Receiver<bool>);
 
-impl Shown {
+impl Popup {
     pub fn new(title: &str, line: &str, _action: Option<&str>) -> Option<Self> {
         // Windows drops the toasts of a program that has not told it a name.
         let key = windows_registry::CURRENT_USER.create(format!(r"Software\Classes\AppUserModelId\{NAME}")).ok()?;

@@ -15,11 +15,11 @@ use crate::file;
 
 /// An open file or directory. While it is open, no other gets its number.
 #[derive(Debug)]
-pub struct Found(File);
+pub struct OpenFile(File);
 
-impl Found {
+impl OpenFile {
     pub fn at(path: &Path) -> io::Result<Self> {
-        open_at_once(path).map(Self)
+        open_nonblocking(path).map(Self)
     }
 
     pub fn with_content(path: &Path) -> io::Result<Self> {
@@ -73,7 +73,7 @@ pub fn sync_directory(dir: &Path) -> io::Result<()> {
 }
 
 /// Opens for reading. A FIFO would block without the flag.
-pub fn open_at_once(path: &Path) -> io::Result<File> {
+pub fn open_nonblocking(path: &Path) -> io::Result<File> {
     OpenOptions::new().read(true).custom_flags(libc::O_NONBLOCK).open(path)
 }
 

@@ -34,18 +34,18 @@ const READERS_AWAITED: Duration = Duration::from_secs(10);
 const CONTENT_MAX_BYTES: u64 = 16 << 20;
 
 /// The identity of a file or directory, and its content if that was asked for.
-pub struct Found {
+pub struct OpenFile {
     identity: (u32, u64),
     content: Option<Zeroizing<Vec<u8>>>,
 }
 
-impl std::fmt::Debug for Found {
+impl std::fmt::Debug for OpenFile {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         self.identity.fmt(out)
     }
 }
 
-impl Found {
+impl OpenFile {
     pub fn at(path: &Path) -> io::Result<Self> {
         Ok(Self { identity: win32::identity(path)?, content: None })
     }
@@ -113,7 +113,7 @@ pub fn sync_directory(dir: &Path) -> io::Result<()> {
     }
 }
 
-pub fn open_at_once(path: &Path) -> io::Result<File> {
+pub fn open_nonblocking(path: &Path) -> io::Result<File> {
     win32::open(path, GENERIC_READ)
 }
 

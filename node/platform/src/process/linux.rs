@@ -1,4 +1,4 @@
-//! What only Linux has of this process's settings.
+//! The process settings that only Linux has.
 
 use std::{fs, io, path::PathBuf};
 

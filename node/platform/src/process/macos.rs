@@ -1,4 +1,4 @@
-//! What only macOS has of this process's settings.
+//! The process settings that only macOS has.
 
 use std::{io, mem::MaybeUninit, ptr::null_mut, time::Duration};
 

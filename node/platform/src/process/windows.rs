@@ -49,7 +49,7 @@ pub fn keep_out_others() -> io::Result<()> {
         SetErrorMode(SEM_NOGPFAULTERRORBOX | SEM_FAILCRITICALERRORS);
         WerSetFlags(WER_FAULT_REPORTING_FLAG_NOHEAP);
     }
-    // The user may still see, await and end the process. The entry for `OW` takes away her right to change this list.
+    // The user may still see, await and end the process. The entry for `OW` removes their right to change this list.
     let (me, rights) = (win32::own_sid(), PROCESS_QUERY_LIMITED_INFORMATION | PROCESS_TERMINATE | SYNCHRONIZE);
     let list = Descriptor::parse(&format!("D:P(A;;{rights:#x};;;{me})(A;;RC;;;S-1-3-4)(A;;GA;;;SY)"))?;
     list.apply(win32::this_process())

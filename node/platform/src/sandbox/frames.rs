@@ -12,10 +12,7 @@ use std::io::{self, Read, Seek, SeekFrom, Write};
 
 use serde::de::DeserializeOwned;
 
-use super::{
-    Stopped,
-    limits::{Allowance, BLOCK_MAX_BYTES},
-};
+use super::{Allowance, Stopped, limits::BLOCK_MAX_BYTES};
 
 pub(super) const DATA: u8 = b'D';
 pub(super) const WANT: u8 = b'W';

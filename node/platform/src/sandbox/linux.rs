@@ -44,7 +44,7 @@ const ARCHITECTURE: u32 = 0xC000_003E;
 #[cfg(target_arch = "aarch64")]
 const ARCHITECTURE: u32 = 0xC000_00B7;
 
-/// Starts this program anew, with the socket as its standard input. It dies when the calling *thread* ends.
+/// Starts this program again, with the socket as its standard input. It dies when the calling *thread* ends.
 pub(super) fn spawn(arguments: &[&str], _memory_bytes: u64) -> io::Result<(Child, Socket)> {
     // This link leads to the running program even after an update replaced its file.
     let running = PathBuf::from("/proc/self/exe");

@@ -147,7 +147,7 @@ impl Drop for Socket {
     }
 }
 
-/// Starts this program anew within a job, with a pipe as its standard input. It sees no file before this returns.
+/// Starts this program again within a job, with a pipe as its standard input. It sees no file before this returns.
 pub(super) fn spawn(arguments: &[&str], memory_bytes: u64) -> io::Result<(Child, Socket)> {
     let (name, private, job) = (unused_name(), Descriptor::private(false)?, job(memory_bytes)?);
     let (wide, attributes) = (win32::wide(&name), private.attributes());

@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
-use allod_core::daemon::{engine, passphrase::Ways};
+use allod_daemon::engine;
 use allod_formats::time_text::{known_time, now, parse_rfc3339};
+use allod_home::passphrase::PassphraseSources;
 use allod_platform::signals::Farewell;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
@@ -27,7 +28,7 @@ async fn started(home: &TestHome) -> Daemon {
         listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
         announce: Vec::new(),
         gateway: Default::default(),
-        passphrase: Ways { file: None, prompt: None },
+        passphrase: PassphraseSources { file: None, prompt: None },
         locked: false,
         standby: false,
         waits: None,

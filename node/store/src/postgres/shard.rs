@@ -18,8 +18,8 @@ use std::{
     time::{Duration, Instant, SystemTime},
 };
 
+use allod_core::lease::Ended;
 use allod_crypto::Zeroizing;
-use allod_protocol::step::store::StoreFault;
 
 pub use self::company::{CURRENT_FOR, Look};
 use self::writing::Writer;
@@ -48,30 +48,6 @@ pub struct Pace {
 impl Default for Pace {
     fn default() -> Self {
         Self { heartbeat: Duration::from_secs(1), lease: Duration::from_secs(5), takeover: Duration::from_secs(10) }
-    }
-}
-
-/// Why a node will never read or write the shard again.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Ended {
-    /// Another node has taken over.
-    Fenced,
-    /// The database lacks commits that were confirmed, or it is being restored.
-    WentBack,
-    /// The database reports damage, or this column does not open.
-    Damaged(&'static str),
-    /// [`Shard::give_up`] was called while the database was away, or the shard was released.
-    Stopped,
-}
-
-impl From<Ended> for StoreFault {
-    fn from(ended: Ended) -> Self {
-        match ended {
-            Ended::Fenced => Self::Io { detail: "another node has taken over".to_owned() },
-            Ended::Stopped => Self::Io { detail: "the database did not answer".to_owned() },
-            Ended::WentBack => Self::Damaged { detail: "the database went back in time".to_owned() },
-            Ended::Damaged(what) => Self::Damaged { detail: format!("the database's {what} cannot be read") },
-        }
     }
 }
 

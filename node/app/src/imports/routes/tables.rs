@@ -1,6 +1,6 @@
 //! Remembers a person's map of a table for the next table of that shape, until an import that used it is undone.
 
-use allod_core::{daemon::node::blocking, failure::Failure};
+use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::{TableMap, TableMaps, Understood};
 
 use crate::server::Api;
@@ -16,7 +16,7 @@ pub(super) async fn remember(
     if !is_answer && !table.remembered {
         return Ok(());
     }
-    let (home, map) = (api.node().home().to_owned(), TableMap::parse(&table.map).ok().filter(|_| is_answer));
+    let (home, map) = (api.home().to_owned(), TableMap::parse(&table.map).ok().filter(|_| is_answer));
     blocking(move || {
         TableMaps::remember(&home, &shape, map, import.as_deref()).map_err(|error| Failure::io(&home, &error))
     })
@@ -25,6 +25,6 @@ pub(super) async fn remember(
 
 /// Forgets the maps that this import used.
 pub(super) async fn forget(api: &Api, import: String) -> Result<(), Failure> {
-    let home = api.node().home().to_owned();
+    let home = api.home().to_owned();
     blocking(move || TableMaps::forget(&home, &import).map_err(|error| Failure::io(&home, &error))).await
 }

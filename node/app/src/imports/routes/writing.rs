@@ -2,11 +2,9 @@
 
 use allod_api::{BroughtJson, HeldBackJson, ImportedJson, SUMMED_RECORDS_MAX, SkippedJson};
 use allod_core::{
-    daemon::{
-        limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
-        node::blocking,
-    },
+    computer::blocking,
     failure::{Failure, NodeRefusal},
+    limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
 };
 use allod_formats::import::{Position, Reason, Records, Skipped};
 use allod_platform::process;
@@ -22,7 +20,7 @@ use allod_protocol::{
     },
 };
 
-use crate::{events::are_fields_watched, records::search, server::Api};
+use crate::{books, events::are_fields_watched, server::Api};
 
 /// The prefix of an imported field's source. The file's name follows it.
 const SOURCE: &str = "import";
@@ -75,7 +73,7 @@ impl Writing {
         };
         let _ = tokio::task::spawn_blocking(give_back).await;
         if !self.dry_run && all.counts.records <= SUMMED_RECORDS_MAX {
-            tokio::spawn(search::prepare(api.clone()));
+            tokio::spawn(books::prepare(api.clone()));
         }
         let (ImportCounts { records, new, changed, unchanged }, others) = (all.counts, all.about_others);
         Ok(ImportedJson {

@@ -9,7 +9,7 @@ use allod_app::server::{
 };
 use allod_client::{ANSWER_DEADLINE, lease};
 use allod_core::failure::Failure;
-use allod_gateway::shards::{Away, Shards};
+use allod_daemon::HasNode;
 use axum::{
     body::{Body, Bytes},
     extract::Request,
@@ -21,7 +21,10 @@ use futures::future::join_all;
 use serde::de::DeserializeOwned;
 use tokio::time::timeout;
 
-use crate::gateway::refusals::{refusal, worded};
+use crate::{
+    gateway::errors::{refusal, rewritten},
+    shards::{Away, Shards},
+};
 
 /// How long one shard may hold up an answer that can do without it.
 pub const PATIENCE: Duration = Duration::from_secs(15);
@@ -82,7 +85,7 @@ impl Call {
     pub async fn here(&self) -> Response {
         let answer = self.handler.clone().run(Request::from_parts(self.head.clone(), Body::empty()));
         let answer = lease::under(&self.api.node().lease, &self.head.method, answer).await;
-        answer.map_or_else(refusal, |response| worded(response, &self.head.uri))
+        answer.map_or_else(refusal, |response| rewritten(response, &self.head.uri))
     }
 
     /// The answer of one shard, which is 503 if it gives none.

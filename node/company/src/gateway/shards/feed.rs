@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use allod_api::{FeedConfirmedJson, FeedJson, GatewayDone, GatewayReadFeed};
-use allod_core::daemon::node::reached;
+use allod_core::system::reached;
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::feed::positions::{Position, Positions},
@@ -21,8 +21,8 @@ use tokio::time::{Instant, sleep, sleep_until};
 
 use super::call::{Call, Gathered, Outcome, gather, numbers};
 use crate::gateway::{
-    feed::{WAIT_MAX_S, Wanted},
-    refusals::refusal,
+    errors::refusal,
+    feed::{FeedQuery, WAIT_MAX_S},
 };
 
 /// While a call waits, the pause before it tries a shard again or looks for a new one.
@@ -30,7 +30,7 @@ const LOOK_PAUSE: Duration = Duration::from_secs(1);
 
 /// Answers `GET /v1/feed`.
 pub(super) async fn read(call: &Call) -> Outcome {
-    let Wanted { after, limit, wait } = Wanted::read(call.operation()?).map_err(refusal)?;
+    let FeedQuery { after, limit, wait } = FeedQuery::read(call.operation()?).map_err(refusal)?;
     let (mut positions, until) = (after.unwrap_or_default(), Instant::now() + wait);
     loop {
         let (page, owing) = next_page(call, &mut positions, limit).await?;

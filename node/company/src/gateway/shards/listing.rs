@@ -9,7 +9,7 @@ use axum::{Json, response::IntoResponse};
 use serde_json::Value;
 
 use super::call::{Call, Gathered, Outcome, gather, numbers};
-use crate::gateway::refusals::refusal;
+use crate::gateway::errors::refusal;
 
 /// The customers of all shards.
 pub(super) async fn people(call: &Call) -> Outcome {

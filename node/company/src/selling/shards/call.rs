@@ -9,7 +9,6 @@ use allod_app::server::{
 };
 use allod_client::shards::{MISSING, Missing, listed};
 use allod_core::failure::{Failure, NodeRefusal};
-use allod_gateway::shards::{Away, Shards};
 use allod_protocol::model::refusal::Refusal;
 use axum::{
     Json,
@@ -24,7 +23,10 @@ use serde::{Serialize, de::DeserializeOwned};
 use serde_json::json;
 use tokio::time::timeout;
 
-use crate::selling::own::Reader;
+use crate::{
+    selling::offers::Reader,
+    shards::{Away, Shards},
+};
 
 /// The header of a request that this layer has sent. It is answered by the shard that gets it.
 const ALONE: &str = "allod-alone";
@@ -45,7 +47,7 @@ impl From<Failure> for Refused {
 pub type Outcome<T> = Result<T, Refused>;
 
 /// Why a shard's answer is not the thing that was asked for.
-enum Lack {
+enum ShardError {
     /// It does not have this wish or offer, and has changed nothing.
     Unknown,
     Away,
@@ -121,15 +123,15 @@ impl Call {
     pub async fn at_holder<T: DeserializeOwned>(&self) -> Outcome<(u8, T)> {
         let mut refusal = match self.at(self.shards.own()).await {
             Ok(answer) => return Ok((self.shards.own(), answer)),
-            Err((Lack::Unknown, refused)) => refused,
+            Err((ShardError::Unknown, refused)) => refused,
             Err((_, refused)) => return Err(refused),
         };
         for &shard in self.all.iter().filter(|shard| **shard != self.shards.own()) {
             match self.at(shard).await {
                 Ok(answer) => return Ok((shard, answer)),
-                Err((Lack::Refusal, refused)) => return Err(refused),
-                Err((Lack::Away, refused)) => refusal = refused,
-                Err((Lack::Unknown, _)) => {}
+                Err((ShardError::Refusal, refused)) => return Err(refused),
+                Err((ShardError::Away, refused)) => refusal = refused,
+                Err((ShardError::Unknown, _)) => {}
             }
         }
         Err(refusal)
@@ -139,7 +141,7 @@ impl Call {
     pub async fn part<T: DeserializeOwned>(&self, shard: u8) -> Outcome<Option<T>> {
         match self.at(shard).await {
             Ok(part) => return Ok(Some(part)),
-            Err((Lack::Unknown, _)) => {}
+            Err((ShardError::Unknown, _)) => {}
             Err((_, refused)) if shard == self.shards.own() => return Err(refused),
             Err(_) => self.missing.add(shard),
         }
@@ -162,10 +164,10 @@ impl Call {
         asked.into_iter().zip(parts).filter_map(|(shard, part)| Some((shard, part.ok()??))).collect()
     }
 
-    async fn at<T: DeserializeOwned>(&self, shard: u8) -> Result<T, (Lack, Refused)> {
-        let in_doubt = || (Lack::Away, Away::InDoubt.at(shard).into());
+    async fn at<T: DeserializeOwned>(&self, shard: u8) -> Result<T, (ShardError, Refused)> {
+        let in_doubt = || (ShardError::Away, Away::InDoubt.at(shard).into());
         let sent = timeout(PATIENCE, self.send(shard)).await.map_err(|_| in_doubt())?;
-        let (head, body) = sent.map_err(|failure| (Lack::Away, failure.into()))?.into_parts();
+        let (head, body) = sent.map_err(|failure| (ShardError::Away, failure.into()))?.into_parts();
         let bytes = axum::body::to_bytes(body, READ_MAX_BYTES).await.map_err(|_| in_doubt())?;
         if head.status.is_success() {
             return serde_json::from_slice(&bytes).map_err(|_| in_doubt());
@@ -173,9 +175,11 @@ impl Call {
         let no_case = Refusal::NoSuchCase { id: String::new(), verb: String::new() }.id();
         let unknown = [no_case, NodeRefusal::WishNotOpen { id: String::new() }.id()];
         let lack = match serde_json::from_slice::<ErrorJson>(&bytes) {
-            Ok(refusal) if unknown.contains(&refusal.error.id.as_str()) => Lack::Unknown,
-            _ if [StatusCode::SERVICE_UNAVAILABLE, StatusCode::GATEWAY_TIMEOUT].contains(&head.status) => Lack::Away,
-            _ => Lack::Refusal,
+            Ok(refusal) if unknown.contains(&refusal.error.id.as_str()) => ShardError::Unknown,
+            _ if [StatusCode::SERVICE_UNAVAILABLE, StatusCode::GATEWAY_TIMEOUT].contains(&head.status) => {
+                ShardError::Away
+            }
+            _ => ShardError::Refusal,
         };
         Err((lack, Refused(Box::new(Response::from_parts(head, bytes.into())))))
     }

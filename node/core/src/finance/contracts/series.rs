@@ -1,4 +1,4 @@
-//! Parts the payments to one payee into series that each keep a rhythm.
+//! Splits the payments to one payee into series that each keep a rhythm.
 //!
 //! A series is followed backwards from its latest payment. It counts if a machine could have made it: it keeps its day,
 //! and its price changes seldom. Only a bill may differ each time.

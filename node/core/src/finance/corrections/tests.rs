@@ -49,9 +49,8 @@ fn books(lines: &str, corrections: &[Correction]) -> Books {
             let text = |value| json::to_json(&value).as_str().map_or(json::to_json(&value).to_string(), str::to_owned);
             visit(&row("a", correction.written().into_iter().map(|(field, value)| (field, text(value)))));
         }
-        Ok(())
     };
-    Books::read("Camille Roussel", jiff::civil::date(2026, 12, 25), each).unwrap()
+    Books::read("Camille Roussel", jiff::civil::date(2026, 12, 25), each)
 }
 
 /// Each payment and refund as `PAYEE CATEGORY AMOUNT`, with `?` after a guess.

@@ -1,4 +1,4 @@
-//! Picks the finest readings of electricity that tell each day's energy once.
+//! Picks the most detailed electricity readings, so that each day's energy is counted once.
 
 use std::collections::BTreeMap;
 

@@ -1,6 +1,6 @@
 //! Dials that try boxes beside direct addresses. The first way that answers wins, and a dial fails when all have.
 
-use std::{collections::BTreeMap, time::Instant};
+use std::collections::BTreeMap;
 
 use allod_protocol::{
     model::{
@@ -15,7 +15,10 @@ use super::{
     limits::{CALL_AGAIN_AFTER, DIAL_TIMEOUT, HEAD_START},
     work::{Output, Sender, Way},
 };
-use crate::market::{client::MarketError, json::ProblemCode};
+use crate::{
+    market::{client::MarketError, json::ProblemCode},
+    system::Instant,
+};
 
 /// A call at one box.
 struct Attempt {

@@ -36,6 +36,10 @@ pub const WINDOW: usize = 16;
 /// Frames that wait to be posted on one link. Both windows fit twice, so only a peer that ignores them fills it.
 pub const QUEUED_MAX: usize = 4 * WINDOW;
 
+/// The time for one exchange, including the peer's work.
+pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
+/// A link without a proven peer and without a request is closed after this.
+pub const STRANGER_IDLE: Duration = Duration::from_secs(60);
 /// A link that carried nothing for this long is pinged by its caller. That costs less than 200 KiB of posts a day.
 pub const PING_AFTER: Duration = Duration::from_secs(45);
 /// The other side waits this much longer, so that usually only one of them pings.

@@ -3,15 +3,9 @@
 //! Frames are posted one at a time, so that a `Close` never overtakes the last answer. Nothing is posted twice. Any
 //! failure ends the link, and the engine dials again.
 
-use std::{
-    collections::{BTreeMap, VecDeque},
-    time::Instant,
-};
+use std::collections::{BTreeMap, VecDeque};
 
-use allod_network::{
-    Bucket,
-    limits::{REQUEST_TIMEOUT, STRANGER_IDLE},
-};
+use allod_platform::bucket::Bucket;
 use allod_protocol::{
     model::id::{Exchange, Link, OutboundId, THROUGH_MARKET},
     step::{
@@ -22,10 +16,13 @@ use allod_protocol::{
 };
 
 use super::{
-    limits::{DIAL_TIMEOUT, DOUBT_AFTER, PING_AFTER, PING_LATER, PING_TIMEOUT, QUEUED_MAX, REQUESTS_RATE, WINDOW},
+    limits::{
+        DIAL_TIMEOUT, DOUBT_AFTER, PING_AFTER, PING_LATER, PING_TIMEOUT, QUEUED_MAX, REQUEST_TIMEOUT, REQUESTS_RATE,
+        STRANGER_IDLE, WINDOW,
+    },
     work::{Output, Sender, Way},
 };
-use crate::market::client::time_to_carry;
+use crate::{market::client::time_to_carry, system::Instant};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Stage {

@@ -1,8 +1,7 @@
 //! All links through markets, and the bounds on strangers among them.
 
-use std::{collections::BTreeMap, time::Instant};
+use std::collections::BTreeMap;
 
-use allod_network::NetworkCommand;
 use allod_protocol::{
     model::id::{Exchange, Link},
     step::{effect::Serves, event::Event},
@@ -15,28 +14,28 @@ use super::{
         STRANGERS_PER_MARKET,
     },
     link::{BoxLink, Stage},
-    work::{Output, Way},
+    work::{LinkCommand, Output, Way},
 };
+use crate::system::Instant;
 
 #[derive(Default)]
 pub struct Links(pub BTreeMap<Link, BoxLink>);
 
 impl Links {
-    pub fn command(&mut self, command: NetworkCommand, now: Instant, out: &mut Output) {
+    pub fn command(&mut self, command: LinkCommand, now: Instant, out: &mut Output) {
         match command {
-            NetworkCommand::Request { outbound_id, link, channel, bytes } => {
+            LinkCommand::Request { outbound_id, link, channel, bytes } => {
                 let is_queued =
                     self.0.get_mut(&link).is_some_and(|link| link.request(outbound_id, channel, bytes, now));
                 out.events.extend((!is_queued).then_some(Event::Failed { outbound_id }));
             }
-            NetworkCommand::Answer { exchange, bytes } => self.answer(exchange, Some(bytes)),
-            NetworkCommand::Refuse { exchange } => self.answer(exchange, None),
-            NetworkCommand::Close { link } => self.0.get_mut(&link).into_iter().for_each(|link| link.close(out)),
-            NetworkCommand::Protect { link } => {
+            LinkCommand::Answer { exchange, bytes } => self.answer(exchange, Some(bytes)),
+            LinkCommand::Refuse { exchange } => self.answer(exchange, None),
+            LinkCommand::Close { link } => self.0.get_mut(&link).into_iter().for_each(|link| link.close(out)),
+            LinkCommand::Protect { link } => {
                 let stranger = self.0.get_mut(&link).filter(|link| link.stage == Stage::Stranger);
                 stranger.into_iter().for_each(|link| link.stage = Stage::Proven);
             }
-            _ => {}
         }
     }
 

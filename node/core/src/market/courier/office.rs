@@ -5,7 +5,7 @@
 
 use std::{
     collections::{BTreeMap, HashSet},
-    time::{Duration, Instant},
+    time::Duration,
 };
 
 use allod_protocol::{
@@ -32,7 +32,7 @@ use super::{
     place::{Lost, Place},
     work::{Call, Order, Outcome, Output, Sender, Way},
 };
-use crate::market::client::MarketError;
+use crate::{market::client::MarketError, system::Instant};
 
 const SLEEP_MAX: Duration = Duration::from_secs(3_600);
 

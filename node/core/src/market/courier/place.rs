@@ -5,10 +5,10 @@
 
 use std::{
     collections::{BTreeMap, HashSet},
-    time::{Duration, Instant},
+    time::Duration,
 };
 
-use allod_network::Bucket;
+use allod_platform::bucket::Bucket;
 use allod_protocol::{
     model::market::{BoxName, BoxSecret, MarketAccess},
     step::effect::Serves,
@@ -22,9 +22,12 @@ use super::{
     },
     work::{Call, Output},
 };
-use crate::market::{
-    client::MarketError,
-    json::{BOXES_PER_READ_MAX, Item, Mail, Opened, WAIT_MAX_S},
+use crate::{
+    market::{
+        client::MarketError,
+        json::{BOXES_PER_READ_MAX, Item, Mail, Opened, WAIT_MAX_S},
+    },
+    system::Instant,
 };
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -4,7 +4,6 @@ mod world;
 
 use std::time::{Duration, Instant};
 
-use allod_network::NetworkCommand;
 use allod_protocol::{
     model::id::{OutboundId, RelationshipId},
     step::{
@@ -22,7 +21,7 @@ use super::{
     Order,
     limits::*,
     office::Office,
-    work::{Call, Outcome, Sender},
+    work::{Call, LinkCommand, Outcome, Sender},
 };
 
 const DIAL: OutboundId = OutboundId(1);
@@ -39,7 +38,7 @@ fn a_request_and_its_answer_cross_once_although_the_market_repeats_every_frame()
     let (link, _) = world.connect();
     world.request(ANA, link, 2);
     let [Event::Request { exchange, .. }] = world.events(BO)[..] else { panic!() };
-    world.command(BO, NetworkCommand::Answer { exchange, bytes: b"yes".to_vec() });
+    world.command(BO, LinkCommand::Answer { exchange, bytes: b"yes".to_vec() });
     assert!(
         matches!(&world.events(ANA)[..], [Event::Answered { outbound_id: OutboundId(2), bytes }] if bytes == b"yes")
     );
@@ -94,7 +93,7 @@ fn a_quick_scanner_calls_again_until_the_box_is_open_and_leaves_no_box_behind() 
     world.errand(BO, Errand::Open(own_box("one", BO, Serves::Counter)));
     world.pass(CALL_AGAIN_AFTER[0]);
     let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else { panic!() };
-    world.command(ANA, NetworkCommand::Close { link });
+    world.command(ANA, LinkCommand::Close { link });
     assert_eq!(world.boxes.len(), 1);
 }
 
@@ -174,7 +173,7 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
     }
     assert_eq!(world.events(BO).len(), STRANGERS_PER_BOX);
     assert_eq!(world.boxes[&(access("one").url, reply)].len(), CALLS_RATE.0 as usize);
-    world.pass(allod_network::limits::STRANGER_IDLE);
+    world.pass(super::limits::STRANGER_IDLE);
     assert_eq!(world.events(BO).iter().filter(|event| matches!(event, Event::LinkDown { .. })).count(), 4);
 }
 
@@ -186,7 +185,7 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
     let [Event::LinkUp { link, .. }] = world.events(ANA)[..] else { panic!() };
     let mut send = |number, bytes| {
         let (outbound_id, channel) = (OutboundId(number), Channel::Session);
-        world.command(ANA, NetworkCommand::Request { outbound_id, link, channel, bytes: vec![0; bytes] });
+        world.command(ANA, LinkCommand::Request { outbound_id, link, channel, bytes: vec![0; bytes] });
         world.events(ANA);
         world.events(BO).pop()
     };

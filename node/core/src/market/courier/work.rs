@@ -1,39 +1,49 @@
 //! What goes into the courier's office, and what comes out.
 
-use std::{
-    collections::VecDeque,
-    time::{Duration, Instant},
-};
+use std::{collections::VecDeque, time::Duration};
 
-use allod_network::NetworkCommand;
 use allod_protocol::{
     model::{
-        id::{Link, OutboundId},
+        id::{Exchange, Link, OutboundId},
         market::{BoxName, BoxSecret, MarketAccess},
     },
-    step::{effect::Errand, event::Event},
+    step::{
+        effect::{Channel, Errand},
+        event::Event,
+    },
     wire::{
         frame::{Frame, LinkEnd, Part},
         post::Post,
     },
 };
 
-use crate::market::{
-    client::MarketError,
-    json::{Mail, Opened},
+use crate::{
+    market::{
+        client::MarketError,
+        json::{Mail, Opened},
+    },
+    system::Instant,
 };
 
 /// What the engine's thread tells the courier.
 pub enum Order {
     Errand(Errand),
-    /// A command about a link or an exchange that goes through a market.
-    Command(NetworkCommand),
+    Command(LinkCommand),
     /// The network's part of a dial has ended. The courier reports a failure, and the bridge a success.
     Dialled {
         outbound_id: OutboundId,
         is_up: bool,
     },
     NetworkChanged,
+}
+
+/// A command about a link or an exchange that goes through a market.
+pub enum LinkCommand {
+    Request { outbound_id: OutboundId, link: Link, channel: Channel, bytes: Vec<u8> },
+    Answer { exchange: Exchange, bytes: Vec<u8> },
+    Refuse { exchange: Exchange },
+    Close { link: Link },
+    Protect { link: Link },
 }
 
 /// One request to a market.

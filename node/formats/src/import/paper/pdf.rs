@@ -13,7 +13,7 @@ use pdf_extract::{Dictionary, Document, Object, output_doc_page};
 
 use super::{
     Reading, guess, invoice,
-    rows::{self, Page},
+    rows::{self, PdfPage},
 };
 use crate::import::limits::{PAGES_MAX, PAPER_TEXT_MAX_BYTES};
 
@@ -36,7 +36,7 @@ pub(super) fn read(bytes: &[u8], found: &mut dyn FnMut(Reading)) {
         if number == 2 {
             tell(&rows);
         }
-        let mut page = Page::default();
+        let mut page = PdfPage::default();
         // After a fault, the letters that came before it still count.
         let _ = catch_unwind(AssertUnwindSafe(|| {
             flat::flatten(&mut document, id)?;

@@ -26,7 +26,7 @@ pub(super) type Row = Vec<Cell>;
 
 /// The letters of one page.
 #[derive(Default)]
-pub(super) struct Page(Vec<Letter>);
+pub(super) struct PdfPage(Vec<Letter>);
 
 struct Letter {
     cell: Cell,
@@ -36,7 +36,7 @@ struct Letter {
     turns: u8,
 }
 
-impl Page {
+impl PdfPage {
     /// The rows from top to bottom. Text that runs another way, as in a margin, comes last.
     pub(super) fn rows(mut self) -> Vec<Row> {
         let mut counts = [0_usize; 4];
@@ -58,7 +58,7 @@ impl Page {
     }
 }
 
-impl OutputDev for Page {
+impl OutputDev for PdfPage {
     fn output_character(
         &mut self,
         at: &Transform,

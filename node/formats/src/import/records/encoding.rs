@@ -50,12 +50,14 @@ pub(super) struct Label<'b> {
 }
 
 impl Words {
+    #[cfg(not(target_arch = "wasm32"))]
     pub(super) fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
         self.all.iter().for_each(|word| put_str(&mut bytes, word));
         bytes
     }
 
+    #[cfg(not(target_arch = "wasm32"))]
     pub(super) fn decode(mut bytes: &[u8]) -> Option<Self> {
         let mut words = Self::default();
         while !bytes.is_empty() {

@@ -1,6 +1,6 @@
 //! Tests of the encoded list of records.
 
-use allod_protocol::model::path::FieldName;
+use allod_protocol::model::{path::FieldName, value::Value};
 use proptest::prelude::*;
 
 use super::*;

@@ -18,8 +18,8 @@ use allod_protocol::{
 };
 
 use crate::companies::{
-    paid::Tally,
-    stored::{Stored, now, remove, set},
+    payee_summary::PayeeSummary,
+    stored_record::{StoredRecord, now, remove, set},
 };
 
 /// One company.
@@ -33,7 +33,7 @@ pub struct Entry {
     /// Several only after a merge. Those that are connected come first.
     pub peers: Vec<PeerView>,
     /// The records that the person typed. There are several only after a merge, and the first wins where they differ.
-    pub typed: Vec<Stored>,
+    pub typed: Vec<StoredRecord>,
     /// The best evidence comes first.
     pub senders: Vec<Sender>,
     pub paid: Option<PaidJson>,
@@ -63,7 +63,7 @@ impl Entry {
         Self { name: name.to_owned(), first_name: name.to_owned(), ..Self::default() }
     }
 
-    pub(super) fn add_payments(&mut self, more: &Tally) {
+    pub(super) fn add_payments(&mut self, more: &PayeeSummary) {
         self.is_listed |= more.is_company;
         let count = |paid: &Option<PaidJson>| paid.as_ref().map_or(0, |paid| paid.payments);
         if self.guess.category.is_none() || count(&more.paid) > count(&self.paid) {
@@ -172,25 +172,25 @@ impl Entry {
     }
 
     /// The record in which the person said where its letters go.
-    pub fn addressed(&self) -> Option<&Stored> {
+    pub fn addressed(&self) -> Option<&StoredRecord> {
         self.typed.iter().find(|typed| ["email", "address", "web"].iter().any(|way| typed.text(way).is_some()))
     }
 
     /// Returns the record for the person's notes. A peer's record is used only if the entry consists of peers alone.
-    pub fn noted(&self) -> Option<&Stored> {
+    pub fn noted(&self) -> Option<&StoredRecord> {
         self.typed.first().filter(|typed| self.keys.is_empty() || typed.text("relationship").is_none())
     }
 
-    /// As [`Stored::notes`], over all of its records.
+    /// As [`StoredRecord::notes`], over all of its records.
     pub fn notes(&self) -> BTreeMap<String, Option<String>> {
-        self.typed.iter().rev().flat_map(Stored::notes).collect()
+        self.typed.iter().rev().flat_map(StoredRecord::notes).collect()
     }
 
     /// Writes what the person typed to `typed`, or else to a new record. This lists a removed company again.
     pub async fn write(
         &self,
         api: &Api,
-        typed: Option<&Stored>,
+        typed: Option<&StoredRecord>,
         mut fields: Vec<(&str, Value)>,
     ) -> Result<(), Failure> {
         for removal in self.corrections.iter().filter(|one| one.change == Change::NoCompany) {

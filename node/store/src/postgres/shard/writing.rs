@@ -10,12 +10,13 @@ use std::{
     time::{Duration, Instant, SystemTime},
 };
 
+use allod_core::lease::Ended;
 use allod_crypto::Zeroizing;
 use allod_platform::rng;
 use allod_protocol::step::store::{Batch, Row};
 use rand_core::Rng;
 
-use super::{Ended, Shard, lock};
+use super::{Shard, lock};
 use crate::postgres::{
     database::{DatabaseError, ShardRow, State, beyond_all_positions},
     schema,

@@ -6,6 +6,7 @@ use std::{
     time::Instant,
 };
 
+use allod_core::lease::Ended;
 use allod_protocol::step::store::{Batch, Store, StoreFault, View};
 
 use super::{
@@ -15,7 +16,7 @@ use super::{
     takes_over, target, until,
 };
 use crate::{
-    postgres::{Ended, PostgresStore, Shard},
+    postgres::{PostgresStore, Shard},
     tests::put,
 };
 

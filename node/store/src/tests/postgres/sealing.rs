@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use allod_core::lease::Ended;
+
 use super::{PATIENT, Site, secret, server::Server, target};
-use crate::postgres::{Database, DatabaseError, Ended, Notice, Secret};
+use crate::postgres::{Database, DatabaseError, Notice, Secret};
 
 #[test]
 fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {

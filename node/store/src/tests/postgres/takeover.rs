@@ -6,11 +6,12 @@ use std::{
     time::Duration,
 };
 
+use allod_core::lease::Ended;
 use allod_protocol::step::store::{Store, View};
 
 use super::{EAGER, PATIENT, Site, VAULT, proxy::Proxy, server::Sql, takes_over, target, until};
 use crate::{
-    postgres::{Ended, MARKS_FILE, Pace, PostgresStore, Shard, State, Watched},
+    postgres::{MARKS_FILE, Pace, PostgresStore, Shard, State, Watched},
     tests::put,
 };
 

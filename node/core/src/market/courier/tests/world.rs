@@ -5,7 +5,6 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_network::NetworkCommand;
 use allod_protocol::{
     model::{
         id::{Link, OutboundId},
@@ -24,7 +23,7 @@ use crate::market::{
     client::MarketError,
     courier::{
         office::Office,
-        work::{Call, Order, Outcome},
+        work::{Call, LinkCommand, Order, Outcome},
     },
     json::{BoxPage, Item, Mail, Opened, ProblemCode},
 };
@@ -79,10 +78,10 @@ impl World {
         else {
             panic!()
         };
-        self.command(BO, NetworkCommand::Refuse { exchange });
+        self.command(BO, LinkCommand::Refuse { exchange });
         assert!(hers.is_through_market() && matches!(self.events(ANA)[..], [Event::Failed { .. }]));
-        self.command(ANA, NetworkCommand::Protect { link: hers });
-        self.command(BO, NetworkCommand::Protect { link: his });
+        self.command(ANA, LinkCommand::Protect { link: hers });
+        self.command(BO, LinkCommand::Protect { link: his });
         (hers, his)
     }
 
@@ -95,13 +94,13 @@ impl World {
         self.order(who, Order::Errand(errand));
     }
 
-    pub fn command(&mut self, who: usize, command: NetworkCommand) {
+    pub fn command(&mut self, who: usize, command: LinkCommand) {
         self.order(who, Order::Command(command));
     }
 
     pub fn request(&mut self, who: usize, link: Link, id: u64) {
         let (outbound_id, channel) = (OutboundId(id), Channel::Session);
-        self.command(who, NetworkCommand::Request { outbound_id, link, channel, bytes: b"hello".to_vec() });
+        self.command(who, LinkCommand::Request { outbound_id, link, channel, bytes: b"hello".to_vec() });
     }
 
     pub fn events(&mut self, who: usize) -> Vec<Event> {

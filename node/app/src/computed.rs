@@ -1,0 +1,198 @@
+//! Puts computed answers beside the node's own fields, for the routes that read and lend them.
+//!
+//! An answer that has left this month comes from the engine. Any other is computed when it is needed and is not stored.
+
+use allod_core::{
+    computed,
+    computed::{AsOf, Lack},
+    failure::{Failure, NodeRefusal},
+};
+use allod_protocol::{
+    model::{
+        answer::{MonthlyAnswers, SOURCE_COMPUTED},
+        market::ComputedAnswer,
+        path::{FieldPath, Path, Selector},
+        refusal::Refusal,
+        time::Timestamp,
+        value::{Scalar, Value},
+    },
+    record::answers::{FixedAnswer, List},
+    step::command::{self, Direction, FieldView, GrantState, Missing},
+};
+use jiff::civil::Date;
+
+use crate::{index::with_index, server::Api};
+
+/// One answer as it would leave now.
+pub struct Computed {
+    pub answer: ComputedAnswer,
+    pub value: Result<Scalar, Lack>,
+    /// Whether it has left this month, and so can't change before the next.
+    pub is_fixed: bool,
+}
+
+/// The present month, by the node's clock and time zone.
+pub fn as_of(api: &Api) -> AsOf {
+    AsOf::at(api.now(), api.system().zone())
+}
+
+/// These answers, in their order. Nothing is fixed.
+///
+/// # Errors
+/// The node is a company's, whose records are about other people.
+pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Result<Vec<Computed>, Failure> {
+    if answers.is_empty() {
+        return Ok(Vec::new());
+    }
+    if api.is_company() {
+        return Err(Refusal::AnswersOfPersons {}.into());
+    }
+    let (fixed, _) = api.run(List).await?;
+    let (as_of, answers) = (as_of.clone(), answers.to_vec());
+    with_index(api, move |index| {
+        let one = |answer| match fixed.iter().find(|one| one.is(answer, as_of.month())) {
+            Some(one) => Computed { answer, value: Ok(one.value.clone()), is_fixed: true },
+            None => Computed { answer, value: computed::compute(index, answer, &as_of), is_fixed: false },
+        };
+        answers.into_iter().map(one).collect()
+    })
+    .await
+}
+
+/// The values that leave under these selectors, for [`command::WithAnswers`].
+///
+/// # Errors
+/// A selector has a `*` or an unknown name, or an answer lacks its inputs.
+pub async fn leaving(api: &Api, selectors: &[Selector]) -> Result<MonthlyAnswers, Failure> {
+    let as_of = as_of(api);
+    let values = values(api, &as_of, selectors, Missing::Refused).await?;
+    Ok(MonthlyAnswers { month: as_of.month(), values })
+}
+
+async fn values(
+    api: &Api,
+    as_of: &AsOf,
+    selectors: &[Selector],
+    missing: Missing,
+) -> Result<Vec<(ComputedAnswer, Scalar)>, Failure> {
+    let mut answers = Vec::new();
+    for selector in selectors {
+        match ComputedAnswer::named_by(selector) {
+            Err(refusal) if missing == Missing::Refused => return Err(refusal.into()),
+            named => answers.extend(named.ok().flatten()),
+        }
+    }
+    let mut values = Vec::new();
+    if missing == Missing::Skipped && api.is_company() {
+        return Ok(values);
+    }
+    for Computed { answer, value, .. } in all(api, as_of, &answers).await? {
+        match value {
+            Ok(value) => values.push((answer, value)),
+            Err(_) if missing == Missing::Skipped => {}
+            Err(lack) => {
+                let (path, missing) = (answer.as_str().to_owned(), lack.as_str().to_owned());
+                return Err(NodeRefusal::AnswerLacks { path, missing }.into());
+            }
+        }
+    }
+    Ok(values)
+}
+
+/// Adds the answers among these selectors to the engine's preview of the others.
+pub async fn preview(
+    api: &Api,
+    selectors: &[Selector],
+    missing: Missing,
+    views: &mut Vec<FieldView>,
+) -> Result<(), Failure> {
+    let as_of = as_of(api);
+    // An older home may have a record at an answer's path, which is never lent.
+    views.retain(|view| view.selector.as_ref().is_none_or(|selector| !selector.kind().is_computed()));
+    for (answer, value) in values(api, &as_of, selectors, missing).await? {
+        views.push(FieldView { selector: Some(answer.selector()), ..view(answer, value, as_of.start_of(as_of.first)) });
+    }
+    Ok(())
+}
+
+/// Replaces each answer of a preview by the value that this peer holds, which may be that of an earlier month.
+pub async fn as_lent(
+    api: &Api,
+    peer: String,
+    selectors: &[Selector],
+    views: &mut Vec<FieldView>,
+) -> Result<(), Failure> {
+    let answers = Vec::from_iter(ComputedAnswer::ALL.into_iter().filter(|one| selectors.contains(&one.selector())));
+    if answers.is_empty() {
+        return Ok(());
+    }
+    let ((fixed, _), (mut grants, _)) = (api.run(List).await?, api.run(command::AccessPeer { peer }).await?);
+    grants.retain(|grant| grant.direction == Direction::Given);
+    for answer in answers {
+        let naming = grants.iter().filter(|grant| grant.selectors.contains(&answer.selector()));
+        let lent_at = naming.max_by_key(|grant| (grant.state == GrantState::Active, grant.from)).map(|one| one.from);
+        if let Some(lent) = fixed.iter().rfind(|one| one.answer == answer && Some(one.at) <= lent_at) {
+            views.retain(|view| view.path != answer.as_str());
+            views.push(FieldView { selector: Some(answer.selector()), ..fixed_view(api, lent) });
+        }
+    }
+    Ok(())
+}
+
+/// Reads own paths, if some of them are answers. A record such as `answer/age` gives its answers that have a value.
+pub async fn get(api: &Api, paths: &[Path]) -> Result<Option<Vec<FieldView>>, Failure> {
+    if !paths.iter().any(|(Path::Record(record) | Path::Field(FieldPath { record, .. }))| record.kind.is_computed()) {
+        return Ok(None);
+    }
+    let (mut views, as_of) = (Vec::new(), as_of(api));
+    for path in paths {
+        let is_below = |answer: &ComputedAnswer| *path == Path::Record(answer.path().record);
+        let selectors = match path {
+            Path::Field(field) if field.record.kind.is_computed() => vec![Selector::Field(field.clone())],
+            _ => ComputedAnswer::ALL.into_iter().filter(is_below).map(ComputedAnswer::selector).collect(),
+        };
+        if selectors.is_empty() {
+            if let Path::Record(record) = path
+                && record.kind.is_computed()
+            {
+                return Err(Refusal::NoSuchAnswer { path: record.to_string() }.into());
+            }
+            views.extend(api.run(command::Get::new(vec![path.clone()], None)).await?.0);
+            continue;
+        }
+        let mut found = values(api, &as_of, &selectors, Missing::Skipped).await?;
+        if found.is_empty() {
+            found = values(api, &as_of, &selectors, Missing::Refused).await?;
+        }
+        views.extend(found.into_iter().map(|(answer, value)| view(answer, value, as_of.start_of(as_of.first))));
+    }
+    Ok(Some(views))
+}
+
+/// The values that have left, newest first, if this is the path of an answer.
+pub async fn history(api: &Api, path: &str) -> Result<Option<Vec<FieldView>>, Failure> {
+    let Some(answer) = ComputedAnswer::parse(path) else { return Ok(None) };
+    let (fixed, _) = api.run(List).await?;
+    let versions = fixed.iter().filter(|one| one.answer == answer).zip(1..);
+    let mut views = Vec::from_iter(versions.map(|(one, version)| FieldView { version, ..fixed_view(api, one) }));
+    views.reverse();
+    Ok(Some(views))
+}
+
+fn fixed_view(api: &Api, fixed: &FixedAnswer) -> FieldView {
+    let first = Date::new(fixed.month.year, fixed.month.month, 1).unwrap_or_default();
+    view(fixed.answer, fixed.value.clone(), as_of(api).start_of(first))
+}
+
+fn view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldView {
+    FieldView::new(answer.as_str().to_owned(), Value::Scalar(value), 1, at, SOURCE_COMPUTED.to_owned())
+}
+
+/// Each answer with the value that would leave now, or `None` if its inputs are missing. Nothing is fixed.
+pub async fn current(api: &Api) -> Result<Vec<(ComputedAnswer, Option<Scalar>)>, Failure> {
+    if api.is_company() {
+        return Ok(ComputedAnswer::ALL.map(|answer| (answer, None)).into());
+    }
+    let all = all(api, &as_of(api), &ComputedAnswer::ALL).await?;
+    Ok(all.into_iter().map(|one| (one.answer, one.value.ok())).collect())
+}

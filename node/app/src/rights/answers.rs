@@ -1,0 +1,83 @@
+//! Previews and carries out the answer to a request over Allod.
+
+use allod_api::{
+    AnswerRight, GuessesJson, OutcomeWord, PreviewRight, RightCorrectionJson, RightPreviewJson, SentRequestJson,
+    right_tallies,
+};
+use allod_core::failure::Failure;
+use allod_formats::json;
+use allod_protocol::{
+    exchanges::{
+        rights,
+        rights::{Explanation, Step, View},
+    },
+    model::limits::SELECTORS_MAX,
+    operations::{fulfil, fulfil::clues::Gather},
+    step::command::DeliveryStatus,
+};
+
+use super::{parts, routes::sent, unlinked_records, unlinked_records::Sought};
+use crate::server::{Api, Reply, Routes, bad_parameter, input::record_path, read_time};
+
+pub fn routes() -> Routes {
+    routes!("rights", [answer_right, preview_right]).merge(parts::routes())
+}
+
+async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
+    let mut guesses = GuessesJson::default();
+    if matches!(answer.outcome, OutcomeWord::Done | OutcomeWord::Partly) {
+        let asker = api.run(Gather(answer.id.clone())).await?.0;
+        guesses = unlinked_records::guess(&api, asker, Sought::default()).await?.unwrap_or_default();
+        guesses.probable.retain(|one| !answer.include.contains(&one.record));
+    }
+    let answered = sent(carry_out(&api, answer).await?);
+    let (left_out, left_out_more) = (guesses.probable, Some(guesses.more).filter(|more| *more > 0));
+    Ok(SentRequestJson { left_out, left_out_more, ..answered })
+}
+
+async fn carry_out(api: &Api, answer: AnswerRight) -> Result<(View, Vec<DeliveryStatus>), Failure> {
+    let step = match answer.outcome {
+        OutcomeWord::Done => Step::Done,
+        OutcomeWord::Partly => Step::Partly,
+        OutcomeWord::Refuse => Step::Refused,
+        OutcomeWord::Extend => Step::Extended,
+    };
+    let explanation = Explanation { ground: answer.ground, text: answer.text, told: answer.told };
+    let reply = rights::Reply { request: answer.id, step, explanation };
+    if answer.by_hand {
+        if !answer.keep.is_empty() || answer.until.is_some() || !answer.include.is_empty() {
+            return Err(bad_parameter("by_hand", "does not go with keep, until or include"));
+        }
+        return api.run(reply).await;
+    }
+    let until = answer.until.as_deref().map(read_time);
+    if answer.include.len() > SELECTORS_MAX {
+        return Err(bad_parameter("include", &format!("has more than {SELECTORS_MAX} records")));
+    }
+    let records = answer.include.iter().map(|record| record_path(record)).collect::<Result<_, _>>()?;
+    let answer = fulfil::Fulfil { reply, keep: answer.keep, until: until.transpose()? };
+    api.run(fulfil::Including { records, answer }).await
+}
+
+async fn preview_right(api: Api, PreviewRight { id, q, record }: PreviewRight) -> Reply<RightPreviewJson> {
+    let sought = Sought { words: q, records: record };
+    let Some(plan) = api.run(fulfil::Preview(id.clone())).await?.0 else { return Ok(RightPreviewJson::default()) };
+    let asker = api.run(Gather(id)).await?.0;
+    let customer = asker.chosen.clone().number();
+    let unidentified = customer.is_none() && asker.chosen.name.is_none();
+    let unlinked = unlinked_records::guess(&api, asker, sought).await?;
+    let corrections = plan.corrections.iter().map(|one| RightCorrectionJson {
+        path: one.path.to_string(),
+        old: one.old.as_ref().map(json::to_json),
+        new: json::to_json(&one.new),
+    });
+    Ok(RightPreviewJson {
+        touches: (!plan.is_only_words).then(|| right_tallies(&plan.outcome.done)),
+        corrections: corrections.collect(),
+        systems: plan.systems.iter().map(Into::into).collect(),
+        waiting_for: plan.waiting_for,
+        customer,
+        unidentified,
+        unlinked,
+    })
+}

@@ -1,0 +1,70 @@
+//! Routes under `/v1/rights`, which make, list and withdraw rights requests.
+
+use allod_api::{
+    FieldJson, Items, ListRights, ReadRightValues, RequestDirection, RequestJson, RequestRight, SentRequestJson,
+    ShowRight, WithdrawRight, told,
+};
+use allod_protocol::{
+    exchanges::{
+        rights,
+        rights::{Explanation, Step, View},
+    },
+    step::command::DeliveryStatus,
+};
+
+use crate::{
+    peers::petname,
+    server::{Api, Reply, Routes, page},
+    shards::Others,
+};
+
+pub fn routes() -> Routes {
+    routes!("rights", [request_right, list_rights, show_right, withdraw_right, right_values])
+}
+
+pub(super) fn sent((view, peers): (View, Vec<DeliveryStatus>)) -> SentRequestJson {
+    SentRequestJson::new(view.into(), "allod", told(peers))
+}
+
+async fn request_right(api: Api, new: RequestRight) -> Reply<SentRequestJson> {
+    let peer = petname(&api, new.who).await?;
+    Ok(api.run(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)?)
+}
+
+async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Items<RequestJson>> {
+    let ours = request.direction.map(|direction| direction == RequestDirection::Out);
+    let (page, is_waiting) = (page(request.limit, request.after)?, request.waiting);
+    let own = if is_waiting {
+        Items::of(api.run(rights::ListWaiting(others.own_page(&page))).await?.0)
+    } else {
+        let list = rights::List { ours, page: others.own_page(&page) };
+        match api.host.hooks.list_rights {
+            Some(hook) => hook(&api, list).await?,
+            None => Items::of(api.run(list).await?.0),
+        }
+    };
+    let is_by_due = is_waiting || ours == Some(false);
+    let order = |request: &RequestJson| {
+        let due = request.next.as_ref().filter(|_| is_by_due).map(|_| request.due);
+        (due.is_none(), due, request.asked)
+    };
+    Ok(others.merge(&page, own, order).await)
+}
+
+async fn show_right(api: Api, ShowRight { id }: ShowRight) -> Reply<RequestJson> {
+    Ok(match api.host.hooks.show_right {
+        Some(hook) => hook(&api, &id).await?,
+        None => api.run(rights::Show(id)).await?.0.into(),
+    })
+}
+
+async fn withdraw_right(api: Api, WithdrawRight { id: request }: WithdrawRight) -> Reply<SentRequestJson> {
+    Ok(api
+        .run(rights::Reply { request, step: Step::Withdrawn, explanation: Explanation::default() })
+        .await
+        .map(sent)?)
+}
+
+async fn right_values(api: Api, ReadRightValues { id }: ReadRightValues) -> Reply<Items<FieldJson>> {
+    Ok(Items::all(api.run(rights::Arrived(id)).await?.0))
+}

@@ -1,0 +1,82 @@
+//! Reads the body of a request before it is routed, into memory that is wiped afterwards.
+
+use std::{pin::pin, sync::Arc};
+
+use allod_api::{ImportFile, Operation, UploadFile};
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    limits::BODY_MAX_BYTES,
+};
+use axum::{
+    Router,
+    body::{Body, HttpBody},
+    extract::Request,
+    http::{header::CONNECTION, request::Parts},
+    response::{IntoResponse, Response},
+};
+use http_body_util::BodyExt;
+use tower::ServiceExt;
+use zeroize::Zeroizing;
+
+use super::{errors::ApiError, input::Whole};
+
+/// Passes a request to the router, with its body as the extension [`Whole`].
+///
+/// `too_slow` starts the timer for the body, and again for each chunk of a file.
+pub async fn answer<F: Future<Output = Failure>>(
+    request: Request,
+    router: Router,
+    file_max_bytes: usize,
+    too_slow: impl Fn() -> F,
+) -> Response {
+    let (mut parts, body) = request.into_parts();
+    let whole = match read(&parts, body, file_max_bytes, too_slow).await {
+        Ok(whole) => whole,
+        // The rest of the body is not read, so the connection must end.
+        Err(failure) => return ([(CONNECTION, "close")], ApiError(failure)).into_response(),
+    };
+    parts.extensions.insert(Whole(Arc::new(whole)));
+    let Ok(response) = router.oneshot(Request::from_parts(parts, Body::empty())).await;
+    response
+}
+
+/// Reads the whole body, within its size and time limits.
+async fn read<F: Future<Output = Failure>>(
+    parts: &Parts,
+    mut body: Body,
+    file_max_bytes: usize,
+    too_slow: impl Fn() -> F,
+) -> Result<Zeroizing<Vec<u8>>, Failure> {
+    let mut deadline = pin!(too_slow());
+    let is_file =
+        [ImportFile::ROUTE, UploadFile::ROUTE].iter().any(|upload| upload.is(parts.method.as_str(), parts.uri.path()));
+    let size_max_bytes = if is_file { file_max_bytes } else { BODY_MAX_BYTES };
+    let too_large = || Failure::from(NodeRefusal::BodyTooLarge { most: size_max_bytes as u64 });
+    if body.size_hint().lower() > size_max_bytes as u64 {
+        return Err(too_large());
+    }
+    let mut whole: Zeroizing<Vec<u8>> = Zeroizing::default();
+    loop {
+        let frame = tokio::select! {
+            biased;
+            frame = body.frame() => frame,
+            failure = &mut deadline => return Err(failure),
+        };
+        if is_file {
+            deadline.set(too_slow());
+        }
+        let Some(frame) = frame else { return Ok(whole) };
+        let frame = frame.map_err(|error| NodeRefusal::BadBody { why: error.to_string() })?;
+        let Ok(data) = frame.into_data() else { continue };
+        if whole.len() + data.len() > size_max_bytes {
+            return Err(too_large());
+        }
+        if whole.capacity() - whole.len() < data.len() {
+            // A vector that grows by itself would leave its old bytes unwiped.
+            let mut larger = Zeroizing::new(Vec::with_capacity(2 * whole.len() + data.len()));
+            larger.extend_from_slice(&whole);
+            whole = larger;
+        }
+        whole.extend_from_slice(&data);
+    }
+}

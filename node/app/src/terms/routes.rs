@@ -1,0 +1,138 @@
+//! Routes under `/v1/terms`, `/v1/proposals` and `/v1/agreements`, and the route for a grant's receipt.
+
+use allod_api::{
+    AcceptTerms, AddTerms, AgreementJson, AnswerProposal, Items, ListAgreements, ListProposals, ListTerms,
+    OpenProposalState, ProposalJson, ProposeTerms, SetDefaultTerms, ShowLoanTerms, ShowProposal, ShowReceipt,
+    ShowTerms, TermsAnswerWord, TermsChoiceJson, TermsJson, told,
+};
+use allod_core::failure::Failure;
+use allod_messages::{Lang, terms::title};
+use allod_protocol::{
+    sharing::{
+        terms,
+        terms::{
+            Response, View,
+            choice::{Choose, Loan},
+            receipt::Issue,
+            sets,
+            sets::Sets,
+        },
+    },
+    step::command::DeliveryStatus,
+};
+use serde_json::Value;
+
+use super::receipt;
+use crate::{
+    peers::petname,
+    server::{
+        Api, Reply, Routes, bad_parameter,
+        input::{page, read_purpose},
+        read_time,
+    },
+    shards::Others,
+};
+
+pub fn routes() -> Routes {
+    routes!(
+        "terms",
+        [
+            list_terms,
+            new_terms,
+            show_terms,
+            default_terms,
+            accept_terms,
+            list_proposals,
+            propose_terms,
+            show_proposal,
+            answer_proposal,
+            list_agreements,
+            terms_for_loan,
+            show_receipt
+        ]
+    )
+}
+
+async fn run(api: &Api, task: Sets) -> Reply<Items<TermsJson>> {
+    let sets = api.run(task).await?.0.into_iter();
+    Ok(Items::all(sets.map(|listed| TermsJson::new(title(&listed.set.name, Lang::English), listed)).collect()))
+}
+
+async fn list_terms(api: Api, _: ListTerms) -> Reply<Items<TermsJson>> {
+    run(&api, Sets::List).await
+}
+
+async fn new_terms(api: Api, new: AddTerms) -> Reply<TermsJson> {
+    let task = Sets::New { name: new.name, clauses: new.clauses, replace: new.replace };
+    Ok(run(&api, task).await?.items.remove(0))
+}
+
+pub async fn show_terms(api: Api, ShowTerms { name }: ShowTerms) -> Reply<TermsJson> {
+    Ok(run(&api, Sets::Show(name)).await?.items.remove(0))
+}
+
+async fn default_terms(api: Api, request: SetDefaultTerms) -> Reply<TermsJson> {
+    let task = Sets::Default { name: request.name, scope: request.scope.unwrap_or_else(|| sets::ALL.to_owned()) };
+    Ok(run(&api, task).await?.items.remove(0))
+}
+
+async fn accept_terms(api: Api, request: AcceptTerms) -> Reply<Items<TermsJson>> {
+    run(&api, Sets::Accept(request.terms)).await
+}
+
+/// Reads a proposal again after a step, since the peer's answer can have come with its acknowledgement.
+async fn sent(api: &Api, (view, peers): (View, Vec<DeliveryStatus>)) -> Reply<ProposalJson> {
+    let now = api.run(terms::Show(view.proposal.shown.long())).await?.0;
+    Ok(ProposalJson { told: told(peers), ..now.into() })
+}
+
+async fn propose_terms(api: Api, new: ProposeTerms) -> Reply<ProposalJson> {
+    let until = new.until.as_deref().map(read_time).transpose()?;
+    let peer = petname(&api, new.who).await?;
+    sent(&api, api.run(terms::Propose { peer, terms: new.terms, until }).await?).await
+}
+
+async fn peer(api: &Api, who: Option<String>) -> Result<Option<String>, Failure> {
+    let Some(name) = who else { return Ok(None) };
+    Ok(Some(petname(api, name).await?))
+}
+
+async fn list_proposals(api: Api, others: Others, request: ListProposals) -> Reply<Items<ProposalJson>> {
+    let state = request.state.map(|state| match state {
+        OpenProposalState::Proposed => terms::State::Proposed,
+        OpenProposalState::Countered => terms::State::Countered,
+    });
+    let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
+    // A name is one shard's own.
+    let others = if peer.is_some() { Others::default() } else { others };
+    let own = Items::of(api.run(terms::List { peer, state, page: others.own_page(&page) }).await?.0);
+    Ok(others.merge(&page, own, |proposal: &ProposalJson| proposal.at.to_string()).await)
+}
+
+async fn show_proposal(api: Api, ShowProposal { id }: ShowProposal) -> Reply<ProposalJson> {
+    Ok(api.run(terms::Show(id)).await?.0.into())
+}
+
+async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJson> {
+    let response = match (request.answer, request.terms) {
+        (TermsAnswerWord::Accept, None) => Response::Accept,
+        (TermsAnswerWord::Decline, None) => Response::Decline,
+        (TermsAnswerWord::Counter, Some(name)) => Response::Counter(name),
+        _ => return Err(bad_parameter("terms", "goes with counter, and only with it").into()),
+    };
+    sent(&api, api.run(terms::Reply { id: request.id, response }).await?).await
+}
+
+async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJson> {
+    let loan = Loan::Unasked { peer: request.name, purpose: read_purpose(&request.purpose)? };
+    Ok(api.run(Choose { loan, named: None, propose: false }).await?.0.into())
+}
+
+async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<AgreementJson>> {
+    let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
+    Ok(Items::of(api.run(terms::List { peer, state: Some(terms::State::Accepted), page }).await?.0))
+}
+
+async fn show_receipt(api: Api, ShowReceipt { id }: ShowReceipt) -> Reply<Value> {
+    Ok(receipt::linked_data(&api.run(Issue(id)).await?.0))
+}

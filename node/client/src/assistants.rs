@@ -1,4 +1,0 @@
-//! Finds assistants' sockets, and words what they are denied.
-
-pub mod denied;
-pub mod folders;

@@ -1,0 +1,134 @@
+//! Sends requests over a Unix socket.
+//!
+//! Each request gets its own connection, so that none waits on one that the node has closed meanwhile.
+
+use std::{
+    io,
+    path::{Path, PathBuf},
+    time::Duration,
+};
+
+use allod_core::{computer::COMPUTER, limits::SOCKET};
+use allod_platform::local_socket;
+use axum::{body::Body, extract::Request, response::Response};
+use hyper::client::conn::http1;
+use hyper_util::rt::TokioIo;
+use tokio::time::{sleep, timeout};
+
+use crate::{CONNECT_DEADLINE, Client, ClientError, Pending, Transport, broken};
+
+/// The pause before another attempt when the socket's backlog is full.
+const BACKLOG_PAUSE: Duration = Duration::from_millis(20);
+
+impl Client {
+    /// The client of the node in that home.
+    #[must_use]
+    pub fn new(home: &Path) -> Self {
+        Self::at(home.join(SOCKET))
+    }
+
+    /// The client of this socket.
+    #[must_use]
+    pub fn at(socket: PathBuf) -> Self {
+        Self::over(COMPUTER, Socket(socket))
+    }
+}
+
+struct Socket(PathBuf);
+
+impl Transport for Socket {
+    fn send(&self, request: Request) -> Pending<'_, Response> {
+        Box::pin(async {
+            let (mut sender, connection) =
+                http1::handshake(TokioIo::new(open(&self.0).await?)).await.map_err(broken)?;
+            tokio::spawn(connection);
+            Ok(sender.send_request(request).await.map_err(broken)?.map(Body::new))
+        })
+    }
+}
+
+async fn open(socket: &Path) -> Result<local_socket::Stream, ClientError> {
+    timeout(CONNECT_DEADLINE, connect(socket)).await.map_err(|_| ClientError::Silent(CONNECT_DEADLINE))?.map_err(
+        |error| match error.kind() {
+            io::ErrorKind::NotFound | io::ErrorKind::ConnectionRefused | io::ErrorKind::NotADirectory => {
+                ClientError::NotRunning
+            }
+            _ => ClientError::Refused(error),
+        },
+    )
+}
+
+/// Connects, and retries while the backlog is full, since that error does not mean that no node runs.
+async fn connect(socket: &Path) -> io::Result<local_socket::Stream> {
+    loop {
+        match local_socket::connect(socket).await {
+            Err(error) if error.kind() == io::ErrorKind::WouldBlock => sleep(BACKLOG_PAUSE).await,
+            connected => return connected,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_api::{DownloadBackup, Request as _, ShowStatus};
+    use tokio::io::{AsyncReadExt, AsyncWriteExt};
+
+    use super::*;
+
+    #[tokio::test]
+    async fn half_a_file_is_an_error_and_never_a_file() {
+        let home = tempfile::tempdir().unwrap();
+        let listener = tokio::net::UnixListener::bind(home.path().join(SOCKET)).unwrap();
+        let node = async {
+            for end in ["0\r\n\r\n", ""] {
+                let (mut caller, _) = listener.accept().await.unwrap();
+                // Read the request first, so that closing the connection discards nothing of the answer.
+                while !caller.read_u8().await.is_ok_and(|byte| byte == b'\r') {}
+                let answer = format!("HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n4\r\nhalf\r\n{end}");
+                caller.write_all(answer.as_bytes()).await.unwrap();
+                caller.shutdown().await.unwrap();
+            }
+        };
+        let client = async {
+            for is_whole in [true, false] {
+                let mut file = Client::new(home.path()).download(DownloadBackup::new()).await.unwrap();
+                assert_eq!(file.next().await.unwrap().as_deref(), Some(b"half".as_slice()));
+                assert_eq!(file.next().await.is_ok(), is_whole);
+            }
+        };
+        tokio::join!(node, client);
+    }
+
+    #[tokio::test]
+    async fn what_a_killed_node_left_is_no_node() {
+        let home = tempfile::tempdir().unwrap();
+        drop(tokio::net::UnixListener::bind(home.path().join(SOCKET)).unwrap());
+        let refused = Client::new(home.path()).call(ShowStatus::new()).await.err().unwrap();
+        assert!(matches!(refused, ClientError::NotRunning), "{refused:?}");
+    }
+
+    #[tokio::test]
+    async fn a_caller_that_finds_the_backlog_full_waits_until_there_is_room() {
+        let home = tempfile::tempdir().unwrap();
+        let path = home.path().join(SOCKET);
+        let socket = tokio::net::UnixSocket::new_stream().unwrap();
+        socket.bind(&path).unwrap();
+        let listener = socket.listen(1).unwrap();
+        let mut line = Vec::new();
+        while let Ok(caller) = local_socket::connect(&path).await {
+            line.push(caller);
+        }
+        let node = async {
+            sleep(3 * BACKLOG_PAUSE).await;
+            for _ in &line {
+                drop(listener.accept().await.unwrap());
+            }
+            let (mut caller, _) = listener.accept().await.unwrap();
+            caller.write_all(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}").await.unwrap();
+            caller
+        };
+        let (client, status) = (Client::new(home.path()), ShowStatus::new().to_call().untyped());
+        let (_caller, answer) = tokio::join!(node, client.call(&status));
+        assert!(answer.unwrap().is_object());
+    }
+}

@@ -1,0 +1,66 @@
+//! Routes under `/v1/ask-everybody`, with which a company asks all its customers at once.
+
+use allod_api::{AskEverybody, RoundJson, RoundState, ShowAskRound};
+use allod_app::{
+    server::{
+        Api, Reply, Routes,
+        input::{read_mode_for, read_purpose, selectors},
+        read_time,
+    },
+    shards::Others,
+};
+use allod_core::failure::Failure;
+use allod_protocol::{
+    model::refusal::Refusal,
+    sharing::ask_everybody::{Begin, Count, Last, Tally},
+    step::command::Asking,
+};
+
+pub fn routes() -> Routes {
+    routes!("asks", [ask_everybody, asked_everybody])
+}
+
+async fn ask_everybody(api: Api, others: Others, request: AskEverybody) -> Reply<RoundJson> {
+    let last = others.get(|_| (!request.dry_run).then(ShowAskRound::new)).await;
+    if let Some((_, running)) = last.iter().find(|(_, round)| round.state == RoundState::Running) {
+        return Err(Refusal::StillAskingEverybody { count: running.asked }.into());
+    }
+    // This shard goes first, so that no other begins what it refuses.
+    let mut rounds = vec![(others.own(), own_round(&api, request).await?)];
+    rounds.extend(others.repeat().await);
+    Ok(RoundJson::of_all(rounds))
+}
+
+async fn own_round(api: &Api, request: AskEverybody) -> Result<RoundJson, Failure> {
+    let (required, optional) = (selectors(&request.selectors)?, selectors(&request.optional)?);
+    let mode = read_mode_for(request.mode.as_deref(), [&required, &optional])?;
+    let question = Asking {
+        lasts: None,
+        required,
+        optional,
+        purpose: read_purpose(&request.purpose)?,
+        until: request.until.as_deref().map(read_time).transpose()?,
+        mode,
+        terms: request.terms,
+        reason: request.reason,
+        benefit: request.benefit,
+    };
+    if !request.dry_run {
+        return Ok(api.run(Begin(question)).await?.0.into());
+    }
+    let mut page = Count { question, tally: Tally::default(), after: None };
+    loop {
+        (page.tally, page.after) = api.run(page.clone()).await?.0;
+        if page.after.is_none() {
+            let Asking { required, optional, purpose, .. } = page.question;
+            return Ok(RoundJson::of(RoundState::Counted, [required, optional], &purpose, page.tally));
+        }
+    }
+}
+
+async fn asked_everybody(api: Api, others: Others, _: ShowAskRound) -> Reply<RoundJson> {
+    let none = || RoundJson { state: RoundState::None.into(), ..RoundJson::default() };
+    let mut rounds = vec![(others.own(), api.run(Last).await?.0.map_or_else(none, RoundJson::from))];
+    rounds.extend(others.repeat().await);
+    Ok(RoundJson::of_all(rounds))
+}

@@ -1,0 +1,88 @@
+//! Routes of the control socket under `/v1/keys` and `/v1/systems`. No key of the gateway reaches them.
+
+use allod_api::{
+    AddKey, AddSystem, AddedKeyJson, AddedSystemJson, DoneJson, Items, KeyJson, ListKeys, ListSystems, RemoveKey,
+    RemoveSystem, SystemJson,
+};
+use allod_app::{
+    server::{Api, Reply, Routes, read_time},
+    shards::Others,
+};
+use allod_daemon::HasNode;
+use allod_protocol::{
+    model::refusal::Refusal,
+    sharing::{
+        api_keys::{self, SecretHash},
+        systems::{self, MIRROR},
+    },
+};
+use data_encoding::HEXLOWER;
+use rand_core::Rng;
+
+use crate::gateway::webhook;
+
+/// The beginning of every secret, by which scanners of source code can find one.
+const SECRET_PREFIX: &str = "allod_";
+
+pub fn routes() -> Routes {
+    routes!("gateway", [key_list, key_add, key_remove, system_list, system_add, system_remove])
+}
+
+async fn key_list(api: Api, others: Others, _: ListKeys) -> Reply<Items<KeyJson>> {
+    let mut keys = Items::<KeyJson>::all(api.run(api_keys::ListKeys).await?.0);
+    for theirs in others.repeat::<Items<KeyJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
+        if let Some(ours) = keys.items.iter_mut().find(|ours| ours.key == theirs.key) {
+            ours.last_use = ours.last_use.max(theirs.last_use);
+        }
+    }
+    Ok(keys)
+}
+
+async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
+    let scopes = request.scopes.iter().map(|word| word.parse()).collect::<Result<_, Refusal>>()?;
+    let until = request.until.as_deref().map(read_time).transpose()?;
+    let mut random = zeroize::Zeroizing::new([0; 32]);
+    allod_platform::rng().fill_bytes(&mut *random);
+    let secret = format!("{SECRET_PREFIX}{}", HEXLOWER.encode(&*random));
+    let (name, hash) = (request.name.trim().to_owned(), SecretHash::of(secret.as_bytes()));
+    let (key, _) = api.run(systems::AddKey { name, scopes, system: request.system, until, hash }).await?;
+    Ok(AddedKeyJson { key: key.id.long(), secret })
+}
+
+async fn key_remove(api: Api, RemoveKey { id }: RemoveKey) -> Reply<KeyJson> {
+    Ok(api.run(api_keys::RemoveKey(id)).await?.0.into())
+}
+
+async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<SystemJson>> {
+    let mut systems = Items::<SystemJson>::all(api.run(systems::ListSystems).await?.0);
+    for theirs in others.repeat::<Items<SystemJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
+        match systems.items.iter_mut().find(|ours| ours.system == theirs.system) {
+            Some(ours) => {
+                ours.behind = ours.behind.saturating_add(theirs.behind);
+                ours.oldest = ours.oldest.into_iter().chain(theirs.oldest).min();
+            }
+            None => systems.items.push(theirs),
+        }
+    }
+    Ok(systems)
+}
+
+async fn system_add(api: Api, request: AddSystem) -> Reply<AddedSystemJson> {
+    let system = other_than_mirror(request.name)?;
+    let webhook = match request.webhook {
+        Some(url) => Some(webhook::new(url, api.node().settings().gateway.private_webhooks).await?),
+        None => None,
+    };
+    let webhook_secret = webhook.as_ref().map(|webhook| webhook.secret.clone());
+    api.run(systems::AddSystem { name: system.clone(), answers_rights: request.rights, webhook }).await?;
+    Ok(AddedSystemJson { system, webhook_secret })
+}
+
+async fn system_remove(api: Api, RemoveSystem { name }: RemoveSystem) -> Reply<DoneJson> {
+    api.run(systems::RemoveSystem(other_than_mirror(name)?)).await?;
+    Ok(DoneJson::done())
+}
+
+fn other_than_mirror(name: String) -> Result<String, Refusal> {
+    if name.eq_ignore_ascii_case(MIRROR) { Err(Refusal::SystemIsMirror {}) } else { Ok(name) }
+}

@@ -1,0 +1,96 @@
+//! Writes counts as OpenMetrics.
+//!
+//! Names and labels are `'static`, so that no name of a person, field or system can become one.
+//!
+//! ```
+//! use allod_company::gateway::open_metrics::Metrics;
+//!
+//! let mut metrics = Metrics::default();
+//! metrics.gauge("purges_waiting", "People who wait to hear that their copies were dropped", 3);
+//!
+//! let text = metrics.text();
+//! assert!(text.contains("allod_purges_waiting 3\n"));
+//! assert!(text.ends_with("# EOF\n"));
+//! ```
+
+use prometheus_client::{
+    encoding::text,
+    metrics::{counter::Counter, family::Family, gauge::Gauge},
+    registry::Registry,
+};
+
+/// The media type of [`Metrics::text`].
+pub const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; charset=utf-8";
+
+type Labels = [(&'static str, &'static str); 1];
+
+/// The counts of one answer. Each name gets the prefix `allod_`.
+#[derive(Debug)]
+pub struct Metrics(Registry);
+
+impl Default for Metrics {
+    fn default() -> Self {
+        Self(Registry::with_prefix("allod"))
+    }
+}
+
+impl Metrics {
+    /// Adds a number that may rise and fall. `help` has no full stop.
+    pub fn gauge(&mut self, name: &'static str, help: &'static str, value: u64) {
+        let gauge = <Gauge>::default();
+        gauge.set(signed(value));
+        self.0.register(name, help, gauge);
+    }
+
+    /// Adds such a number for each word of a label.
+    pub fn gauges(&mut self, name: &'static str, help: &'static str, label: &'static str, of: &[(&'static str, u64)]) {
+        let family = Family::<Labels, Gauge>::default();
+        for (word, value) in of {
+            family.get_or_create(&[(label, *word)]).set(signed(*value));
+        }
+        self.0.register(name, help, family);
+    }
+
+    /// Adds such a number for each shard.
+    pub fn shard_gauges(&mut self, name: &'static str, help: &'static str, of: impl Iterator<Item = (u8, u64)>) {
+        let family = Family::<[(&'static str, u32); 1], Gauge>::default();
+        for (shard, value) in of {
+            family.get_or_create(&[("shard", shard.into())]).set(signed(value));
+        }
+        self.0.register(name, help, family);
+    }
+
+    /// Adds a count since the start. Its name gets the suffix `_total`.
+    pub fn total(&mut self, name: &'static str, help: &'static str, value: u64) {
+        let counter = <Counter>::default();
+        counter.inc_by(value);
+        self.0.register(name, help, counter);
+    }
+
+    /// Adds a count since the start for each word of a label. Its name gets the suffix `_total`.
+    pub fn totals(&mut self, name: &'static str, help: &'static str, label: &'static str, of: &[(&'static str, u64)]) {
+        let family = Family::<Labels, Counter>::default();
+        for (word, value) in of {
+            family.get_or_create(&[(label, *word)]).inc_by(*value);
+        }
+        self.0.register(name, help, family);
+    }
+
+    /// The whole answer.
+    #[must_use]
+    pub fn text(&self) -> String {
+        let mut all = String::new();
+        text::encode(&mut all, &self.0).expect("writing to a string does not fail");
+        all
+    }
+
+    /// The whole answer, with these counts before those of another one.
+    #[must_use]
+    pub fn text_before(&self, other: &str) -> String {
+        [self.text().trim_end_matches("# EOF\n"), other].concat()
+    }
+}
+
+fn signed(value: u64) -> i64 {
+    i64::try_from(value).unwrap_or(i64::MAX)
+}

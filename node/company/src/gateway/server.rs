@@ -1,0 +1,148 @@
+//! Serves the gateway's port, and answers only calls that carry an API key.
+//!
+//! The key is checked before a body is read, so an anonymous caller costs one connection and one lookup. The
+//! company's other nodes authenticate with a credential of their own.
+
+use std::{convert::Infallible, sync::Arc};
+
+use allod_api::{GatewayMetrics, KeyJson, Operation};
+use allod_app::server::{Api, FromShard};
+use allod_core::{limits::GOODBYE, log_limiter::LogLimiter, system::reached};
+use allod_daemon::{
+    HasNode,
+    server::{
+        socket,
+        socket::{ACCEPT_PAUSE, Pace},
+    },
+};
+use allod_protocol::model::refusal::{Code, Refusal};
+use axum::{
+    Json, Router,
+    http::{HeaderValue, Method, Request, header},
+    response::{IntoResponse, Response},
+};
+use hyper::body::Incoming;
+use tokio::{
+    task::{JoinHandle, JoinSet},
+    time::timeout,
+};
+
+use super::api_key_check::ApiKeyCheck;
+use crate::{
+    gateway::{
+        connection_limits::{ConnectionLimits, Slot},
+        errors::{refusal, rewritten},
+        listener::{Accepted, Listener},
+        router, shard_control,
+        shards::{balancing, remote_key_lookup},
+        webhook,
+    },
+    shards::{CONTROL, CREDENTIAL, HasShards, RECOGNISED},
+};
+
+struct Server {
+    api: Api,
+    router: Router,
+    control: Router,
+    keys: ApiKeyCheck,
+    pace: Pace,
+}
+
+/// Answers calls and delivers webhooks until the node stops, then gives open calls a moment to finish.
+pub async fn serve(listener: Listener, api: Api, control: Router) {
+    api.shards().inspect(|shards| shards.announce(listener.announced(), listener.certificate()));
+    let counting = api.shards().map(|_| tokio::spawn(balancing::keep_counting(api.clone())));
+    let webhooks = tokio::spawn(webhook::keep_delivering(Arc::clone(api.node()), api.kept()));
+    let (router, pace) = (router::router(api.clone()), Pace { file_max_bytes: 0, ..Pace::default() });
+    let server = Arc::new(Server { keys: ApiKeyCheck::new(api.clone()), api, router, control, pace });
+    let (limits, mut connections, mut accept_errors) =
+        (ConnectionLimits::default(), JoinSet::new(), LogLimiter::default());
+    loop {
+        tokio::select! {
+            biased;
+            () = reached(server.api.stopping()) => break,
+            Some(_) = connections.join_next() => {}
+            accepted = listener.accept() => match accepted {
+                Ok(accepted) => {
+                    let slot = Arc::new(limits.take(accepted.from));
+                    connections.spawn(Arc::clone(&server).connection(accepted, slot));
+                }
+                Err(error) => {
+                    if let Some(times) = accept_errors.count() {
+                        tracing::warn!(why = %error, times, "a caller of the gateway could not be let in");
+                    }
+                    tokio::time::sleep(ACCEPT_PAUSE).await;
+                }
+            },
+        }
+    }
+    webhooks.abort();
+    counting.inspect(JoinHandle::abort);
+    drop(listener);
+    let _ = timeout(GOODBYE, async { while connections.join_next().await.is_some() {} }).await;
+}
+
+impl Server {
+    async fn connection(self: Arc<Self>, accepted: Accepted, slot: Arc<Slot>) {
+        let (pace, stopping, own_slot) = (self.pace, self.api.stopping(), Arc::clone(&slot));
+        let served = async move {
+            if let Ok(Ok(stream)) = timeout(pace.deadline, accepted.open()).await {
+                let answer = move |request| Arc::clone(&self).answer(request, Arc::clone(&own_slot));
+                socket::converse(stream, pace, stopping, answer).await;
+            }
+        };
+        tokio::select! {
+            () = served => {}
+            () = slot.evicted() => {}
+        }
+    }
+
+    async fn answer(self: Arc<Self>, mut request: Request<Incoming>, slot: Arc<Slot>) -> Result<Response, Infallible> {
+        let Some((shards, credential)) = self.api.shards().zip(request.headers().get(CREDENTIAL)) else {
+            return Ok(self.answer_program(request, Some(&slot)).await);
+        };
+        // A call that was meant for another process must not be passed on, or it might come back.
+        if !shards.recognises(credential) {
+            return Ok(closing(refusal(Refusal::Unauthorized {})));
+        }
+        request.extensions_mut().insert(FromShard);
+        let mut response = if !slot.promote_to_node() {
+            closing(refusal(Refusal::Busy {}))
+        } else if request.uri().path().starts_with(CONTROL) {
+            shard_control::answer(request, self.control.clone(), self.pace).await
+        } else if request.uri().path() == remote_key_lookup::PATH {
+            let caller = self.keys.authenticate(request.headers(), None).await;
+            caller.map_or_else(refusal, |caller| Json(KeyJson::from(caller.key)).into_response())
+        } else {
+            self.answer_program(request, None).await
+        };
+        response.headers_mut().insert(RECOGNISED, HeaderValue::from_static("true"));
+        Ok(response)
+    }
+
+    /// `slot` is the program's own, or `None` if another node has passed its call on.
+    async fn answer_program(&self, mut request: Request<Incoming>, slot: Option<&Slot>) -> Response {
+        let uri = request.uri().clone();
+        let is_open = request.method() == Method::GET && uri.path() == router::DOCUMENT;
+        if !is_open || !hyper::body::Body::is_end_stream(request.body()) {
+            match self.keys.authenticate(request.headers(), slot).await {
+                Ok(caller) => request.extensions_mut().insert(caller),
+                Err(failure) => {
+                    let is_unchecked = failure.code == Code::Unreachable && uri.path() == GatewayMetrics::ROUTE.path;
+                    let metrics = is_unchecked.then(|| super::metrics::for_known_reader(&self.api, request.headers()));
+                    return closing(metrics.flatten().unwrap_or_else(|| refusal(failure)));
+                }
+            };
+        }
+        let Ok(response) = socket::answer(request, self.router.clone(), self.pace).await;
+        let mut response = rewritten(response, &uri);
+        response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+        response
+    }
+}
+
+/// Ends the connection after a response, since the request's body was not read.
+fn closing(mut response: Response) -> Response {
+    response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+    response
+}

@@ -1,0 +1,79 @@
+//! Lets the emptiest shard invite, and tells the others how full this one is.
+
+use std::{
+    collections::BTreeMap,
+    sync::{Mutex, PoisonError},
+    time::{Duration, Instant},
+};
+
+use allod_app::server::Api;
+use allod_daemon::HasNode;
+use allod_protocol::step::command;
+use axum::{http::StatusCode, response::Response};
+use tokio::time::{sleep, timeout};
+
+use super::call::{Call, PATIENCE};
+use crate::{
+    gateway::errors::refusal,
+    shards::{Away, HasShards},
+};
+
+/// The pause between two counts of the customers.
+const COUNT_PAUSE: Duration = Duration::from_secs(1);
+/// For so long an invitation counts as a customer. The notices are some seconds old, so a burst would otherwise go to
+/// one shard.
+const COUNTED_FOR: Duration = Duration::from_secs(5);
+
+/// How many invitations this gateway has given to each shard, and since when.
+#[derive(Default)]
+struct RecentInvitations(Mutex<Option<(Instant, BTreeMap<u8, u64>)>>);
+
+/// Asks the shards that are up for an invitation, the emptiest first. One that got lost is seen by nobody, and expires.
+pub(super) async fn invite(call: &Call) -> Response {
+    let mut away = None;
+    for shard in by_emptiness(call) {
+        let answer = timeout(PATIENCE, call.at(shard)).await.unwrap_or_else(|_| refusal(Away::InDoubt.at(shard)));
+        if answer.status() != StatusCode::SERVICE_UNAVAILABLE {
+            return answer;
+        }
+        away.get_or_insert(answer);
+    }
+    match away {
+        Some(away) => away,
+        None => call.at(call.shards.own()).await,
+    }
+}
+
+fn by_emptiness(call: &Call) -> Vec<u8> {
+    let (mut members, up) = (call.shards.members(), call.shards.up());
+    members.retain(|member| up.contains(&member.row.shard) || call.shards.is_here(member.row.shard));
+    let recent = call.api.kept::<RecentInvitations>();
+    let mut recent = recent.0.lock().unwrap_or_else(PoisonError::into_inner);
+    recent.take_if(|(since, _)| since.elapsed() >= COUNTED_FOR);
+    let (_, given) = recent.get_or_insert_with(|| (Instant::now(), BTreeMap::new()));
+    members
+        .sort_by_key(|member| member.row.notice.customers.saturating_add(*given.entry(member.row.shard).or_default()));
+    if let Some(first) = members.first() {
+        *given.entry(first.row.shard).or_default() += 1;
+    }
+    members.iter().map(|member| member.row.shard).collect()
+}
+
+/// Keeps the number of customers in this shard's notice, once there are several shards.
+pub async fn keep_counting(api: Api) {
+    let (Some(shards), Some(shard)) = (api.shards(), &api.node().shard) else { return };
+    let mut moved = api.event_buffer().changes.feed();
+    moved.mark_changed();
+    loop {
+        // This also keeps the list fresh that bridges a failed look.
+        let are_several = shards.members().len() > 1;
+        if are_several && api.node().lease.confirm().is_ok() && moved.has_changed().unwrap_or(false) {
+            moved.mark_unchanged();
+            match api.run(command::Status {}).await {
+                Ok((status, _)) => shard.tell(|notice| notice.customers = status.peers_paired),
+                Err(_) => moved.mark_changed(),
+            }
+        }
+        sleep(COUNT_PAUSE).await;
+    }
+}

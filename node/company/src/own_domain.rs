@@ -1,0 +1,56 @@
+//! Routes under `/v1/domain`, with which a company proves its own domain.
+
+use allod_api::{DomainState, DoneJson, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
+use allod_app::server::{Api, Reply, Routes};
+use allod_core::{computer::COMPUTER, domain_file, domain_file::key_text, failure::Failure};
+use allod_daemon::{HasNode, ways};
+use allod_protocol::{
+    model::refusal::Refusal,
+    peer::domain::{Found, Listed, Ours, usable},
+    step::command,
+};
+
+pub fn routes() -> Routes {
+    routes!("domain", [prove_domain, show_domain, remove_domain])
+}
+
+async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
+    let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
+    let (status, _) = api.run(command::Status {}).await?;
+    let (found, listed) =
+        if fetches { domain_file::fetch(COMPUTER, &claim).await } else { (Found::NoAnswer, Listed::default()) };
+    let (file, wanted) = domain_file::write(&claim.key, to_list(api, &status.addresses)?);
+    let is_outdated = found == Found::Named && !domain_file::covers(&listed, &wanted);
+    let state = match found {
+        Found::Named => DomainState::Proven,
+        Found::NotNamed => DomainState::Denied,
+        Found::NoAnswer => DomainState::Unchecked,
+    };
+    let (key, url) = (key_text(&claim.key), domain_file::url(&claim));
+    Ok(OwnDomainJson { domain: claim.domain, key, url, file, state: state.into(), is_outdated })
+}
+
+/// What the file is to list: this node's addresses, or those of each shard if there are several.
+fn to_list(api: &Api, own: &[String]) -> Result<Listed, Failure> {
+    let members = api.node().shards_with_addresses()?;
+    let [_, .., last] = &members[..] else { return Ok(Listed { addresses: usable(own), shards: Vec::new() }) };
+    let mut shards = vec![Vec::new(); usize::from(last.row.shard) + 1];
+    for member in &members {
+        shards[usize::from(member.row.shard)] = usable(&ways::one_for_each_place(&member.row.notice.addresses));
+    }
+    Ok(Listed { addresses: usable(&ways::across(&members)), shards })
+}
+
+async fn prove_domain(api: Api, request: ProveDomain) -> Reply<OwnDomainJson> {
+    own(&api, Ours::Prove(request.domain), true).await
+}
+
+async fn show_domain(api: Api, request: ShowDomain) -> Reply<OwnDomainJson> {
+    own(&api, Ours::Show, !request.unchecked).await
+}
+
+async fn remove_domain(api: Api, _: RemoveDomain) -> Reply<DoneJson> {
+    api.run(Ours::Show).await?.0.ok_or(Refusal::NoDomain {})?;
+    api.run(Ours::Remove).await?;
+    Ok(DoneJson::done())
+}

@@ -1,0 +1,187 @@
+//! Tracks the relationships and records that the last commits changed, so that a cache reads only those again.
+
+use std::{
+    collections::{BTreeSet, VecDeque},
+    sync::{Mutex, PoisonError},
+};
+
+use allod_protocol::{
+    model::id::RelationshipId,
+    step::{store::Batch, table::Table, tx::RecordChange},
+};
+use tokio::sync::watch;
+
+/// How many changed relationships are remembered. Reading more of them one by one takes longer than reading all at
+/// once.
+const KEPT_MAX: usize = 128;
+/// Changes of records that are remembered. Reading more one by one takes longer than filling a large index anew.
+const RECORDS_MAX: usize = 16_384;
+
+/// The relationships and records that changed last.
+#[derive(Default)]
+pub struct Changes {
+    kept: Mutex<ChangeLog>,
+    feed: watch::Sender<()>,
+    shared: watch::Sender<()>,
+}
+
+#[derive(Default)]
+struct ChangeLog {
+    changed: Recent,
+    /// The same, and also those with which there was mere contact.
+    touched: Recent,
+    /// The revision of the last change to an ask or a relationship. Relationships count because asks show the peer's
+    /// name.
+    asks: u64,
+    /// What has changed since the search index last looked. It is `None` if that is not known.
+    records: Option<BTreeSet<RecordChange>>,
+}
+
+#[derive(Default)]
+struct Recent {
+    revision: u64,
+    /// Changes up to this revision are no longer all known.
+    forgotten: u64,
+    /// The relationships with the revision of their last change, oldest first.
+    relationships: VecDeque<(u64, RelationshipId)>,
+}
+
+impl Recent {
+    fn add(&mut self, id: RelationshipId) {
+        self.revision += 1;
+        self.relationships.retain(|(_, other)| *other != id);
+        self.relationships.push_back((self.revision, id));
+        if self.relationships.len() > KEPT_MAX
+            && let Some((revision, _)) = self.relationships.pop_front()
+        {
+            self.forgotten = revision;
+        }
+    }
+
+    fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
+        let later = |known| self.relationships.iter().filter(|(at, _)| *at > known).map(|(_, id)| *id).collect();
+        (self.revision, revision.filter(|known| (self.forgotten..=self.revision).contains(known)).map(later))
+    }
+}
+
+impl Changes {
+    /// Records a commit. Call this before any reply or event about the commit is sent.
+    pub fn note(&self, batch: &Batch) {
+        if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Feed | Table::Systems))) {
+            self.wake_feed();
+        }
+        if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Agreed | Table::Unpublished))) {
+            self.shared.send_replace(());
+        }
+        // A log's row is also written after mere contact with a peer, so it counts only with new entries.
+        let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
+        for (key, _) in batch.writes() {
+            let table = Table::of(key);
+            let counts = match table {
+                Some(Table::Relationships | Table::Grants | Table::EndedGrants | Table::Suspended | Table::Asks) => {
+                    true
+                }
+                Some(Table::OwnLogs | Table::TheirLogs) => has_entries,
+                _ => continue,
+            };
+            let Some(id) = key[1..].first_chunk().copied().map(RelationshipId::from_bytes) else { continue };
+            let kept = &mut *self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+            kept.touched.add(id);
+            if counts {
+                kept.changed.add(id);
+            }
+            if matches!(table, Some(Table::Asks | Table::Relationships)) {
+                kept.asks = kept.changed.revision;
+            }
+        }
+    }
+
+    /// Wakes its holder after each commit that moves a company's feed or changes one of its systems, and when the
+    /// node is locked or unlocked. Take it before reading the feed, so that no change is missed in between.
+    pub fn feed(&self) -> watch::Receiver<()> {
+        self.feed.subscribe()
+    }
+
+    /// Wakes its holder after each commit that changes or adopts one of the items that a company's shards share.
+    pub fn shared(&self) -> watch::Receiver<()> {
+        self.shared.subscribe()
+    }
+
+    pub fn wake_feed(&self) {
+        self.feed.send_replace(());
+    }
+
+    /// Notes what a commit has changed of our records. This must happen before anybody is told of it.
+    pub fn note_records(&self, changed: Vec<RecordChange>) {
+        let records = &mut self.kept.lock().unwrap_or_else(PoisonError::into_inner).records;
+        if let Some(known) = records {
+            known.extend(changed);
+        }
+        records.take_if(|known| known.len() > RECORDS_MAX);
+    }
+
+    /// Drops the changes of records, since they hold paths in the clear.
+    pub fn forget_records(&self) {
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).records = None;
+    }
+
+    /// Takes the changes of records since the last call. `None` means that any record may have changed.
+    pub fn take_records(&self) -> Option<BTreeSet<RecordChange>> {
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).records.replace(BTreeSet::new())
+    }
+
+    /// A number that changes whenever the list of open asks may have changed.
+    pub fn asks(&self) -> u64 {
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).asks
+    }
+
+    /// Returns the current revision, and the relationships that changed after `revision`. If that list is `None`, the
+    /// caller must reload everything.
+    pub fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).changed.after(revision)
+    }
+
+    /// As [`Changes::after`], with revisions of its own, but it also names those that were only seen.
+    pub fn touched_after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
+        self.kept.lock().unwrap_or_else(PoisonError::into_inner).touched.after(revision)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_client_learns_every_change_or_that_it_must_read_everything() {
+        let (mut changes, id) = (Recent::default(), |number| RelationshipId::from_bytes([number; 16]));
+        [1, 2, 1].into_iter().for_each(|number| changes.add(id(number)));
+        assert_eq!(changes.after(Some(2)), (3, Some(vec![id(1)])));
+        (3..=129).for_each(|number| changes.add(id(number)));
+        assert_eq!(changes.after(Some(1)).1, None);
+        assert_eq!(changes.after(Some(2)).1.unwrap().len(), KEPT_MAX);
+    }
+
+    #[test]
+    fn mere_contact_touches_a_relationship_without_changing_it() {
+        let (changes, id, mut batch) = (Changes::default(), RelationshipId::from_bytes([1; 16]), Batch::new());
+        batch.put(allod_protocol::step::table::Key::their_log(id).as_bytes().to_vec(), Vec::new());
+        changes.note(&batch);
+        assert_eq!([changes.after(Some(0)).1, changes.touched_after(Some(0)).1], [Some(vec![]), Some(vec![id])]);
+    }
+
+    #[test]
+    fn the_index_learns_every_changed_record_or_that_it_must_read_everything() {
+        let changes = Changes::default();
+        let note = |count| {
+            let change = |number| RecordChange::Record(format!("note/{number}").parse().unwrap());
+            changes.note_records((0..count).map(change).collect());
+        };
+        assert_eq!(changes.take_records(), None);
+        note(RECORDS_MAX);
+        assert_eq!(changes.take_records().unwrap().len(), RECORDS_MAX);
+        note(RECORDS_MAX + 1);
+        note(1);
+        assert_eq!(changes.take_records(), None);
+        assert_eq!(changes.take_records(), Some(BTreeSet::new()));
+    }
+}

@@ -1,0 +1,75 @@
+//! The [`Environment`] of a computer, which is tokio and ureq. The daemon and a market's server share it.
+
+mod connection;
+pub mod web;
+
+use std::{path::PathBuf, time::Duration};
+
+use allod_platform::home::HomeError;
+
+use self::connection::Agents;
+use crate::{
+    failure::{Failure, NodeRefusal},
+    http_client::{Connection, Reach, Route, WebError},
+    system::{BoxFuture, Environment, task_failed},
+};
+
+/// This computer. Its timers and tasks belong to the caller's tokio runtime.
+pub const COMPUTER: &dyn Environment = &Computer;
+
+struct Computer;
+
+impl Environment for Computer {
+    fn sleep(&self, time: Duration) -> BoxFuture<'static, ()> {
+        Box::pin(tokio::time::sleep(time))
+    }
+
+    fn spawn(&self, task: BoxFuture<'static, ()>) {
+        tokio::spawn(task);
+    }
+
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>) {
+        tokio::task::spawn_blocking(work);
+    }
+
+    fn fetch<'a>(
+        &self,
+        url: &'a str,
+        via: &'a [&str],
+        max_bytes: u64,
+        within: Duration,
+        reach: Reach,
+    ) -> BoxFuture<'a, Result<Vec<u8>, WebError>> {
+        Box::pin(web::get_via(url, via, max_bytes, within, reach))
+    }
+
+    fn connect(&self, route: Route) -> Option<Box<dyn Connection>> {
+        Some(Box::new(Agents::new(route)?))
+    }
+}
+
+/// Runs slow work on the blocking thread pool.
+pub async fn blocking<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
+) -> Result<T, Failure> {
+    tokio::task::spawn_blocking(work).await.unwrap_or_else(|_| Err(task_failed()))
+}
+
+impl From<HomeError> for Failure {
+    fn from(error: HomeError) -> Self {
+        let shown = |path: PathBuf| path.display().to_string();
+        match error {
+            HomeError::Missing { dir } => NodeRefusal::NoHome { home: shown(dir) },
+            HomeError::OpenToOthers { path, access } => {
+                NodeRefusal::HomeOpenToOthers { path: shown(path), mode: access }
+            }
+            HomeError::InUse { process } => NodeRefusal::AlreadyRunning {
+                process: process.map_or_else(|| "?".to_owned(), |process| process.to_string()),
+            },
+            HomeError::OfAnother { dir, owner } => NodeRefusal::HomeOfAnother { home: shown(dir), owner: owner.0 },
+            HomeError::NotADirectory { dir } => return Self::io(&dir, &"it is not a directory"),
+            HomeError::Io { path, detail } => return Self::io(&path, &detail),
+        }
+        .into()
+    }
+}

@@ -1,0 +1,32 @@
+//! The result of one check of `doctor`.
+
+use allod_protocol::model::refusal::Fact;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Check {
+    pub name: &'static str,
+    pub ok: bool,
+    /// The message id of the finding and of its advice.
+    pub id: &'static str,
+    pub facts: Vec<(&'static str, Fact)>,
+}
+
+impl Check {
+    pub fn ok(name: &'static str, id: &'static str) -> Self {
+        Self { name, ok: true, id, facts: Vec::new() }
+    }
+
+    pub fn bad(name: &'static str, id: &'static str) -> Self {
+        Self { name, ok: false, id, facts: Vec::new() }
+    }
+
+    pub fn text(mut self, name: &'static str, text: impl Into<String>) -> Self {
+        self.facts.push((name, Fact::Text(text.into())));
+        self
+    }
+
+    pub fn number(mut self, name: &'static str, number: u64) -> Self {
+        self.facts.push((name, Fact::Number(number)));
+        self
+    }
+}

@@ -1,0 +1,32 @@
+//! The kind of a node, as its settings and backups name it.
+
+use allod_protocol::wire::body::NodeKind;
+use serde::Deserialize;
+
+/// Whether a node is a person's or a company's, as the settings write it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum KindWord {
+    Person,
+    Vendor,
+}
+
+impl KindWord {
+    /// Converts it to the engine's type.
+    #[must_use]
+    pub const fn into_kind(self) -> NodeKind {
+        match self {
+            Self::Person => NodeKind::Person,
+            Self::Vendor => NodeKind::Vendor,
+        }
+    }
+}
+
+impl From<NodeKind> for KindWord {
+    fn from(kind: NodeKind) -> Self {
+        match kind {
+            NodeKind::Person => Self::Person,
+            NodeKind::Vendor | NodeKind::Agent => Self::Vendor,
+        }
+    }
+}

@@ -1,0 +1,46 @@
+//! Limits the rate of log lines that other nodes can cause.
+
+use std::time::Duration;
+
+use crate::system::Instant;
+
+/// The interval of a rate-limited line, so that it cannot fill the disk.
+const INTERVAL: Duration = Duration::from_secs(60);
+
+/// Limits a log line to once a minute, and counts the occurrences in between.
+#[derive(Debug, Default)]
+pub struct LogLimiter {
+    logged_at: Option<Instant>,
+    times: u64,
+}
+
+impl LogLimiter {
+    /// Counts one occurrence. If the line is due, returns the count since it was last logged.
+    pub fn count(&mut self) -> Option<u64> {
+        self.count_at(Instant::now())
+    }
+
+    fn count_at(&mut self, now: Instant) -> Option<u64> {
+        self.times += 1;
+        if self.logged_at.is_some_and(|at| now.saturating_duration_since(at) < INTERVAL) {
+            return None;
+        }
+        self.logged_at = Some(now);
+        Some(std::mem::take(&mut self.times))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_others_cause_is_said_once_a_minute_with_how_often_it_was() {
+        let (mut limiter, start) = (LogLimiter::default(), Instant::now());
+        assert_eq!(limiter.count_at(start), Some(1));
+        let mut rest = (0..600).filter_map(|tenth| limiter.count_at(start + Duration::from_millis(tenth * 100)));
+        assert_eq!(rest.next(), None);
+        assert_eq!(limiter.count_at(start + INTERVAL), Some(601));
+        assert_eq!(limiter.count_at(start + INTERVAL), None);
+    }
+}

@@ -1,0 +1,130 @@
+//! All that portable code asks of the computer or phone that it runs on.
+//!
+//! A [`System`] is a running engine in an [`Environment`]. What exists before the engine or without one, such as the
+//! client of a market, holds only the environment.
+
+use std::{ops::Deref, time::Duration};
+
+use allod_protocol::{
+    model::time::Now,
+    step::command::{Answer, AnyCommand, AnyOutput, Command, Output, downcast},
+};
+pub use futures::future::BoxFuture;
+use jiff::tz::TimeZone;
+use tokio::sync::{oneshot, watch};
+/// The standard library's type on computers. In a browser, where that one panics, it reads the page's clock.
+pub use web_time::Instant;
+
+use crate::{
+    failure::{Failure, NodeRefusal},
+    http_client::{Connection, Reach, Route, WebError},
+};
+
+/// A running node, as its handlers see it. It also has the methods of its [`Environment`].
+pub trait System: Send + Sync {
+    /// Runs a command of the engine, in agreement with the other shards of a company.
+    fn run_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>>;
+
+    /// Runs a command that only reads, without waiting for other shards.
+    fn read_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>>;
+
+    /// The engine's clocks.
+    fn now(&self) -> Now;
+
+    /// The user's time zone.
+    fn zone(&self) -> TimeZone {
+        TimeZone::system()
+    }
+
+    fn environment(&self) -> &'static dyn Environment;
+}
+
+impl dyn System {
+    /// Runs a command of the engine.
+    pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
+        typed(self.run_erased(command.erase()).await?)
+    }
+}
+
+impl Deref for dyn System {
+    type Target = dyn Environment;
+
+    fn deref(&self) -> &Self::Target {
+        self.environment()
+    }
+}
+
+/// Timers, tasks and HTTP.
+pub trait Environment: Send + Sync + 'static {
+    /// Ends when this time has passed since the call.
+    fn sleep(&self, time: Duration) -> BoxFuture<'static, ()>;
+
+    /// Starts a task that nobody waits for.
+    fn spawn(&self, task: BoxFuture<'static, ()>);
+
+    /// Starts slow work, on another thread if there is one.
+    fn spawn_blocking(&self, work: Box<dyn FnOnce() + Send>);
+
+    /// Fetches the body at `url`. `max_bytes` counts the bytes after decompression. A redirect is followed only within
+    /// the origin, or to one of those in `via`, such as `https://files.example`.
+    fn fetch<'a>(
+        &self,
+        url: &'a str,
+        via: &'a [&str],
+        max_bytes: u64,
+        within: Duration,
+        reach: Reach,
+    ) -> BoxFuture<'a, Result<Vec<u8>, WebError>>;
+
+    /// Prepares calls to one server, and contacts nobody yet. `None` if this route can't be used.
+    fn connect(&self, route: Route) -> Option<Box<dyn Connection>>;
+}
+
+impl dyn Environment {
+    /// The output of `work`, or `None` if it is not there within this time from the call.
+    pub fn timeout<F: Future>(&self, within: Duration, work: F) -> impl Future<Output = Option<F::Output>> + use<F> {
+        let elapsed = self.sleep(within);
+        async {
+            tokio::select! {
+                biased;
+                output = work => Some(output),
+                () = elapsed => None,
+            }
+        }
+    }
+
+    /// Runs slow work where it holds up no other task.
+    pub async fn blocking<T: Send + 'static>(
+        &self,
+        work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let (done, outcome) = oneshot::channel();
+        self.spawn_blocking(Box::new(move || drop(done.send(work()))));
+        outcome.await.unwrap_or_else(|_| Err(task_failed()))
+    }
+
+    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise race with the next
+    /// request.
+    pub async fn to_its_end<T: Send + 'static>(
+        &self,
+        work: impl Future<Output = Result<T, Failure>> + Send + 'static,
+    ) -> Result<T, Failure> {
+        let (done, outcome) = oneshot::channel();
+        self.spawn(Box::pin(async move { drop(done.send(work.await)) }));
+        outcome.await.unwrap_or_else(|_| Err(task_failed()))
+    }
+}
+
+/// Waits until a stage is reached or its sender is dropped.
+pub async fn reached(mut stage: watch::Receiver<bool>) {
+    let _ = stage.wait_for(|reached| *reached).await;
+}
+
+/// Restores the type of a command's output.
+pub fn typed<T: Output>(answer: Answer<AnyOutput>) -> Result<Answer<T>, Failure> {
+    Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal { what: "an answer of another type".into() })?)
+}
+
+pub(crate) fn task_failed() -> Failure {
+    NodeRefusal::Internal { what: "a task of the node failed".to_owned() }.into()
+}

@@ -1,0 +1,127 @@
+//! Routes under `/v1/agents`, which connect, list and remove assistants.
+
+use std::sync::PoisonError;
+
+use allod_api::{
+    AddAgent, AgentAskJson, AgentJson, AskDetailJson, DoneJson, Items, ListAgents, RUNS_HERE, RemoveAgent, Time,
+};
+use allod_app::server::{Api, Proved, Reply, Routes};
+use allod_core::{
+    assistant_folders::socket_path,
+    failure::{Failure, NodeRefusal},
+};
+use allod_crypto::ProtectionKind;
+use allod_home::init::confirm_socket_path;
+use allod_messages::{assistants::text::handed, plain};
+use allod_protocol::{
+    model::{answer::SOURCE_COMPUTED, limits::PETNAME_MAX_BYTES, refusal::Refusal},
+    sharing::agent::{self, AgentId},
+    step::command::{self, AskView},
+};
+use axum::Extension;
+use unicode_normalization::UnicodeNormalization;
+
+use super::{
+    sockets,
+    tools::{Seen, check_passphrase_is_typed},
+};
+use crate::HasNode;
+
+/// Words that people may type for [`RUNS_HERE`].
+const WORDS_FOR_HERE: [&str; 7] =
+    [RUNS_HERE, "this computer", "here", "local", "cet ordinateur", "cette machine", "ici"];
+
+pub fn routes() -> Routes {
+    routes!("agents", [agent_list, agent_add, agent_remove])
+}
+
+async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
+    if !api.node().gate().is_closed() {
+        return Ok(Vec::new());
+    }
+    let (home, seen) = (api.home(), api.kept::<Seen>());
+    let command = std::env::current_exe().map_or_else(|_| "allod".to_owned(), |path| path.display().to_string());
+    let json = |(agent, peer, since): (agent::Agent, String, _)| AgentJson {
+        agent: peer,
+        id: agent.relationship.long(),
+        runs_at: agent.company.unwrap_or_else(|| RUNS_HERE.to_owned()),
+        since: Time(since),
+        seen: seen.0.lock().unwrap_or_else(PoisonError::into_inner).contains(&AgentId::of(&agent.name)),
+        cut_off: check_passphrase_is_typed(api).err().map(|failure| failure.id.to_owned()),
+        // Linux adds this word after an update has replaced the program.
+        command: command.trim_end_matches(" (deleted)").to_owned(),
+        socket: socket_path(home, AgentId::of(&agent.name)).display().to_string(),
+        // Clients start their servers with few environment variables, so the home is always named.
+        args: vec!["mcp".into(), agent.name, "--home".into(), home.display().to_string()],
+    };
+    Ok(api.run(agent::List).await?.0.into_iter().map(json).collect())
+}
+
+async fn named(api: &Api, name: &str) -> Result<AgentJson, Failure> {
+    let found = all(api).await?.into_iter().find(|agent| agent.agent == name || agent.id == name);
+    found.ok_or_else(|| Refusal::NoAgent { name: name.to_owned() }.into())
+}
+
+/// Returns the assistant's details if an assistant made this ask.
+async fn asking(api: &Api, ask: &AskView) -> Result<Option<AgentAskJson>, Failure> {
+    let minutes = agent::wished(ask.at, ask.until).as_secs() / 60;
+    Ok(all(api)
+        .await?
+        .into_iter()
+        .find(|agent| agent.agent == ask.peer)
+        .map(|agent| AgentAskJson { runs_at: agent.runs_at, minutes }))
+}
+
+/// Names the assistant that made this ask, if one did, and shows the values as it would get them.
+pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) -> Result<(), Failure> {
+    detail.agent = asking(api, ask).await?;
+    if detail.agent.is_some() {
+        // A computed answer holds no text to clean, and keeps its type so that it can be formatted.
+        let stored = detail.values.iter_mut().filter(|field| field.source != SOURCE_COMPUTED);
+        stored.for_each(|field| field.value = handed(&field.value).into());
+    }
+    Ok(())
+}
+
+/// Refuses to grant an assistant's ask without the passphrase, even from a signed-in page.
+pub async fn check_unproved_answer(api: &Api, ask: &str) -> Result<(), Failure> {
+    if api.node().gate().is_closed()
+        && let ((ask, _), _) = api.run(command::AskDetail { ask: ask.to_owned() }).await?
+        && asking(api, &ask).await?.is_some()
+    {
+        return Err(NodeRefusal::AgentGate {}.into());
+    }
+    Ok(())
+}
+
+async fn agent_list(api: Api, _: ListAgents) -> Reply<Items<AgentJson>> {
+    Ok(Items::all(all(&api).await?))
+}
+
+async fn agent_add(api: Api, proved: Option<Extension<Proved>>, request: AddAgent) -> Reply<AgentJson> {
+    let (node, name) = (api.node(), request.name.trim().nfc().collect::<String>());
+    if node.vault_file().read()?.protection() == ProtectionKind::None {
+        return Err(NodeRefusal::AgentUnprotected {}.into());
+    }
+    check_passphrase_is_typed(&api)?;
+    let runs_at = plain(&request.runs_at).trim().to_owned();
+    if !(1..=PETNAME_MAX_BYTES).contains(&runs_at.chars().count()) {
+        return Err(NodeRefusal::AgentWhere { most: PETNAME_MAX_BYTES as u64 }.into());
+    }
+    confirm_socket_path(&socket_path(node.home(), AgentId::of(&name)))?;
+    if proved.is_none() {
+        return Err(NodeRefusal::AgentGate {}.into());
+    }
+    let company = Some(runs_at).filter(|place| !WORDS_FOR_HERE.contains(&place.to_lowercase().as_str()));
+    api.run(command::AddAgent { name: name.clone(), company }).await?;
+    api.kept::<Seen>().0.lock().unwrap_or_else(PoisonError::into_inner).remove(&AgentId::of(&name));
+    sockets::update(&api)?;
+    Ok(named(&api, &name).await?)
+}
+
+async fn agent_remove(api: Api, RemoveAgent { name }: RemoveAgent) -> Reply<DoneJson> {
+    api.run(command::Forget { peer: named(&api, &name).await?.id }).await?;
+    sockets::update(&api)?;
+    super::summary::sweep(api).await;
+    Ok(DoneJson::done())
+}

@@ -1,0 +1,132 @@
+//! Writes the summaries of payments that an assistant asks for; see [`allod_protocol::sharing::summary`].
+//!
+//! They are written in the user's language, since the user reads them first.
+
+use std::cmp::Reverse;
+
+use allod_app::{books, server::Api};
+use allod_core::{
+    failure::Failure,
+    finance::{
+        Books,
+        contracts::{Contract, Rhythm},
+        sums::{Filter, Flow, Group, Step, Total},
+    },
+};
+use allod_messages::{
+    assistants::text::{VALUE_MAX_CHARS, visible},
+    locale::Locale,
+};
+use allod_protocol::{
+    model::{path::FieldPath, value::Value},
+    sharing::summary::{Renew, Summary},
+};
+use jiff::{Span, civil::Date};
+
+use super::preferences;
+
+const MONTHS: i64 = 24;
+/// A payee chooses its own name, and gets no room for orders to the model.
+const NAME_MAX_CHARS: usize = 40;
+/// The room that is kept for "and 12 more".
+const MORE_MAX_CHARS: usize = 40;
+
+/// Held from writing a summary until the ask that covers it exists, so that it is not removed in between.
+#[derive(Default)]
+pub struct SweepLock(pub tokio::sync::Mutex<()>);
+
+/// Returns the text of each summary among these paths. There is one even without payments, so that nothing about an
+/// ask depends on them.
+pub async fn texts(api: &Api, paths: &[FieldPath]) -> Result<Vec<(FieldPath, Value)>, Failure> {
+    let wanted = Vec::from_iter(paths.iter().filter_map(|path| Some((path.clone(), Summary::at(path)?))));
+    if wanted.is_empty() {
+        return Ok(Vec::new());
+    }
+    let (books, locale) = (books::books(api).await?, preferences::of(api).locale());
+    Ok(wanted.into_iter().map(|(path, summary)| (path, Value::text(text(&locale, &books, summary)))).collect())
+}
+
+/// Removes the summaries that are neither asked for nor lent.
+pub async fn sweep(api: Api) {
+    let turn = api.kept::<SweepLock>();
+    let _turn = turn.0.lock().await;
+    // This fails while the node is locked or the disk is full, and the next sweep makes up for it.
+    let _ = api.run(Renew(Vec::new())).await;
+}
+
+fn text(locale: &Locale, books: &Books, summary: Summary) -> String {
+    let today = locale.day_ahead(0);
+    let (id, items, month) = match summary {
+        Summary::Regular => ("agent-summary-regular", regular(locale, books), today),
+        Summary::Months => ("agent-summary-months", months(locale, books, today), today),
+        Summary::Month { year, month } => {
+            let first = Date::new(year, month, 1).unwrap_or_default();
+            ("agent-summary-month", categories(locale, books, first), first)
+        }
+    };
+    let lead = locale.text(msg!(id, day = today.to_string(), month = month_text(month)));
+    if items.is_empty() {
+        return visible(&format!("{lead} {}", locale.text("agent-summary-none")));
+    }
+    let mut line = visible(&lead);
+    for (place, item) in items.iter().map(|item| visible(item)).enumerate() {
+        line.push_str(if place == 0 { " " } else { "; " });
+        if line.chars().count() + item.chars().count() + MORE_MAX_CHARS > VALUE_MAX_CHARS {
+            return line + &visible(&locale.text(msg!("agent-summary-more", count = items.len() - place)));
+        }
+        line.push_str(&item);
+    }
+    line + "."
+}
+
+fn month_text(day: Date) -> String {
+    format!("{}-{:02}", day.year(), day.month())
+}
+
+fn money(locale: &Locale, total: &Total<'_>) -> String {
+    locale.money(total.amount.round_dp(2), total.currency)
+}
+
+/// The most expensive come first, so that only the cheapest can be left out.
+fn regular(locale: &Locale, books: &Books) -> Vec<String> {
+    let mut contracts = Vec::from_iter(&books.contracts);
+    contracts.sort_by_key(|contract| Reverse(contract.yearly()));
+    let item = |contract: &Contract| {
+        let (id, every) = match contract.rhythm {
+            Rhythm::Weeks(weeks) => ("agent-summary-weekly", weeks),
+            Rhythm::Months(1) if contract.per_year < 12 => ("agent-summary-paused", contract.per_year),
+            Rhythm::Months(months) => ("agent-summary-monthly", months),
+        };
+        let mut name = contract.name.replace([';', '"', '“', '”', '«', '»'], " ");
+        if let Some((end, _)) = name.char_indices().nth(NAME_MAX_CHARS) {
+            name.replace_range(end.., "…");
+        }
+        let amount = locale.money(contract.price, &contract.currency);
+        locale.text(msg!(id, name, amount, every, day = contract.next.to_string()))
+    };
+    contracts.into_iter().map(item).collect()
+}
+
+/// The months that have payments, newest first.
+fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
+    let item = |back: i64| {
+        let first = today.first_of_month().saturating_sub(Span::new().months(back));
+        let [spent, earned] = [Flow::Spending, Flow::Income].map(|flow| {
+            let totals = books.totals(&Filter::of(flow, first..=first.last_of_month()), Step::Whole, Group::Nothing);
+            Vec::from_iter(totals.iter().map(|total| money(locale, total))).join(" + ")
+        });
+        let has_payments = !spent.is_empty() || !earned.is_empty();
+        let [spent, earned] = [spent, earned].map(|sum| if sum.is_empty() { "0".to_owned() } else { sum });
+        has_payments.then(|| locale.text(msg!("agent-summary-sums", month = month_text(first), spent, earned)))
+    };
+    (0..MONTHS).filter_map(item).collect()
+}
+
+/// The largest come first.
+fn categories(locale: &Locale, books: &Books, first: Date) -> Vec<String> {
+    let filter = Filter::of(Flow::Spending, first..=first.last_of_month());
+    let mut totals = books.totals(&filter, Step::Whole, Group::Category);
+    totals.sort_by_key(|total| Reverse(total.amount));
+    let name = |total: &Total<'_>| locale.text(format!("insights-group-{}", total.group));
+    totals.iter().map(|total| format!("{} {}", name(total), money(locale, total))).collect()
+}

@@ -1,0 +1,233 @@
+//! The daemon's handlers for the four tools at an assistant's socket.
+//!
+//! All limits are checked here, since `allod mcp` can be bypassed. A model reads these answers, so text from the
+//! person's records appears only under `value`, and every sentence is a constant. The node's usual errors would name
+//! the person, suggest similar paths, or tell the model which command to run.
+
+use std::{
+    collections::BTreeSet,
+    sync::{Mutex, PoisonError, atomic::Ordering},
+    time::Duration,
+};
+
+use allod_app::server::{Api, input::Whole};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_formats::time_text::known_time;
+use allod_messages::assistants::{
+    denied::{BAD_ARGUMENTS, BAD_FIELDS, Denied, TOO_MANY},
+    text::{FIELDS_MAX, REASON_MAX_CHARS, handed, visible},
+};
+use allod_platform::desktop::autostart::Autostart;
+use allod_protocol::{
+    model::{
+        answer::SOURCE_COMPUTED,
+        limits::{AGENT_LOAN, AGENT_LOAN_MAX, SHORT_TEXT_MAX_BYTES},
+        path::{FieldPath, Path, Selector},
+        purpose::Purpose,
+        refusal::Code,
+    },
+    record::SOURCE_TYPED,
+    sharing::{
+        agent::{AgentId, Borrowed, Loan, PERSON},
+        summary::Renew,
+    },
+    step::command::{self, AskState, AskView, Command, Lending, Mode, Why},
+};
+use axum::{Extension, Json, Router, extract::State, http::Uri, routing::post};
+use serde::Deserialize;
+use serde_json::{Value, json};
+
+use super::{preferences, summary};
+use crate::HasNode;
+
+/// Each ask stays in the log for good and may interrupt the person.
+const ASKS_PER_HOUR: usize = 30;
+/// How many recent asks `lent` lists even if they have ended.
+const ASKS_LISTED: usize = 10;
+
+/// The assistants that have called since the node started.
+#[derive(Default)]
+pub struct Seen(pub Mutex<BTreeSet<AgentId>>);
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Ask {
+    fields: Vec<String>,
+    purpose: Option<String>,
+    reason: String,
+    minutes: Option<u32>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Read {
+    fields: Vec<String>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct GiveBack {
+    ask: Option<String>,
+}
+
+#[derive(Clone)]
+struct Caller {
+    api: Api,
+    id: AgentId,
+}
+
+/// `POST /ask`, `/lent`, `/read` and `/give_back`, for one assistant.
+pub fn router(api: Api, id: AgentId) -> Router {
+    Router::new().fallback(post(call)).with_state(Caller { api, id })
+}
+
+async fn call(
+    State(caller): State<Caller>,
+    uri: Uri,
+    Extension(Whole(body)): Extension<Whole>,
+) -> Result<Json<Value>, Denied> {
+    check_passphrase_is_typed(&caller.api)?;
+    caller.api.kept::<Seen>().0.lock().unwrap_or_else(PoisonError::into_inner).insert(caller.id);
+    summary::sweep(caller.api.clone()).await;
+    let answer = match uri.path() {
+        "/ask" => caller.ask(serde_json::from_slice(&body)?).await,
+        "/lent" => caller.lent().await,
+        "/read" => caller.read(serde_json::from_slice(&body)?).await,
+        "/give_back" => caller.give_back(serde_json::from_slice(&body)?).await,
+        _ => Err(Denied(Code::NotFound, "There is no such tool.", "Call ask, lent, read or give_back.")),
+    };
+    answer.map(Json)
+}
+
+impl Caller {
+    async fn run<C: Command>(&self, command: C) -> Result<C::Output, Failure> {
+        Ok(self.api.run(command::AsAgent(self.id, command)).await?.0)
+    }
+
+    async fn ask(&self, ask: Ask) -> Result<Value, Denied> {
+        let (now, reason) = (self.api.now(), visible(&ask.reason).trim().to_owned());
+        let span = ask.minutes.map_or(AGENT_LOAN, |minutes| Duration::from_secs(60) * minutes);
+        if span.is_zero() || span > AGENT_LOAN_MAX || !(1..=REASON_MAX_CHARS).contains(&reason.chars().count()) {
+            return Err(BAD_ARGUMENTS);
+        }
+        let paths = paths(&ask.fields)?;
+        let lending = Lending {
+            peer: PERSON.to_owned(),
+            selectors: paths.iter().cloned().map(Selector::Field).collect(),
+            purpose: Purpose::parse(ask.purpose.as_deref().unwrap_or("service")).map_err(|_| BAD_ARGUMENTS)?,
+            until: Some(now.after(span)),
+            mode: Mode::Reference,
+            terms: None,
+        };
+        let (asks, _) = self.run(Borrowed).await?;
+        if asks.get(ASKS_PER_HOUR - 1).is_some_and(|ask| now.since(ask.at) < Duration::from_secs(3_600)) {
+            return Err(TOO_MANY);
+        }
+        let (summaries, turn) = (summary::texts(&self.api, &paths).await?, self.api.kept::<summary::SweepLock>());
+        let _turn = turn.0.lock().await;
+        if !summaries.is_empty() {
+            self.api.run(Renew(summaries)).await?;
+        }
+        let command = command::Ask { lending, optional: Vec::new(), reason: Some(reason), benefit: None };
+        let ask = self.run(command).await?;
+        Ok(json!({
+            "ask": ask,
+            "next": "Tell the person that a question waits in Allod. They answer there, not in this chat. \
+                Then call lent.",
+        }))
+    }
+
+    async fn lent(&self) -> Result<Value, Denied> {
+        let (asks, loans) = self.run(Borrowed).await?;
+        let asks = asks.iter().enumerate().filter(|(place, ask)| *place < ASKS_LISTED || is_running(ask, &loans));
+        let asks = asks.map(|(_, ask)| json!({ "ask": ask.ask, "state": ask.state.as_str() }));
+        let fields = loans.iter().map(|loan| {
+        json!({ "field": loan.field, "purpose": loan.purpose.as_str(), "until": loan.until.map(known_time) })
+        });
+        Ok(json!({ "asks": Vec::from_iter(asks), "fields": Vec::from_iter(fields) }))
+    }
+
+    async fn read(&self, read: Read) -> Result<Value, Denied> {
+        let (mut paths, (asks, loans)) = (paths(&read.fields)?, self.run(Borrowed).await?);
+        let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
+        // Fields that are not lent go first, so the engine refuses them before any other field counts as read.
+        paths.sort_by_key(|path| loan(path).is_some());
+        let mut values = Vec::new();
+        for path in paths {
+            let why = loan(&path).map_or_else(Why::default, |loan| {
+                let ask = asks.iter().find(|ask| ask.grant.as_ref() == Some(&loan.grant));
+                let reason = ask.and_then(|ask| ask.reason.as_deref()).unwrap_or_default();
+                let reason = reason[..reason.floor_char_boundary(SHORT_TEXT_MAX_BYTES)].to_owned();
+                Why { purpose: Some(loan.purpose.clone()), reason }
+            });
+            let is_computed = path.record.kind.is_computed();
+            let paths = vec![Path::Field(path)];
+            let get = command::Get { paths: paths.clone(), from: Some(PERSON.to_owned()), why };
+            let fields = self.run(get).await?;
+            // The source is not passed on, because it names a file or a company, which was not lent.
+            let source = if is_computed {
+                SOURCE_COMPUTED
+            } else {
+                let (own, _) = self.api.run(command::Get::new(paths, None)).await?;
+                let is_of_all = |source: &&str| own.iter().all(|field| field.source == *source);
+                [SOURCE_TYPED, SOURCE_COMPUTED].into_iter().find(is_of_all).unwrap_or("imported")
+            };
+            values.extend(fields.iter().map(|field| {
+                let value = handed(&allod_formats::json::to_json(&field.value));
+                json!({ "field": field.path, "value": value, "at": known_time(field.at), "source": source })
+            }));
+        }
+        Ok(json!({ "values": values }))
+    }
+
+    async fn give_back(&self, give_back: GiveBack) -> Result<Value, Denied> {
+        let (mut asks, loans) = self.run(Borrowed).await?;
+        if let Some(id) = give_back.ask.filter(|id| !id.is_empty()) {
+            asks.retain(|ask| ask.ask.starts_with(&id));
+            if asks.len() > 1 {
+                return Err(Denied(Code::Usage, "Several of your asks begin so.", "Give the whole id."));
+            } else if asks.is_empty() {
+                return Err(Denied(Code::NotFound, "You made no such ask.", "Call lent to see your asks."));
+            }
+        }
+        let mut fields = BTreeSet::new();
+        for ask in asks.into_iter().filter(|ask| is_running(ask, &loans)) {
+            fields.extend(loans.iter().filter(|loan| ask.grant.as_ref() == Some(&loan.grant)).map(|loan| &loan.field));
+            match ask.grant {
+                Some(grant) => self.run(command::GiveBack { grant }).await?,
+                None => self.run(command::WithdrawAsk { ask: ask.ask }).await?,
+            }
+        }
+        summary::sweep(self.api.clone()).await;
+        Ok(json!({ "given_back": fields }))
+    }
+}
+
+fn is_running(ask: &AskView, loans: &[Loan]) -> bool {
+    ask.state == AskState::Open || loans.iter().any(|loan| ask.grant.as_ref() == Some(&loan.grant))
+}
+
+fn paths(fields: &[String]) -> Result<Vec<FieldPath>, Denied> {
+    if !(1..=FIELDS_MAX).contains(&fields.len()) {
+        return Err(BAD_FIELDS);
+    }
+    let mut seen = BTreeSet::new();
+    let exact = |field: &String| match field.parse() {
+        Ok(Selector::Field(path)) if visible(field) == *field => Ok(path),
+        _ => Err(BAD_FIELDS),
+    };
+    fields.iter().filter(|field| seen.insert(*field)).map(exact).collect()
+}
+
+/// Refuses if the passphrase is known to be where an assistant could read it.
+pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
+    let node = api.node();
+    if preferences::of(api).uses_keyring() {
+        return Err(NodeRefusal::AgentKeyring {}.into());
+    }
+    let service = Autostart::of(node.home(), &node.settings().node).and_then(|entry| entry.text());
+    if node.gate().from_file.load(Ordering::Relaxed) || service.is_some_and(|text| text.contains("--passphrase-file")) {
+        return Err(NodeRefusal::AgentFile {}.into());
+    }
+    Ok(())
+}

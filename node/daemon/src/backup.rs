@@ -1,0 +1,46 @@
+//! The route `/v1/backup`, which returns an encrypted snapshot that the 24 words open.
+//!
+//! The file is complete before its first byte is sent, so a slow client blocks nobody.
+
+use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup};
+use allod_app::server::{Api, Reply, Routes};
+use allod_formats::time_text::known_time;
+use axum::{
+    body::Body,
+    http::header::{CONTENT_LENGTH, CONTENT_TYPE},
+    response::{IntoResponse, Response},
+};
+use futures::stream;
+use tokio::{fs::File, io::AsyncReadExt};
+
+use crate::{HasNode, daily_backups::schedule};
+
+/// How much of the file is read and sent at once.
+const PIECE_BYTES: usize = 64 * 1024;
+
+pub fn routes() -> Routes {
+    routes!("node", [backup])
+}
+
+async fn backup(api: Api, _: DownloadBackup) -> Reply<Response> {
+    let permit = schedule::permit(&api)?;
+    let made = api.node().backup().await?;
+    let headers = [
+        (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),
+        (CONTENT_LENGTH.as_str(), made.size_bytes.to_string()),
+        (BACKUP_RECORDS_HEADER, made.about.records.to_string()),
+        (BACKUP_TIME_HEADER, known_time(made.about.at)),
+    ];
+    // After an error the connection breaks off, so the caller sees that something is missing.
+    let (at, state) = (made.about.at, (File::from_std(made.file), made.size_bytes, api, permit));
+    let pieces = stream::try_unfold(state, move |(mut file, left_bytes, api, permit)| async move {
+        let mut piece = Vec::with_capacity(PIECE_BYTES);
+        let count = file.read_buf(&mut piece).await? as u64;
+        if count > 0 && count == left_bytes {
+            // The backup is good even if its time can't be noted.
+            let _ = schedule::note(&api, at).await;
+        }
+        std::io::Result::Ok((count > 0).then_some((piece, (file, left_bytes.saturating_sub(count), api, permit))))
+    });
+    Ok((headers, Body::from_stream(pieces)).into_response())
+}

@@ -1,0 +1,372 @@
+//! Translates between the engine and its two carriers: the network, and the courier for all that goes through markets.
+//!
+//! Each [`OutboundId`] is tagged with the number of the engine that created it, so a reply that arrives after `lock`
+//! never reaches the next engine. While no engine runs, new links are closed and requests are refused. A courier
+//! starts with an engine's first errand and ends with that engine, so a node without markets has none.
+
+use std::{
+    collections::{HashMap, HashSet},
+    time::Duration,
+};
+
+use allod_core::{
+    log_limiter::LogLimiter,
+    market::courier::{LinkCommand, Order},
+};
+use allod_network::{Link, NetworkCommand, NetworkEvent, OutboundId};
+use allod_protocol::{
+    model::id::{RelationshipId, THROUGH_MARKET},
+    step::{effect::Errand, event::Event},
+};
+use tokio::sync::{mpsc, watch};
+
+use crate::courier::{Courier, Couriers};
+
+/// The low bits of an [`OutboundId`], which the engine chooses. The high bits hold the engine's number.
+const OUTBOUND_BITS: u32 = 48;
+const OUTBOUND_MASK: u64 = (1 << OUTBOUND_BITS) - 1;
+
+/// The node's listen addresses, shared between threads, and the addresses that it announces instead.
+#[derive(Clone, Debug, Default)]
+pub struct Listening {
+    bound: watch::Sender<Vec<String>>,
+    announced: Vec<String>,
+}
+
+impl Listening {
+    /// Creates the list. It has no listen addresses until the network is up.
+    #[must_use]
+    pub fn announcing(announced: Vec<String>) -> Self {
+        Self { announced, ..Self::default() }
+    }
+
+    /// The listen addresses at this moment.
+    #[must_use]
+    pub fn get(&self) -> Vec<String> {
+        self.bound.borrow().clone()
+    }
+
+    /// The addresses that the owner wants announced.
+    #[must_use]
+    pub fn announced(&self) -> &[String] {
+        &self.announced
+    }
+
+    /// The addresses that peers are given: the announced ones, or else the listen addresses.
+    #[must_use]
+    pub fn told(&self) -> Vec<String> {
+        if self.announced.is_empty() { self.get() } else { self.announced.clone() }
+    }
+
+    /// Wakes its holder when the listen addresses change.
+    #[must_use]
+    pub fn changes(&self) -> watch::Receiver<Vec<String>> {
+        self.bound.subscribe()
+    }
+
+    /// Waits until the addresses satisfy `wanted`, or the time is up.
+    pub async fn until(&self, wanted: impl Fn(&[String]) -> bool, at_most: Duration) {
+        let mut changes = self.bound.subscribe();
+        let _ = tokio::time::timeout(at_most, changes.wait_for(|addresses| wanted(addresses))).await;
+    }
+}
+
+/// The events that reach the engine in the order in which they came.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Lane {
+    Link(Link),
+    /// The kept messages in one peer's box.
+    Posts(RelationshipId),
+    /// A failed dial lets the engine serve lent values, so it passes no kept message that may take them back.
+    AfterPosts,
+    Other,
+}
+
+/// What decides an event's turn.
+#[derive(Clone, Copy)]
+pub(crate) struct Arrival {
+    pub lane: Lane,
+    pub size_bytes: usize,
+}
+
+/// The engine thread's side of the network.
+pub struct Bridge {
+    network: mpsc::Sender<NetworkCommand>,
+    couriers: Couriers,
+    courier: Option<Courier>,
+    listening: Listening,
+    links: HashSet<Link>,
+    /// The link of each request of ours that has no outcome yet.
+    requests: HashMap<OutboundId, Link>,
+    /// The number of the current engine within this process.
+    engine: u64,
+    /// Rate-limits the warning about oversized messages.
+    too_large: LogLimiter,
+}
+
+impl Bridge {
+    /// Creates a bridge that has no engine yet.
+    #[must_use]
+    pub fn new(network: mpsc::Sender<NetworkCommand>, listening: Listening, couriers: Couriers) -> Self {
+        let (links, too_large) = (HashSet::new(), LogLimiter::default());
+        Self { network, couriers, courier: None, listening, links, requests: HashMap::new(), engine: 0, too_large }
+    }
+
+    /// Notes that a new engine has started, so that replies to the previous one are dropped.
+    pub fn begin(&mut self) {
+        self.engine += 1;
+    }
+
+    /// The addresses that peers are given.
+    #[must_use]
+    pub fn listening(&self) -> Vec<String> {
+        self.listening.told()
+    }
+
+    /// Where an event of the network waits for its turn.
+    pub(crate) fn arrival(&self, event: &NetworkEvent) -> Arrival {
+        let (lane, size_bytes) = match event {
+            NetworkEvent::LinkUp { link, .. } | NetworkEvent::LinkDown { link } => (Lane::Link(*link), 0),
+            NetworkEvent::Request { link, bytes, .. } => (Lane::Link(*link), bytes.len()),
+            NetworkEvent::Answered { outbound_id, bytes } => (self.lane_of(*outbound_id), bytes.len()),
+            NetworkEvent::Failed { outbound_id, .. } => (self.lane_of(*outbound_id), 0),
+            _ => (Lane::Other, 0),
+        };
+        Arrival { lane, size_bytes }
+    }
+
+    /// The same for an event of the courier.
+    pub(crate) fn courier_arrival(&self, event: &Event) -> Arrival {
+        let (lane, size_bytes) = match event {
+            Event::LinkUp { link, .. } | Event::CalledAtBox { link, .. } | Event::LinkDown { link } => {
+                (Lane::Link(*link), 0)
+            }
+            Event::Request { link, bytes, .. } => (Lane::Link(*link), bytes.len()),
+            Event::Answered { outbound_id, bytes } => (self.lane_of(*outbound_id), bytes.len()),
+            Event::Failed { outbound_id } => (self.lane_of(*outbound_id), 0),
+            Event::Collected { peer, post } => (Lane::Posts(*peer), post.len()),
+            Event::DialFailed { .. } => (Lane::AfterPosts, 0),
+            _ => (Lane::Other, 0),
+        };
+        Arrival { lane, size_bytes }
+    }
+
+    fn lane_of(&self, request: OutboundId) -> Lane {
+        self.requests.get(&request).copied().map_or(Lane::Other, Lane::Link)
+    }
+
+    /// Passes an event of the courier on to the engine.
+    pub(crate) fn courier_event(&mut self, event: Event) -> Event {
+        if let Event::Answered { outbound_id, .. } | Event::Failed { outbound_id } = &event {
+            self.requests.remove(outbound_id);
+        }
+        event
+    }
+
+    /// Translates a network event. Returns `None` if it does not concern the running engine.
+    pub fn event(&mut self, event: NetworkEvent, engine_runs: bool) -> Option<Event> {
+        let event = match event {
+            NetworkEvent::Listening { addresses } => {
+                self.listening.bound.send_replace(addresses);
+                Event::Listening { addresses: self.listening.told() }
+            }
+            NetworkEvent::Changed => {
+                self.tell_courier(Order::NetworkChanged);
+                Event::NetworkChanged
+            }
+            NetworkEvent::LinkUp { link, dialled, origin } => {
+                if !engine_runs {
+                    self.send(NetworkCommand::Close { link });
+                    return None;
+                }
+                self.links.insert(link);
+                let outbound_id = dialled.and_then(|outbound_id| self.ours(outbound_id));
+                if let Some(outbound_id) = outbound_id {
+                    self.tell_courier(Order::Dialled { outbound_id, is_up: true });
+                }
+                origin.map_or(Event::LinkUp { link, outbound_id }, |origin| Event::Called { link, origin })
+            }
+            NetworkEvent::LinkDown { link } => {
+                self.links.remove(&link);
+                Event::LinkDown { link }
+            }
+            NetworkEvent::DialFailed { outbound_id, reason } => {
+                tracing::debug!(?reason, "a dial came to nothing");
+                let outbound_id = self.ours(outbound_id)?;
+                if self.tell_courier(Order::Dialled { outbound_id, is_up: false }) {
+                    return None;
+                }
+                Event::DialFailed { outbound_id }
+            }
+            NetworkEvent::Request { link, exchange, channel, bytes } => {
+                if !engine_runs {
+                    self.send(NetworkCommand::Refuse { exchange });
+                    return None;
+                }
+                Event::Request { link, exchange, channel, bytes: bytes.into_bytes() }
+            }
+            NetworkEvent::TooLarge { channel, announced_bytes, .. } => {
+                if let Some(times) = self.too_large.count() {
+                    tracing::warn!(
+                        ?channel,
+                        announced_bytes,
+                        times,
+                        "a peer announced a message over the cap and was refused"
+                    );
+                }
+                return None;
+            }
+            NetworkEvent::Answered { outbound_id, bytes } => {
+                self.requests.remove(&outbound_id);
+                Event::Answered { outbound_id: self.ours(outbound_id)?, bytes: bytes.into_bytes() }
+            }
+            NetworkEvent::Failed { outbound_id, reason } => {
+                self.requests.remove(&outbound_id);
+                tracing::debug!(?reason, "a request got no answer");
+                Event::Failed { outbound_id: self.ours(outbound_id)? }
+            }
+            NetworkEvent::Hint { topic, bytes } => Event::Hint { topic, bytes },
+        };
+        engine_runs.then_some(event)
+    }
+
+    /// Hands an errand to the courier, and the direct addresses of a dial to the network.
+    pub(crate) fn errand(&mut self, errand: Errand) {
+        if let Errand::Dial { outbound_id, addresses, .. } = &errand
+            && !addresses.is_empty()
+        {
+            self.send(NetworkCommand::Dial { outbound_id: *outbound_id, addresses: addresses.clone() });
+        }
+        self.courier.get_or_insert_with(|| self.couriers.start()).send(Order::Errand(errand));
+    }
+
+    /// The courier's next event, if one waits.
+    pub(crate) fn waiting_from_courier(&mut self) -> Option<Event> {
+        self.courier.as_mut()?.events.try_recv().ok()
+    }
+
+    /// Waits for the courier's next event. `None` if the courier has failed.
+    pub(crate) async fn next_from_courier(&mut self) -> Option<Event> {
+        match &mut self.courier {
+            Some(courier) => courier.events.recv().await,
+            None => std::future::pending().await,
+        }
+    }
+
+    /// Returns whether there is a courier to tell.
+    fn tell_courier(&self, order: Order) -> bool {
+        self.courier.as_ref().map(|courier| courier.send(order)).is_some()
+    }
+
+    /// Closes all links and unsubscribes from hints, after the engine was dropped.
+    pub(crate) fn close_all(&mut self) {
+        self.courier = None;
+        self.requests.clear();
+        for link in std::mem::take(&mut self.links) {
+            self.send(NetworkCommand::Close { link });
+        }
+        self.send(NetworkCommand::Subscribe { topics: Vec::new() });
+        self.engine += 1;
+    }
+
+    fn ours(&self, outbound_id: OutboundId) -> Option<OutboundId> {
+        (outbound_id.0 >> OUTBOUND_BITS == self.engine).then_some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
+    }
+
+    /// Sends a command, and tags its outbound id for the current engine. It may block while the swarm is behind, which
+    /// is safe because the swarm never waits for us. Errors are ignored, since the event channel closes too when the
+    /// swarm ends.
+    pub fn send(&mut self, mut command: NetworkCommand) {
+        let is_direct = !is_through_market(&command);
+        if is_direct
+            && let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command
+        {
+            *outbound_id = OutboundId(self.engine << OUTBOUND_BITS | outbound_id.0 & OUTBOUND_MASK);
+        }
+        if let NetworkCommand::Request { outbound_id, link, .. } = &command {
+            self.requests.insert(*outbound_id, *link);
+        }
+        let command = match command {
+            NetworkCommand::Request { outbound_id, link, channel, bytes } if !is_direct => {
+                LinkCommand::Request { outbound_id, link, channel, bytes }
+            }
+            NetworkCommand::Answer { exchange, bytes } if !is_direct => LinkCommand::Answer { exchange, bytes },
+            NetworkCommand::Refuse { exchange } if !is_direct => LinkCommand::Refuse { exchange },
+            NetworkCommand::Close { link } if !is_direct => LinkCommand::Close { link },
+            NetworkCommand::Protect { link } if !is_direct => LinkCommand::Protect { link },
+            direct => {
+                let _ = self.network.blocking_send(direct);
+                return;
+            }
+        };
+        self.tell_courier(Order::Command(command));
+    }
+}
+
+fn is_through_market(command: &NetworkCommand) -> bool {
+    match command {
+        NetworkCommand::Request { link, .. } | NetworkCommand::Close { link } | NetworkCommand::Protect { link } => {
+            link.is_through_market()
+        }
+        NetworkCommand::Answer { exchange, .. } | NetworkCommand::Refuse { exchange } => {
+            exchange.0 & THROUGH_MARKET != 0
+        }
+        _ => false,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_core::market::clients::Clients;
+
+    use super::*;
+
+    fn bridge() -> (Bridge, mpsc::Receiver<NetworkCommand>) {
+        let (network, commands) = mpsc::channel(16);
+        let runtime = tokio::runtime::Builder::new_current_thread().build().unwrap();
+        let couriers =
+            Couriers::new(runtime.handle().clone(), Clients::new(allod_core::computer::COMPUTER, Default::default()));
+        (Bridge::new(network, Listening::default(), couriers), commands)
+    }
+
+    #[test]
+    fn a_peer_that_announces_too_much_again_and_again_is_one_line_of_the_log() {
+        let (mut bridge, _commands) = bridge();
+        let log = tempfile::NamedTempFile::new().unwrap();
+        let subscriber = tracing_subscriber::fmt().with_writer(log.reopen().unwrap()).finish();
+        tracing::subscriber::with_default(subscriber, || {
+            for _ in 0..1_000 {
+                let channel = allod_network::Channel::Session;
+                let event = NetworkEvent::TooLarge { link: Link(1), channel, announced_bytes: u32::MAX };
+                assert!(bridge.event(event, true).is_none());
+            }
+        });
+        let text = std::fs::read_to_string(log).unwrap();
+        assert_eq!(text.lines().count(), 1, "{text}");
+    }
+
+    #[test]
+    fn an_engine_that_ends_closes_the_links_that_are_there_and_no_others() {
+        let (mut bridge, mut commands) = bridge();
+        for link in [1, 2].map(Link) {
+            bridge.event(NetworkEvent::LinkUp { link, dialled: None, origin: None }, true);
+        }
+        bridge.event(NetworkEvent::LinkDown { link: Link(1) }, true);
+        bridge.close_all();
+        assert!(matches!(commands.try_recv(), Ok(NetworkCommand::Close { link: Link(2) })));
+        assert!(matches!(commands.try_recv(), Ok(NetworkCommand::Subscribe { topics }) if topics.is_empty()));
+    }
+
+    #[test]
+    fn an_answer_takes_the_turn_of_the_link_that_was_asked() {
+        let (mut bridge, mut commands) = bridge();
+        bridge.begin();
+        let channel = allod_network::Channel::Session;
+        bridge.send(NetworkCommand::Request { outbound_id: OutboundId(1), link: Link(7), channel, bytes: Vec::new() });
+        let Ok(NetworkCommand::Request { outbound_id, .. }) = commands.try_recv() else { panic!("nothing was sent") };
+        let answer = NetworkEvent::Answered { outbound_id, bytes: Vec::new().into() };
+        assert_eq!(bridge.arrival(&answer).lane, Lane::Link(Link(7)));
+        bridge.event(answer, true);
+        assert!(bridge.requests.is_empty());
+    }
+}

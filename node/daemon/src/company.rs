@@ -1,0 +1,154 @@
+//! Makes several shards one company: what one changes of the shared items, all others adopt.
+//!
+//! ```text
+//! command ─▶ this shard's store, with a mark ─▶ table `company` ─▶ each other shard's store ─▶ the answer
+//! ```
+//!
+//! One task does all publishing and adopting. A command asks it for a round, and waits for that.
+
+mod rounds;
+
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
+
+use allod_core::{
+    computer::blocking,
+    failure::{Failure, NodeRefusal},
+    system::reached,
+};
+use allod_protocol::{
+    peer::petname::EVERYBODY,
+    step::{
+        command::{Answer, AnyCommand, AnyOutput},
+        shared::ChangedNames,
+    },
+};
+use allod_store::postgres::{CURRENT_FOR, Member, Shard};
+use tokio::{
+    sync::watch,
+    time::{Instant, sleep, timeout},
+};
+
+use super::node::Node;
+
+/// How long a caller waits for its change to be published. A fail-over of the database takes about half of this.
+const PUBLISHED_WITHIN: Duration = Duration::from_secs(60);
+/// How long a new shard's callers wait for the first shard, which may have been started at the same time.
+const FOUNDED_WITHIN: Duration = Duration::from_secs(10);
+/// The pause between two looks of a caller that waits.
+const PAUSE: Duration = Duration::from_millis(100);
+
+/// One node's part in its company. It does nothing on a local store.
+#[derive(Default)]
+pub struct Company {
+    /// How many rounds were asked for.
+    asked: watch::Sender<u64>,
+    progress: watch::Sender<Progress>,
+}
+
+#[derive(Default)]
+struct Progress {
+    /// How many rounds had been asked for when the last one began, and the company's version at its end.
+    answered: (u64, i64),
+    /// Whether the first shard has yet to publish what the company had before it was moved.
+    awaits_first_shard: bool,
+    /// How often another shard's change won against ours, and that count after each item's last loss.
+    losses: u64,
+    lost: BTreeMap<String, u64>,
+    /// Why no round ends, if waiting won't help.
+    damage: Option<Failure>,
+}
+
+impl Company {
+    /// Publishes and adopts until the node stops.
+    pub async fn keep_agreeing(self: Arc<Self>, node: Arc<Node>) {
+        let Some(shard) = &node.shard else { return };
+        tokio::select! {
+            () = rounds::run(&self, &node, shard) => {}
+            () = reached(node.stopping()) => {}
+        }
+    }
+
+    /// Runs a command, once this shard has what the company shares. If the command changes some of that, this returns
+    /// when every shard that serves has the change. Price lists that come in bulk don't wait for the other shards.
+    ///
+    /// # Errors
+    /// Those of the command. Also if another shard changed the same item first, which undoes our change of it, or if
+    /// the database does not confirm the change, which is then published later.
+    pub(crate) async fn run(&self, node: &Node, command: AnyCommand) -> Result<Answer<AnyOutput>, Failure> {
+        let Some(shard) = &node.shard else { return node.engine().run_erased(command).await };
+        let is_price = matches!(&command, AnyCommand::Give { peer, .. } if peer == EVERYBODY);
+        let is_bulk = is_price || matches!(command, AnyCommand::Import { .. } | AnyCommand::UndoImport { .. });
+        if !matches!(command, AnyCommand::Status { .. }) {
+            self.current(node, shard).await?;
+        }
+        if is_price {
+            // The same record may have been written through another shard a moment ago.
+            self.round().await.ok_or(NodeRefusal::CompanyUnread {})?;
+        }
+        let (changed, losses) = (ChangedNames::default(), self.progress.borrow().losses);
+        let answer = node.engine().run_erased(command.noting(Arc::clone(&changed))).await?;
+        let Some(names) = changed.get().filter(|names| !names.is_empty()) else { return Ok(answer) };
+        let version = self.round().await.ok_or(NodeRefusal::CompanyUnconfirmed {})?;
+        let is_lost = |name: &&String| self.progress.borrow().lost.get(*name).is_some_and(|at| *at > losses);
+        if let Some(name) = names.iter().find(is_lost) {
+            let (sort, id) = name.split_once('/').unwrap_or_default();
+            return Err(NodeRefusal::CompanyConflict { sort: sort.to_owned(), item: id.to_owned() }.into());
+        }
+        if !is_bulk {
+            spread(shard, version).await;
+        }
+        Ok(answer)
+    }
+
+    /// Waits until this shard has what the company shares, also through a takeover or a fail-over of the database.
+    async fn current(&self, node: &Node, shard: &Shard) -> Result<(), Failure> {
+        let began = Instant::now();
+        while !shard.is_current() {
+            if shard.ended().is_some() || node.stages.engine_stopped.borrow().is_some() {
+                return Err(NodeRefusal::Stopping {}.into());
+            }
+            if self.progress.borrow().awaits_first_shard && began.elapsed() > FOUNDED_WITHIN {
+                return Err(NodeRefusal::CompanyNotShared {}.into());
+            }
+            sleep(PAUSE).await;
+            let damage = self.progress.borrow().damage.clone();
+            damage.map_or(Ok(()), Err)?;
+        }
+        Ok(())
+    }
+
+    /// Waits for a round that begins from now on. Returns the company's version after it.
+    async fn round(&self) -> Option<i64> {
+        let (mut turn, mut progress) = (0, self.progress.subscribe());
+        self.asked.send_modify(|asked| {
+            *asked += 1;
+            turn = *asked;
+        });
+        let done = timeout(PUBLISHED_WITHIN, progress.wait_for(|progress| progress.answered.0 >= turn)).await;
+        Some(done.ok()?.ok()?.answered.1)
+    }
+}
+
+/// Waits until no other shard serves without this version. After [`CURRENT_FOR`] none does, whatever it has told.
+async fn spread(shard: &Arc<Shard>, version: i64) {
+    // A writer that seems down may get its lease back at once, and still go by a look from before this version.
+    let lacks = |Member { row, .. }: &Member| {
+        row.writer.is_some() && row.shard != shard.number() && row.notice.company_version < version
+    };
+    let spreading = async {
+        loop {
+            let members = shard.members();
+            if !members.is_empty() && !members.iter().any(lacks) {
+                return;
+            }
+            sleep(PAUSE).await;
+            let _ = look(shard).await;
+        }
+    };
+    let _ = timeout(CURRENT_FOR, spreading).await;
+}
+
+async fn look(shard: &Arc<Shard>) -> Result<(), Failure> {
+    let shard = Arc::clone(shard);
+    blocking(move || Ok(shard.look()?)).await
+}

@@ -1,0 +1,153 @@
+//! The backup files in the chosen folder.
+//!
+//! A file is ours only if its name has this home's mark, so nothing else in the folder is ever touched. The name also
+//! holds the backup's time, so there is no list that could disagree with the folder.
+
+use std::{
+    fs, io,
+    path::{Path, PathBuf},
+    time::Duration,
+};
+
+use allod_home::{backup::BackupFile, disk_space::Space};
+use allod_protocol::model::time::Timestamp;
+use serde::{Deserialize, Serialize};
+
+pub const DAY: Duration = Duration::from_secs(86_400);
+/// The time in a file's name, in UTC.
+const TIME: &str = "%Y-%m-%d-%H%M%S";
+
+/// Where backups go, and for how long they stay.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+pub struct Folder {
+    pub path: PathBuf,
+    /// A backup is removed after this many days, and there are never more backups than this.
+    pub keep_days: u8,
+    /// Tells this home's files from those of another home in the same folder.
+    pub mark: u32,
+}
+
+/// One backup in the folder.
+pub struct SavedBackup {
+    pub file: PathBuf,
+    pub at: Timestamp,
+}
+
+impl Folder {
+    /// Our backups, newest first.
+    pub fn saved(&self) -> io::Result<Vec<SavedBackup>> {
+        let ending = format!("-{:08x}.backup", self.mark);
+        let time = |name: &str| {
+            let time =
+                jiff::civil::DateTime::strptime(TIME, name.strip_prefix("allod-")?.strip_suffix(&ending)?).ok()?;
+            let millis = jiff::tz::TimeZone::UTC.to_timestamp(time).ok()?.as_millisecond();
+            Some(Timestamp::from_millis(millis.try_into().ok()?))
+        };
+        let mut all = Vec::new();
+        for entry in fs::read_dir(&self.path)? {
+            let entry = entry?;
+            all.extend(entry.file_name().to_str().and_then(time).map(|at| SavedBackup { file: entry.path(), at }));
+        }
+        all.sort_by_key(|saved| std::cmp::Reverse(saved.at));
+        Ok(all)
+    }
+
+    /// The time from which a backup is removed.
+    pub fn kept_until(&self, saved: &SavedBackup) -> Timestamp {
+        saved.at.after(DAY * u32::from(self.keep_days))
+    }
+
+    /// Writes a backup durably. It gets its name only when it is whole.
+    pub fn save(&self, mut made: BackupFile, home: &Path) -> io::Result<()> {
+        // A kill leaves this file behind, and the next backup replaces it.
+        let part = self.path.join(format!(".allod-{:08x}.part", self.mark));
+        remove(&part)?;
+        if !Space::fits(&self.path, made.size_bytes, home) {
+            return Err(io::ErrorKind::StorageFull.into());
+        }
+        let mut file = tempfile::Builder::new()
+            .prefix(part.file_name().unwrap_or_default())
+            .rand_bytes(0)
+            .tempfile_in(&self.path)?;
+        // A disk without rights, such as a memory stick, may refuse this. The backup is encrypted all the same.
+        let _ = allod_platform::file::make_private(file.as_file(), &part);
+        io::copy(&mut made.file, &mut file)?;
+        allod_platform::home::persist(file, &self.file(made.about.at)?, true)
+    }
+
+    fn file(&self, at: Timestamp) -> io::Result<PathBuf> {
+        let millis = i64::try_from(at.as_millis()).map_err(io::Error::other)?;
+        let time = jiff::Timestamp::from_millisecond(millis).map_err(io::Error::other)?.strftime(TIME);
+        Ok(self.path.join(format!("allod-{time}-{:08x}.backup", self.mark)))
+    }
+
+    /// Removes the backups that are too old or too many. The newest always stays, and so does the newest that is not
+    /// dated in the future.
+    pub fn prune(&self, now: Timestamp) -> io::Result<()> {
+        let all = self.saved()?;
+        let newest = all.iter().position(|saved| saved.at <= now).unwrap_or(0);
+        for (place, saved) in all.iter().enumerate().filter(|(place, _)| *place != newest) {
+            if place >= usize::from(self.keep_days) || self.kept_until(saved) <= now {
+                remove(&saved.file)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether no backup was made in the last day.
+    pub fn is_due(&self, now: Timestamp) -> io::Result<bool> {
+        Ok(!self.saved()?.iter().any(|saved| saved.at <= now && now.since(saved.at) < DAY))
+    }
+}
+
+fn remove(file: &Path) -> io::Result<()> {
+    fs::remove_file(file).or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn day(number: u32) -> Timestamp {
+        Timestamp::from_millis(1_800_000_000_000).after(DAY * number)
+    }
+
+    fn with_backups(place: &Path, mark: u32, days: impl IntoIterator<Item = u32>) -> Folder {
+        let folder = Folder { path: place.to_owned(), keep_days: 3, mark };
+        days.into_iter().for_each(|number| fs::write(folder.file(day(number)).unwrap(), "").unwrap());
+        folder
+    }
+
+    fn days_after_pruning(folder: &Folder, today: u32) -> Vec<u64> {
+        folder.prune(day(today)).unwrap();
+        folder.saved().unwrap().iter().map(|saved| saved.at.day() - day(0).day()).collect()
+    }
+
+    #[test]
+    fn only_the_stated_few_stay_and_never_none() {
+        let place = tempfile::tempdir().unwrap();
+        let folder = with_backups(place.path(), 1, 0..=5);
+        assert_eq!(days_after_pruning(&folder, 5), [5, 4, 3]);
+        assert!(!folder.is_due(day(5)).unwrap() && folder.is_due(day(6)).unwrap());
+        assert_eq!(days_after_pruning(&folder, 7), [5]);
+        assert_eq!(days_after_pruning(&folder, 90), [5]);
+    }
+
+    #[test]
+    fn no_other_file_is_touched() {
+        let place = tempfile::tempdir().unwrap();
+        let (ours, theirs) = (with_backups(place.path(), 1, [0, 9]), with_backups(place.path(), 2, [0, 1]));
+        let own = ["allod-2020-01-01.backup", "allod-keep-00000001.backup"].map(|name| place.path().join(name));
+        own.iter().for_each(|file| fs::write(file, "").unwrap());
+        assert_eq!(days_after_pruning(&ours, 9), [9]);
+        assert!(theirs.saved().unwrap().len() == 2 && own.iter().all(|file| file.exists()));
+    }
+
+    #[test]
+    fn backups_from_a_clock_that_ran_ahead_neither_stop_nor_replace_new_ones() {
+        let place = tempfile::tempdir().unwrap();
+        let folder = with_backups(place.path(), 1, [1, 400, 401, 402]);
+        assert!(folder.is_due(day(3)).unwrap());
+        assert!(days_after_pruning(&folder, 3).contains(&1));
+    }
+}

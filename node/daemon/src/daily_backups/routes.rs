@@ -1,0 +1,114 @@
+//! Routes under `/v1/backups`, which choose the folder for daily backups and show what is in it.
+
+use std::{path::Path, sync::PoisonError};
+
+use allod_api::{
+    BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson, ScheduleBackups,
+    ShowBackups, StopBackups, Time,
+};
+use allod_app::server::{Api, Reply, Routes, bad_parameter};
+use allod_core::{
+    computer::blocking,
+    doctor::Check,
+    failure::{Failure, NodeRefusal},
+};
+use allod_platform::{disk, file::canonical, home::replace_file};
+use allod_protocol::model::refusal::Fact;
+use rand_core::Rng;
+
+use super::{
+    folder::{DAY, Folder, SavedBackup},
+    schedule::{self, Schedule, Work},
+};
+use crate::HasNode;
+
+pub fn routes() -> Routes {
+    routes!("node", [backups_show, backups_set, backups_stop])
+}
+
+async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
+    let schedule: Schedule = api.row().await?;
+    let holds_lent = api.is_company();
+    let mut shown = BackupsJson { last: schedule.last.map(Time), holds_lent, ..BackupsJson::default() };
+    let Some(folder) = schedule.folder(&api).cloned() else {
+        let before = schedule.chosen.filter(|_| schedule.last_saved.is_some());
+        return Ok(BackupsJson { before_restore: before.map(|one| one.path.display().to_string()), ..shown });
+    };
+    shown.holds_until = schedule::holds_until(&api).await.map(Time);
+    shown.problem = api.kept::<Work>().failure.lock().unwrap_or_else(PoisonError::into_inner).clone();
+    let home = api.home().to_owned();
+    let look = move || {
+        let file = |saved: SavedBackup| BackupFileJson {
+            file: saved.file.display().to_string(),
+            at: Time(saved.at),
+            until: Time(folder.kept_until(&saved)),
+        };
+        match folder.saved() {
+            Ok(all) => shown.files = all.into_iter().map(file).collect(),
+            Err(_) => shown.problem = shown.problem.or_else(|| Some("missing".to_owned())),
+        }
+        (shown.folder, shown.keep) = (Some(folder.path.display().to_string()), Some(folder.keep_days));
+        shown.same_disk = disk::is_same(&folder.path, &home);
+        Ok(shown)
+    };
+    Ok(blocking(look).await?)
+}
+
+/// Checks that there is a recent backup. A home that was set up today has none yet, which is said but passes.
+pub async fn examine(api: &Api) -> Option<Check> {
+    let last = api.row::<Schedule>().await.ok().filter(|_| api.node().shard.is_none())?.last;
+    let shown = backups_show(api.clone(), ShowBackups::new()).await.ok()?;
+    if let Some((folder, why)) = shown.folder.zip(shown.problem) {
+        let facts = vec![("folder", Fact::Text(folder)), ("why", Fact::Text(why))];
+        return Some(Check { name: "backup", ok: false, id: "node-backup-folder", facts });
+    }
+    let settings = api.home().join(allod_home::config::FILE).metadata().and_then(|file| file.modified());
+    let is_new = settings.is_ok_and(|at| at.elapsed().is_ok_and(|age| age < DAY));
+    let (ok, id) = match last {
+        None => (is_new, "doctor-backup-none"),
+        Some(at) if api.now().since(at) > DAY * BACKUP_RECENT_DAYS => (false, "doctor-backup-old"),
+        Some(_) => (true, "doctor-backup-recent"),
+    };
+    Some(Check { name: "backup", ok, id, facts: Vec::from_iter(last.map(|at| ("at", Fact::Time(at)))) })
+}
+
+async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
+    let keep_days = request.keep.unwrap_or(BACKUP_KEEP_DAYS);
+    if !(1..=BACKUP_KEEP_DAYS_MAX).contains(&keep_days) {
+        return Err(bad_parameter("keep", "is not between 1 and 90").into());
+    }
+    if request.folder.trim().is_empty() {
+        return Err(bad_parameter("folder", "is empty").into());
+    }
+    let refused = |why: &str| NodeRefusal::BackupFolder { folder: request.folder.clone(), why: why.to_owned() };
+    let path = Some(Path::new(&request.folder)).filter(|path| path.is_absolute() && path.is_dir());
+    let path = path.and_then(|path| canonical(path).ok()).ok_or_else(|| refused("missing"))?;
+    if canonical(api.home()).is_ok_and(|home| path.starts_with(home)) {
+        return Err(refused("inside").into());
+    }
+    let choose = |own: Api| async move {
+        let (api, work) = (&own, own.kept::<Work>());
+        let _turn = work.turn.lock().await;
+        let former = api.row::<Schedule>().await?;
+        // The mark stays, so that a folder that is chosen again is pruned of its older backups.
+        let mark = former.chosen_here(api).map(|folder| folder.mark);
+        let folder = Folder { path, keep_days, mark: mark.unwrap_or_else(|| allod_platform::rng().next_u32()) };
+        let at = schedule::save(api, &folder).await.inspect_err(|_| schedule::remember(api, None))?;
+        let (file, mark) = (schedule::mark_file(api), folder.mark.to_be_bytes());
+        blocking(move || replace_file(&file, &mark).map_err(|error| Failure::io(&file, &error))).await?;
+        let chosen = Schedule { chosen: Some(folder.clone()), last: Some(at), last_saved: Some(at) };
+        api.change_row(move |row| *row = chosen).await?;
+        schedule::wake(api);
+        schedule::in_folder(api, &folder, move |folder| folder.prune(at)).await
+    };
+    api.to_its_end(choose).await?;
+    backups_show(api, ShowBackups::new()).await
+}
+
+async fn backups_stop(api: Api, _: StopBackups) -> Reply<BackupsJson> {
+    let work = api.kept::<Work>();
+    let _turn = work.turn.lock().await;
+    // The folder's mark is kept, or its backups would never be pruned if it were chosen again.
+    api.change_row(|row: &mut Schedule| row.last_saved = None).await?;
+    backups_show(api, ShowBackups::new()).await
+}

@@ -1,0 +1,171 @@
+//! Makes the daily backup, and remembers where it goes.
+
+use std::{
+    fs, io,
+    path::PathBuf,
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use allod_app::server::{Api, rows::Row};
+use allod_core::{
+    computer::blocking,
+    failure::{Failure, NodeRefusal},
+    limits::BACKUPS_MAX,
+    system::reached,
+};
+use allod_protocol::model::{codec::Coded, time::Timestamp};
+use serde::{Deserialize, Serialize};
+use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
+
+use super::folder::Folder;
+use crate::HasNode;
+
+/// The pause between two looks at the folder, which may be on a disk that is not always there.
+const PAUSE: Duration = Duration::from_secs(600);
+
+/// It is a sealed row, so a program that can only write files cannot send the backups elsewhere.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub struct Schedule {
+    pub chosen: Option<Folder>,
+    /// The time of the last backup that was handed out whole, to the folder or to the person.
+    pub last: Option<Timestamp>,
+    /// The time of the last one that may have gone to the chosen folder. It is `None` once they are stopped.
+    pub last_saved: Option<Timestamp>,
+}
+
+impl Coded for Schedule {}
+
+impl Row for Schedule {
+    const NAME: &'static str = "backups";
+}
+
+impl Schedule {
+    pub fn folder(&self, api: &Api) -> Option<&Folder> {
+        self.chosen_here(api).filter(|_| self.last_saved.is_some())
+    }
+
+    /// The folder, unless this home was restored since it was chosen. A restored home must leave the folder alone: the
+    /// person may still need another of its backups, and the first home may still use it. The homes of a shard are
+    /// one, since only its writer saves.
+    pub fn chosen_here(&self, api: &Api) -> Option<&Folder> {
+        let is_marked = |folder: &Folder| fs::read(mark_file(api)).is_ok_and(|mark| mark == folder.mark.to_be_bytes());
+        self.chosen.as_ref().filter(|folder| api.node().shard.is_some() || is_marked(folder))
+    }
+}
+
+/// The file in the home that repeats the folder's mark. No backup holds it.
+pub fn mark_file(api: &Api) -> PathBuf {
+    api.home().join("backups.mark")
+}
+
+/// What the routes share with the background work.
+#[derive(Default)]
+pub struct Work {
+    pub bell: Notify,
+    /// Held while the folder is written to or chosen.
+    pub turn: tokio::sync::Mutex<()>,
+    /// Why the last attempt failed.
+    pub failure: Mutex<Option<String>>,
+}
+
+struct Permits(Arc<Semaphore>);
+
+impl Default for Permits {
+    fn default() -> Self {
+        Self(Arc::new(Semaphore::new(BACKUPS_MAX)))
+    }
+}
+
+/// Allows one more backup, which counts as under way until the permit is dropped.
+pub(crate) fn permit(api: &Api) -> Result<OwnedSemaphorePermit, NodeRefusal> {
+    Arc::clone(&api.kept::<Permits>().0).try_acquire_owned().map_err(|_| NodeRefusal::BackupUnderWay {})
+}
+
+/// Notes that the person has received a whole backup.
+pub async fn note(api: &Api, at: Timestamp) -> Result<(), Failure> {
+    api.change_row(move |schedule: &mut Schedule| schedule.last = Some(at)).await.map(drop)
+}
+
+/// The time until which a backup in the folder may hold what is removed now.
+pub async fn holds_until(api: &Api) -> Option<Timestamp> {
+    let schedule: Schedule = api.row().await.ok()?;
+    let days = u32::from(schedule.folder(api)?.keep_days);
+    Some(schedule.last_saved?.after(super::folder::DAY * days).max(api.now()))
+}
+
+/// Runs until the node stops.
+pub async fn keep_saving(api: Api) {
+    let work = api.kept::<Work>();
+    let saving = async {
+        loop {
+            let turn = work.turn.lock().await;
+            // A locked node can't read its row, and looks again later.
+            let schedule = api.row::<Schedule>().await.ok();
+            let folder = schedule.as_ref().and_then(|schedule| schedule.folder(&api));
+            if let Some(folder) = folder {
+                let _ = visit(&api, folder).await;
+            }
+            drop(turn);
+            tokio::select! {
+                () = work.bell.notified() => {}
+                () = tokio::time::sleep(PAUSE), if schedule.is_none() || folder.is_some() => {}
+            }
+        }
+    };
+    tokio::select! {
+        () = saving => {}
+        () = reached(api.stopping()) => {}
+    }
+}
+
+/// Looks at the folder now, as after unlocking.
+pub fn wake(api: &Api) {
+    api.kept::<Work>().bell.notify_one();
+}
+
+async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {
+    let at = api.now();
+    if in_folder(api, folder, move |folder| folder.is_due(at)).await? {
+        // Expired backups go even if no new one can be saved, and they may be what fills the disk.
+        let _ = in_folder(api, folder, move |folder| folder.prune(at)).await;
+        // A removal during the saving, or after a kill in it, has to count this backup already.
+        let _ = api.change_row(move |row: &mut Schedule| row.last_saved = Some(at)).await;
+        let saved = save(api, folder).await?;
+        api.change_row(move |row: &mut Schedule| (row.last, row.last_saved) = (Some(saved), Some(saved))).await?;
+    }
+    let at = api.now();
+    in_folder(api, folder, move |folder| folder.prune(at)).await
+}
+
+/// Saves a backup of this moment, and returns its time.
+pub async fn save(api: &Api, folder: &Folder) -> Result<Timestamp, Failure> {
+    let _permit = permit(api)?;
+    let (made, home) = (api.node().backup().await, api.home().to_owned());
+    let made = made.inspect_err(|_| remember(api, Some("failed")))?;
+    let at = made.about.at;
+    in_folder(api, folder, move |folder| folder.save(made, &home).map(|()| at)).await
+}
+
+/// Runs work on the folder's files, and remembers how it ended.
+pub async fn in_folder<T: Send + 'static>(
+    api: &Api,
+    folder: &Folder,
+    work: impl FnOnce(&Folder) -> io::Result<T> + Send + 'static,
+) -> Result<T, Failure> {
+    let own = folder.clone();
+    let done = blocking(move || Ok(work(&own))).await?;
+    let why = done.as_ref().err().map(|error| match error.kind() {
+        io::ErrorKind::NotFound | io::ErrorKind::NotADirectory => "missing",
+        io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded | io::ErrorKind::FileTooLarge => "full",
+        io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem => "forbidden",
+        _ => "failed",
+    });
+    remember(api, why);
+    let (folder, why) = (folder.path.display().to_string(), why.unwrap_or_default().to_owned());
+    done.map_err(|_| NodeRefusal::BackupFolder { folder, why }.into())
+}
+
+pub fn remember(api: &Api, why: Option<&str>) {
+    *api.kept::<Work>().failure.lock().unwrap_or_else(std::sync::PoisonError::into_inner) = why.map(str::to_owned);
+}

@@ -1,0 +1,459 @@
+//! The engine's thread, which handles events, commits their writes, and then performs their effects.
+//!
+//! ```text
+//! orders (API) ──┐
+//!                ├─▶ handle, handle, … ─▶ one commit ─▶ effects in order ─▶ API, network, watchers
+//! network, boxes ┘
+//! ```
+//!
+//! Up to [`BATCH_EVENTS_MAX`] waiting events form a batch and share one commit. Effects are performed, and messages are
+//! read from the log, only after that commit is durable. If it fails, the effects are dropped and the thread ends,
+//! because the engine's memory may then be ahead of the disk. A failed commit may still be found at the next start, so
+//! its callers are told that the outcome is unknown.
+//!
+//! The thread outlives the engine. `lock` drops the engine with its keys and closes every link. Commands are then
+//! refused until `unlock` supplies a new engine.
+//!
+//! On PostgreSQL the thread waits for the shard's lease before a batch, before its effects, and before each message
+//! leaves. A process can be frozen at any of these points, and most reads come from a cache. While the shard lacks
+//! what its company shares, the thread takes orders alone, so no job runs and no customer is heard.
+
+mod exit;
+mod input;
+mod snapshot;
+mod trace;
+mod turns;
+
+use std::{
+    collections::HashMap,
+    panic::{AssertUnwindSafe, catch_unwind},
+    sync::Arc,
+    thread::{self, JoinHandle},
+    time::Duration,
+};
+
+use allod_core::{
+    commit::Uncommitted,
+    event_buffer::EventBuffer,
+    failure::{Failure, NodeRefusal},
+    gate::Gate,
+    lease::Lease,
+    limits::{BATCH_EVENTS_MAX, ORDERS_MAX, TICKETS_MAX},
+};
+use allod_home::{clock::Clock, disk_reserve::Reserve, disk_space::DiskWatch, vault_file, vault_file::VaultFile};
+use allod_network::{NetworkCommand, NetworkEvent};
+use allod_platform::process;
+use allod_protocol::{
+    model::refusal::Refusal,
+    step::{
+        command::{Answer, AnyCommand, AnyOutput, Ticket},
+        effect::{Effect, Message},
+        event::Event,
+        store::{Counted, Store, StoreFault, View},
+        table::Table,
+    },
+};
+use futures::FutureExt;
+use rand_core::CryptoRng;
+use tokio::{
+    runtime::Handle,
+    sync::{mpsc, oneshot},
+};
+use zeroize::Zeroizing;
+
+pub use self::exit::ThreadExit;
+use self::{input::Input, turns::Turns};
+use super::{
+    bridge::Bridge,
+    engine::{Machine, Opener},
+    handle::{EngineHandle, Order, Reply, StoreState},
+};
+
+/// A batch takes no further event after this long, since all its answers wait for its end.
+const BATCH_WITHIN: Duration = Duration::from_millis(250);
+
+/// The resources that the thread owns.
+pub struct Driver {
+    pub store: Box<dyn Store>,
+    pub bridge: Bridge,
+    pub network: mpsc::Receiver<NetworkEvent>,
+    pub event_buffer: Arc<EventBuffer>,
+    pub clock: Clock,
+    pub rng: Box<dyn CryptoRng + Send>,
+    pub vault_file: Arc<VaultFile>,
+    pub room: DiskWatch,
+    pub reserve: Reserve,
+    pub gate: Arc<Gate>,
+    pub lease: Lease,
+}
+
+impl Driver {
+    /// Starts the thread without an engine. The returned receiver reports why it ended.
+    #[must_use]
+    pub fn start(self, runtime: Handle) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
+        let (orders_in, orders) = mpsc::channel(ORDERS_MAX);
+        let (end_told, end) = oneshot::channel();
+        let lease = self.lease.clone();
+        let work = move || {
+            let mut running = Running {
+                machine: None,
+                driver: self,
+                orders,
+                runtime,
+                tickets: HashMap::new(),
+                next_ticket: 0,
+                source: 0,
+                counted: Counted::SoFar,
+                stirred: Duration::ZERO,
+                rests: 0,
+                deferred: None,
+                turns: Turns::new(),
+                courier_turns: Turns::new(),
+            };
+            // The panic hook has logged the location. Here a panic only leads to an orderly shutdown.
+            let (ended, done) = match catch_unwind(AssertUnwindSafe(|| running.run())) {
+                Ok(Ok(done)) => (ThreadExit::Stopped, Some(done)),
+                Ok(Err(ended @ (ThreadExit::Store(_) | ThreadExit::Vault(_)))) => {
+                    (running.driver.lease.ended().map_or(ended, ThreadExit::Shard), None)
+                }
+                Ok(Err(ended)) => (ended, None),
+                Err(_) => (ThreadExit::Engine("a step panicked".to_owned()), None),
+            };
+            running.refuse_everyone(&ended);
+            // Closing the store writes too.
+            let released = running.driver.reserve.release(0);
+            drop(running);
+            drop(released);
+            let _ = end_told.send(ended);
+            if let Some(done) = done {
+                let _ = done.send(());
+            }
+        };
+        let thread = thread::Builder::new().name("engine".to_owned()).spawn(work);
+        (EngineHandle { orders: orders_in, lease }, end, thread.expect("the system can start one more thread at start"))
+    }
+}
+
+struct Running {
+    machine: Option<Box<dyn Machine>>,
+    driver: Driver,
+    orders: mpsc::Receiver<Order>,
+    runtime: Handle,
+    tickets: HashMap<Ticket, Reply<Answer<AnyOutput>>>,
+    next_ticket: u64,
+    /// Which of orders, network and courier was asked last. They take turns, so that none starves another.
+    source: usize,
+    /// Whether the store is still verifying itself after an unclean shutdown.
+    counted: Counted,
+    /// When the last input came, on the monotonic clock.
+    stirred: Duration,
+    /// How often freed memory was returned since then.
+    rests: usize,
+    /// What came just as the shard fell behind its company. It is boxed, since the unused bytes of a large `None` would
+    /// carry what was on the stack past a lock.
+    deferred: Option<Box<Input>>,
+    turns: Turns<NetworkEvent>,
+    courier_turns: Turns<Event>,
+}
+
+impl Running {
+    /// Runs until it is ordered to stop, and returns the channel on which that caller waits.
+    fn run(&mut self) -> Result<oneshot::Sender<()>, ThreadExit> {
+        loop {
+            match self.turn()? {
+                None => {}
+                Some(Order::Stop { done }) => return self.close().map(|()| done),
+                Some(order) => self.control(order)?,
+            }
+        }
+    }
+
+    /// Runs one batch: waits for input, handles all that is queued, commits, and performs the effects. Returns any
+    /// order that is not a command.
+    fn turn(&mut self) -> Result<Option<Order>, ThreadExit> {
+        if self.counted == Counted::SoFar {
+            self.counted = self.driver.store.count_on()?;
+        }
+        let mut steps = Uncommitted::default();
+        let mut next = Some(self.next_allowed());
+        self.await_lease()?;
+        self.look_at_room(&mut steps)?;
+        let mut count = 0;
+        let mut control = None;
+        let began = self.driver.clock.now().running;
+        let mut stepped = began;
+        while let Some(input) = next {
+            let (mut direct, mut through_market) = (None, None);
+            let event = match input {
+                Input::Order(Order::Command { command, told }) => self.ticketed(command, told),
+                Input::Order(order) => {
+                    control = Some(order);
+                    None
+                }
+                Input::Network(event) => {
+                    direct = Some(self.driver.bridge.arrival(&event));
+                    self.turns.follow(&event);
+                    self.driver.bridge.event(event, self.machine.is_some())
+                }
+                Input::Courier(event) => {
+                    through_market = Some(self.driver.bridge.courier_arrival(&event));
+                    Some(self.driver.bridge.courier_event(event))
+                }
+                Input::Tick => Some(Event::Tick),
+                Input::Idle => None,
+                Input::NobodyLeft => return Err(ThreadExit::Stopped),
+                Input::NetworkGone => return Err(ThreadExit::Network),
+            };
+            if let Some(event) = event {
+                self.step(event, &mut steps)?;
+            }
+            count += 1;
+            let before = std::mem::replace(&mut stepped, self.driver.clock.now().running);
+            if let Some(arrival) = direct {
+                self.turns.took(arrival, stepped - before);
+            } else if let Some(arrival) = through_market {
+                self.courier_turns.took(arrival, stepped - before);
+            }
+            let has_room = count < BATCH_EVENTS_MAX && stepped - began < BATCH_WITHIN && !steps.is_full();
+            let more = has_room && control.is_none();
+            next = if more { self.waiting() } else { None };
+        }
+        self.finish(steps)?;
+        Ok(control)
+    }
+
+    /// Blocks while a running engine is without its shard's lease.
+    fn await_lease(&self) -> Result<(), ThreadExit> {
+        if self.machine.is_some() { self.driver.lease.renew().map_err(ThreadExit::Shard) } else { Ok(()) }
+    }
+
+    /// Refills the disk reserve, and tells the engine when the disk becomes or stops being nearly full or full.
+    fn look_at_room(&mut self, steps: &mut Uncommitted) -> Result<(), ThreadExit> {
+        self.driver.reserve.refill();
+        if self.machine.is_some() {
+            for event in self.driver.room.news() {
+                self.step(event, steps)?;
+                if steps.is_full() {
+                    self.finish(std::mem::take(steps))?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn ticketed(&mut self, command: AnyCommand, told: Reply<Answer<AnyOutput>>) -> Option<Event> {
+        // Callers that disconnected, such as expired long polls, are dropped before a new one is refused.
+        if self.tickets.len() >= TICKETS_MAX {
+            self.tickets.retain(|_, told| !told.is_closed());
+        }
+        let refusal = match &self.machine {
+            None => Refusal::Locked {},
+            Some(_) if self.tickets.len() >= TICKETS_MAX => Refusal::Busy {},
+            Some(_) => {
+                let ticket = Ticket(self.next_ticket);
+                self.next_ticket += 1;
+                self.tickets.insert(ticket, told);
+                return Some(Event::Command { ticket, command });
+            }
+        };
+        let _ = told.send(Err(refusal.into()));
+        None
+    }
+
+    fn step(&mut self, event: Event, steps: &mut Uncommitted) -> Result<(), ThreadExit> {
+        let Some(machine) = &mut self.machine else { return Ok(()) };
+        let Driver { store, clock, rng, .. } = &mut self.driver;
+        let store: &dyn View = &**store;
+        tracing::trace!(event = %trace::Event(&event));
+        let step = machine.handle(event, clock.now(), &mut **rng, &steps.view(store))?;
+        steps.add(step);
+        Ok(())
+    }
+
+    fn step_alone(&mut self, event: Event) -> Result<(), ThreadExit> {
+        let mut steps = Uncommitted::default();
+        self.step(event, &mut steps)?;
+        self.finish(steps)
+    }
+
+    fn finish(&mut self, steps: Uncommitted) -> Result<(), ThreadExit> {
+        let Driver { store, reserve, gate, event_buffer, .. } = &mut self.driver;
+        let committed = steps.commit(&event_buffer.changes, async |writes| {
+            let released = reserve.release(writes.size_bytes() as u64);
+            store.commit(writes)?;
+            drop(released);
+            if writes.writes().any(|(key, _)| Table::of(key) == Some(Table::Agents)) {
+                gate.follow(&**store)?;
+            }
+            Ok(())
+        });
+        let effects = committed.now_or_never().expect("this store blocks, so nothing is awaited")?;
+        self.perform_all(effects)
+    }
+
+    fn perform_all(&mut self, effects: Vec<Effect>) -> Result<(), ThreadExit> {
+        let mut effects = effects.into_iter().peekable();
+        while let Some(effect) = effects.next() {
+            self.await_lease()?;
+            self.perform(effect)?;
+            // An import causes an event for each field. Consecutive events wake the watchers only once.
+            let mut events = Vec::new();
+            while let Some(Effect::Happened(event)) = effects.next_if(|next| matches!(next, Effect::Happened(_))) {
+                events.push(event);
+            }
+            if !events.is_empty() {
+                self.driver.event_buffer.push(events);
+            }
+        }
+        Ok(())
+    }
+
+    fn perform(&mut self, effect: Effect) -> Result<(), ThreadExit> {
+        tracing::trace!(effect = %trace::Effect(&effect));
+        match effect {
+            Effect::Reply { ticket, outcome } => {
+                // A caller that disconnected loses only its answer.
+                if let Some(told) = self.tickets.remove(&ticket) {
+                    let _ = told.send(outcome.map_err(Failure::from));
+                }
+            }
+            Effect::Happened(happening) => self.driver.event_buffer.push([happening]),
+            Effect::Send { outbound_id, link, channel, message } => {
+                if let Some(bytes) = self.bytes_of(message)? {
+                    self.driver.bridge.send(NetworkCommand::Request { outbound_id, link, channel, bytes });
+                }
+            }
+            Effect::Answer { exchange, message } => match self.bytes_of(message)? {
+                Some(bytes) => self.driver.bridge.send(NetworkCommand::Answer { exchange, bytes }),
+                None => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
+            },
+            Effect::Refuse { exchange } => self.driver.bridge.send(NetworkCommand::Refuse { exchange }),
+            Effect::Dial { outbound_id, addresses } => {
+                self.driver.bridge.send(NetworkCommand::Dial { outbound_id, addresses })
+            }
+            Effect::Close { link } => self.driver.bridge.send(NetworkCommand::Close { link }),
+            Effect::Protect { link } => self.driver.bridge.send(NetworkCommand::Protect { link }),
+            Effect::Publish { topic, bytes } => self.driver.bridge.send(NetworkCommand::Publish { topic, bytes }),
+            Effect::Subscribe { topics } => self.driver.bridge.send(NetworkCommand::Subscribe { topics }),
+            Effect::Market(errand) => self.driver.bridge.errand(errand),
+            Effect::ReplaceVault => {
+                self.replace_vault()?;
+                self.step_alone(Event::VaultReplaced)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn replace_vault(&mut self) -> Result<(), ThreadExit> {
+        let Some(machine) = &mut self.machine else { return Ok(()) };
+        let _released = self.driver.reserve.release(0);
+        self.driver.vault_file.replace(machine.vault(), &mut *self.driver.rng).map_err(ThreadExit::Vault)
+    }
+
+    fn bytes_of(&mut self, message: Message) -> Result<Option<Vec<u8>>, ThreadExit> {
+        let Some(machine) = &mut self.machine else { return Ok(None) };
+        let Driver { store, clock, rng, .. } = &mut self.driver;
+        let store: &dyn View = &**store;
+        let bytes = machine.message_bytes(message, clock.now(), &mut **rng, store)?;
+        self.await_lease().map(|()| bytes)
+    }
+
+    fn control(&mut self, order: Order) -> Result<(), ThreadExit> {
+        match order {
+            Order::Lock { done } => {
+                let locked = self.lock();
+                // This is called outside `lock`, so that it also overwrites the stack frames of `lock`.
+                process::clear_stack();
+                return tell(done, locked.map(Ok));
+            }
+            Order::Unlock { open, done } => {
+                let opened = if self.machine.is_none() { self.open(open) } else { Ok(()) };
+                self.driver.event_buffer.changes.wake_feed();
+                return tell(done, opened.map(Ok));
+            }
+            Order::Protect { passphrase, done } => return tell(done, self.protect(passphrase.as_ref())),
+            Order::Store { told } => {
+                let (engine, size_bytes) = (self.driver.store.engine(), self.driver.store.size_bytes());
+                let _ = told.send(StoreState { engine, size_bytes, locked: self.machine.is_none() });
+            }
+            Order::CheckStore { told } => {
+                let released = self.driver.reserve.release(0);
+                let checked = self.driver.store.check();
+                drop(released);
+                let _ = told.send(checked);
+            }
+            Order::Backup { file, settings, told } => return tell(told, self.backup(file, &settings)),
+            Order::Command { .. } | Order::Stop { .. } => unreachable!("the turn and the loop take these"),
+        }
+        Ok(())
+    }
+
+    fn lock(&mut self) -> Result<(), ThreadExit> {
+        self.close()?;
+        for (_, told) in self.tickets.drain() {
+            let _ = told.send(Err(Refusal::Locked {}.into()));
+        }
+        self.driver.bridge.close_all();
+        self.courier_turns = Turns::new();
+        // The recent events name fields and peers, which a locked node must not reveal.
+        self.driver.event_buffer.clear();
+        self.driver.event_buffer.changes.forget_records();
+        self.driver.event_buffer.changes.wake_feed();
+        Ok(())
+    }
+
+    fn protect(&mut self, passphrase: Option<&Zeroizing<String>>) -> Result<Result<(), Failure>, ThreadExit> {
+        let Some(machine) = &mut self.machine else { return Ok(Err(Refusal::Locked {}.into())) };
+        vault_file::protect(machine.vault(), passphrase, &mut *self.driver.rng);
+        // A failure ends the thread, since the vault in memory would be ahead of its file.
+        self.replace_vault().map(Ok)
+    }
+
+    /// Lets the engine write its unsaved state, then drops it with all its keys.
+    fn close(&mut self) -> Result<(), ThreadExit> {
+        self.step_alone(Event::Closing)?;
+        self.machine = None;
+        process::give_back_memory();
+        Ok(())
+    }
+
+    fn open(&mut self, open: Opener) -> Result<(), ThreadExit> {
+        let Driver { store, clock, rng, bridge, room, .. } = &mut self.driver;
+        let store: &dyn View = &**store;
+        let (machine, first) = open(store, clock.now(), &mut **rng)?;
+        bridge.begin();
+        room.begin();
+        self.machine = Some(machine);
+        let mut steps = Uncommitted::default();
+        steps.add(first);
+        self.finish(steps)?;
+        self.step_alone(Event::Listening { addresses: self.driver.bridge.listening() })
+    }
+
+    /// Fails all waiting commands.
+    fn refuse_everyone(&mut self, ended: &ThreadExit) {
+        for (_, told) in self.tickets.drain() {
+            let _ = told.send(Err(ended.after_handling()));
+        }
+        self.orders.close();
+        while let Ok(order) = self.orders.try_recv() {
+            if let Order::Command { told, .. } = order {
+                let _ = told.send(Err(self.driver.lease.confirm().err().unwrap_or_else(|| ended.last_word())));
+            }
+        }
+    }
+}
+
+/// Sends the outcome of an order to its caller, and passes on any error that ends the thread.
+fn tell<T>(told: Reply<T>, outcome: Result<Result<T, Failure>, ThreadExit>) -> Result<(), ThreadExit> {
+    let (outcome, ended) = match outcome {
+        Ok(outcome) => (outcome, Ok(())),
+        Err(ended @ ThreadExit::Store(StoreFault::Full)) => (Err(NodeRefusal::StoppedFull {}.into()), Err(ended)),
+        Err(ended) => (Err(ended.last_word()), Err(ended)),
+    };
+    let _ = told.send(outcome);
+    ended
+}
+
+#[cfg(test)]
+mod tests;

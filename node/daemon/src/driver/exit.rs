@@ -1,0 +1,57 @@
+//! Why the engine's thread ends, and what its waiting callers are told.
+
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    lease::Ended,
+};
+use allod_protocol::{model::refusal::Refusal, step::store::StoreFault};
+
+/// Why the thread ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ThreadExit {
+    /// It was ordered to stop.
+    Stopped,
+    /// A commit or a read failed.
+    Store(StoreFault),
+    /// The vault's file could not be replaced.
+    Vault(Failure),
+    /// The node has lost its shard, or has given it up.
+    Shard(Ended),
+    /// A step panicked, because an invariant was broken.
+    Engine(String),
+    /// The network task has ended.
+    Network,
+}
+
+impl ThreadExit {
+    /// The failure for a command that the engine has handled, whose commit may have happened.
+    pub(super) fn after_handling(&self) -> Failure {
+        match self {
+            Self::Store(StoreFault::Full) => NodeRefusal::OutcomeUnknown { cause: "full".to_owned() }.into(),
+            Self::Store(StoreFault::Io { .. }) | Self::Vault(_) => {
+                NodeRefusal::OutcomeUnknown { cause: "other".to_owned() }.into()
+            }
+            Self::Shard(_) => NodeRefusal::OutcomeUnknown { cause: "shard".to_owned() }.into(),
+            _ => self.last_word(),
+        }
+    }
+
+    /// The failure for an order that changed no row.
+    pub(super) fn last_word(&self) -> Failure {
+        match self {
+            Self::Store(StoreFault::Full) => Refusal::DiskFull {}.into(),
+            Self::Store(StoreFault::Damaged { .. }) => Refusal::Damaged {}.into(),
+            Self::Store(StoreFault::Io { .. }) => Refusal::StoreFailed {}.into(),
+            Self::Vault(failure) => failure.clone(),
+            Self::Shard(ended) => ended.clone().into(),
+            Self::Engine(detail) => NodeRefusal::EngineFault { detail: detail.clone() }.into(),
+            Self::Stopped | Self::Network => NodeRefusal::Stopping {}.into(),
+        }
+    }
+}
+
+impl From<StoreFault> for ThreadExit {
+    fn from(fault: StoreFault) -> Self {
+        Self::Store(fault)
+    }
+}

@@ -1,0 +1,155 @@
+//! Chooses the thread's next input from orders, the network and the courier, and sleeps while there is none.
+
+use std::time::Duration;
+
+use allod_core::limits::ROOM_LOOKED_AT;
+use allod_network::NetworkEvent;
+use allod_platform::process;
+use allod_protocol::step::{event::Event, store::Counted};
+
+use super::Running;
+use crate::handle::Order;
+
+/// The longest sleep. It bounds how late a clock change or a resume from suspend is noticed.
+const SLEEP_MAX: Duration = Duration::from_secs(30);
+/// While so much that came through markets waits for its turn, no more is taken from the courier.
+const COURIER_WAITING_BYTES: usize = 32 << 20;
+/// How often a shard that is behind its company looks whether it has caught up.
+const BEHIND_PAUSE: Duration = Duration::from_millis(50);
+/// After these idle times, freed memory is returned to the system. The second comes after the network's caches expire,
+/// which takes a minute.
+const RESTS_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
+
+pub(super) enum Input {
+    Order(Order),
+    Network(NetworkEvent),
+    Courier(Event),
+    Tick,
+    Idle,
+    NobodyLeft,
+    NetworkGone,
+}
+
+impl Running {
+    /// The next queued input, without blocking.
+    pub(super) fn waiting(&mut self) -> Option<Input> {
+        // Nothing may pass a deferred input, or a link would end or speak before it began.
+        if self.deferred.is_some() || self.is_behind() {
+            return self.orders.try_recv().ok().map(Input::Order);
+        }
+        (0..3).find_map(|_| {
+            self.source = (self.source + 1) % 3;
+            match self.source {
+                0 => self.orders.try_recv().ok().map(Input::Order),
+                1 => self.waiting_from_network().map(Input::Network),
+                _ => self.waiting_from_courier().map(Input::Courier),
+            }
+        })
+    }
+
+    fn waiting_from_network(&mut self) -> Option<NetworkEvent> {
+        // The network's own windows and budgets bound the size of its events.
+        while self.turns.has_room(usize::MAX)
+            && let Ok(event) = self.driver.network.try_recv()
+        {
+            self.turns.push(self.driver.bridge.arrival(&event), event);
+        }
+        self.turns.pop()
+    }
+
+    fn waiting_from_courier(&mut self) -> Option<Event> {
+        while self.courier_turns.has_room(COURIER_WAITING_BYTES)
+            && let Some(event) = self.driver.bridge.waiting_from_courier()
+        {
+            self.courier_turns.push(self.driver.bridge.courier_arrival(&event), event);
+        }
+        self.courier_turns.pop()
+    }
+
+    fn is_behind(&self) -> bool {
+        self.machine.is_some() && !self.driver.lease.is_current()
+    }
+
+    /// Waits for an input. A shard that is behind could confirm a purge without a system that was added meanwhile.
+    pub(super) fn next_allowed(&mut self) -> Input {
+        if !self.is_behind() {
+            let input = self.deferred.take().map_or_else(|| self.wait(), |input| *input);
+            if matches!(input, Input::Order(_)) || !self.is_behind() {
+                return input;
+            }
+            self.deferred = Some(Box::new(input));
+        }
+        let order = self.runtime.block_on(async { tokio::time::timeout(BEHIND_PAUSE, self.orders.recv()).await });
+        order.map_or(Input::Idle, |order| order.map_or(Input::NobodyLeft, Input::Order))
+    }
+
+    fn wait(&mut self) -> Input {
+        loop {
+            // This comes first, so that due work advances by one step in each batch under any load.
+            let wake_in = self.machine.as_ref().and_then(|machine| machine.wake_in(self.driver.clock.now()));
+            if wake_in == Some(Duration::ZERO) {
+                return Input::Tick;
+            }
+            if let Some(input) = self.waiting() {
+                self.stir();
+                return input;
+            }
+            if self.counted == Counted::SoFar {
+                return Input::Idle;
+            }
+            let look_in = if self.driver.room.is_short() { ROOM_LOOKED_AT } else { SLEEP_MAX };
+            let sleep = sleep_for(wake_in, self.rest_in(), look_in);
+            let Self { orders, driver, runtime, .. } = self;
+            let input = runtime.block_on(async {
+                tokio::select! {
+                    order = orders.recv() => Some(order.map_or(Input::NobodyLeft, Input::Order)),
+                    event = driver.network.recv() => Some(event.map_or(Input::NetworkGone, Input::Network)),
+                    event = driver.bridge.next_from_courier() => Some(event.map_or(Input::NetworkGone, Input::Courier)),
+                    () = tokio::time::sleep(sleep) => None,
+                }
+            });
+            if let Some(input) = input {
+                self.stir();
+                return input;
+            }
+            if self.driver.room.is_short() {
+                return Input::Idle;
+            }
+        }
+    }
+
+    fn stir(&mut self) {
+        self.stirred = self.driver.clock.now().running;
+        self.rests = 0;
+    }
+
+    /// Returns freed memory to the system if the node has been idle long enough, and says when to check again.
+    fn rest_in(&mut self) -> Duration {
+        let Some(after) = RESTS_AFTER.get(self.rests) else { return SLEEP_MAX };
+        let quiet = self.driver.clock.now().running.saturating_sub(self.stirred);
+        if quiet < *after {
+            return *after - quiet;
+        }
+        process::give_back_memory();
+        self.rests += 1;
+        self.rest_in()
+    }
+}
+
+/// The time until the earliest deadline. It is capped, because a change of the clock does not wake the thread.
+fn sleep_for(wake_in: Option<Duration>, rest_in: Duration, look_in: Duration) -> Duration {
+    wake_in.unwrap_or(SLEEP_MAX).min(rest_in).min(look_in).min(SLEEP_MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_idle_node_looks_at_its_clocks_twice_a_minute() {
+        let (hour, second) = (Duration::from_secs(3_600), Duration::from_secs(1));
+        for (wake_in, sleep) in [(None, 30 * second), (Some(hour), 30 * second), (Some(second), second)] {
+            assert_eq!(sleep_for(wake_in, hour, hour), sleep, "{wake_in:?}");
+        }
+    }
+}

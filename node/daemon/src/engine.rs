@@ -1,0 +1,83 @@
+//! The interface through which the driver runs the protocol's engine.
+
+use std::{sync::Arc, time::Duration};
+
+use allod_crypto::Vault;
+use allod_home::config::Settings;
+use allod_protocol::{
+    engine::{self, Step, host::Host},
+    model::time::Now,
+    step::{
+        effect::Message,
+        event::Event,
+        store::{StoreFault, View},
+    },
+};
+use rand_core::CryptoRng;
+
+/// The state machine that the thread runs: the engine, or a fake in tests.
+pub trait Machine: Send {
+    /// Handles one event. An error stops the process.
+    fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault>;
+
+    /// Encodes a message once everything it depends on is durable. Returns `None` if nothing is left to send.
+    fn message_bytes(
+        &mut self,
+        message: Message,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> Result<Option<Vec<u8>>, StoreFault>;
+
+    /// How long the thread may sleep if no event arrives. `None` means that no work is scheduled.
+    fn wake_in(&self, now: Now) -> Option<Duration>;
+
+    /// The open vault, which the thread needs to rewrite its file and to change the passphrase.
+    fn vault(&mut self) -> &mut Vault;
+}
+
+/// Opens a machine over the store. The closure owns the keys.
+pub type Opener =
+    Box<dyn FnOnce(&dyn View, Now, &mut dyn CryptoRng) -> Result<(Box<dyn Machine>, Step), StoreFault> + Send>;
+
+/// Turns an open vault into an [`Opener`].
+pub type MakeOpener = Arc<dyn Fn(Vault) -> Opener + Send + Sync>;
+
+impl Machine for Host {
+    fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> Result<Step, StoreFault> {
+        Host::handle(self, event, now, rng, view)
+    }
+
+    fn message_bytes(
+        &mut self,
+        message: Message,
+        now: Now,
+        rng: &mut dyn CryptoRng,
+        view: &dyn View,
+    ) -> Result<Option<Vec<u8>>, StoreFault> {
+        self.person().message_bytes(message, now, rng, view)
+    }
+
+    fn wake_in(&self, now: Now) -> Option<Duration> {
+        Host::wake_in(self, now)
+    }
+
+    fn vault(&mut self) -> &mut Vault {
+        self.person().vault_mut()
+    }
+}
+
+/// Returns the [`MakeOpener`] for a home with these settings.
+#[must_use]
+pub fn make_opener(settings: &Settings) -> MakeOpener {
+    let settings =
+        engine::Settings { name: settings.name.clone(), kind: settings.kind.into_kind(), carrier: settings.carries() };
+    Arc::new(move |vault| {
+        let settings = settings.clone();
+        Box::new(move |view, now, rng| {
+            let (engine, step) = Host::open(view, vault, settings, now, rng)?;
+            let machine: Box<dyn Machine> = Box::new(engine);
+            Ok((machine, step))
+        })
+    })
+}

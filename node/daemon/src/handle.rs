@@ -1,0 +1,138 @@
+//! The handle through which callers reach the engine's thread, and the orders that it carries.
+
+use std::fs::File;
+
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    lease::Lease,
+    system::typed,
+};
+use allod_home::{backup::BackupFile, config::Settings};
+use allod_protocol::{
+    model::refusal::Refusal,
+    step::{
+        command::{Answer, AnyCommand, AnyOutput, Command},
+        store::StoreFault,
+    },
+};
+use tokio::sync::{
+    mpsc::{self, error::TrySendError},
+    oneshot,
+};
+use zeroize::Zeroizing;
+
+use super::engine::Opener;
+
+/// The channel on which a caller waits for the outcome of its order.
+pub type Reply<T> = oneshot::Sender<Result<T, Failure>>;
+
+/// A request to the engine's thread.
+pub enum Order {
+    /// Hands a command to the engine.
+    Command { command: AnyCommand, told: Reply<Answer<AnyOutput>> },
+    /// Drops the engine with its keys and closes all links.
+    Lock { done: Reply<()> },
+    /// Starts an engine, unless one runs.
+    Unlock { open: Opener, done: Reply<()> },
+    /// Changes the passphrase, durably.
+    Protect { passphrase: Option<Zeroizing<String>>, done: Reply<()> },
+    /// Reports the store's state.
+    Store { told: oneshot::Sender<StoreState> },
+    /// Reads and verifies the whole store.
+    CheckStore { told: oneshot::Sender<Result<(), StoreFault>> },
+    /// Writes a backup into this file, which is empty.
+    Backup { file: File, settings: Settings, told: Reply<BackupFile> },
+    /// Finishes the current batch and ends the thread. `done` fires when the store is closed.
+    Stop { done: oneshot::Sender<()> },
+}
+
+/// The store as `status` shows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct StoreState {
+    pub engine: &'static str,
+    pub size_bytes: u64,
+    pub locked: bool,
+}
+
+/// The sending end of the engine's queue.
+///
+/// On PostgreSQL, all that reads or writes rows waits for the shard's lease. So background work begins at a takeover,
+/// and rests during an outage of the database.
+#[derive(Clone)]
+pub struct EngineHandle {
+    pub(super) orders: mpsc::Sender<Order>,
+    pub(super) lease: Lease,
+}
+
+impl EngineHandle {
+    /// Runs a command. If the queue is full, it is refused as busy instead of waiting.
+    pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
+        typed(self.run_erased(command.erase()).await?)
+    }
+
+    pub(super) async fn run_erased(&self, command: AnyCommand) -> Result<Answer<AnyOutput>, Failure> {
+        self.leased().await?;
+        let (told, answer) = oneshot::channel();
+        self.orders.try_send(Order::Command { command, told }).map_err(|error| match error {
+            TrySendError::Full(_) => Failure::from(Refusal::Busy {}),
+            TrySendError::Closed(_) => NodeRefusal::Stopping {}.into(),
+        })?;
+        let answer = answer.await.map_err(|_| NodeRefusal::Stopping {})??;
+        // The process may have been frozen since the engine answered, and its caller may be about to send something.
+        self.leased().await.map_err(|_| NodeRefusal::OutcomeUnknown { cause: "shard".to_owned() })?;
+        Ok(answer)
+    }
+
+    /// Locks the node, and returns when the keys are wiped.
+    pub async fn lock(&self) -> Result<(), Failure> {
+        self.try_tell(|done| Order::Lock { done }).await
+    }
+
+    /// Unlocks the node, and returns when the engine runs.
+    pub async fn unlock(&self, open: Opener) -> Result<(), Failure> {
+        self.try_tell(|done| Order::Unlock { open, done }).await
+    }
+
+    /// Changes the passphrase. Fails while the node is locked.
+    pub async fn protect(&self, passphrase: Option<Zeroizing<String>>) -> Result<(), Failure> {
+        self.try_tell(|done| Order::Protect { passphrase, done }).await
+    }
+
+    /// The store's state. `None` if the thread is gone.
+    pub async fn store(&self) -> Option<StoreState> {
+        self.leased().await.ok()?;
+        self.tell(|told| Order::Store { told }).await
+    }
+
+    /// Reads the whole store once. `None` if the thread is gone.
+    pub(crate) async fn check_store(&self) -> Option<Result<(), StoreFault>> {
+        self.leased().await.ok()?;
+        self.tell(|told| Order::CheckStore { told }).await
+    }
+
+    /// Writes a backup into an empty file, between two steps. Fails while the node is locked.
+    pub async fn backup(&self, file: File, settings: Settings) -> Result<BackupFile, Failure> {
+        self.leased().await?;
+        let made = self.try_tell(|told| Order::Backup { file, settings, told }).await?;
+        self.leased().await.map(|()| made)
+    }
+
+    /// Ends the thread; returns when its store is closed.
+    pub async fn stop(&self) {
+        let _ = self.tell(|done| Order::Stop { done }).await;
+    }
+
+    async fn leased(&self) -> Result<(), Failure> {
+        if self.lease.held().await { Ok(()) } else { self.lease.confirm() }
+    }
+
+    async fn try_tell<T>(&self, order: impl FnOnce(Reply<T>) -> Order) -> Result<T, Failure> {
+        self.tell(order).await.unwrap_or_else(|| Err(NodeRefusal::Stopping {}.into()))
+    }
+
+    async fn tell<T>(&self, order: impl FnOnce(oneshot::Sender<T>) -> Order) -> Option<T> {
+        let (told, answer) = oneshot::channel();
+        self.orders.send(order(told)).await.ok()?;
+        answer.await.ok()
+    }
+}

@@ -1,0 +1,53 @@
+//! Watches that the home, the store, the vault file and the socket stay in place while the node runs.
+//!
+//! Acknowledged writes must be where the owner expects them. A missing vault file or socket is recreated, and a missing
+//! home or store stops the node.
+
+use std::{path::PathBuf, sync::Arc};
+
+use allod_core::{
+    computer::blocking,
+    failure::{Failure, NodeRefusal},
+    limits::HOME_LOOKED_AT,
+};
+use allod_home::{clock, vault_file::VaultFile};
+use allod_platform::home::{Home, Pinned};
+use tokio::{sync::Notify, time::sleep};
+
+/// The files of a running node. The home stays locked as long as this value lives.
+pub struct HomeWatch {
+    pub home: Home,
+    /// The store's data file, unless the rows are in PostgreSQL.
+    pub store: Option<Pinned>,
+    pub vault_file: Arc<VaultFile>,
+    /// The control socket.
+    pub socket: PathBuf,
+    /// Notified when the socket has been removed.
+    pub socket_gone: Arc<Notify>,
+}
+
+impl HomeWatch {
+    /// Returns when the home or the store has been moved, or the clock is before 1970.
+    pub async fn lost(&self) -> Failure {
+        loop {
+            if let Some(gone) = [self.home.place()].into_iter().chain(&self.store).find(|place| !place.is_kept()) {
+                return NodeRefusal::HomeMoved { home: gone.path().display().to_string() }.into();
+            }
+            if let Err(failure) = clock::confirm() {
+                return failure;
+            }
+            if !self.socket.exists() {
+                self.socket_gone.notify_one();
+            }
+            let vault_file = Arc::clone(&self.vault_file);
+            match blocking(move || vault_file.recreate_if_removed()).await {
+                Ok(false) => {}
+                Ok(true) => tracing::warn!("the vault's file was gone, and was written again"),
+                Err(failure) => {
+                    tracing::error!(id = failure.id, "the vault's file is gone, and can't be written again yet")
+                }
+            }
+            sleep(HOME_LOOKED_AT).await;
+        }
+    }
+}

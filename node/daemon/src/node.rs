@@ -1,0 +1,320 @@
+//! The running node as its callers see it: the engine's handle, the vault file, the network and the settings.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+    time::Duration,
+};
+
+use allod_core::{
+    computer::{COMPUTER, blocking},
+    event_buffer::EventBuffer,
+    failure::{Failure, NodeRefusal},
+    gate::{Gate, fingerprint},
+    kind::KindWord,
+    lease::Lease,
+    market::clients::Clients,
+};
+use allod_crypto::Vault;
+use allod_home::{
+    backup::{BackupFile, no_file},
+    clock::Clock,
+    config::{Settings, port_of},
+    passphrase, vault_file,
+    vault_file::{Key, VaultFile},
+};
+use allod_network::{NetworkCommand, StartError, only_here, ports};
+use allod_platform::rng;
+use allod_protocol::model::refusal::Refusal;
+use allod_store::postgres::Shard;
+use tokio::sync::{Mutex, mpsc, oneshot, watch};
+use zeroize::Zeroizing;
+
+use super::{bridge::Listening, engine::MakeOpener, handle::EngineHandle};
+use crate::courier::Couriers;
+
+/// How long the start waits for the listen addresses before it reports readiness without them.
+pub const LISTENING_WITHIN: Duration = Duration::from_secs(2);
+
+/// A running node.
+pub struct Node {
+    pub home: PathBuf,
+    pub settings: Settings,
+    pub clock: Clock,
+    pub listening: Listening,
+    pub network: mpsc::Sender<NetworkCommand>,
+    pub markets: Clients,
+    pub couriers: Couriers,
+    pub engine: EngineHandle,
+    pub gate: Arc<Gate>,
+    pub event_buffer: Arc<EventBuffer>,
+    pub vault_file: Arc<VaultFile>,
+    /// The hold on a shard, if the store is in PostgreSQL.
+    pub shard: Option<Arc<Shard>>,
+    pub lease: Lease,
+    pub make_opener: MakeOpener,
+    pub stages: Stages,
+    /// Whether the store was created during a locked start, before the vault could say whether one had existed.
+    pub store_is_new: AtomicBool,
+    /// Serialises locking, unlocking and passphrase changes.
+    pub turn: Mutex<()>,
+}
+
+/// The progress of a shutdown.
+#[derive(Default)]
+pub struct Stages {
+    /// A caller has asked the node to stop.
+    pub asked: watch::Sender<bool>,
+    /// The outcome, once the store and the links are closed.
+    pub engine_stopped: watch::Sender<Option<Result<(), Failure>>>,
+    /// The control socket accepts no more connections.
+    pub closing: watch::Sender<bool>,
+}
+
+impl Node {
+    /// The home directory.
+    #[must_use]
+    pub fn home(&self) -> &Path {
+        &self.home
+    }
+
+    /// The settings that the node was started with.
+    #[must_use]
+    pub fn settings(&self) -> &Settings {
+        &self.settings
+    }
+
+    /// The node's clocks.
+    #[must_use]
+    pub fn clock(&self) -> Clock {
+        self.clock
+    }
+
+    /// The addresses that it listens on.
+    #[must_use]
+    pub fn listening(&self) -> Vec<String> {
+        self.listening.get()
+    }
+
+    /// The addresses that it announces instead of its listen addresses, if any.
+    #[must_use]
+    pub fn announced(&self) -> &[String] {
+        self.listening.announced()
+    }
+
+    /// The handle of the engine's thread.
+    #[must_use]
+    pub fn engine(&self) -> &EngineHandle {
+        &self.engine
+    }
+
+    /// Whether callers must give the passphrase.
+    #[must_use]
+    pub fn gate(&self) -> &Gate {
+        &self.gate
+    }
+
+    /// The vault's file.
+    #[must_use]
+    pub fn vault_file(&self) -> &VaultFile {
+        &self.vault_file
+    }
+
+    /// The buffer of recent events.
+    #[must_use]
+    pub fn event_buffer(&self) -> Arc<EventBuffer> {
+        Arc::clone(&self.event_buffer)
+    }
+
+    /// Becomes true when the control socket closes.
+    #[must_use]
+    pub fn stopping(&self) -> watch::Receiver<bool> {
+        self.stages.closing.subscribe()
+    }
+
+    /// Asks the node to stop, and returns when its store is closed. Fails if the shutdown was not clean.
+    pub async fn stop(&self) -> Result<(), Failure> {
+        self.stages.asked.send_replace(true);
+        let mut stopped = self.stages.engine_stopped.subscribe();
+        let stopped = stopped.wait_for(Option::is_some).await;
+        stopped.map_or(Ok(()), |stopped| stopped.clone().unwrap_or(Ok(())))
+    }
+
+    /// Wipes all keys from memory.
+    pub async fn lock(&self) -> Result<(), Failure> {
+        self.confirm_own_vault()?;
+        let _turn = self.turn.lock().await;
+        let locked = self.engine.lock().await;
+        self.couriers.ended().await;
+        self.markets.shut_down();
+        locked
+    }
+
+    /// Opens the vault and starts the engine, unless it runs. A wrong key is refused even then.
+    pub async fn unlock(&self, key: Key) -> Result<(), Failure> {
+        let _turn = self.turn.lock().await;
+        let mut vault = self.open(key).await?;
+        if self.store_is_new.load(Ordering::Relaxed) {
+            vault = self.confirm_store(vault).await?;
+        }
+        let opened = fingerprint(&vault);
+        self.engine.unlock((self.make_opener)(vault)).await?;
+        self.gate.vault.get_or_init(|| opened);
+        self.markets.retain(|_| true);
+        Ok(())
+    }
+
+    /// Checks that this is the passphrase of the vault that the engine was opened with.
+    pub async fn check_passphrase(&self, passphrase: Zeroizing<String>) -> Result<(), Failure> {
+        self.confirm_own_vault()?;
+        let _turn = self.gate.checking.lock().await;
+        // Before the first unlock, nothing proves that the vault file belongs to this home.
+        self.gate.vault.get().ok_or(Refusal::Locked {})?;
+        self.open(Key::Passphrase(passphrase)).await.map(drop)
+    }
+
+    /// Changes the passphrase. With `None`, anybody who can read the vault file can open it, so that is refused while
+    /// an assistant is connected.
+    pub async fn change_passphrase(&self, old: Key, new: Option<Zeroizing<String>>) -> Result<(), Failure> {
+        self.confirm_own_vault()?;
+        let _turn = self.turn.lock().await;
+        let new = new.map(passphrase::checked).transpose()?;
+        let mut vault = self.open(old).await?;
+        if new.is_none() && self.gate.is_closed() {
+            return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
+        }
+        let locked = self.engine.store().await.ok_or(NodeRefusal::Stopping {})?.locked;
+        if !locked {
+            // The running engine must make the change, or its next write of the vault would undo it.
+            return self.engine.protect(new).await;
+        }
+        let file = Arc::clone(&self.vault_file);
+        with_keys(move || {
+            let mut rng = rng();
+            vault_file::protect(&mut vault, new.as_ref(), &mut rng);
+            file.replace(&vault, &mut rng)
+        })
+        .await
+    }
+
+    /// Whether others can reach this node from their machines.
+    #[must_use]
+    pub fn is_reachable(&self) -> bool {
+        !only_here(&self.listening.told())
+    }
+
+    /// Listens on all interfaces, now and after restarts, and returns the addresses. After a failure the setting may
+    /// already be saved.
+    pub async fn let_others_reach(&self) -> Result<Vec<String>, Failure> {
+        let _turn = self.turn.lock().await;
+        if !self.is_reachable() {
+            if Settings::load(&self.home)?.is_for_here() {
+                let own = port_of(&self.listening.get()).filter(|_| self.settings.kind == KindWord::Vendor);
+                Settings::let_others_reach(&self.home, own.unwrap_or_else(|| ports::free(&mut rng())))?;
+            }
+            let (done, listens) = oneshot::channel();
+            let addresses = allod_network::ports::servable(Settings::load(&self.home)?.listens());
+            let has_quic = addresses.iter().any(|address| address.contains("/quic-v1"));
+            let command = NetworkCommand::Listen { addresses, done };
+            self.network.send(command).await.map_err(|_| NodeRefusal::Stopping {})?;
+            listens
+                .await
+                .map_err(|_| NodeRefusal::Stopping {})?
+                .map_err(|error| not_listening(error, self.settings.kind))?;
+            // An invitation names one address of each kind.
+            let reaches = |addresses: &[String], kind: &str| {
+                addresses.iter().any(|address| address.contains(kind) && !only_here(std::slice::from_ref(address)))
+            };
+            let both =
+                |addresses: &[String]| reaches(addresses, "/tcp/") && (!has_quic || reaches(addresses, "/quic-v1"));
+            self.listening.until(both, LISTENING_WITHIN).await;
+        }
+        Ok(self.listening.get())
+    }
+
+    /// Allows dialling these addresses even if they are on this machine, because the user typed them.
+    pub async fn expect(&self, addresses: Vec<String>) {
+        // Sending fails only if the node is stopping, and then nobody is dialled.
+        let _ = self.network.send(NetworkCommand::Expect { addresses }).await;
+    }
+
+    /// Makes a backup in an anonymous file.
+    pub async fn backup(&self) -> Result<BackupFile, Failure> {
+        let home = self.home.clone();
+        let file = blocking(move || tempfile::tempfile_in(&home).map_err(|error| no_file(&home, &error))).await?;
+        // The owner may have edited the settings since the start.
+        let settings = Settings::load(&self.home).unwrap_or_else(|_| self.settings.clone());
+        self.engine.backup(file, settings).await
+    }
+
+    /// Runs the work to completion even if its caller disconnects. Cancelled work could otherwise race with the next
+    /// request.
+    pub async fn to_its_end<T, F>(self: &Arc<Self>, work: impl FnOnce(Arc<Self>) -> F) -> Result<T, Failure>
+    where
+        T: Send + 'static,
+        F: Future<Output = Result<T, Failure>> + Send + 'static,
+    {
+        COMPUTER.to_its_end(work(Arc::clone(self))).await
+    }
+
+    /// Refuses what concerns a passphrase, if the vault is in the database.
+    pub fn confirm_own_vault(&self) -> Result<(), Failure> {
+        if self.shard.is_some() { Err(NodeRefusal::VaultInDatabase {}.into()) } else { Ok(()) }
+    }
+
+    /// Checks that the new store has not replaced a lost one. Only the vault knows, so a locked start can't check it.
+    async fn confirm_store(&self, mut vault: Vault) -> Result<Vault, Failure> {
+        if vault.store_created() {
+            return Err(NodeRefusal::StoreDamaged { detail: "it is missing".to_owned() }.into());
+        }
+        vault.set_store_created();
+        let file = Arc::clone(&self.vault_file);
+        let vault = with_keys(move || file.replace(&vault, &mut rng()).map(|()| vault)).await?;
+        self.store_is_new.store(false, Ordering::Relaxed);
+        Ok(vault)
+    }
+
+    async fn open(&self, key: Key) -> Result<Vault, Failure> {
+        let file = Arc::clone(&self.vault_file);
+        let vault = with_keys(move || file.open(&key)).await?;
+        // Any program of this user can put a vault there whose passphrase it knows.
+        if self.gate.vault.get().is_some_and(|ours| *ours != fingerprint(&vault)) {
+            return Err(NodeRefusal::VaultSwapped {}.into());
+        }
+        Ok(vault)
+    }
+}
+
+/// Like [`blocking`], and then overwrites what the work left on the stack. The pool's threads outlive a lock.
+pub async fn with_keys<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
+) -> Result<T, Failure> {
+    // If the work were inlined, its variables would lie above the part of the stack that is overwritten.
+    let work: Box<dyn FnOnce() -> Result<T, Failure> + Send> = std::hint::black_box(Box::new(work));
+    blocking(move || {
+        let result = work();
+        allod_platform::process::clear_stack();
+        result
+    })
+    .await
+}
+
+/// Converts a network start error into the failure for a node of this kind.
+pub fn not_listening(error: StartError, kind: KindWord) -> Failure {
+    match error {
+        StartError::SecretsWouldBeLogged => NodeRefusal::SecretsWouldBeLogged {}.into(),
+        StartError::BadAddress { address } => NodeRefusal::BadListen { address }.into(),
+        StartError::PortTaken { port, .. } if kind == KindWord::Vendor => {
+            NodeRefusal::OwnPortTaken { port: port.into() }.into()
+        }
+        StartError::PortTaken { address, port } => {
+            let free = ports::free(&mut rng());
+            let listen = address.replace(&format!("/{port}"), &format!("/{free}"));
+            NodeRefusal::PortTaken { port: port.into(), listen }.into()
+        }
+        error => NodeRefusal::NetworkFailed { why: error.to_string() }.into(),
+    }
+}

@@ -1,0 +1,5 @@
+//! The control socket, and the checks that stand in front of its routes.
+
+pub mod gate;
+pub mod lease;
+pub mod socket;

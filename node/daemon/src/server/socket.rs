@@ -1,0 +1,207 @@
+//! Serves the control socket, and limits its connections and the size and duration of requests.
+//!
+//! Only the node's own user is answered. That user's programs could also stop the node, so the limits here guard
+//! against mistakes, not attacks.
+
+use std::{
+    convert::Infallible,
+    path::Path,
+    pin::pin,
+    sync::{Arc, OnceLock},
+    time::Duration,
+};
+
+use allod_app::server::body;
+use allod_client::Direct;
+use allod_core::{
+    computer::COMPUTER,
+    failure::{Failure, NodeRefusal},
+    limits::{CALLER_DEADLINE, CONNECTIONS_MAX, GOODBYE, HEAD_MAX_BYTES, IMPORT_MAX_BYTES},
+    log_limiter::LogLimiter,
+};
+use allod_messages::failure::error_json;
+use allod_platform::{
+    home::User,
+    local_socket::{self, Listener},
+};
+use axum::{Router, body::Body, http::Request, response::Response};
+use futures::FutureExt;
+use hyper::{body::Incoming, server::conn::http1, service::service_fn};
+use hyper_util::rt::{TokioIo, TokioTimer};
+use tokio::{
+    io::{AsyncRead, AsyncWrite, AsyncWriteExt},
+    sync::{Notify, watch},
+    task::JoinSet,
+    time::sleep,
+};
+
+/// The limits on a client's time, on connections and on uploads. Tests lower them.
+#[derive(Clone, Copy, Debug)]
+pub struct Pace {
+    /// The time for the headers, and again for the body or for each chunk of a file.
+    pub deadline: Duration,
+    pub connections_max: usize,
+    /// The largest uploaded file.
+    pub file_max_bytes: usize,
+}
+
+impl Default for Pace {
+    fn default() -> Self {
+        Self { deadline: CALLER_DEADLINE, connections_max: CONNECTIONS_MAX, file_max_bytes: IMPORT_MAX_BYTES }
+    }
+}
+
+/// The pause after a failed `accept`, which usually means that too many files are open.
+pub const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
+
+/// The URL of the gateway, if the node has one.
+#[derive(Default)]
+pub struct GatewayUrl(pub OnceLock<String>);
+
+/// The control socket, bound. It is removed when this is dropped.
+#[derive(Debug)]
+pub struct Socket {
+    listener: Listener,
+    gone: Arc<Notify>,
+}
+
+impl Socket {
+    /// Binds the socket for its owner alone. A socket that a crash left is replaced, which is safe because the caller
+    /// holds the home's lock.
+    pub fn bind(path: &Path) -> Result<Self, Failure> {
+        allod_home::init::confirm_socket_path(path)?;
+        let shown = || path.display().to_string();
+        let listener =
+            Listener::bind(path).map_err(|error| NodeRefusal::HomeIo { path: shown(), detail: error.to_string() })?;
+        Ok(Self { listener, gone: Arc::default() })
+    }
+
+    /// Returns the signal that makes the server bind the socket again after its file was deleted.
+    #[must_use]
+    pub fn gone(&self) -> Arc<Notify> {
+        Arc::clone(&self.gone)
+    }
+
+    fn bind_again(&mut self) {
+        match Self::bind(self.path()) {
+            Ok(mut again) => {
+                tracing::warn!("the control socket was gone, and is there again");
+                again.gone = self.gone();
+                *self = again;
+            }
+            Err(failure) => tracing::debug!(id = failure.id, "the control socket is gone"),
+        }
+    }
+
+    /// The socket's path.
+    #[must_use]
+    pub fn path(&self) -> &Path {
+        self.listener.path()
+    }
+}
+
+/// Answers the user `owner` until `stopping` says so, then gives open requests a moment to finish.
+pub async fn serve(mut socket: Socket, owner: User, router: Router, pace: Pace, mut stopping: watch::Receiver<bool>) {
+    let mut connections = JoinSet::new();
+    let (mut kept_out, mut foreign) = (LogLimiter::default(), LogLimiter::default());
+    loop {
+        let accepted = tokio::select! {
+            accepted = socket.listener.accept(), if connections.len() < pace.connections_max => accepted,
+            Some(_) = connections.join_next() => continue,
+            () = socket.gone.notified() => {
+                socket.bind_again();
+                continue;
+            }
+            _ = stopping.wait_for(|stopping| *stopping) => break,
+        };
+        let stream = match accepted {
+            Ok(stream) => stream,
+            Err(error) => {
+                if let Some(times) = kept_out.count() {
+                    tracing::warn!(why = %error, times, "a caller could not be let in");
+                }
+                sleep(ACCEPT_PAUSE).await;
+                continue;
+            }
+        };
+        if local_socket::peer_user(&stream).as_ref() != Some(&owner) {
+            if let Some(times) = foreign.count() {
+                tracing::warn!(times, "a caller of another user was cut off");
+            }
+            connections.spawn(turn_away(stream, pace));
+        } else {
+            let router = router.clone();
+            let answer = move |request| answer(request, router.clone(), pace);
+            connections.spawn(converse(stream, pace, stopping.clone(), answer));
+        }
+    }
+    drop(socket);
+    let _ = tokio::time::timeout(GOODBYE, async { while connections.join_next().await.is_some() {} }).await;
+}
+
+/// The transport by which the daemon's own page calls the router.
+pub fn inside(router: Router, stopping: watch::Receiver<bool>) -> Direct {
+    Direct::new(COMPUTER, stopping, move |mut request| {
+        request.extensions_mut().insert(super::gate::Inside);
+        // The page's bodies are already in memory, so they can't be slow.
+        body::answer(request, router.clone(), IMPORT_MAX_BYTES, std::future::pending).boxed()
+    })
+}
+
+async fn turn_away(mut stream: local_socket::Stream, pace: Pace) {
+    let error = error_json(&NodeRefusal::OtherUser {}.into());
+    let body = serde_json::to_string(&error).expect("an error's JSON has string keys only");
+    let head = "HTTP/1.1 403 Forbidden\r\ncontent-type: application/json\r\nconnection: close\r\n";
+    let whole = format!("{head}content-length: {}\r\n\r\n{body}", body.len());
+    let _ = tokio::time::timeout(pace.deadline, stream.write_all(whole.as_bytes())).await;
+}
+
+/// Answers the requests of one connection, until it ends or the node stops.
+pub async fn converse<F: Future<Output = Result<Response, Infallible>>>(
+    stream: impl AsyncRead + AsyncWrite + Unpin,
+    pace: Pace,
+    mut stopping: watch::Receiver<bool>,
+    answer: impl Fn(Request<Incoming>) -> F,
+) {
+    let served = http1::Builder::new()
+        .timer(TokioTimer::new())
+        // Nobody needs the `Date` header, and it can't be written if the clock jumps to before 1970.
+        .auto_date_header(false)
+        .header_read_timeout(pace.deadline)
+        .max_buf_size(HEAD_MAX_BYTES)
+        .serve_connection(TokioIo::new(stream), service_fn(answer));
+    let mut served = pin!(served);
+    tokio::select! {
+        // An error means that the client hung up or was too slow.
+        _ = served.as_mut() => return,
+        _ = stopping.wait_for(|stopping| *stopping) => served.as_mut().graceful_shutdown(),
+    }
+    let _ = served.await;
+}
+
+/// Reads the body of a request, and passes both to the router.
+pub async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Result<Response, Infallible> {
+    let too_slow = || sleep(pace.deadline).map(|()| NodeRefusal::TooSlow { seconds: pace.deadline.as_secs() }.into());
+    Ok(body::answer(request.map(Body::new), router, pace.file_max_bytes, too_slow).await)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{fs, os::unix::fs::PermissionsExt};
+
+    use super::*;
+
+    #[test]
+    fn a_socket_is_its_owners_alone_and_its_path_fits_a_sockets_name() {
+        let outside = tempfile::tempdir().unwrap();
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
+        let _inside = runtime.enter();
+        let path = outside.path().join("control.sock");
+        let socket = Socket::bind(&path).unwrap();
+        assert_eq!(fs::metadata(socket.path()).unwrap().permissions().mode() & 0o777, 0o600);
+        let room = local_socket::PATH_MAX_BYTES - outside.path().as_os_str().len() - 1;
+        assert!(Socket::bind(&outside.path().join("s".repeat(room))).is_ok());
+        let failure = Socket::bind(&outside.path().join("s".repeat(room + 1))).unwrap_err();
+        assert_eq!(failure.id, "node-socket-path-too-long");
+    }
+}

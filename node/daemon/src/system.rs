@@ -1,0 +1,60 @@
+//! Offers a running node to the portable handlers, as their [`System`].
+
+use std::sync::Arc;
+
+use allod_app::server::{Api, Hooks, Host};
+use allod_core::{
+    computer::COMPUTER,
+    failure::Failure,
+    system::{BoxFuture, Environment, System},
+};
+use allod_protocol::{
+    model::time::Now,
+    step::command::{Answer, AnyCommand, AnyOutput},
+};
+use axum::http::Extensions;
+
+use crate::{company::Company, node::Node};
+
+/// Makes the state that a node's handlers share. `extensions` holds what the crates above this one add to it.
+#[must_use]
+pub fn api(node: Arc<Node>, hooks: Hooks, mut extensions: Extensions) -> Api {
+    let company = Arc::<Company>::default();
+    extensions.insert(Arc::clone(&node));
+    extensions.insert(Arc::clone(&company));
+    Api::new(Host {
+        kind: node.settings.kind,
+        name: node.settings.name.clone(),
+        home: node.home.clone(),
+        shard: node.shard.as_ref().map(|shard| shard.number()),
+        event_buffer: node.event_buffer(),
+        markets: node.markets.clone(),
+        stopping: node.stopping(),
+        hooks,
+        extensions,
+        system: Arc::new(NodeSystem { node, company }),
+    })
+}
+
+struct NodeSystem {
+    node: Arc<Node>,
+    company: Arc<Company>,
+}
+
+impl System for NodeSystem {
+    fn run_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
+        Box::pin(self.company.run(&self.node, command))
+    }
+
+    fn read_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
+        Box::pin(self.node.engine.run_erased(command))
+    }
+
+    fn now(&self) -> Now {
+        self.node.clock.now()
+    }
+
+    fn environment(&self) -> &'static dyn Environment {
+        COMPUTER
+    }
+}

@@ -1,0 +1,64 @@
+//! Reads a paper in the sandbox.
+//!
+//! The child sends a [`Reading`] as JSON each time that it knows more, and the last one counts. So a page that kills
+//! the parser does not cost what was read before it. The node computes the fingerprint itself.
+
+use std::io::{self, Cursor, Read, Seek};
+
+use allod_platform::sandbox::{Job, Parent, Stopped, Stream};
+
+use super::{Paper, Reading, imported, parse};
+use crate::import::{
+    Encoded, Format, Hints, ImportError,
+    limits::{PAPER_MAX_BYTES, PAPER_READING, PAPER_TEXT_MAX_BYTES},
+};
+
+/// The sandbox job that reads one paper.
+pub static PAPER: Job = Job::new("paper", PAPER_READING, work);
+
+/// A reading as JSON, in which each byte of the text may be escaped.
+const READING_MAX_BYTES: usize = 3 * PAPER_TEXT_MAX_BYTES;
+
+/// Reads a file in a child of its own, whatever its name says. This blocks.
+///
+/// Returns `None` for a file that is neither a PDF nor an invoice in XML, or that exceeds [`PAPER_MAX_BYTES`].
+///
+/// # Errors
+/// Only [`Stopped::NotStarted`], which is no fault of the file.
+pub fn read(bytes: &[u8], name: &str) -> Result<Option<Paper>, Stopped> {
+    if bytes.len() > PAPER_MAX_BYTES {
+        return Ok(None);
+    }
+    let last = match PAPER.run(&(), Cursor::new(bytes), Some(bytes.len() as u64)).and_then(receive) {
+        Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
+        last => last.unwrap_or_default(),
+    };
+    Ok(Paper::of(bytes, name, last))
+}
+
+/// Reads and validates the last reading that a child sent before it ended or was stopped.
+pub fn receive(mut stream: Stream<impl Read + Seek>) -> Result<Option<(Format, Reading)>, Stopped> {
+    let mut last = None;
+    loop {
+        match stream.next_json::<(Format, Reading)>(READING_MAX_BYTES) {
+            Ok(Some((format, reading))) => last = Some((format, reading.checked())),
+            Err(Stopped::NotStarted) => return Err(Stopped::NotStarted),
+            Ok(None) | Err(_) => return Ok(last),
+        }
+    }
+}
+
+/// Imports a paper through a child of its own.
+pub(in crate::import) fn import_confined(bytes: &[u8], hints: &Hints<'_>) -> Result<Encoded, ImportError> {
+    let paper = read(bytes, hints.name).map_err(|why| ImportError::Stopped { file: hints.name.to_owned(), why })?;
+    imported(bytes, paper)
+}
+
+fn work(parent: &Parent) -> io::Result<()> {
+    let mut sent = Ok(());
+    // The bytes of a frame wait in a buffer, where they would be lost with the child.
+    parse(&parent.whole_file()?, &mut |format, reading| {
+        sent = parent.send_json(&(format, reading)).and_then(|()| parent.flush());
+    });
+    sent
+}

@@ -1,0 +1,524 @@
+//! The settings files of a home.
+//!
+//! `init` writes `config.toml` once, and the owner may then edit it. The node maintains `ports.toml`. An unknown
+//! setting is an error. A home that a newer version wrote is refused before anything in it changes.
+
+mod ports;
+mod postgres;
+
+use std::{
+    io::{self, Read},
+    net::{Ipv6Addr, UdpSocket},
+    path::{Path, PathBuf},
+};
+
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    kind::KindWord,
+    limits::CONFIG_MAX_BYTES,
+};
+use allod_crypto::pairing::{Host, Transport};
+use allod_platform::home::{open_file, replace_file};
+use allod_protocol::model::{
+    address::{dial_address, multiaddr},
+    limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, PETNAME_MAX_BYTES},
+};
+use allod_store::EngineName;
+use serde::{Deserialize, Deserializer, de::Error};
+use unicode_normalization::UnicodeNormalization;
+
+pub use self::{ports::Ports, postgres::PostgresSettings};
+
+/// The name of the settings file in the home.
+pub const FILE: &str = allod_platform::home::SETTINGS_FILE;
+/// The name of the vault file in the home.
+pub(crate) const VAULT: &str = "vault";
+/// The home format that this program writes, and the newest that it reads. Format 1 has no packs.
+pub const FORMAT: u32 = 2;
+/// A person's new node listens on loopback only, at ports that the system chooses once.
+const LISTEN_HERE: [&str; 2] = ["/ip4/127.0.0.1/udp/0/quic-v1", "/ip4/127.0.0.1/tcp/0"];
+
+/// The end of a company's settings file.
+const GATEWAY_EXAMPLE: &str = "
+# Where your own programs call this node. Beyond this machine it needs a certificate and its key.
+# [gateway]
+# address = \"127.0.0.1:8400\"
+# tls_cert = \"gateway.crt\"
+# tls_key = \"gateway.key\"
+# Whether webhooks may go to this machine and to private networks.
+# private_webhooks = true
+";
+
+/// The content of `config.toml`.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Settings {
+    format: u32,
+    /// The node's own id. It never leaves the home.
+    #[serde(deserialize_with = "read_name")]
+    pub node: String,
+    /// What the node calls itself to its peers.
+    #[serde(deserialize_with = "read_name")]
+    pub name: String,
+    pub kind: KindWord,
+    /// Multiaddrs to listen on.
+    #[serde(default = "listen_default")]
+    pub listen: Vec<String>,
+    /// Multiaddrs that invitations and profiles name. If there are none, they name the listen addresses.
+    #[serde(default, deserialize_with = "read_announced")]
+    pub announce: Vec<String>,
+    /// Whether the node forwards other nodes' hints. By default a vendor's node does, and a person's does not.
+    pub carry: Option<bool>,
+    #[serde(default)]
+    pub store: StoreSettings,
+    #[serde(default)]
+    pub gateway: GatewaySettings,
+}
+
+/// The `[gateway]` table of the settings.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct GatewaySettings {
+    /// `HOST:PORT`. Without it there is no gateway.
+    pub address: Option<String>,
+    /// The certificate with its chain, as PEM. A relative path begins at the home.
+    pub tls_cert: Option<PathBuf>,
+    /// Its private key, as PEM.
+    pub tls_key: Option<PathBuf>,
+    /// The `HOST:PORT` at which the company's other nodes reach it, if that is not what it listens on.
+    pub announce: Option<String>,
+    /// Whether webhooks may go to this machine and to private networks, and without TLS.
+    pub private_webhooks: bool,
+}
+
+impl GatewaySettings {
+    /// These settings, with each one replaced that `typed` has.
+    #[must_use]
+    pub fn overridden_by(self, typed: Self) -> Self {
+        Self {
+            address: typed.address.or(self.address),
+            tls_cert: typed.tls_cert.or(self.tls_cert),
+            tls_key: typed.tls_key.or(self.tls_key),
+            announce: typed.announce.or(self.announce),
+            private_webhooks: typed.private_webhooks || self.private_webhooks,
+        }
+    }
+}
+
+/// The `[store]` table of the settings.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct StoreSettings {
+    /// The engine of a store in the home. It does not count beside `postgres`.
+    pub engine: EngineName,
+    /// If there is this table, the rows and the vault are in a database, and not in the home.
+    pub postgres: Option<PostgresSettings>,
+}
+
+/// The part of the settings that every version has.
+#[derive(Deserialize)]
+struct AnyFormat {
+    format: toml::Spanned<u32>,
+}
+
+/// The wildcard addresses for IPv4 and IPv6 at this port. For port 0 the system chooses one, once.
+fn listen_everywhere(port: u16) -> Vec<String> {
+    let of = |ip: &str| [format!("{ip}/udp/{port}/quic-v1"), format!("{ip}/tcp/{port}")];
+    ["/ip4/0.0.0.0", "/ip6/::"].map(of).concat()
+}
+
+fn listen_default() -> Vec<String> {
+    listen_everywhere(0)
+}
+
+/// Drops the IPv6 wildcard addresses on a system without IPv6. If no others remain, they are kept, so that the start
+/// reports the error.
+fn on_this_system(listen: &[String], has_ipv6: bool) -> Vec<String> {
+    let there = listen.iter().filter(|address| has_ipv6 || !address.starts_with("/ip6/::/"));
+    let there: Vec<String> = there.cloned().collect();
+    if there.is_empty() { listen.to_vec() } else { there }
+}
+
+/// Normalises and validates a node's own name. It goes into signed entries, and peers refuse a log with an invalid one.
+#[must_use]
+pub fn own_name(text: &str) -> Option<String> {
+    let name: String = text.trim().nfc().collect();
+    let is_one = (1..=PETNAME_MAX_BYTES).contains(&name.len()) && !name.chars().any(char::is_control);
+    is_one.then_some(name)
+}
+
+fn read_name<'de, D: Deserializer<'de>>(from: D) -> Result<String, D::Error> {
+    let refused = || {
+        D::Error::custom(format!("a name has from 1 to {PETNAME_MAX_BYTES} bytes, none of them a control character"))
+    };
+    own_name(&String::deserialize(from)?).ok_or_else(refused)
+}
+
+/// Normalises and validates addresses to announce. They go into signed entries, and peers refuse a log with too many or
+/// too long ones.
+pub fn announced(addresses: &[String]) -> Result<Vec<String>, NodeRefusal> {
+    let is_somebodys = |host: &Host| match host {
+        Host::Ip4(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_broadcast()),
+        Host::Ip6(ip) => !(ip.is_unspecified() || ip.is_multicast() || ip.is_unicast_link_local()),
+        Host::Dns(_) => true,
+    };
+    let mut all = Vec::new();
+    for address in addresses {
+        let normal = dial_address(address).filter(|read| is_somebodys(&read.host)).map(|read| multiaddr(&read));
+        let normal = normal.filter(|normal| normal.len() <= ADDRESS_MAX_BYTES);
+        let normal = normal.ok_or_else(|| NodeRefusal::BadAnnounce { address: address.clone() })?;
+        if !all.contains(&normal) {
+            all.push(normal);
+        }
+    }
+    if all.len() > ADDRESSES_MAX {
+        return Err(NodeRefusal::TooManyAnnounced { most: ADDRESSES_MAX as u64 });
+    }
+    Ok(all)
+}
+
+fn read_announced<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
+    announced(&Vec::deserialize(from)?).map_err(|refusal| match refusal {
+        NodeRefusal::BadAnnounce { address } => D::Error::custom(format!(
+            "others can't call {address:?}: write /dns/NAME/tcp/PORT or /ip4/ADDRESS/udp/PORT/quic-v1"
+        )),
+        _ => D::Error::custom(format!("at most {ADDRESSES_MAX} addresses can be announced")),
+    })
+}
+
+/// Returns the first TCP port among these multiaddrs, or else the first port of any kind.
+#[must_use]
+pub fn port_of<'a>(addresses: impl IntoIterator<Item = &'a String>) -> Option<u16> {
+    let read = addresses.into_iter().filter_map(|address| dial_address(address));
+    read.min_by_key(|address| address.transport != Transport::Tcp).map(|address| address.port)
+}
+
+impl Settings {
+    /// The settings of a new home. A person's node listens on loopback, and a company's on all interfaces at `port`.
+    #[must_use]
+    pub fn new(node: String, name: String, kind: KindWord, port: u16) -> Self {
+        let listen = match kind {
+            KindWord::Person => LISTEN_HERE.map(str::to_owned).to_vec(),
+            KindWord::Vendor => listen_everywhere(port),
+        };
+        let (store, gateway) = (StoreSettings::default(), GatewaySettings::default());
+        Self { format: FORMAT, node, name, kind, listen, announce: Vec::new(), carry: None, store, gateway }
+    }
+
+    /// Whether the node listens on loopback only.
+    #[must_use]
+    pub fn is_for_here(&self) -> bool {
+        let here = |address: &String| address.starts_with("/ip4/127.") || address.starts_with("/ip6/::1/");
+        self.listen.iter().all(here)
+    }
+
+    /// Sets `listen` to all interfaces at this port. The rest of the file stays as its owner wrote it.
+    pub fn let_others_reach(home: &Path, port: u16) -> Result<Vec<String>, Failure> {
+        /// The position of the addresses in the file.
+        #[derive(Deserialize)]
+        struct Spans {
+            listen: Option<toml::Spanned<Vec<String>>>,
+        }
+        let path = home.join(FILE);
+        let failed = |error: io::Error| Failure::io(&path, &error);
+        let mut text = read_small(&path).map_err(failed)?;
+        let listen = listen_everywhere(port);
+        let spans: Spans = toml::from_str(&text).map_err(|error| failed(io::Error::other(error.message())))?;
+        match spans.listen {
+            Some(former) => text.replace_range(former.span(), &list(&listen)),
+            // It goes at the top, since below a heading it would belong to that table.
+            None => text.insert_str(0, &format!("listen = {}\n", list(&listen))),
+        }
+        replace_file(&path, text.as_bytes()).map_err(failed)?;
+        Ok(listen)
+    }
+
+    /// Marks an older home as one of this format, so that an older program refuses it. Such a program would overlook
+    /// the packs, so this comes before the first step. The rest of the file stays as its owner wrote it.
+    pub fn raise_format(&self, home: &Path) -> Result<(), Failure> {
+        if self.format == FORMAT {
+            return Ok(());
+        }
+        let path = home.join(FILE);
+        let failed = |error: io::Error| Failure::io(&path, &error);
+        let mut text = read_small(&path).map_err(failed)?;
+        let AnyFormat { format } = toml::from_str(&text).map_err(|error| failed(io::Error::other(error.message())))?;
+        text.replace_range(format.span(), &FORMAT.to_string());
+        replace_file(&path, text.as_bytes()).map_err(failed)
+    }
+
+    /// The listen addresses, without the IPv6 wildcards if this system has no IPv6.
+    #[must_use]
+    pub fn listens(&self) -> Vec<String> {
+        // Every system with IPv6 has this address.
+        on_this_system(&self.listen, UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok())
+    }
+
+    /// Whether the node forwards other nodes' hints.
+    #[must_use]
+    pub fn carries(&self) -> bool {
+        self.carry.unwrap_or(self.kind == KindWord::Vendor)
+    }
+
+    /// Reads the settings of a home.
+    pub fn load(home: &Path) -> Result<Self, Failure> {
+        let path = home.join(FILE);
+        let shown = path.display().to_string();
+        let refusal = match read_small(&path) {
+            Ok(text) => return Self::read(&text, shown).map(|settings| settings.with_paths_from(home)),
+            // "No home" would tell the owner to make a new one, although all the data is still here.
+            Err(error) if error.kind() == io::ErrorKind::NotFound && home.join(VAULT).exists() => {
+                NodeRefusal::SettingsGone { path: shown }
+            }
+            Err(error) => match error.kind() {
+                io::ErrorKind::NotFound => NodeRefusal::NoHome { home: home.display().to_string() },
+                io::ErrorKind::InvalidData => NodeRefusal::BadSettings { path: shown, why: error.to_string() },
+                _ => return Err(Failure::io(&path, &error)),
+            },
+        };
+        Err(refusal.into())
+    }
+
+    fn read(text: &str, path: String) -> Result<Self, Failure> {
+        let bad = |error: &toml::de::Error| {
+            let line = error.span().map_or(1, |span| text[..span.start].matches('\n').count() + 1);
+            NodeRefusal::BadSettings { path: path.clone(), why: format!("line {line}: {}", error.message()) }
+        };
+        let AnyFormat { format } = toml::from_str(text).map_err(|error| bad(&error))?;
+        let format = format.into_inner();
+        if format > FORMAT {
+            return Err(NodeRefusal::HomeNewer { version: format.into() }.into());
+        }
+        Ok(toml::from_str(text).map_err(|error| bad(&error))?)
+    }
+
+    /// The file as `init` writes it.
+    fn to_text(&self) -> String {
+        format!(
+            "# Settings of an Allod node. The node reads them when it starts.\n\
+             format = {FORMAT}\n\
+             node = {node}\n\
+             # What this node calls itself to its peers.\n\
+             name = {name}\n\
+             # \"person\" or \"vendor\".\n\
+             kind = {kind}\n\
+             # Where to listen: only this machine reaches 127.0.0.1. The system chooses a port 0 once, and the node \
+             keeps it.\n\
+             listen = {listen}\n\
+             # Where others are told to call, if that is a name or the outer address of a forwarded port.\n\
+             {announce}\n\
+             # Whether hints of others are carried; a vendor's node does unless told not to.\n\
+             {carry}\n\
+             \n\
+             {store}\
+             {gateway}",
+            gateway = if self.kind == KindWord::Vendor { GATEWAY_EXAMPLE } else { "" },
+            node = quoted(&self.node),
+            name = quoted(&self.name),
+            kind = quoted(self.kind.into_kind().as_str()),
+            carry = self.carry.map_or_else(|| "# carry = true".to_owned(), |carry| format!("carry = {carry}")),
+            listen = list(&self.listen),
+            announce = match self.announce.as_slice() {
+                [] => "# announce = [\"/dns/shop.example/tcp/4001\"]".to_owned(),
+                addresses => format!("announce = {}", list(addresses)),
+            },
+            store = match &self.store.postgres {
+                Some(postgres) => postgres.to_text(),
+                None => format!(
+                    "[store]\n# \"sled\" or \"redb\". It can't be changed once there is a store.\nengine = {}\n",
+                    quoted(self.store.engine.as_str())
+                ),
+            },
+        )
+    }
+
+    /// The shard of a home that keeps its store in PostgreSQL. `None` also if its settings can't be read.
+    #[must_use]
+    pub fn shard_of(dir: &Path) -> Option<u8> {
+        Some(Self::load(dir).ok()?.store.postgres?.shard)
+    }
+
+    /// Writes the settings file of a new home.
+    pub fn write(&self, home: &Path) -> io::Result<()> {
+        replace_file(&home.join(FILE), self.to_text().as_bytes())
+    }
+}
+
+fn quoted(text: &str) -> String {
+    toml::Value::from(text).to_string()
+}
+
+fn list(texts: &[String]) -> String {
+    let quoted: Vec<_> = texts.iter().map(|text| quoted(text)).collect();
+    format!("[{}]", quoted.join(", "))
+}
+
+fn read_small(path: &Path) -> io::Result<String> {
+    let mut file = open_file(path)?;
+    let bytes = file.metadata()?.len();
+    if bytes > CONFIG_MAX_BYTES {
+        return Err(io::Error::new(io::ErrorKind::FileTooLarge, format!("{bytes} bytes are too many")));
+    }
+    let mut text = String::new();
+    file.read_to_string(&mut text)?;
+    Ok(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use allod_protocol::model::refusal::{Code, Fact};
+
+    use super::*;
+
+    fn settings(name: &str) -> Settings {
+        Settings::new("0123abcd".to_owned(), name.to_owned(), KindWord::Vendor, 12_345)
+    }
+
+    fn read(text: &str) -> Result<Settings, Failure> {
+        Settings::read(text, "config.toml".to_owned())
+    }
+
+    #[test]
+    fn what_init_writes_reads_as_the_same_whatever_the_name() {
+        for name in ["alice", "d'Arc \"la\" \\ Pucelle", "Ω\" [store] engine = \"x\"", &"и".repeat(32)] {
+            assert_eq!(read(&settings(name).to_text()).unwrap(), settings(name), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_name_that_no_peer_takes_is_refused_with_its_line() {
+        for name in ["", " ", "a\nb", &"и".repeat(33), &"x".repeat(65)] {
+            for (changed, line) in [
+                (Settings { name: name.to_owned(), ..settings("shop") }, 5),
+                (Settings { node: name.to_owned(), ..settings("shop") }, 3),
+            ] {
+                let failure = read(&changed.to_text()).unwrap_err();
+                assert_eq!((failure.id, failure.code), ("node-bad-settings", Code::Usage), "{name:?}");
+                let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
+                assert!(why.starts_with(&format!("line {line}: a name has from 1 to 64 bytes")), "{why}");
+            }
+        }
+        assert_eq!(read(&settings(" Zoe\u{308} ").to_text()).unwrap().name, "Zo\u{eb}");
+    }
+
+    #[test]
+    fn an_unknown_setting_of_the_store_is_refused() {
+        let mistyped = settings("shop").to_text().replace("engine = \"sled\"", "engin = \"redb\"");
+        assert_eq!(read(&mistyped).unwrap_err().id, "node-bad-settings");
+    }
+
+    #[test]
+    fn an_unknown_setting_is_refused_with_its_line() {
+        let failure = read(&settings("shop").to_text().replace("listen =", "lisen =")).unwrap_err();
+        assert_eq!(failure.id, "node-bad-settings");
+        let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
+        assert!(why.starts_with("line 9: unknown field `lisen`"), "{why}");
+    }
+
+    #[test]
+    fn settings_of_a_newer_program_are_known_as_such_even_if_they_do_not_read() {
+        let failure = read("format = 3\n[store]\nengine = \"postgresql\"\nfleet = true\n").unwrap_err();
+        assert_eq!(failure, NodeRefusal::HomeNewer { version: 3 }.into());
+        assert_eq!(failure.code, Code::Failed);
+    }
+
+    #[test]
+    fn a_home_without_settings_is_none_only_if_there_is_no_vault() {
+        let home = tempfile::tempdir().unwrap();
+        assert_eq!(Settings::load(home.path()).unwrap_err().id, "node-no-home");
+        fs::write(home.path().join(VAULT), "").unwrap();
+        let failure = Settings::load(home.path()).unwrap_err();
+        assert_eq!((failure.id, failure.code), ("node-settings-gone", Code::Damaged));
+    }
+
+    #[test]
+    fn settings_that_are_no_text_are_bad_settings() {
+        let home = tempfile::tempdir().unwrap();
+        fs::write(home.path().join(FILE), b"format = 1\nnode = \"\xff\"\n").unwrap();
+        let failure = Settings::load(home.path()).unwrap_err();
+        assert_eq!((failure.id, failure.code), ("node-bad-settings", Code::Usage));
+    }
+
+    #[test]
+    fn settings_left_out_have_defaults() {
+        let read = read("format = 1\nnode = \"n\"\nname = \"alice\"\nkind = \"person\"\n").unwrap();
+        assert_eq!((read.listen.len(), read.store.engine, read.carries()), (4, EngineName::Sled, false));
+    }
+
+    #[test]
+    fn a_new_company_listens_for_everybody_at_one_port_and_a_new_person_for_this_machine() {
+        let listen = settings("shop").listen;
+        for every in ["/ip4/0.0.0.0/", "/ip6/::/"] {
+            let there = listen.iter().filter(|address| address.starts_with(every) && address.contains("/12345"));
+            assert_eq!(there.count(), 2, "{listen:?}");
+        }
+        let person = Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 12_345);
+        assert!(person.listen.iter().all(|address| address.starts_with("/ip4/127.0.0.1/")), "{:?}", person.listen);
+    }
+
+    #[test]
+    fn whoever_lets_others_reach_the_node_keeps_what_else_stands_in_the_file() {
+        let home = tempfile::tempdir().unwrap();
+        let path = home.path().join(FILE);
+        let person = Settings::new("n".to_owned(), "alice".to_owned(), KindWord::Person, 0).to_text();
+        for (before, also) in [
+            (person + "# mine\n", "# mine\n"),
+            ("format = 1\nnode = \"n\"\nname = \"a\"\nkind = \"person\"\n[store]\n".to_owned(), "[store]\n"),
+        ] {
+            fs::write(&path, &before).unwrap();
+            let listen = Settings::let_others_reach(home.path(), 12_345).unwrap();
+            assert_eq!(Settings::load(home.path()).unwrap().listen, listen);
+            assert!(listen.contains(&"/ip4/0.0.0.0/tcp/12345".to_owned()), "{listen:?}");
+            assert!(fs::read_to_string(&path).unwrap().ends_with(also));
+        }
+    }
+
+    #[test]
+    fn a_system_without_ipv6_is_no_reason_not_to_start_unless_nothing_else_is_asked_for() {
+        let both = settings("shop").listen;
+        assert_eq!(on_this_system(&both, true), both);
+        assert_eq!(on_this_system(&both, false), &both[..2]);
+        let alone = ["/ip6/::/tcp/4001".to_owned()];
+        assert_eq!(on_this_system(&alone, false), alone);
+        assert!(on_this_system(&[], false).is_empty(), "a node that only dials");
+    }
+
+    #[test]
+    fn a_vendor_carries_unless_it_is_told_not_to_and_a_person_if_told_to() {
+        for (kind, expected) in [(KindWord::Vendor, [true, true, false]), (KindWord::Person, [false, true, false])] {
+            let carries = |carry| Settings { kind, carry, ..settings("shop") }.carries();
+            assert_eq!([None, Some(true), Some(false)].map(carries), expected, "{kind:?}");
+        }
+    }
+
+    #[test]
+    fn a_settings_file_that_is_far_too_large_is_not_read() {
+        let home = tempfile::tempdir().unwrap();
+        settings("shop").write(home.path()).unwrap();
+        let path = home.path().join(FILE);
+        let room = usize::try_from(CONFIG_MAX_BYTES).unwrap() - fs::read(&path).unwrap().len();
+        let padded = |blanks: usize| fs::read_to_string(&path).unwrap() + &"\n".repeat(blanks);
+        fs::write(&path, padded(room)).unwrap();
+        assert_eq!(Settings::load(home.path()).unwrap(), settings("shop"));
+        fs::write(&path, padded(1)).unwrap();
+        assert_eq!(Settings::load(home.path()).unwrap_err().id, "node-home-io");
+    }
+
+    #[test]
+    fn only_what_others_can_call_and_a_profile_holds_is_announced() {
+        let with = |announce: &[String]| read(&Settings { announce: announce.to_vec(), ..settings("shop") }.to_text());
+        let twice = ["/dns4/Shop.Example/tcp/4001", "/dns/shop.example/tcp/4001"].map(str::to_owned);
+        assert_eq!(with(&twice).unwrap().announce, twice[1..]);
+        let long = format!("/dns/{}/tcp/1", ["a"; 127].join("."));
+        for bad in ["shop.example:4001", "/dns/shop.example/tcp/0", "/ip4/0.0.0.0/tcp/1", "/ip6/fe80::1/tcp/1", &long] {
+            let failure = with(&[bad.to_owned()]).unwrap_err();
+            let Fact::Text(why) = &failure.facts[1].1 else { panic!("a text") };
+            assert!(why.starts_with("line 11: others can't call") && why.contains(bad), "{why}");
+        }
+        let many: Vec<String> = (0..=ADDRESSES_MAX).map(|host| format!("/ip4/192.0.2.{host}/tcp/1")).collect();
+        assert_eq!(with(&many[1..]).unwrap().announce, many[1..]);
+        assert_eq!(with(&many).unwrap_err().id, "node-bad-settings");
+    }
+}

@@ -1,0 +1,52 @@
+//! The settings of a home whose store is in PostgreSQL.
+
+use std::path::{Path, PathBuf};
+
+use allod_core::failure::Failure;
+use serde::Deserialize;
+
+use super::{FILE, Settings, quoted, read_small};
+
+/// The `[store.postgres]` table of the settings.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct PostgresSettings {
+    /// The file with the database's libpq URL. A relative path begins at the home.
+    pub url_file: PathBuf,
+    /// The file with the company's secret. A relative path begins at the home.
+    pub secret_file: PathBuf,
+    pub shard: u8,
+}
+
+impl PostgresSettings {
+    /// A home's settings file with this table at its end. The rest stays as its owner wrote it.
+    pub(crate) fn appended_to(&self, home: &Path) -> Result<String, Failure> {
+        let path = home.join(FILE);
+        let former = read_small(&path).map_err(|error| Failure::io(&path, &error))?;
+        let text = format!("{former}\n{}", self.to_text());
+        // An inline table `store` takes no further key.
+        Settings::read(&text, path.display().to_string()).map(|_| text)
+    }
+
+    pub(super) fn to_text(&self) -> String {
+        format!(
+            "# The rows and the keys are in this database. The home holds none.\n\
+             [store.postgres]\n\
+             url_file = {}\n\
+             secret_file = {}\n\
+             shard = {}\n",
+            quoted(&self.url_file.to_string_lossy()),
+            quoted(&self.secret_file.to_string_lossy()),
+            self.shard,
+        )
+    }
+}
+
+impl Settings {
+    pub(super) fn with_paths_from(mut self, home: &Path) -> Self {
+        if let Some(PostgresSettings { url_file, secret_file, .. }) = &mut self.store.postgres {
+            (*url_file, *secret_file) = (home.join(&url_file), home.join(&secret_file));
+        }
+        self
+    }
+}

@@ -1,0 +1,205 @@
+//! Moves a stopped home's rows and vault into PostgreSQL, as shard 0.
+//!
+//! ```text
+//! step                            who can serve if the move is killed after it
+//! add the shard, as filling       the home
+//! empty it, copy, read it back    the home
+//! name the database in settings   nobody
+//! declare the shard ready         the shard
+//! remove the home's own copy      the shard
+//! ```
+//!
+//! So there are never two copies that can be served. A shard that is still filling is always copied again, since the
+//! home may have run in between.
+
+use std::{
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    kind::KindWord,
+    limits::{BACKUP_PAGE_ROWS, BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
+};
+use allod_crypto::ProtectionKind;
+use allod_platform::{
+    home::{self, Home},
+    rng,
+};
+use allod_protocol::{
+    sharing::agent::AgentId,
+    step::store::{Batch, Row, Store, StoreFault, View},
+};
+use allod_store::postgres::{Database, DatabaseError, MARKS_FILE, PostgresStore, State};
+
+use super::{ShardSettings, confirm_own, read, seizing};
+use crate::{
+    config,
+    config::{PostgresSettings, Settings},
+    disk_reserve, init,
+    init::STORE,
+    vault_file,
+    vault_file::{Key, VaultFile, protect},
+};
+
+/// A move that has been checked, and has changed nothing yet.
+pub struct Move {
+    home: Home,
+    settings: Settings,
+    to: PostgresSettings,
+    /// The new settings file, unless the home has it already.
+    switch: Option<String>,
+    /// The database, if its shard is complete.
+    filled: Option<Arc<Database>>,
+}
+
+impl Move {
+    /// Checks the home and the database, and locks the home.
+    pub fn prepare(dir: &Path, to: PostgresSettings) -> Result<Self, Failure> {
+        if init::is_half_made(dir) {
+            return Err(NodeRefusal::HomeHalfMade { home: dir.display().to_string() }.into());
+        }
+        if Settings::load(dir)?.kind != KindWord::Vendor {
+            return Err(NodeRefusal::MoveOfPerson {}.into());
+        }
+        let (target, secret) = read(&to.url_file, &to.secret_file)?;
+        let database = match Database::open(target, secret) {
+            Err(DatabaseError::NoStore) => None,
+            opened => Some(opened?),
+        };
+        let (home, settings) = (Home::open(dir)?, Settings::load(dir)?);
+        let row = database.as_ref().map(|database| seizing::row(database, 0)).transpose()?.flatten();
+        // A home that names a database may have been served from it, so its own copy goes nowhere else.
+        if settings.store.postgres.as_ref().is_some_and(|named| *named != to || row.is_none()) {
+            return Err(NodeRefusal::MovedElsewhere { path: dir.join(config::FILE).display().to_string() }.into());
+        }
+        if let (Some(database), Some(_)) = (&database, &row) {
+            confirm_own(database, 0, &settings.node)?;
+        }
+        let filled = database.filter(|_| row.is_some_and(|row| row.state != State::Filling));
+        let switch = match (&settings.store.postgres, &filled) {
+            (Some(_), _) => None,
+            (None, Some(_)) => return Err(NodeRefusal::MovedFromCopy {}.into()),
+            (None, None) => Some(to.appended_to(dir)?),
+        };
+        Ok(Self { home, settings, to, switch, filled })
+    }
+
+    /// Whether the vault is still to be moved, and has a passphrase.
+    pub fn needs_passphrase(&self) -> Result<bool, Failure> {
+        Ok(self.filled.is_none() && VaultFile::of(self.home.dir()).read()?.protection() == ProtectionKind::Passphrase)
+    }
+
+    /// Does what is left of the move, and returns how many rows the shard has.
+    pub fn finish(self, key: &Key) -> Result<u64, Failure> {
+        let rows = match &self.filled {
+            Some(database) => database.rows(0)?,
+            None => self.fill(key)?,
+        };
+        let dir = self.home.dir();
+        // The vault goes first, since the rows are useless without it.
+        let vault = dir.join(vault_file::FILE);
+        let own: [PathBuf; 4] = [home::unfinished(&vault), vault, dir.join(STORE), dir.join(disk_reserve::FILE)];
+        let removed = own.iter().try_for_each(|path| home::remove(path)).and_then(|()| home::sync_directory(dir));
+        removed.map(|()| rows).map_err(|error| Failure::io(dir, &error))
+    }
+
+    fn fill(&self, key: &Key) -> Result<u64, Failure> {
+        let (dir, rng) = (self.home.dir(), &mut rng());
+        let mut vault = VaultFile::of(dir).open(key)?;
+        let local = self.open_store(vault.store_created())?;
+        protect(&mut vault, None, rng);
+        vault.set_store_created();
+        let (vault, shared) = (vault.to_bytes(rng), ShardSettings::bytes_of(&self.settings));
+
+        let (target, secret) = read(&self.to.url_file, &self.to.secret_file)?;
+        let database = Database::create(target, secret)?;
+        if !database.add_shard(0, &vault, &shared)? {
+            confirm_own(&database, 0, &self.settings.node)?;
+        }
+        // An earlier attempt may have gone to another database, whose positions mean nothing here.
+        home::remove(&dir.join(MARKS_FILE)).map_err(|error| Failure::io(dir, &error))?;
+        let shard = seizing::hold(&database, 0, dir)?;
+        // Each pass has a cache of its own, so that the comparison reads the database.
+        let remote = || PostgresStore::new(Arc::clone(&shard));
+        let copied = |_: &[u8]| {
+            database.replace_settings(0, &shared)?;
+            shard.replace_vault(&vault)?;
+            let former = remote();
+            write(&mut remote(), rows_of(&former), |batch, (key, _)| batch.delete(key))?;
+            drop(former);
+            write(&mut remote(), rows_of(&*local), |batch, (key, value)| batch.put(key, value))?;
+            let rows = compare(&*local, &remote())?;
+            if *database.vault(0)? != *vault {
+                return Err(NodeRefusal::MoveDiffers {}.into());
+            }
+            self.switch_settings().map(|()| rows)
+        };
+        seizing::prepare(&shard, |row| row.state == State::Filling, copied)
+    }
+
+    fn open_store(&self, must_exist: bool) -> Result<Box<dyn Store>, Failure> {
+        let (dir, engine) = (self.home.dir(), self.settings.store.engine);
+        if let Some(found) = allod_store::kept_by_other(engine, &dir.join(STORE)) {
+            let path = dir.join(config::FILE).display().to_string();
+            return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
+        }
+        let store = allod_store::open(engine, &dir.join(STORE), must_exist)?;
+        store.check()?;
+        if !AgentId::all(&*store)?.is_empty() {
+            return Err(NodeRefusal::AgentKeepsPassphrase {}.into());
+        }
+        Ok(store)
+    }
+
+    fn switch_settings(&self) -> Result<(), Failure> {
+        let path = self.home.dir().join(config::FILE);
+        if let Some(text) = &self.switch {
+            home::replace_file(&path, text.as_bytes()).map_err(|error| Failure::io(&path, &error))?;
+        }
+        self.settings.raise_format(self.home.dir())
+    }
+}
+
+/// All rows in key order, read page by page.
+fn rows_of(view: &dyn View) -> impl Iterator<Item = Result<Row, StoreFault>> {
+    let (mut page, mut after) = (Vec::new().into_iter(), None::<Vec<u8>>);
+    std::iter::from_fn(move || {
+        if page.len() == 0 {
+            match view.scan(&[], after.as_deref(), BACKUP_PAGE_ROWS) {
+                Ok(rows) => (after, page) = (Some(rows.last()?.0.clone()), rows.into_iter()),
+                Err(fault) => return Some(Err(fault)),
+            }
+        }
+        page.next().map(Ok)
+    })
+}
+
+/// Commits one write for each row, in batches.
+fn write(
+    store: &mut dyn Store,
+    rows: impl Iterator<Item = Result<Row, StoreFault>>,
+    add: impl Fn(&mut Batch, Row),
+) -> Result<(), StoreFault> {
+    let mut batch = Batch::new();
+    for row in rows {
+        add(&mut batch, row?);
+        if batch.size_bytes() >= BATCH_MAX_BYTES || batch.len() == RESTORE_WRITES_MAX {
+            store.commit(&std::mem::take(&mut batch))?;
+        }
+    }
+    store.commit(&batch)
+}
+
+/// Checks that both have the same rows, and counts them.
+fn compare(one: &dyn View, other: &dyn View) -> Result<u64, Failure> {
+    let (mut ones, mut others, mut count) = (rows_of(one), rows_of(other), 0);
+    loop {
+        match (ones.next().transpose()?, others.next().transpose()?) {
+            (None, None) => return Ok(count),
+            (one, other) if one == other => count += 1,
+            _ => return Err(NodeRefusal::MoveDiffers {}.into()),
+        }
+    }
+}

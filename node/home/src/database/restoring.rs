@@ -1,0 +1,90 @@
+//! Accepts a shard whose database went back in time, by the rules of a restore from a backup.
+//!
+//! Nobody serves the shard until the rules have been applied to all its customers. After an interruption they are
+//! applied to all again. That ends logs which nobody has seen, as restoring a backup of a restored home does.
+
+use std::{path::Path, sync::Arc, thread, time::Instant};
+
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_platform::{home::Home, rng};
+use allod_protocol::{operations::restore as incarnation, step::command::NodeKind};
+use allod_store::postgres::{Database, Pace, PostgresStore, Shard, ShardRow, State};
+
+use super::{confirm_own, open, open_vault, seizing};
+use crate::{clock, clock::Clock, config::Settings, restore::step_by_step};
+
+/// A shard that no node serves.
+pub struct Unserved {
+    shard: Arc<Shard>,
+    row: ShardRow,
+    _home: Home,
+}
+
+impl Unserved {
+    /// Locks the home, and compares the database with what the home has seen. If the shard seems healthy, this takes
+    /// up to ten seconds to make sure that it has no writer.
+    pub fn find(dir: &Path) -> Result<Self, Failure> {
+        clock::confirm()?;
+        let settings = Settings::load(dir)?;
+        let postgres = settings.store.postgres.as_ref().ok_or(NodeRefusal::NotMoved {})?;
+        let (database, number) = (open(postgres)?, postgres.shard);
+        // This comes before the look, which would stop another company's shards.
+        confirm_own(&database, number, &settings.node)?;
+        let home = Home::open(dir)?;
+        let shard = seizing::hold(&database, number, dir)?;
+        shard.look()?;
+        let row = seizing::row(&database, number)?.ok_or(NodeRefusal::ShardLost { shard: number.into() })?;
+        match row.state {
+            State::Filling => return Err(NodeRefusal::ShardFilling { shard: number.into() }.into()),
+            State::Ready => confirm_still(&database, &row)?,
+            State::WentBack | State::Restoring => {}
+        }
+        Ok(Self { shard, row, _home: home })
+    }
+
+    /// The shard's number.
+    #[must_use]
+    pub fn number(&self) -> u8 {
+        self.row.shard
+    }
+
+    /// Whether a home has noticed that it went back. Otherwise only its operator can know.
+    #[must_use]
+    pub fn is_noticed(&self) -> bool {
+        self.row.state != State::Ready
+    }
+
+    /// Applies the rules. Returns the other shards that wait for the same, or may: all, if nobody had noticed.
+    pub fn restore(self) -> Result<Vec<u8>, Failure> {
+        let (shard, database) = (&self.shard, self.shard.database());
+        let is_back = |row: &ShardRow| matches!(row.state, State::WentBack | State::Restoring);
+        if !self.is_noticed() {
+            database.declare_went_back(&self.row)?;
+        }
+        let rows = database.shards()?;
+        let (own, others): (Vec<_>, Vec<_>) = rows.iter().partition(|row| row.shard == self.number());
+        if !own.into_iter().all(is_back) {
+            return Err(NodeRefusal::ShardServed { shard: self.number().into() }.into());
+        }
+        seizing::prepare(shard, is_back, |vault| {
+            let (vault, now, rng) = (open_vault(vault)?, Clock::start().now(), &mut rng());
+            let mut store = PostgresStore::new(Arc::clone(shard));
+            Ok(step_by_step(&mut store, |view, after| {
+                incarnation::begin(view, &vault, NodeKind::Vendor, now, rng, after)
+            })?)
+        })?;
+        Ok(others.into_iter().filter(|row| is_back(row) || !self.is_noticed()).map(|row| row.shard).collect())
+    }
+}
+
+/// Waits as long as a standby would. A restored row still names the writer that it had then.
+fn confirm_still(database: &Database, row: &ShardRow) -> Result<(), Failure> {
+    let (began, pace) = (Instant::now(), Pace::default());
+    while row.writer.is_some() && began.elapsed() < pace.takeover {
+        thread::sleep(pace.heartbeat / 2);
+        if seizing::row(database, row.shard)?.is_none_or(|now| now.position != row.position) {
+            return Err(NodeRefusal::ShardServed { shard: row.shard.into() }.into());
+        }
+    }
+    Ok(())
+}

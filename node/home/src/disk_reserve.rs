@@ -1,0 +1,164 @@
+//! A file that reserves disk space, so that the owner can still start the node and revoke grants on a full disk.
+//!
+//! Space is released just before a write that needs it, and what is left is reserved again right after. Otherwise the
+//! program that fills the disk would get it. Nothing here returns an error. A write that finds no space fails by
+//! itself, and `doctor` reports a missing reserve.
+
+use std::{
+    fs::{self, File},
+    io::{self, ErrorKind},
+    path::{Path, PathBuf},
+    sync::Arc,
+};
+
+use allod_core::limits::{RELEASED_FACTOR, RELEASED_MIN_BYTES, RESERVE_MAX_BYTES};
+use allod_platform::{disk, file, home::Pinned};
+
+use super::disk_space::Space;
+
+/// The file's name in the home.
+pub const FILE: &str = "reserve";
+/// The smallest allocation that is requested from the file system.
+const BLOCK_BYTES: u64 = 4_096;
+
+/// The reserve of a home. Only the process that has locked the home may change it.
+#[derive(Clone, Debug)]
+pub struct Reserve {
+    home: PathBuf,
+    /// The home directory as it was at the start, if it could be opened.
+    place: Option<Arc<Pinned>>,
+    is_kept: bool,
+}
+
+/// A guard for released space. Dropping it reserves what is left again.
+#[must_use]
+pub struct Released(Option<Reserve>);
+
+impl Reserve {
+    /// The reserve of this home, whether or not its file exists.
+    #[must_use]
+    pub fn of(home: &Path) -> Self {
+        Self { home: home.to_owned(), place: Pinned::of(home).ok().map(Arc::new), is_kept: true }
+    }
+
+    /// No reserve, for a home whose rows are not on its disk.
+    #[must_use]
+    pub fn none() -> Self {
+        Self { home: PathBuf::new(), place: None, is_kept: false }
+    }
+
+    /// Releases enough space for a write of this size, if the disk lacks it.
+    pub fn release(&self, size_bytes: u64) -> Released {
+        if !self.is_kept {
+            return Released(None);
+        }
+        let needed = RELEASED_MIN_BYTES + RELEASED_FACTOR * size_bytes;
+        let lacking = Space::under(&self.home).map_or(0, |space| needed.saturating_sub(space.free_bytes));
+        if lacking == 0 {
+            return Released(None);
+        }
+        let left = self.held_bytes().saturating_sub(lacking) / BLOCK_BYTES * BLOCK_BYTES;
+        // Some file systems hand out freed blocks only after a sync.
+        let _ = self.open().and_then(|file| file.set_len(left).and_then(|()| file.sync_all()));
+        Released(Some(self.clone()))
+    }
+
+    /// Creates or completes the file, if the disk has any free space.
+    pub fn refill(&self) {
+        if self.is_kept
+            && self.held_bytes() < RESERVE_MAX_BYTES
+            && Space::under(&self.home).is_some_and(|space| space.free_bytes > 0)
+        {
+            self.take_what_is_free();
+        }
+    }
+
+    /// The file's size, or 0 if it is missing or sparse, as a copy of it may be.
+    #[must_use]
+    pub fn held_bytes(&self) -> u64 {
+        let about = fs::symlink_metadata(self.home.join(FILE)).ok();
+        about.filter(|about| about.is_file() && disk::is_allocated(about)).map_or(0, |about| about.len())
+    }
+
+    /// Allocates as much as possible. It ignores the reported free space, which leaves out what root may still use.
+    fn take_what_is_free(&self) {
+        let (mut held, wanted) = (self.held_bytes(), Space::under(&self.home).map_or(0, Space::reserve_bytes));
+        if held >= wanted {
+            return;
+        }
+        let Ok(file) = self.open() else { return };
+        let mut piece = wanted - held;
+        while piece >= BLOCK_BYTES {
+            match disk::allocate(&file, held, piece).map_err(|error| error.kind()) {
+                Ok(()) => held += piece,
+                Err(ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => piece = piece / 2 / BLOCK_BYTES * BLOCK_BYTES,
+                Err(_) => return,
+            }
+            piece = piece.min(wanted - held);
+        }
+    }
+
+    fn open(&self) -> io::Result<File> {
+        // Never touch another home that has replaced ours, or the target of a symbolic link.
+        if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
+            return Err(ErrorKind::NotFound.into());
+        }
+        file::open_unfollowed(&self.home.join(FILE))
+    }
+}
+
+impl Drop for Released {
+    fn drop(&mut self) {
+        if let Some(reserve) = &self.0 {
+            reserve.take_what_is_free();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::os::unix::fs::MetadataExt;
+
+    use super::*;
+
+    #[test]
+    fn a_reserve_that_is_missing_or_a_hole_is_allocated() {
+        let home = tempfile::tempdir().unwrap();
+        let (reserve, path) = (Reserve::of(home.path()), home.path().join(FILE));
+        for _ in 0..2 {
+            assert_eq!(reserve.held_bytes(), 0);
+            reserve.refill();
+            assert!(fs::metadata(&path).unwrap().blocks() * 512 >= RESERVE_MAX_BYTES);
+            File::create(&path).unwrap().set_len(RESERVE_MAX_BYTES).unwrap();
+        }
+    }
+
+    #[test]
+    fn space_is_released_only_where_it_lacks_and_only_for_a_moment() {
+        let home = tempfile::tempdir().unwrap();
+        let reserve = Reserve::of(home.path());
+        reserve.refill();
+        for (size_bytes, left) in [(1, RESERVE_MAX_BYTES), (1 << 60, 0)] {
+            let released = reserve.release(size_bytes);
+            assert_eq!(reserve.held_bytes(), left);
+            drop(released);
+            assert_eq!(reserve.held_bytes(), RESERVE_MAX_BYTES);
+        }
+    }
+
+    #[test]
+    fn neither_a_links_target_nor_another_home_is_touched() {
+        let outside = tempfile::tempdir().unwrap();
+        let (home, other) = (outside.path().join("home"), outside.path().join("other"));
+        fs::create_dir(&home).unwrap();
+        fs::write(&other, "precious").unwrap();
+        std::os::unix::fs::symlink(&other, home.join(FILE)).unwrap();
+        let reserve = Reserve::of(&home);
+        drop(reserve.release(1 << 60));
+        assert_eq!(fs::read(&other).unwrap(), b"precious");
+        fs::rename(&home, outside.path().join("away")).unwrap();
+        fs::create_dir(&home).unwrap();
+        reserve.refill();
+        assert!(!home.join(FILE).exists());
+    }
+}

@@ -1,0 +1,187 @@
+//! The checks of `doctor` that need no running node.
+
+pub mod shard;
+
+use std::{
+    path::Path,
+    time::{Duration, SystemTime},
+};
+
+use allod_core::{doctor::Check, limits::RELEASED_MIN_BYTES};
+use allod_platform::{
+    defences::{self, Gap},
+    file,
+    home::{HomeError, confirm_private},
+};
+use allod_protocol::model::refusal::Code;
+
+use crate::{
+    config::{self, Settings},
+    disk_reserve::Reserve,
+    disk_space::Space,
+    vault_file,
+};
+
+/// A clock that is this far behind the home's files was set back or has stopped.
+const CLOCK_BACK_MAX: Duration = Duration::from_secs(120);
+/// 2026-11-01, a date before this program's release. An earlier clock is wrong.
+const BORN: Duration = Duration::from_secs(1_793_491_200);
+
+/// Runs the checks that need no running node. It blocks.
+#[must_use]
+pub fn examine_offline(dir: &Path) -> Vec<Check> {
+    let (kept, stopped) = match Settings::load(dir) {
+        Ok(settings) if settings.store.postgres.is_some() => (shard::examine(dir, &settings), "doctor-shard-stopped"),
+        _ => {
+            let disk = disk(Space::under(dir), Reserve::of(dir).held_bytes());
+            (vec![vault(&vault_file::VaultFile::of(dir)), disk], "doctor-not-running")
+        }
+    };
+    [vec![home(dir)], kept, vec![clock(dir), Check::bad("node", stopped)]].concat()
+}
+
+pub fn home(home: &Path) -> Check {
+    const NAME: &str = "home";
+    match confirm_private(home) {
+        Ok(()) => {}
+        Err(HomeError::OpenToOthers { path, access }) => return open_to_others(NAME, &path, access),
+        Err(other) => return Check::bad(NAME, "doctor-home-odd").text("detail", other.to_string()),
+    }
+    for name in [vault_file::FILE, config::FILE, allod_core::limits::SOCKET] {
+        let path = home.join(name);
+        if let Some(access) = file::shared(&path) {
+            return open_to_others(NAME, &path, access);
+        }
+    }
+    closed(home).unwrap_or_else(|| Check::ok(NAME, "doctor-home-ok"))
+}
+
+/// Reports a home in which no file can be created, as on a disk that is read-only or has no inode left.
+fn closed(home: &Path) -> Option<Check> {
+    let refused = tempfile::tempfile_in(home).err()?;
+    Some(Check::bad("home", "doctor-home-closed").text("detail", refused.to_string()))
+}
+
+fn open_to_others(name: &'static str, path: &Path, access: String) -> Check {
+    Check::bad(name, "doctor-home-open").text("path", path.display().to_string()).text("mode", access)
+}
+
+pub fn vault(file: &vault_file::VaultFile) -> Check {
+    const NAME: &str = "vault";
+    match file.read() {
+        Ok(vault) if vault.protection() == allod_crypto::ProtectionKind::None => {
+            // The owner chose this, so it is reported but passes.
+            Check::ok(NAME, "doctor-vault-unprotected")
+        }
+        Ok(_) => Check::ok(NAME, "doctor-vault-ok"),
+        Err(failure) if failure.code == Code::Damaged => {
+            Check::bad(NAME, "doctor-vault-bad").text("detail", failure.id)
+        }
+        // The vault is newer or unreadable but not damaged, so restoring a backup would be bad advice.
+        Err(failure) => Check::bad(NAME, "doctor-vault-unread").text("detail", failure.id),
+    }
+}
+
+pub fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
+    const NAME: &str = "disk";
+    const MIB: u64 = 1 << 20;
+    let Some(space) = space else { return Check::ok(NAME, "doctor-disk-unknown") };
+    let free = space.free_bytes / MIB;
+    let has_reserve = reserve_bytes >= RELEASED_MIN_BYTES.min(space.reserve_bytes() / 2);
+    match (space.is_full(), has_reserve) {
+        (true, true) => return Check::bad(NAME, "doctor-disk-full").number("reserve", reserve_bytes / 1024),
+        (true, false) => return Check::bad(NAME, "doctor-disk-used-up"),
+        (false, false) => return Check::bad(NAME, "doctor-disk-no-reserve").number("free", free),
+        (false, true) => {}
+    }
+    if space.is_short() {
+        return Check::bad(NAME, "doctor-disk-short").number("free", free).number("kept", space.kept_bytes() / MIB);
+    }
+    Check::ok(NAME, "doctor-disk-ok").number("free", free)
+}
+
+pub fn clock(home: &Path) -> Check {
+    const NAME: &str = "clock";
+    let newest = [vault_file::FILE, config::FILE]
+        .iter()
+        .filter_map(|file| home.join(file).metadata().ok()?.modified().ok())
+        .max()
+        .unwrap_or(SystemTime::UNIX_EPOCH);
+    clock_problem(SystemTime::now(), newest).unwrap_or_else(|| Check::ok(NAME, "doctor-clock-ok"))
+}
+
+/// Compares the clock with the program's age and the home's `newest` file.
+fn clock_problem(now: SystemTime, newest: SystemTime) -> Option<Check> {
+    const NAME: &str = "clock";
+    if now < SystemTime::UNIX_EPOCH + BORN {
+        return Some(Check::bad(NAME, "doctor-clock-early"));
+    }
+    let back = newest.duration_since(now).unwrap_or_default();
+    (back > CLOCK_BACK_MAX).then(|| Check::bad(NAME, "doctor-clock-back").number("seconds", back.as_secs()))
+}
+
+/// Tries the defences that depend on the system, and names each that is absent. It starts a reader, and blocks.
+#[must_use]
+pub fn examine_defences() -> Vec<Check> {
+    const NAME: &str = "defences";
+    let check = |gap| match gap {
+        Gap::CallerUnknown => Check::bad(NAME, "node-caller-unknown"),
+        Gap::NoReader => Check::bad(NAME, "node-reader-not-started"),
+        // The person can do nothing about these, so they are reported but pass.
+        Gap::ReaderReads => Check::ok(NAME, "doctor-gap-reads"),
+        Gap::ReaderWrites => Check::ok(NAME, "doctor-gap-writes"),
+        Gap::ReaderConnects => Check::ok(NAME, "doctor-gap-connects"),
+        Gap::ReaderStarts => Check::ok(NAME, "doctor-gap-starts"),
+        Gap::ReaderGrows => Check::ok(NAME, "doctor-gap-grows"),
+        Gap::MemoryOpen => Check::ok(NAME, "doctor-gap-memory"),
+    };
+    let checks = Vec::from_iter(defences::gaps().into_iter().map(check));
+    if checks.is_empty() { vec![Check::ok(NAME, "doctor-defences-ok")] } else { checks }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{fs, os::unix::fs::PermissionsExt};
+
+    use allod_protocol::model::refusal::Fact;
+
+    use super::*;
+
+    #[test]
+    fn a_file_that_others_may_read_is_named() {
+        let outside = tempfile::tempdir().unwrap();
+        fs::set_permissions(outside.path(), fs::Permissions::from_mode(0o700)).unwrap();
+        assert!(home(outside.path()).ok);
+        let path = outside.path().join(vault_file::FILE);
+        fs::write(&path, "").unwrap();
+        fs::set_permissions(&path, fs::Permissions::from_mode(0o640)).unwrap();
+        let check = home(outside.path());
+        assert_eq!((check.ok, check.id), (false, "doctor-home-open"));
+        assert_eq!(check.facts[1].1, Fact::Text("640".to_owned()));
+    }
+
+    #[test]
+    fn a_home_that_takes_no_file_is_named() {
+        assert_eq!(closed(Path::new("/proc")).unwrap().id, "doctor-home-closed");
+        assert_eq!(closed(tempfile::tempdir().unwrap().path()), None);
+    }
+
+    #[test]
+    fn a_clock_before_this_program_or_behind_its_own_files_is_wrong() {
+        let now = SystemTime::UNIX_EPOCH + BORN + Duration::from_secs(1_000_000);
+        assert_eq!(clock_problem(now, now + Duration::from_secs(60)), None);
+        assert_eq!(clock_problem(now, now + Duration::from_secs(600)).unwrap().id, "doctor-clock-back");
+        assert_eq!(clock_problem(SystemTime::UNIX_EPOCH, now).unwrap().id, "doctor-clock-early");
+    }
+
+    #[test]
+    fn a_disk_that_is_nearly_full_is_named() {
+        let space = |free_mib: u64| Some(Space { free_bytes: free_mib << 20, whole_bytes: 1 << 40 });
+        let with_reserve = |space| disk(space, 8 << 20);
+        assert_eq!(with_reserve(space(255)).facts, [("free", Fact::Number(255)), ("kept", Fact::Number(256))]);
+        assert_eq!([space(255), space(256), None].map(|space| with_reserve(space).ok), [false, true, true]);
+        assert_eq!(with_reserve(space(1)).id, "doctor-disk-full");
+        assert_eq!(disk(space(1), 4_096).id, "doctor-disk-used-up");
+        assert_eq!(disk(space(256), 0).id, "doctor-disk-no-reserve");
+    }
+}

@@ -1,0 +1,48 @@
+//! A node's home on disk, and all that is done to it while no node runs.
+//!
+//! - [`init()`] creates a home, and [`restore()`] creates one from a [`backup`].
+//! - [`config`] reads and writes its settings.
+//! - [`vault_file`] holds its keys, under a [`passphrase`] that the system's [`keyring`] may remember.
+//! - [`disk_space`] and [`disk_reserve`] keep it usable on a full disk.
+//! - [`doctor`] examines it.
+//! - [`database`] moves a company's store into PostgreSQL, and adds and restores shards.
+//!
+//! # Example
+//!
+//! ```
+//! use allod_core::kind::KindWord;
+//! use allod_home::config::Settings;
+//!
+//! let home = tempfile::tempdir()?;
+//! assert_eq!(Settings::load(home.path()).unwrap_err().id, "node-no-home");
+//!
+//! let settings = Settings::new("k7q2m4xa".to_owned(), "Alice".to_owned(), KindWord::Person, 0);
+//! settings.write(home.path())?;
+//! assert_eq!(Settings::load(home.path()), Ok(settings));
+//! # Ok::<(), std::io::Error>(())
+//! ```
+
+#[cfg(test)]
+extern crate self as allod_home;
+
+pub mod backup;
+pub mod clock;
+pub mod config;
+pub mod database;
+pub mod disk_reserve;
+pub mod disk_space;
+pub mod doctor;
+#[cfg(test)]
+mod fixtures;
+pub mod init;
+pub mod keyring;
+pub mod logging;
+pub mod passphrase;
+pub mod restore;
+pub mod vault_file;
+
+pub use self::{
+    init::{InitOptions, Initialised, init},
+    passphrase::{Prompt, set_by_phrase},
+    restore::{RestoreOptions, restore},
+};

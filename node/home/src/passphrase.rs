@@ -1,0 +1,241 @@
+//! Reads a passphrase from a file, systemd's credentials or a prompt. It never comes from an argument or an environment
+//! variable.
+//!
+//! If no source is available, the start fails at once instead of waiting for input.
+
+use std::{
+    fs::File,
+    io::{self, Read},
+    path::{Path, PathBuf},
+};
+
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    limits::PASSPHRASE_MAX_BYTES,
+    passphrase::{is_weak, suggestion},
+};
+use allod_crypto::ProtectionKind;
+use allod_platform::service;
+use zeroize::Zeroizing;
+
+use super::vault_file::{Key, VaultFile, protect};
+
+/// Asks for the passphrase. The command line supplies it if there is a terminal.
+pub type Prompt = Box<dyn FnOnce() -> io::Result<Zeroizing<String>> + Send>;
+
+/// The sources of the passphrase for this start.
+pub struct PassphraseSources {
+    pub file: Option<PathBuf>,
+    pub prompt: Option<Prompt>,
+}
+
+/// The name of our credential.
+pub const CREDENTIAL: &str = "passphrase";
+
+impl PassphraseSources {
+    /// Gets the key from the first available source: the file, the credential, or the prompt.
+    pub fn key(self, protection: ProtectionKind) -> Result<Key, Failure> {
+        self.key_from(protection, service::credentials())
+    }
+
+    /// Whether [`PassphraseSources::key`] would read a file.
+    #[must_use]
+    pub fn has_file(&self) -> bool {
+        self.file.is_some() || service::credentials().is_some_and(|folder| folder.join(CREDENTIAL).exists())
+    }
+
+    fn key_from(self, protection: ProtectionKind, credentials: Option<PathBuf>) -> Result<Key, Failure> {
+        if protection == ProtectionKind::None {
+            return Ok(Key::None);
+        }
+        let credential = || Some(credentials?.join(CREDENTIAL)).filter(|path| path.exists());
+        if let Some(file) = self.file.or_else(credential) {
+            return read_file(&file).map(Key::Passphrase);
+        }
+        let prompt = self.prompt.ok_or(NodeRefusal::NoPassphrase {})?;
+        prompt().map(Key::Passphrase).map_err(|_| NodeRefusal::NoPassphrase {}.into())
+    }
+}
+
+/// Sets or removes the passphrase of a stopped node, using its recovery phrase.
+pub fn set_by_phrase(
+    home: &Path,
+    phrase: Zeroizing<String>,
+    passphrase: Option<&Zeroizing<String>>,
+    rng: &mut dyn rand_core::CryptoRng,
+) -> Result<(), Failure> {
+    if let Some(passphrase) = passphrase {
+        checked(passphrase.clone())?;
+    }
+    let vault_file = VaultFile::of(home);
+    // A missing vault is reported first. Changing the vault then needs the home's lock.
+    vault_file.read()?;
+    let _taken = allod_platform::home::Home::open(home)?;
+    let mut vault = vault_file.open(&Key::Phrase(phrase))?;
+    protect(&mut vault, passphrase, rng);
+    vault_file.replace(&vault, rng)
+}
+
+/// Reads a passphrase file and strips the last line end. A multi-line passphrase can open a vault, but can't be set as
+/// a new one.
+pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
+    let refused = |detail: String| NodeRefusal::PassphraseFile { path: path.display().to_string(), detail };
+    let bytes = read_bytes(path).map_err(|error| refused(error.to_string()))?;
+    let text = allod_platform::file::secret_text(&bytes).ok_or_else(|| refused("it is not UTF-8".to_owned()))?;
+    let line = text.strip_suffix('\n').unwrap_or(&text);
+    let line = line.strip_suffix('\r').unwrap_or(line);
+    if has_valid_length(line) { Ok(Zeroizing::new(line.to_owned())) } else { Err(bad(line)) }
+}
+
+/// Reads at most the longest passphrase and a line end, in UTF-16 with its mark.
+fn read_bytes(path: &Path) -> io::Result<Zeroizing<Vec<u8>>> {
+    // The buffer never grows, since reallocating would leave a copy behind.
+    let mut bytes = Zeroizing::new(Vec::with_capacity(2 * PASSPHRASE_MAX_BYTES + 9));
+    File::open(path)?.take(2 * PASSPHRASE_MAX_BYTES as u64 + 8).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+/// Validates a new passphrase. It must not be empty or too long, nor contain a line break, which nobody could type.
+/// Nor may it be easy to guess.
+pub fn checked(passphrase: Zeroizing<String>) -> Result<Zeroizing<String>, Failure> {
+    if !has_valid_length(&passphrase) || passphrase.contains(['\n', '\r']) {
+        Err(bad(&passphrase))
+    } else if is_weak(&passphrase) {
+        Err(NodeRefusal::WeakPassphrase { suggestion: suggestion() }.into())
+    } else {
+        Ok(passphrase)
+    }
+}
+
+fn has_valid_length(passphrase: &str) -> bool {
+    (1..=PASSPHRASE_MAX_BYTES).contains(&passphrase.len())
+}
+
+fn bad(passphrase: &str) -> Failure {
+    let fault = match passphrase.len() {
+        0 => "empty",
+        length if length > PASSPHRASE_MAX_BYTES => "long",
+        _ => "lines",
+    };
+    NodeRefusal::BadPassphrase { fault: fault.to_owned(), most: PASSPHRASE_MAX_BYTES as u64 }.into()
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_protocol::model::refusal::Code;
+
+    use super::*;
+    use crate::{fixtures::past_the_lock, vault_file::normalized};
+
+    fn file(bytes: &[u8]) -> tempfile::NamedTempFile {
+        let file = tempfile::NamedTempFile::new().unwrap();
+        std::fs::write(file.path(), bytes).unwrap();
+        file
+    }
+
+    #[test]
+    fn a_file_is_read_without_its_line_end_and_with_its_blanks() {
+        for bytes in ["two words ", "two words \n", "two words \r\n"] {
+            assert_eq!(read_file(file(bytes.as_bytes()).path()).unwrap().as_str(), "two words ");
+        }
+        // An existing vault may have such a passphrase, and must still open.
+        assert_eq!(read_file(file(b"two\nlines\n").path()).unwrap().as_str(), "two\nlines");
+    }
+
+    #[test]
+    fn a_weak_passphrase_is_refused_and_the_suggested_one_is_not() {
+        for weak in [
+            "1",
+            "bonjour",
+            "aaaaaaaaaaaaaaaaaaaa",
+            "Password123",
+            "12345678901234",
+            "passwordpassword",
+            "abcdefghijklmn",
+        ] {
+            assert_eq!(checked(weak.to_owned().into()).unwrap_err().id, "node-weak-passphrase", "{weak}");
+        }
+        assert!(checked(suggestion().into()).is_ok() && suggestion() != suggestion());
+    }
+
+    #[test]
+    fn a_file_without_a_passphrase_is_refused() {
+        let long = vec![b'x'; PASSPHRASE_MAX_BYTES + 1];
+        for (bytes, id) in [
+            (&b""[..], "node-bad-passphrase"),
+            (b"\n", "node-bad-passphrase"),
+            (&long, "node-bad-passphrase"),
+            (b"\xff\xfe", "node-passphrase-file"),
+        ] {
+            assert_eq!(read_file(file(bytes).path()).unwrap_err().id, id);
+        }
+        assert_eq!(read_file(Path::new("/nonexistent/file")).unwrap_err().code, Code::Locked);
+        assert!(read_file(file(&long[1..]).path()).is_ok());
+    }
+
+    #[test]
+    fn a_file_is_read_into_one_piece_of_memory() {
+        let room = |length: usize| read_bytes(file(&vec![b'x'; length]).path()).unwrap().capacity();
+        assert_eq!(room(1), room(2 * PASSPHRASE_MAX_BYTES), "it grew, and left pieces behind");
+    }
+
+    #[test]
+    fn no_file_and_no_terminal_are_refused_at_once() {
+        let ways = PassphraseSources { file: None, prompt: None };
+        let failure = ways.key_from(ProtectionKind::Passphrase, None).err().unwrap();
+        assert_eq!((failure.id, failure.code.exit()), ("node-no-passphrase", 6));
+    }
+
+    #[test]
+    fn a_file_goes_before_a_credential_and_that_before_a_prompt() {
+        let credentials = tempfile::tempdir().unwrap();
+        let named = file(b"from the file");
+        let key = |file: Option<PathBuf>| {
+            let prompt: Prompt = Box::new(|| Ok(Zeroizing::new("from the prompt".to_owned())));
+            let ways = PassphraseSources { file, prompt: Some(prompt) };
+            match ways.key_from(ProtectionKind::Passphrase, Some(credentials.path().into())).unwrap() {
+                Key::Passphrase(text) => text.as_str().to_owned(),
+                _ => panic!("a passphrase"),
+            }
+        };
+        assert_eq!(key(None), "from the prompt");
+        std::fs::write(credentials.path().join("passphrase"), "from systemd\n").unwrap();
+        assert_eq!(key(None), "from systemd");
+        assert_eq!(key(Some(named.path().to_owned())), "from the file");
+    }
+
+    #[test]
+    fn a_phrase_sets_a_passphrase_only_where_no_node_runs_and_only_one_that_is_one() {
+        let made = crate::fixtures::TestHome::new(None);
+        let (home, phrase) = (made.dir(), Zeroizing::new(made.phrase.clone()));
+        let vault = VaultFile::of(&home);
+        let before = std::fs::read(vault.path()).unwrap();
+        let set = |text: &str| {
+            let text = Zeroizing::new(text.to_owned());
+            set_by_phrase(&home, phrase.clone(), Some(&text), &mut allod_platform::rng())
+        };
+        let open = || allod_platform::home::Home::open(&home).map_err(Failure::from);
+        let running = past_the_lock(open).unwrap();
+        assert_eq!(set("open sesame").unwrap_err().id, "node-already-running");
+        drop(running);
+        for text in ["", &"x".repeat(PASSPHRASE_MAX_BYTES + 1), "open\nsesame", "open sesame\n", "open\rsesame"] {
+            assert_eq!(set(text).unwrap_err().id, "node-bad-passphrase");
+        }
+        assert_eq!(std::fs::read(vault.path()).unwrap(), before);
+        past_the_lock(|| set("open sesame")).unwrap();
+        assert!(vault.open(&Key::Passphrase(Zeroizing::new("open sesame".to_owned()))).is_ok());
+    }
+
+    #[test]
+    fn each_keyboard_gives_the_same_bytes() {
+        let composed = Zeroizing::new("\u{e9}t\u{e9}".to_owned());
+        let apart = Zeroizing::new("e\u{301}te\u{301}".to_owned());
+        assert_eq!(normalized(&composed), normalized(&apart));
+    }
+
+    #[test]
+    fn a_passphrase_is_composed_in_one_piece_of_memory() {
+        let typed = Zeroizing::new("e\u{301}".repeat(100));
+        assert!(normalized(&typed).capacity() >= 3 * typed.len(), "it grew, and left pieces behind");
+    }
+}

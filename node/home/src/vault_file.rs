@@ -1,0 +1,339 @@
+//! Reads, opens and replaces the vault file.
+//!
+//! While the engine runs, it holds the only open vault. The file is always replaced atomically and durably, so that a
+//! rotated key can't come back.
+//!
+//! Without its vault a home is lost. So a running node caches its content, and writes it again if it is removed.
+//!
+//! A home on PostgreSQL has no such file. Its vault comes with the takeover, and is replaced in the shard's row.
+
+use std::{
+    io::{self, Read},
+    path::{Path, PathBuf},
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    thread,
+    time::{Duration, Instant},
+};
+
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    limits::{FILES_AWAITED, VAULT_MAX_BYTES},
+};
+use allod_crypto::{LockedVault, Phrase, Protection, ProtectionKind, UnlockError, Vault, VaultError};
+use allod_platform::{
+    home::{Pinned, open_file, replace_file},
+    process::is_out_of_files,
+};
+use allod_store::postgres::Shard;
+use rand_core::CryptoRng;
+use unicode_normalization::UnicodeNormalization;
+use zeroize::Zeroizing;
+
+use crate::config::Settings;
+
+/// The file's name in the home.
+pub const FILE: &str = crate::config::VAULT;
+
+/// The secret that opens a vault.
+pub enum Key {
+    Passphrase(Zeroizing<String>),
+    /// The 24 words, as they were typed.
+    Phrase(Zeroizing<String>),
+    /// No secret, for a vault without a passphrase.
+    None,
+}
+
+/// A home's vault file.
+pub struct VaultFile {
+    path: PathBuf,
+    /// The home directory as it was at the start, if it could be opened.
+    place: Option<Pinned>,
+    /// The current file. The mutex also serialises replacements.
+    newest: Mutex<Option<Pinned>>,
+    in_database: Option<InDatabase>,
+}
+
+struct InDatabase {
+    shard: Arc<Shard>,
+    /// What the shard's row holds, from the takeover on. Reading it never waits for the database.
+    bytes: Mutex<Option<Zeroizing<Vec<u8>>>>,
+}
+
+impl InDatabase {
+    fn bytes(&self) -> MutexGuard<'_, Option<Zeroizing<Vec<u8>>>> {
+        self.bytes.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl VaultFile {
+    /// Refers to the vault file of this home, without reading it.
+    #[must_use]
+    pub fn of(home: &Path) -> Self {
+        Self { path: home.join(FILE), place: Pinned::of(home).ok(), newest: Mutex::default(), in_database: None }
+    }
+
+    /// Refers to the vault of this shard. It can be read after [`VaultFile::take_over`].
+    #[must_use]
+    pub fn in_database(home: &Path, shard: Arc<Shard>) -> Self {
+        Self { in_database: Some(InDatabase { shard, bytes: Mutex::default() }), ..Self::of(home) }
+    }
+
+    /// Keeps the bytes that a takeover has found.
+    pub fn take_over(&self, bytes: Zeroizing<Vec<u8>>) {
+        if let Some(place) = &self.in_database {
+            *place.bytes() = Some(bytes);
+        }
+    }
+
+    /// The file's path.
+    #[must_use]
+    pub fn path(&self) -> &Path {
+        &self.path
+    }
+
+    /// The home directory.
+    #[must_use]
+    pub fn home(&self) -> &Path {
+        self.path.parent().unwrap_or(&self.path)
+    }
+
+    /// Reads the file without unlocking it.
+    pub fn read(&self) -> Result<LockedVault, Failure> {
+        let bytes = match &self.in_database {
+            Some(place) => place.bytes().clone().ok_or(NodeRefusal::Standby { shard: place.shard.number().into() })?,
+            None => self.read_file()?,
+        };
+        Vault::read(&bytes).map_err(|error| match error {
+            VaultError::Damaged => NodeRefusal::VaultDamaged {}.into(),
+            VaultError::Newer { version } => NodeRefusal::VaultNewer { version: version.into() }.into(),
+        })
+    }
+
+    fn read_file(&self) -> Result<Zeroizing<Vec<u8>>, Failure> {
+        let mut bytes = Zeroizing::new(Vec::new());
+        let read = open_file(&self.path).and_then(|file| file.take(VAULT_MAX_BYTES + 1).read_to_end(&mut bytes));
+        match read {
+            Ok(_) => {}
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                if Settings::load(self.home()).is_ok_and(|settings| settings.store.postgres.is_some()) {
+                    return Err(NodeRefusal::VaultInDatabase {}.into());
+                }
+                let home = self.home().display().to_string();
+                return Err(NodeRefusal::NoVault { home }.into());
+            }
+            Err(error) => return Err(self.io(&error)),
+        }
+        if u64::try_from(bytes.len()).unwrap_or(u64::MAX) > VAULT_MAX_BYTES {
+            return Err(NodeRefusal::VaultDamaged {}.into());
+        }
+        Ok(bytes)
+    }
+
+    /// Unlocks the vault. A passphrase blocks the thread for a quarter of a second.
+    pub fn open(&self, key: &Key) -> Result<Vault, Failure> {
+        let locked = self.read()?;
+        let (opened, wrong) = match key {
+            Key::Passphrase(_) if locked.protection() == ProtectionKind::None => {
+                return Err(NodeRefusal::NoPassphraseSet {}.into());
+            }
+            Key::None if locked.protection() == ProtectionKind::Passphrase => {
+                return Err(NodeRefusal::NoPassphrase {}.into());
+            }
+            Key::Passphrase(passphrase) => {
+                let passphrase = normalized(passphrase);
+                (locked.unlock_passphrase(passphrase.as_bytes()), NodeRefusal::WrongPassphrase {})
+            }
+            Key::Phrase(words) => {
+                let phrase = Phrase::parse(words).map_err(NodeRefusal::bad_phrase)?;
+                (locked.unlock_phrase(&phrase), NodeRefusal::WrongPhrase {})
+            }
+            Key::None => (locked.unlock_open(), NodeRefusal::VaultDamaged {}),
+        };
+        opened.map_err(|error| match error {
+            UnlockError::Wrong => wrong.into(),
+            UnlockError::Damaged => NodeRefusal::VaultDamaged {}.into(),
+            UnlockError::TooLittleMemory { kib } => NodeRefusal::TooLittleMemory { kib: kib.into() }.into(),
+        })
+    }
+
+    /// Replaces the file atomically and durably.
+    pub fn replace(&self, vault: &Vault, rng: &mut dyn CryptoRng) -> Result<(), Failure> {
+        if let Some(place) = &self.in_database {
+            let bytes = Zeroizing::new(vault.to_bytes(rng).to_vec());
+            return Ok(place.shard.replace_vault(&bytes).map(|()| self.take_over(bytes))?);
+        }
+        let mut newest = self.newest();
+        *newest = self.write(&vault.to_bytes(rng), newest.take())?;
+        Ok(())
+    }
+
+    /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be called again.
+    pub fn recreate_if_removed(&self) -> Result<bool, Failure> {
+        let mut newest = self.newest();
+        if self.in_database.is_some() || newest.as_ref().is_some_and(Pinned::is_kept) {
+            return Ok(false);
+        }
+        match (Pinned::with_content(&self.path), &*newest) {
+            (Err(error), Some(removed)) if error.kind() == io::ErrorKind::NotFound => {
+                let bytes = removed.content().map_err(|error| self.io(&error))?;
+                *newest = self.write(&bytes, None)?;
+                Ok(true)
+            }
+            (found, _) => {
+                *newest = Some(found.map_err(|error| self.io(&error))?);
+                Ok(false)
+            }
+        }
+    }
+
+    fn newest(&self) -> MutexGuard<'_, Option<Pinned>> {
+        self.newest.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Writes the file and returns it pinned. If file descriptors run out, it closes `spared` and retries.
+    fn write(&self, bytes: &[u8], mut spared: Option<Pinned>) -> Result<Option<Pinned>, Failure> {
+        if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
+            let home = self.home().display().to_string();
+            return Err(NodeRefusal::HomeMoved { home }.into());
+        }
+        let began = Instant::now();
+        while let Err(error) = replace_file(&self.path, bytes) {
+            if !is_out_of_files(&error) || began.elapsed() > FILES_AWAITED {
+                return Err(self.io(&error));
+            }
+            // Connections of strangers can use up all descriptors for a while.
+            if spared.take().is_none() {
+                thread::sleep(Duration::from_millis(25));
+            }
+        }
+        Ok(Pinned::with_content(&self.path).ok())
+    }
+
+    fn io(&self, error: &io::Error) -> Failure {
+        Failure::io(&self.path, error)
+    }
+}
+
+/// Sets the vault's passphrase, or none. Takes a quarter of a second.
+pub fn protect(vault: &mut Vault, passphrase: Option<&Zeroizing<String>>, rng: &mut dyn CryptoRng) {
+    let normalized = passphrase.map(normalized);
+    vault.set_passphrase(
+        normalized.as_ref().map_or(Protection::None, |text| Protection::Passphrase(text.as_bytes())),
+        rng,
+    );
+}
+
+/// Normalises a passphrase to NFC, so that every keyboard gives the same bytes.
+#[must_use]
+pub(crate) fn normalized(passphrase: &Zeroizing<String>) -> Zeroizing<String> {
+    // NFC at most triples the length. One allocation is therefore enough, and leaves no copy behind.
+    let mut normalized = Zeroizing::new(String::with_capacity(passphrase.len() * 3));
+    normalized.extend(passphrase.nfc());
+    normalized
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs::{self, File};
+
+    use allod_platform::{
+        isolation::{is_alone, passes_alone},
+        rng,
+    };
+
+    use super::*;
+    use crate::fixtures::TestHome;
+
+    #[test]
+    fn a_vault_is_never_written_over_that_of_another_home() {
+        let (old, new) = (TestHome::new(None), TestHome::new(None));
+        let file = VaultFile::of(&old.dir());
+        let vault = file.open(&Key::None).unwrap();
+        file.recreate_if_removed().unwrap();
+        fs::rename(old.dir(), old.dir().with_file_name("away")).unwrap();
+        fs::rename(new.dir(), old.dir()).unwrap();
+        let theirs = fs::read(file.path()).unwrap();
+        assert_eq!(file.replace(&vault, &mut rng()).unwrap_err().id, "node-home-moved");
+        assert_eq!(fs::read(file.path()).unwrap(), theirs);
+        fs::remove_file(file.path()).unwrap();
+        assert!(file.recreate_if_removed().is_err());
+        assert!(!file.path().exists());
+    }
+
+    #[test]
+    fn only_the_newest_vault_is_written_again() {
+        let home = TestHome::new(None);
+        let file = VaultFile::of(&home.dir());
+        let mut vault = file.open(&Key::None).unwrap();
+        assert!(!file.recreate_if_removed().unwrap());
+        let oldest = fs::read(file.path()).unwrap();
+        vault.set_store_created();
+        file.replace(&vault, &mut rng()).unwrap();
+        let newest = fs::read(file.path()).unwrap();
+        assert!(!file.recreate_if_removed().unwrap() && newest != oldest);
+        for _ in 0..2 {
+            fs::remove_file(file.path()).unwrap();
+            assert!(file.recreate_if_removed().unwrap());
+            assert_eq!(fs::read(file.path()).unwrap(), newest);
+        }
+        // A file that the owner put there counts as the newest.
+        fs::rename(file.path(), home.dir().join("moved")).unwrap();
+        fs::write(file.path(), &oldest).unwrap();
+        assert!(!file.recreate_if_removed().unwrap());
+        fs::remove_file(file.path()).unwrap();
+        assert!(file.recreate_if_removed().unwrap());
+        assert_eq!(fs::read(file.path()).unwrap(), oldest);
+    }
+
+    #[test]
+    fn a_vault_is_replaced_also_where_others_have_all_files_open_that_a_process_may_have() {
+        if !is_alone() {
+            let test = "a_vault_is_replaced_also_where_others_have_all_files_open_that_a_process_may_have";
+            passes_alone("ulimit -n 64", &format!("vault_file::tests::{test}"));
+            return;
+        }
+        let home = TestHome::new(None);
+        let file = VaultFile::of(&home.dir());
+        let mut vault = file.open(&Key::None).unwrap();
+        file.recreate_if_removed().unwrap();
+        let mut others = Vec::new();
+        let full = loop {
+            match File::open("/dev/null") {
+                Ok(other) => others.push(other),
+                Err(error) => break error,
+            }
+        };
+        assert_eq!(full.raw_os_error(), Some(libc::EMFILE));
+        vault.set_store_created();
+        file.replace(&vault, &mut rng()).unwrap();
+        drop(others);
+        assert!(file.open(&Key::None).unwrap().store_created());
+    }
+
+    #[test]
+    fn a_passphrase_opens_the_vault_however_its_accents_are_typed() {
+        let (composed, apart) = ("un bel \u{e9}t\u{e9} chaud", "un bel e\u{301}te\u{301} chaud");
+        for set in [composed, apart] {
+            let home = TestHome::new(Some(set));
+            let file = VaultFile::of(&home.dir());
+            for typed in [composed, apart] {
+                file.open(&Key::Passphrase(typed.to_owned().into())).unwrap();
+            }
+        }
+    }
+
+    #[test]
+    fn a_passphrase_that_was_changed_opens_it_however_its_accents_are_typed() {
+        let (composed, apart) = ("\u{e9}t\u{e9}", "e\u{301}te\u{301}");
+        let home = TestHome::new(None);
+        let file = VaultFile::of(&home.dir());
+        let mut vault = file.open(&Key::None).unwrap();
+        for set in [composed, apart] {
+            protect(&mut vault, Some(&Zeroizing::new(set.to_owned())), &mut rng());
+            file.replace(&vault, &mut rng()).unwrap();
+            for typed in [composed, apart] {
+                file.open(&Key::Passphrase(typed.to_owned().into())).unwrap();
+            }
+        }
+    }
+}

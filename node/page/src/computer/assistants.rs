@@ -1,0 +1,325 @@
+//! Screens that connect an assistant, show what it holds and has read, and remove it.
+
+pub(crate) mod question;
+pub(crate) mod shown;
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
+
+use allod_api::{
+    AddAgent, AgentJson, AskJson, AskWay, ListAgents, ListAsks, ListGrants, ListUses, RUNS_HERE, RemoveAgent,
+    RevokePeer, Text, UsedJson,
+};
+use allod_formats::time_text;
+use allod_messages::things::selector_label;
+use allod_protocol::{
+    model::time::Timestamp,
+    step::command::{AskState, GrantState},
+};
+use axum::{Router, response::Response};
+use maud::{Markup, html};
+
+use self::shown::{goes_to, may_keep, passphrase, path, when, wrong};
+use crate::{
+    framework::{
+        Choice, Field, FormData, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company_path, get,
+        get_post, go, marked, mention_own, post, time,
+    },
+    server::auth::ASSISTANTS,
+};
+
+const WEEK: Duration = Duration::from_secs(7 * 86_400);
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route(ASSISTANTS, get_post(new, add))
+        .route("/assistants/{name}", get(one))
+        .route("/assistants/{name}/lines", get(lines))
+        .route("/assistants/{name}/take-back", post(take_back))
+        .route("/assistants/{name}/end", post(end))
+        .route("/assistant-asks/{id}", post(question::lend))
+}
+
+pub async fn all(context: &PageContext) -> Result<Vec<AgentJson>, PageError> {
+    context.items(ListAgents::new()).await
+}
+
+/// Finds an assistant by name. If it was removed, redirects to its history under Companies.
+async fn named(context: &PageContext, name: &str) -> Result<AgentJson, PageError> {
+    let found = all(context).await?.into_iter().find(|agent| agent.agent == name);
+    found.ok_or_else(|| go(&company_path(name)).into())
+}
+
+/// What an assistant has now, and what it read in the last seven days. The reads are those of
+/// `allod used NAME --since 7d`.
+struct Week {
+    has: BTreeSet<String>,
+    until: Option<Timestamp>,
+    reads: Vec<UsedJson>,
+}
+
+impl Week {
+    async fn of(context: &PageContext, agent: &AgentJson) -> Result<Self, PageError> {
+        let reads = context.all(ListUses::new().peer(&agent.id).since(time_text::now().before(WEEK))).await?;
+        let mut grants = context.all(ListGrants::new().peer(&agent.id)).await?;
+        grants.retain(|grant| grant.state == GrantState::Active);
+        let has = grants.iter().flat_map(|grant| &grant.selectors).cloned().collect();
+        Ok(Self { has, until: grants.iter().filter_map(|grant| time(&grant.until)).max(), reads })
+    }
+
+    fn things_read(&self) -> usize {
+        BTreeSet::from_iter(self.reads.iter().map(|read| &read.path)).len()
+    }
+
+    fn holding(&self, locale: &Locale) -> Markup {
+        let until = self.until.map(|until| when(locale, until)).unwrap_or_default();
+        locale.say(msg!("agent-has", count = self.has.len(), until))
+    }
+
+    /// Returns a line for each ask under which the assistant read and for each declined ask, newest first.
+    fn days(&self, locale: &Locale, asks: &[AskJson]) -> Vec<(Timestamp, Markup)> {
+        let mut by_grant: BTreeMap<&str, Vec<&UsedJson>> = BTreeMap::new();
+        self.reads.iter().for_each(|read| by_grant.entry(&read.grant).or_default().push(read));
+        let line = |ask: &AskJson| {
+            let (id, at, count, paths): (_, _, _, BTreeSet<&String>) = match by_grant.get(ask.grant.as_text()) {
+                Some(reads) => {
+                    ("agent-did-read", &reads.last()?.at, reads.len(), reads.iter().map(|read| &read.path).collect())
+                }
+                None if ask.state == AskState::Declined => {
+                    ("agent-was-refused", &ask.at, 0, ask.selectors.iter().map(|one| &one.selector).collect())
+                }
+                None => return None,
+            };
+            let things = Vec::from_iter(paths.into_iter().map(|path| mention_own(locale, &[path])));
+            let said = locale.say(msg!(id, things = locale.list(&things), count));
+            let reason = locale.say(msg!("agent-quoted", reason = ask.reason.as_text()));
+            let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
+            Some((at, html! { (said) " " span.soft { (reason) } }))
+        };
+        let mut days = Vec::from_iter(asks.iter().filter_map(line));
+        days.sort_by_key(|(at, _)| std::cmp::Reverse(*at));
+        days
+    }
+}
+
+/// The part of Companies that lists assistants.
+pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Markup, PageError> {
+    let locale = &context.locale;
+    let weeks = futures::future::try_join_all(agents.iter().map(|agent| Week::of(context, agent))).await?;
+    Ok(html! {
+        section.part {
+            h2 { (locale.say("agent-yours")) }
+            @if !agents.is_empty() {
+                ul.ledger {
+                    @for (agent, week) in agents.iter().zip(&weeks) {
+                        li {
+                            h3.name { a href=(path(&agent.agent, "")) { (bdi(&agent.agent)) } }
+                            p {
+                                (locale.say(msg!("agent-read", peer = &agent.agent, count = week.things_read())))
+                                ". "
+                                (week.holding(locale))
+                            }
+                        }
+                    }
+                }
+            }
+            p { (locale.link(ASSISTANTS, "agent-connect")) }
+        }
+    })
+}
+
+/// The part of Settings that leads to connecting an assistant.
+pub fn setting(locale: &Locale) -> Markup {
+    html! {
+        section.part {
+            h2 { (locale.say("agent-yours")) }
+            p { (locale.say("agent-connect-lead")) }
+            p { (locale.link(ASSISTANTS, "agent-connect")) }
+        }
+    }
+}
+
+async fn new(context: PageContext) -> PageResult {
+    let (locale, name) = (&context.locale, context.locale.text("agent-my"));
+    // Without the passphrase this request connects nothing. Its error shows whether this home can have an assistant.
+    let tried = context.try_call(AddAgent::new(&name, RUNS_HERE)).await;
+    let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
+        return Ok(form(&context, &FormData::of(&[("name", &name)]), None));
+    };
+    let content = html! {
+        (back("/companies", locale.say("page-place-companies")))
+        div.top { h1 { (locale.say("agent-not-yet")) } p.lead { (wrong(&context, &error)?) } }
+        div.actions { a.button href="/settings" { (locale.say("page-place-settings")) } }
+    };
+    Ok(context.question(Tab::Companies, &locale.text("agent-connect"), &content))
+}
+
+fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> Response {
+    let locale = &context.locale;
+    let field = |name, label| Field::text(name, label, sent.one(name));
+    let content = html! {
+        (back("/companies", locale.say("page-place-companies")))
+        form.stack data-still method="post" action=(context.to(ASSISTANTS)) {
+            div.part {
+                (locale.heading("agent-connect", "agent-connect-lead"))
+                (field("name", locale.say("agent-name")))
+            }
+            fieldset.part {
+                legend { (locale.say("agent-where")) }
+                div.choices {
+                    @for (place, title, hint) in [
+                        ("here", "agent-here", "agent-here-means"),
+                        ("there", "agent-there", "agent-there-means"),
+                    ] {
+                        (Choice::new("radio", "where", place, place)
+                            .required(true)
+                            .checked(sent.one("where") == place)
+                            .titled(locale.say(title), locale.say(hint)))
+                    }
+                }
+                (field(
+                    "whose",
+                    locale.hinted("agent-whose", "agent-whose-why"),
+                ))
+            }
+            section.part {
+                h2 { (locale.say("agent-more-often")) }
+                p { (locale.say("agent-more-often-when")) }
+                (passphrase(locale, None, mistake))
+            }
+            (locale.submit_or("page-go-on", "/companies", "page-not-now"))
+        }
+    };
+    context.question(Tab::Companies, &locale.text("agent-connect"), &content)
+}
+
+async fn add(context: PageContext, sent: FormData) -> PageResult {
+    let runs_at = if sent.one("where") == "here" { RUNS_HERE } else { sent.one("whose") };
+    match context.call_proved(AddAgent::new(sent.one("name"), runs_at), sent.exact("pass")).await {
+        Ok(added) => {
+            context.wake();
+            Ok(go(&path(&added.agent, "/lines")))
+        }
+        Err(error) => Ok(form(&context, &sent, Some(wrong(&context, &error)?))),
+    }
+}
+
+async fn lines(context: PageContext, name: String) -> PageResult {
+    let (agent, locale) = (named(&context, &name).await?, &context.locale);
+    let [file, code, claude, codex] = allod_messages::assistants::setup::snippets(&agent);
+    let block = |lines: &str| html! { pre.code tabindex="0" { (lines) } };
+    let content = html! {
+        (back(&path(&name, ""), bdi(&name)))
+        (locale.heading("agent-lines", "agent-lines-lead"))
+        section.part {
+            h2 { (locale.say("agent-lines-file")) }
+            (block(&file))
+            details {
+                summary { (locale.say("agent-lines-where")) }
+                div.opened {
+                    p { (locale.say("agent-lines-where-is")) } p { (locale.say("agent-lines-code")) } (block(&code))
+                }
+            }
+            details {
+                summary { (locale.say("agent-lines-typed")) }
+                div.opened { p { (locale.say("agent-lines-terminal")) } (block(&claude)) (block(&codex)) }
+            }
+        }
+        ol.way aria-live="polite" {
+            li {
+                b { (locale.say("agent-ready")) }
+                span.soft { (locale.moment(agent.since.0)) }
+            }
+            @if !agent.seen {
+                li.now data-wait {
+                    b { (locale.about("agent-waiting", &name)) } span.soft { (locale.say("agent-lines-restart")) }
+                }
+            }
+            li.ahead[!agent.seen] {
+                b { (locale.say("agent-connected")) } span.soft { (locale.say("agent-connected-then")) }
+            }
+        }
+        div.actions {
+            @if agent.seen {
+                a.button href=(path(&name, "")) { (locale.say("page-go-on")) }
+            } @else {
+                a.button href=(path(&name, "/lines")) { (locale.say("page-look-again")) }
+                (locale.link(path(&name, ""), "page-not-now"))
+            }
+        }
+    };
+    Ok(context.question(Tab::Companies, &locale.text("agent-lines"), &content))
+}
+
+async fn one(context: PageContext, name: String) -> PageResult {
+    let (agent, locale) = (named(&context, &name).await?, &context.locale);
+    let week = Week::of(&context, &agent).await?;
+    let mut asks = context.all(ListAsks::new().direction(AskWay::In)).await?;
+    asks.retain(|ask| ask.peer == name);
+    let has = Vec::from_iter(week.has.iter().map(String::as_str));
+    let values = if has.is_empty() { Vec::new() } else { context.preview(&agent.id, &has).await? };
+    let days = week.days(locale, &asks);
+    let content = html! {
+        (back("/companies", locale.say("page-place-companies")))
+        div.top {
+            h1 { (locale.say(msg!("agent-read", peer = &name, count = week.things_read()))) }
+            p.lead { (week.holding(locale)) " " (goes_to(locale, &agent.runs_at)) }
+            @for ask in asks.iter().filter(|ask| ask.state == AskState::Open) {
+                p {
+                    b { (locale.say(msg!("page-company-asks", peer = &name, count = ask.selectors.len()))) ". " }
+                    a href={ "/asks/" (ask.ask) } { (locale.say("page-ask-see")) }
+                }
+            }
+        }
+        @if let Some(why) = &agent.cut_off { p.note.bad { (locale.say(why)) } }
+        @if !week.has.is_empty() {
+            section.part {
+                dl.record {
+                    @for value in &values {
+                        @let reads = Vec::from_iter(week.reads.iter().filter(|read| read.path == value.path));
+                        @let last = reads.last().map(|read| locale.moment(read.at.0)).unwrap_or_default();
+                        div {
+                            dt { (bdi(&selector_label(locale, &value.path))) }
+                            dd.value { (marked(shown::value(locale, value))) }
+                            dd.small.soft { (locale.say(msg!("agent-read-at", count = reads.len(), when = last))) }
+                        }
+                    }
+                }
+                form.actions method="post" action=(context.to(&path(&name, "/take-back"))) {
+                    button.second { (locale.say(msg!("agent-take-back", count = week.has.len()))) }
+                }
+            }
+        }
+        @if !days.is_empty() {
+            section.part {
+                h2 { (locale.say("agent-days")) }
+                ul.happened {
+                    @for (at, line) in &days {
+                        li { time datetime=(time_text::rfc3339(*at)) { (locale.moment(*at)) } div { p { (line) } } }
+                    }
+                }
+            }
+        }
+        p { (locale.link(path(&name, "/lines"), "agent-lines-again")) }
+        section.note {
+            h2 { (locale.about("agent-end", &name)) }
+            p { (locale.say("agent-end-means")) " " (may_keep(locale, &agent.runs_at)) }
+            form method="post" action=(context.to(&path(&name, "/end"))) {
+                button.second { (locale.say("agent-end-do")) }
+            }
+        }
+    };
+    Ok(context.screen(Tab::Companies, &name, &content))
+}
+
+async fn take_back(context: PageContext, name: String) -> PageResult {
+    context.call(RevokePeer::new(&name)).await?;
+    Ok(context.done(&path(&name, ""), context.locale.say("agent-taken-back")))
+}
+
+async fn end(context: PageContext, name: String) -> PageResult {
+    context.call(RemoveAgent::new(&name)).await?;
+    Ok(context.done("/companies", context.locale.about("agent-removed", &name)))
+}

@@ -1,0 +1,56 @@
+//! Markup shared by an assistant's screen and the screen of its ask.
+
+use allod_api::{FieldJson, RUNS_HERE};
+use allod_client::ClientError;
+use allod_formats::time_text;
+use allod_messages::{assistants::text::handed, things};
+use allod_protocol::model::{answer::SOURCE_COMPUTED, time::Timestamp};
+use maud::{Markup, html};
+
+use crate::{
+    framework::{Field, Locale, PageContext, PageError, bdi, company_path},
+    server::auth::ASSISTANTS,
+};
+
+/// Returns the path of an assistant's screen, followed by `below`.
+pub fn path(name: &str, below: &str) -> String {
+    company_path(name).replacen("/companies", ASSISTANTS, 1) + below
+}
+
+/// A value as an assistant gets it. A computed answer is worded, since its bare number says little.
+pub fn value(locale: &Locale, field: &FieldJson) -> String {
+    if field.source == SOURCE_COMPUTED { things::value(locale, field) } else { handed(&field.value) }
+}
+
+pub fn goes_to(locale: &Locale, runs_at: &str) -> Markup {
+    let id = if runs_at == RUNS_HERE { "agent-runs-here" } else { "agent-runs-there" };
+    locale.say(msg!(id, company = html! { b { (bdi(runs_at)) } }))
+}
+
+pub fn may_keep(locale: &Locale, runs_at: &str) -> Markup {
+    locale.say(msg!(if runs_at == RUNS_HERE { "agent-keeps-here" } else { "agent-keeps-there" }, company = runs_at))
+}
+
+/// Formats a time within the next 24 hours.
+pub fn when(locale: &Locale, at: Timestamp) -> String {
+    let clock = locale.clock(at);
+    if locale.date(at) == locale.date(time_text::now()) { clock } else { locale.text(msg!("agent-tomorrow", clock)) }
+}
+
+/// Renders the passphrase field, below the form's error if there is one.
+pub fn passphrase(locale: &Locale, hint: Option<&str>, mistake: Option<Markup>) -> Markup {
+    let label =
+        html! { (locale.say("page-passphrase")) @if let Some(hint) = hint { " " span.hint { (locale.say(hint)) } } };
+    let field = Field { name: "pass", label, kind: "password", complete: "current-password", value: "" };
+    html! {
+        @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } } (field.checked(mistake.is_some()))
+    }
+}
+
+/// Returns the error that a form shows when the node refuses it.
+pub fn wrong(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
+    match error {
+        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => Ok(context.locale.say("agent-wrong")),
+        error => Ok(bdi(&context.refusal(error)?)),
+    }
+}

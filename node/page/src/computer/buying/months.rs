@@ -1,0 +1,67 @@
+//! The chart of what two offers would have cost the user, month by month.
+
+use allod_api::{ComparedJson, ComparisonJson};
+use allod_messages::insights::figures::{day, month, month_name};
+use maud::{Markup, html};
+
+use super::parts::{path, title};
+use crate::{
+    computer::insights::chart::{Chart, Column},
+    framework::{PageContext, bdi},
+};
+
+/// Sets what she has now, or else the cheapest offer, beside one of those `shown`. The address names which.
+pub fn section(context: &PageContext, comparison: &ComparisonJson, shown: &[ComparedJson]) -> Option<Markup> {
+    let locale = &context.locale;
+    let has_months = |offer: &&ComparedJson| !offer.months.is_empty() && !offer.other_currency;
+    let base = comparison.items.iter().filter(has_months).min_by_key(|offer| !offer.current)?;
+    let others = Vec::from_iter(shown.iter().filter(has_months).filter(|offer| offer.offer != base.offer));
+    let other = others.iter().copied().min_by_key(|offer| offer.offer != context.query.one("chart"));
+    let pair = Vec::from_iter([base].into_iter().chain(other));
+    let column = |place: usize| {
+        let (first, is_partial) = (day(&format!("{}-01", base.months[place].month)), base.months[place].partial);
+        let long = month(locale, first);
+        Column {
+            short: month_name(locale, "insights-months", first),
+            long: if is_partial { locale.text(msg!("wishes-page-part-of", month = long)) } else { long },
+            values: pair.iter().map(|offer| offer.months.get(place).map(|month| month.cost.0)).collect(),
+        }
+    };
+    let names = Vec::from_iter(pair.iter().map(|offer| title(offer)));
+    let mut notes = vec![locale.text("wishes-page-chart-note")];
+    if base.months.iter().any(|month| month.partial) {
+        notes.push(locale.text("wishes-page-chart-partial"));
+    }
+    let chart = Chart {
+        caption: locale.text("wishes-page-chart"),
+        titles: [locale.text("insights-column-month")].into_iter().chain(names.clone()).collect(),
+        columns: (0..base.months.len()).map(column).collect(),
+        average: None,
+        note: Some(notes.join(" ")),
+        written: &|amount| locale.money(amount, &base.tariff.currency),
+    };
+    let link = |offer: &ComparedJson| {
+        let url = path(&comparison.wish.intent).with("chart", &offer.offer);
+        format!("{}#months", url.with_some("skip", context.query.some("skip")).as_str())
+    };
+    Some(html! {
+        section.part #months {
+            h2 { (locale.say("wishes-page-chart")) }
+            @if others.len() > 1 {
+                nav.local aria-label=(locale.text("wishes-page-chart-which")) {
+                    @for offer in &others {
+                        @let is_shown = other.is_some_and(|other| other.offer == offer.offer);
+                        a href=(link(offer)) aria-current=[is_shown.then_some("true")] { (bdi(&title(offer))) }
+                    }
+                }
+            }
+            @match &names[..] {
+                [left, right] => p {
+                    (locale.say(msg!("wishes-page-chart-sides", left, right)))
+                },
+                _ => p { (bdi(&names[0])) },
+            }
+            (chart.draw(locale))
+        }
+    })
+}

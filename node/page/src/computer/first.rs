@@ -1,0 +1,452 @@
+//! Screens of the first visit, which create a home with a passphrase and a recovery phrase.
+//!
+//! No node runs yet, so these screens make the home themselves, as `init` does. The home stays marked as unfinished
+//! until three of the 24 words are typed back, and the words are in memory only until then. The node then starts in the
+//! same process, with the chosen passphrase.
+
+mod trial;
+
+use std::time::Duration;
+
+use allod_api::{ShowStatus, StatusJson};
+use allod_client::first_visit::START_WITHIN;
+use allod_core::failure::Failure;
+use allod_home::{InitOptions, RestoreOptions, init, restore::read_backup};
+use allod_messages::{Facts, Lang, Messages};
+use allod_protocol::step::command::NodeKind;
+use allod_store::EngineName;
+use axum::{
+    Router,
+    extract::{DefaultBodyLimit, Multipart},
+    http::StatusCode,
+    response::Response,
+};
+use maud::{Markup, html};
+use rand_core::Rng;
+use tokio::sync::oneshot;
+use zeroize::Zeroizing;
+
+use crate::{
+    computer::daily_backups,
+    framework::{
+        Field, FormData, Locale, Page, PageContext, PageResult, back, document::bare, get, get_post, go, late, post,
+    },
+    server::first_visit::Stage,
+};
+
+/// The largest backup that can be uploaded here.
+const BACKUP_MAX_BYTES: usize = 512 * 1024 * 1024;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/first", get_post(language, speak))
+        .route("/first/who", get_post(who, answered))
+        .route("/first/name", get_post(name, named))
+        .route("/first/try", get(trial::show).post(trial::read).layer(DefaultBodyLimit::disable()))
+        .route("/first/try/drop", post(trial::drop_file))
+        .route("/first/passphrase", get_post(passphrase, chosen))
+        .route("/first/words", get(words))
+        .route("/first/check", get_post(check, checked))
+        .route("/first/details", get(details))
+        .route("/first/restore", get(restore_first).post(restore).layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)))
+}
+
+impl PageContext {
+    fn step(&self, title: &str, content: &Markup) -> Response {
+        bare(&self.locale, StatusCode::OK, title, content)
+    }
+
+    /// Renders the status message of the previous step.
+    fn said_first(&self) -> Markup {
+        html! { @if let Some(said) = &self.said { p.said #said role="status" { (said) } } }
+    }
+
+    fn failed(&self, failure: &Failure) -> Markup {
+        let facts: Facts = failure.facts.clone().into();
+        late(Messages::of(self.locale.lang()).two_lines(msg!(failure.id, ..facts)).0)
+    }
+}
+
+fn step(locale: &Locale, number: u64) -> Markup {
+    html! { p.soft { (locale.say(msg!("page-first-step", number))) } }
+}
+
+async fn language(context: PageContext) -> Response {
+    if !matches!(*context.page.first().stage(), Stage::Asking { .. }) {
+        return go("/first/words");
+    }
+    let part = |lang: Lang| {
+        let locale = Locale::new(lang);
+        html! {
+            div.part lang=(lang.as_str()) {
+                p.lead { (locale.say("page-first-benefit")) }
+                ul.tight.gains {
+                    @for gain in ["renews", "dearer", "letters"] {
+                        li.best { (locale.say(format!("page-first-gain-{gain}"))) }
+                    }
+                }
+                p { (locale.say("page-first-what")) }
+                div.actions { button name="lang" value=(lang.as_str()) { (locale.say("page-first-language")) } }
+            }
+        }
+    };
+    let (english, french) = (Locale::new(Lang::English), Locale::new(Lang::French));
+    let content = html! {
+        div.top { h1 { "Hello. " span lang="fr" { "Bonjour." } } }
+        form.sides.even method="post" action=(context.to("/first")) { (part(Lang::English)) (part(Lang::French)) }
+        form #before.soft method="post" action=(context.to("/first")) {
+            input type="hidden" name="restore" value="yes";
+            @for locale in [english, french] {
+                @let lang = locale.lang().as_str();
+                p lang=(lang) {
+                    (locale.say("page-first-before")) " "
+                    button.plain form="before" name="lang" value=(lang) { (locale.say("page-first-use-words")) }
+                }
+            }
+        }
+    };
+    context.step("Allod", &content)
+}
+
+async fn speak(context: PageContext, sent: FormData) -> Response {
+    context.page.host().speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
+    go(if sent.one("restore").is_empty() { "/first/who" } else { "/first/restore" })
+}
+
+async fn who(context: PageContext) -> Response {
+    if !matches!(*context.page.first().stage(), Stage::Asking { .. }) {
+        return go("/first/words");
+    }
+    let locale = &context.locale;
+    let content = html! {
+        (back("/first", locale.say("page-first-language-word")))
+        div.top { h1 { (locale.say("page-first-who")) } }
+        form.sides.even method="post" action=(context.to("/first/who")) {
+            @for kind in ["person", "company"] {
+                div.part {
+                    p.lead { (locale.say(format!("page-first-who-{kind}-how"))) }
+                    div.actions {
+                        button name="kind" value=(kind) { (locale.say(format!("page-first-who-{kind}-do"))) }
+                    }
+                }
+            }
+        }
+        p.soft { (locale.say("page-first-who-final")) }
+    };
+    context.step(&locale.text("page-first-who"), &content)
+}
+
+async fn answered(context: PageContext, sent: FormData) -> Response {
+    // The stage stays locked meanwhile, so that the answer can't change once the home is made.
+    if let Stage::Asking { .. } = &*context.page.first().stage() {
+        context.page.set_company(sent.one("kind") == "company");
+    }
+    go("/first/name")
+}
+
+async fn name(context: PageContext) -> Response {
+    let known = match &*context.page.first().stage() {
+        Stage::Asking { name, .. } => name.clone(),
+        Stage::Words { .. } => return go("/first/words"),
+        Stage::Over => return go("/"),
+    };
+    let locale = &context.locale;
+    let content = html! {
+        (back("/first/who", locale.say("page-first-who")))
+        (context.said_first())
+        form.stack method="post" action=(context.to("/first/name")) {
+            div.part {
+                div.top { (step(locale, 1)) h1 { label for="name" { (locale.say("page-first-name")) } } }
+                div.field {
+                    input #name name="name" autocomplete=(if context.is_company() { "organization" } else { "name" })
+                        required
+                        aria-describedby=(if context.said.is_some() { "said where" } else { "where" })
+                        autofocus[context.said.is_some()] value=(known);
+                    span.hint #where { (locale.say("page-first-name-where")) }
+                }
+            }
+            (locale.submit("page-go-on"))
+            @if !context.is_company() {
+                section.note {
+                    h2 { (locale.say("page-first-try-offer")) }
+                    p { (locale.say("page-first-try-how")) }
+                    p { button.second name="try" value="yes" { (locale.say("page-first-try-do")) } }
+                }
+            }
+        }
+    };
+    context.step(&locale.text("page-first-name"), &content)
+}
+
+async fn named(context: PageContext, sent: FormData) -> Response {
+    let typed =
+        allod_home::config::own_name(sent.one("name")).filter(|name| allod_protocol::peer::petname::is_own_name(name));
+    match (&mut *context.page.first().stage(), typed) {
+        (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
+        (Stage::Asking { .. }, None) => {
+            return context.tell("/first/name", context.locale.say("page-first-name-none"));
+        }
+        _ => {}
+    }
+    go(if sent.some("try").is_some() { "/first/try" } else { "/first/passphrase" })
+}
+
+async fn passphrase(context: PageContext) -> Response {
+    if !matches!(*context.page.first().stage(), Stage::Asking { .. }) {
+        return go("/first/words");
+    }
+    let locale = &context.locale;
+    let content = html! {
+        (back("/first/name", locale.say("page-first-your-name")))
+        (context.said_first())
+        form.stack method="post" action=(context.to("/first/passphrase")) {
+            div.part {
+                div.top {
+                    (step(locale, 2))
+                    h1 { (locale.say("page-first-passphrase")) }
+                    p.lead { (locale.say("page-first-passphrase-how")) }
+                }
+                (Field::new_passphrase(locale, "page-passphrase", context.said.is_some()))
+            }
+            section.part {
+                h2 { (locale.say("page-restart-title")) }
+                p { (locale.say("page-restart-what")) }
+                (super::restart::choice(locale, false))
+            }
+            (locale.submit("page-go-on"))
+        }
+    };
+    context.step(&locale.text("page-first-passphrase"), &content)
+}
+
+async fn chosen(context: PageContext, sent: FormData) -> Response {
+    let typed = match sent.new_passphrase() {
+        Ok(typed) => Zeroizing::new(typed.to_owned()),
+        Err(wrong) => return context.tell("/first/passphrase", context.locale.say(wrong)),
+    };
+    let page = context.page.clone();
+    let made = tokio::task::spawn_blocking(move || make(&page, typed, sent.one("auto") == "yes")).await;
+    match made {
+        Ok(Ok(())) => go("/first/words"),
+        Ok(Err(failure)) => context.tell("/first/passphrase", context.failed(&failure)),
+        Err(_) => go("/first/passphrase"),
+    }
+}
+
+/// Creates the home, still marked as unfinished. Sending the form twice creates only one.
+fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(), Failure> {
+    let mut stage = page.first().stage();
+    let Stage::Asking { name, .. } = &*stage else { return Ok(()) };
+    let (home, name) = (page.home().to_owned(), name.clone());
+    let kind = if page.is_company() { NodeKind::Vendor } else { NodeKind::Person };
+    let options = InitOptions { home, name, kind, passphrase: Some(passphrase.clone()) };
+    let (unfinished, shown) = init::begin(options)?;
+    if let Stage::Asking { made, .. } = std::mem::take(&mut *stage) {
+        *stage = Stage::Words {
+            asked: three_of_24(),
+            keyring,
+            folder: String::new(),
+            home: unfinished,
+            shown,
+            passphrase,
+            made,
+        };
+    }
+    Ok(())
+}
+
+fn three_of_24() -> [usize; 3] {
+    let mut places = [0; 3];
+    let mut rng = allod_platform::rng();
+    while places[0] == places[1] || places[1] == places[2] || places[0] == places[2] {
+        places = [0; 3].map(|_| (rng.next_u32() % 24) as usize);
+    }
+    places.sort_unstable();
+    places
+}
+
+async fn words(context: PageContext) -> Response {
+    let words: Zeroizing<String> = match &*context.page.first().stage() {
+        Stage::Words { shown, .. } => shown.phrase.clone(),
+        Stage::Asking { .. } => return go("/first"),
+        Stage::Over => return go("/"),
+    };
+    let locale = &context.locale;
+    let content = html! {
+        div.top {
+            (step(locale, 3)) h1 { (locale.say("page-first-words")) } p.lead { (locale.say("page-first-words-why")) }
+        }
+        ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } }
+        (locale.note("page-first-words-once", "page-first-words-care"))
+        form.actions action="/first/check" { button { (locale.say("page-first-words-done")) } }
+    };
+    context.step(&locale.text("page-first-words"), &content)
+}
+
+async fn check(context: PageContext) -> Response {
+    let (asked, folder) = match &*context.page.first().stage() {
+        Stage::Words { asked, folder, .. } => (*asked, folder.clone()),
+        Stage::Asking { .. } => return go("/first"),
+        Stage::Over => return go("/"),
+    };
+    let locale = &context.locale;
+    let [one, two, three] = asked.map(|place| place + 1);
+    let content = html! {
+        (back("/first/words", locale.say("page-first-words-again")))
+        (context.said_first())
+        form.stack method="post" action=(context.to("/first/check")) {
+            div.part {
+                div.top {
+                    (step(locale, 4))
+                    h1 { (locale.say(msg!("page-first-check", one, two, three))) }
+                    p.lead { (locale.say("page-first-check-why")) }
+                }
+                @for place in asked {
+                    @let name = format!("w{}", place + 1);
+                    div.field {
+                        label for=(name) { (locale.say(msg!("page-first-word", number = place + 1))) }
+                        input id=(name) name=(name) autofocus[context.said.is_some() && place == asked[0]]
+                            aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off"
+                            autocapitalize="none" spellcheck="false";
+                    }
+                }
+            }
+            section.part {
+                h2 { (locale.say("backups-first-title")) }
+                p { (locale.say("backups-first-why")) }
+                (Field::text("folder", locale.say("backups-first-which"), &folder))
+            }
+            (locale.submit("page-check"))
+        }
+    };
+    context.step(&locale.text("page-words-word"), &content)
+}
+
+async fn checked(context: PageContext, sent: FormData) -> Response {
+    let passed = {
+        let mut stage = context.page.first().stage();
+        let Stage::Words { asked, shown, folder, .. } = &mut *stage else { return go("/") };
+        sent.one("folder").clone_into(folder);
+        let words: Vec<&str> = shown.phrase.split(' ').collect();
+        let right = asked.iter().all(|place| sent.one(&format!("w{}", place + 1)).eq_ignore_ascii_case(words[*place]));
+        right.then(|| std::mem::take(&mut *stage))
+    };
+    let Some(Stage::Words { home, passphrase, made, keyring, .. }) = passed else {
+        return context.tell("/first/check", context.locale.say("page-first-check-wrong"));
+    };
+    if let Err(failure) = home.finish() {
+        return context.step("Allod", &context.failed(&failure));
+    }
+    start(&context, made, Some(passphrase.clone())).await;
+    let failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
+    let brought = match trial::take(&context) {
+        Some(upload) => Some(super::importing::bring_tried(&context, upload).await),
+        None => None,
+    };
+    let backups = daily_backups::begin(&context, sent.some("folder")).await;
+    context.say_next(html! {
+        (context.locale.say("page-first-check-right"))
+        (backups)
+        @if brought == Some(true) { " " (context.locale.say("page-first-try-kept")) }
+        @if brought == Some(false) { " " (late(context.locale.say("page-first-try-not-in"))) }
+        @if failed { " " span.late { (context.locale.say("page-keyring-failed")) } }
+    });
+    go(match brought {
+        _ if context.is_company() => "/",
+        Some(false) => "/import/done",
+        _ => "/first/details",
+    })
+}
+
+/// Hands the passphrase to the process that waits for it, and waits for the node.
+async fn start(
+    context: &PageContext,
+    made: oneshot::Sender<Option<Zeroizing<String>>>,
+    passphrase: Option<Zeroizing<String>>,
+) {
+    context.page.settle();
+    context.page.start_at_login().await;
+    let _ = made.send(passphrase);
+    let begun = std::time::Instant::now();
+    while begun.elapsed() < START_WITHIN && context.try_call(ShowStatus::new()).await.is_err() {
+        tokio::time::sleep(Duration::from_millis(100)).await;
+    }
+}
+
+async fn details(context: PageContext) -> PageResult {
+    let StatusJson { name, .. } = context.call(ShowStatus::new()).await?;
+    let locale = &context.locale;
+    let field = |name, id, kind, complete, value| Field { name, label: locale.say(id), kind, complete, value };
+    let content = html! {
+        (context.said_first())
+        form.stack method="post" action=(context.to("/me")) {
+            div.part {
+                div.top {
+                    (step(locale, 5))
+                    h1 { (locale.say("page-first-details")) }
+                    p.lead { (locale.say("page-first-details-why")) }
+                }
+                (field("name", "page-field-name", "text", "name", &name))
+                (crate::screens::today::address_fields(locale, ["", "", ""]))
+                (field("phone", "page-field-phone", "tel", "tel", ""))
+                (field("email", "page-field-email", "email", "email", ""))
+            }
+            (locale.submit_or("page-first-details-keep", "/", "page-later"))
+        }
+    };
+    Ok(context.step(&locale.text("page-first-details"), &content))
+}
+
+async fn restore_first(context: PageContext) -> Response {
+    if !context.page.first().is_under_way() {
+        return go("/");
+    }
+    let locale = &context.locale;
+    let content = html! {
+        (back("/first", locale.say("page-first-language-word")))
+        (context.said_first())
+        form.stack method="post" enctype="multipart/form-data" action=(context.to("/first/restore")) {
+            div.part {
+                (locale.heading("page-restore-title", "page-restore-lead"))
+                div.field {
+                    label for="file" { (locale.say("page-restore-file")) }
+                    input #file type="file" name="file" required;
+                }
+                div.field {
+                    label for="words" { (locale.say("page-restore-words")) }
+                    textarea #words name="words" autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
+                        required
+                    {}
+                }
+                (Field::new_passphrase(locale, "page-restore-passphrase", false))
+            }
+            (locale.submit("page-restore-do"))
+        }
+    };
+    context.step(&locale.text("page-restore-title"), &content)
+}
+
+async fn restore(context: PageContext, form: Multipart) -> Response {
+    let (sent, mut files) = FormData::with_files(form).await.unwrap_or_default();
+    let typed = match sent.new_passphrase() {
+        Ok(typed) => Zeroizing::new(typed.to_owned()),
+        Err(wrong) => return context.tell("/first/restore", context.locale.say(wrong)),
+    };
+    let (home, passphrase) = (context.page.home().to_owned(), Some(typed.clone()));
+    let work = move || {
+        let ((path, file), phrase) = (files.pop().unwrap_or_default(), Zeroizing::new(sent.exact("words").to_owned()));
+        let backup = read_backup(std::io::Cursor::new(file), &path)?;
+        allod_home::restore(backup, RestoreOptions { home, engine: EngineName::default(), path, phrase, passphrase })
+    };
+    match tokio::task::spawn_blocking(work).await {
+        Ok(Ok(_)) => {
+            let stage = std::mem::take(&mut *context.page.first().stage());
+            if let Stage::Asking { made, .. } = stage {
+                start(&context, made, Some(typed)).await;
+            }
+            context.tell("/", context.locale.say("page-restored"))
+        }
+        Ok(Err(failure)) => context.tell("/first/restore", context.failed(&failure)),
+        Err(_) => go("/first/restore"),
+    }
+}

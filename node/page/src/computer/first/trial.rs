@@ -1,0 +1,137 @@
+//! Shows what a bank's file holds, before there is a passphrase or a recovery phrase.
+//!
+//! No home exists yet, so nothing can be lost: the file stays in memory, and is imported once three of the 24 words are
+//! typed back. As always, it is parsed in a child process.
+
+use std::sync::Mutex;
+
+use allod_api::ContractJson;
+use allod_core::finance::Books;
+use allod_formats::import::{Hints, ImportError, confined};
+use allod_messages::insights::{contract_json, found::Found};
+use axum::{extract::Request, response::Response};
+use maud::{Markup, html};
+
+use crate::{
+    computer::insights::found::sections,
+    framework::{PageContext, back, go, late, locked},
+    server::{Upload, first_visit::Stage},
+};
+
+const HERE: &str = "/first/try";
+
+/// The file that the person tried last.
+#[derive(Default)]
+struct Tried(Mutex<Option<(Upload, Seen)>>);
+
+/// What a file shows.
+struct Seen {
+    /// Zero if it can be read only after questions about its columns.
+    payments: usize,
+    contracts: Vec<ContractJson>,
+}
+
+/// The name that the person gave, while a trial is possible.
+fn name(context: &PageContext) -> Option<String> {
+    match &*context.page.first().stage() {
+        Stage::Asking { name, .. } if !name.is_empty() && !context.is_company() => Some(name.clone()),
+        _ => None,
+    }
+}
+
+pub(super) async fn show(context: PageContext) -> Response {
+    if name(&context).is_none() {
+        return go("/first/name");
+    }
+    let (locale, tried) = (&context.locale, context.page.kept::<Tried>());
+    let content = match &*locked(&tried.0) {
+        Some((_, seen)) => result(&context, seen),
+        None => html! {
+            (locale.heading("page-first-try", "page-first-try-how"))
+            (form(&context))
+            p { (locale.link("/first/passphrase", "page-first-try-skip")) }
+        },
+    };
+    let content = html! { (back("/first/name", locale.say("page-first-your-name"))) (context.said_first()) (content) };
+    context.step(&locale.text("page-first-try"), &content)
+}
+
+fn form(context: &PageContext) -> Markup {
+    let locale = &context.locale;
+    html! {
+        form.part method="post" enctype="multipart/form-data" action=(context.to(HERE)) {
+            div.field {
+                label for="file" { (locale.hinted("page-first-try-file", "page-first-try-where")) }
+                input #file type="file" name="file" required;
+            }
+            (locale.submit("page-first-try-see"))
+        }
+    }
+}
+
+fn result(context: &PageContext, seen: &Seen) -> Markup {
+    let (locale, count) = (&context.locale, seen.payments);
+    html! {
+        @if let Some(found) = Found::of(locale, &seen.contracts) {
+            div.top { h1 { (found.title()) } p.lead { (locale.say(msg!("page-first-try-read", count))) } }
+            (sections(&found, None))
+        } @else if seen.payments > 0 {
+            (locale.heading(msg!("page-first-try-no-contract", count), "insights-none-renews"))
+        } @else {
+            (locale.heading("page-first-try-unsure", "page-first-try-later"))
+        }
+        section.note {
+            h2 { (locale.say("page-first-try-not-kept")) }
+            p { (locale.say("page-first-try-keep-how")) }
+            div.actions { a.button href="/first/passphrase" { (locale.say("page-first-try-keep")) } }
+        }
+        details {
+            summary { (locale.say("page-first-try-other")) }
+            div.opened {
+                (form(context))
+                form method="post" action=(context.to("/first/try/drop")) {
+                    button.plain { (locale.say("page-first-try-skip")) }
+                }
+            }
+        }
+    }
+}
+
+pub(super) async fn read(context: PageContext, form: Request) -> Response {
+    let Some(name) = name(&context) else { return go("/first/name") };
+    let upload = Upload::read(form).await;
+    let tried = tokio::task::spawn_blocking(move || see(&name, &upload).map(|seen| (upload, seen))).await;
+    let tried = tried.ok().flatten();
+    let has_payments = tried.is_some();
+    *locked(&context.page.kept::<Tried>().0) = tried;
+    if has_payments { go(HERE) } else { context.tell(HERE, late(context.locale.say("page-first-try-none"))) }
+}
+
+pub(super) async fn drop_file(context: PageContext) -> Response {
+    *locked(&context.page.kept::<Tried>().0) = None;
+    go("/first/passphrase")
+}
+
+/// Reads the payments of an upload. Returns `None` if it has none, and no table that might.
+fn see(name: &str, upload: &Upload) -> Option<Seen> {
+    let (mut records, mut is_unsure) = (Vec::new(), false);
+    for (file, _) in &upload.files {
+        match file.content.as_ref().map(|bytes| confined::read(bytes, Hints::of(&file.name, None, None))) {
+            Ok(Ok(read)) => records.extend(read.records.iter()),
+            Ok(Err(ImportError::Unsure(_))) => is_unsure = true,
+            _ => {}
+        }
+    }
+    // The statements of an archive may overlap.
+    records.sort_by(|one, other| one.record.cmp(&other.record));
+    records.dedup_by(|one, other| one.record == other.record);
+    let payments = records.iter().filter(|item| item.record.kind.as_str() == "transaction").count();
+    let contracts = Books::preview(name, &records).contracts.iter().map(contract_json).collect();
+    (payments > 0 || is_unsure).then_some(Seen { payments, contracts })
+}
+
+/// Takes the file that was tried, for the new home to import.
+pub(super) fn take(context: &PageContext) -> Option<Upload> {
+    let (upload, _) = locked(&context.page.kept::<Tried>().0).take()?;
+    (!context.is_company()).then_some(upload)
+}

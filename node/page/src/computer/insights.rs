@@ -1,0 +1,380 @@
+//! Screens for the year's spending, renewals, a company's charges, energy use compared with last year, and health.
+
+mod cancelled;
+pub(crate) mod chart;
+pub(crate) mod found;
+mod health;
+pub(crate) mod news;
+mod spending;
+
+use allod_api::{
+    ContractJson, InsightsJson, ListKinds, ListSums, MeterJson, SetFields, SetItemJson, ShowCompany, ShowInsights,
+    SumJson, SumPeriod, Url,
+};
+use allod_formats::import::health::KIND;
+use allod_messages::insights::{
+    figures::{
+        Series, comparison, day, expected, group_name, hint, measure, month, month_name, months_before, number,
+        payments_url, price, renews_within, rise, used,
+    },
+    found::{Found, RISE_DAYS},
+    period::{Period, opens},
+};
+use axum::Router;
+use maud::{Markup, Render, html};
+
+use self::{
+    chart::{Chart, Column, table},
+    news::KEPT,
+    spending::Spending,
+};
+use crate::{
+    computer::{
+        corrections::{correct_link, not_a_contract_button, unknown_payees},
+        places::data_places,
+    },
+    framework::{
+        FormData, Item, Locale, Page, PageContext, PageResult, Tab, back, bdi, charges_path, company_path, get,
+        get_post, indexed,
+    },
+};
+
+/// How many days the list of contracts looks ahead for renewals.
+const AHEAD: i64 = 61;
+
+pub fn routes() -> Router<Page> {
+    Router::new()
+        .route("/insights", get(year))
+        .route("/insights/renews", get_post(renews, keep))
+        .route("/insights/energy", get(energy))
+        .route(health::HERE, get(health::show))
+        .route("/insights/{name}", get(charges))
+}
+
+fn titles(locale: &Locale, columns: &[&str]) -> Vec<String> {
+    columns.iter().map(|column| locale.text(format!("insights-column-{column}"))).collect()
+}
+
+async fn year(context: PageContext) -> PageResult {
+    let InsightsJson { contracts, skipped, .. } = indexed(&context, ShowInsights::new()).await?;
+    let spending = Spending::read(&context).await?;
+    let mut measured = context.items(ListSums::new().of("energy")).await?;
+    measured.extend(context.items(ListSums::new().of("steps")).await?);
+    let kinds = context.items(ListKinds::new()).await?;
+    let has_health = kinds.iter().any(|known| [KIND, "steps", "sleep"].contains(&known.kind.as_str()));
+    let (locale, here) = (&context.locale, context.here.to_string());
+    let unknown = unknown_payees(&context, &here).await?;
+    let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
+    let dearer = rises.len();
+    let content = html! {
+        div.top {
+            h1 { (locale.say("insights-title")) }
+            (data_places(locale, "/insights"))
+            p.lead { (locale.say("insights-lead")) }
+        }
+        @if !contracts.is_empty() {
+            ul.ledger { li { div.row {
+                a href="/insights/renews" { (renews_title(locale, &contracts)) }
+                @if dearer > 0 { span.end.soft { (locale.say(msg!("insights-dearer-count", count = dearer))) } }
+            } } }
+        }
+        @if has_health {
+            ul.ledger { li { div.row { (locale.link(health::HERE, "insights-health-see")) } } }
+        }
+        (spending.render(&context, &unknown))
+        (became_dearer(locale, rises))
+        @for series in Series::by_group(&measured) { (usage(locale, &series)) }
+        (too_many(locale, skipped))
+        @if spending.is_empty() && measured.is_empty() && !has_health {
+            (nothing_yet(locale, "insights-empty"))
+        } @else {
+            p.soft { (locale.say("insights-missing")) " " (locale.link("/import", "page-data-import")) }
+        }
+    };
+    Ok(context.screen(Tab::Data, &locale.text("insights-place"), &content))
+}
+
+fn became_dearer(locale: &Locale, rises: Vec<Item>) -> Markup {
+    html! {
+        @if !rises.is_empty() {
+            section.part { h2 { (locale.say("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } }
+        }
+    }
+}
+
+fn too_many(locale: &Locale, skipped: u64) -> Markup {
+    html! { @if skipped > 0 { p { (locale.say(msg!("insights-skipped", count = skipped))) } } }
+}
+
+fn nothing_yet(locale: &Locale, id: &str) -> Markup {
+    html! { p { (locale.say(id)) } div.actions { a.button href="/import" { (locale.say("page-data-import")) } } }
+}
+
+/// The last twelve months, or as many as there are.
+fn months(locale: &Locale, series: &Series<'_>) -> Vec<Column> {
+    let periods = series.periods();
+    let firsts = (0..12).rev().map(|ago| months_before(series.last(), ago));
+    let column = |first| Column {
+        short: month_name(locale, "insights-months", first),
+        long: month(locale, first),
+        values: vec![periods.get(&first).copied()],
+    };
+    firsts.skip_while(|first| !periods.contains_key(first)).map(column).collect()
+}
+
+fn usage(locale: &Locale, series: &Series<'_>) -> Markup {
+    let written = |amount| measure(locale, amount, series.unit);
+    let chart = Chart {
+        caption: locale.text(msg!("insights-used-by-month", what = group_name(locale, series.group))),
+        titles: titles(locale, &["month", "amount"]),
+        columns: months(locale, series),
+        average: None,
+        note: None,
+        written: &written,
+    };
+    html! {
+        section.part {
+            h2 { (used(locale, series.group, written(series.periods()[&series.last()]), series.last())) }
+            @if series.group != "steps" { p { (locale.link("/insights/energy", "insights-beside")) } }
+            (chart.draw(locale))
+            @if series.group == "steps" { p.soft.small { (locale.say("insights-how-steps")) } }
+        }
+    }
+}
+
+fn running(contracts: &[ContractJson]) -> usize {
+    contracts.iter().filter(|contract| contract.cancelled.is_none()).count()
+}
+
+fn renews_title(locale: &Locale, contracts: &[ContractJson]) -> String {
+    match contracts.iter().filter(|contract| renews_within(locale, contract, AHEAD)).count() {
+        0 => locale.text(msg!("insights-contracts", count = running(contracts))),
+        soon => locale.text(msg!("insights-renew-soon", count = soon)),
+    }
+}
+
+async fn renews(context: PageContext) -> PageResult {
+    let (InsightsJson { contracts, cancelled, .. }, locale) =
+        (indexed(&context, ShowInsights::new()).await?, &context.locale);
+    let ending = cancelled::news(locale, &cancelled);
+    let soon: Vec<_> = contracts.iter().filter(|contract| renews_within(locale, contract, AHEAD)).collect();
+    let (title, here) = (renews_title(locale, &contracts), context.here.to_string());
+    let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
+    let actions = |contract: &ContractJson| {
+        html! {
+            (news::end_it(locale, contract))
+            (not_a_contract_button(&context, &contract.group, &contract.value, &here))
+        }
+    };
+    let content = html! {
+        (back("/insights", locale.say("insights-place")))
+        div.top { h1 { (title) } p.lead { (locale.say("insights-renews-lead")) } }
+        @if !soon.is_empty() {
+            ul.needs {
+                @for contract in soon { (news::renewal(locale, contract).actions(actions(contract))) }
+            }
+        }
+        @if !ending.is_empty() { ul.needs { @for item in ending { (item) } } }
+        (became_dearer(locale, rises))
+        @if let Some(found) = Found::of(locale, &contracts) {
+            (all_contracts(&context, &found))
+        } @else {
+            (nothing_yet(locale, "insights-none-renews"))
+        }
+    };
+    Ok(context.screen(Tab::Data, &title, &content))
+}
+
+fn all_contracts(context: &PageContext, found: &Found<'_>) -> Markup {
+    let (locale, here) = (&context.locale, context.here.to_string());
+    let rows = context.paged(&found.contracts).iter().map(|contract| {
+        let payments = payments_url(contract);
+        let name = html! {
+            a.yours href=(charges_path(&contract.group)) { (bdi(&contract.group)) }
+            (hint(contract))
+            div.meta {
+                a href=(payments.as_str()) { (price(locale, contract)) }
+                (not_a_contract_button(context, &contract.group, &contract.value, &here))
+            }
+        };
+        let yearly = locale.money(contract.yearly(&contract.value), &contract.unit);
+        (name, vec![expected(locale, contract), yearly])
+    });
+    html! {
+        section.part {
+            h2 { (locale.say("insights-all-title")) }
+            p { (locale.say(msg!("insights-all-cost", count = found.contracts.len(), amount = found.monthly()))) }
+            (table(
+                &locale.text("insights-all-caption"),
+                &titles(locale, &["company", "next", "yearly"]),
+                rows.collect(),
+            ))
+            (context.pager(found.contracts.len()))
+        }
+    }
+}
+
+/// Notes that the person wants one renewal, so that Today stops showing it.
+async fn keep(context: PageContext, sent: FormData) -> PageResult {
+    let (name, date) = (sent.one("name"), sent.one("date"));
+    let record = format!("{KEPT}/{}", allod_formats::import::record_name(&format!("{date} {name}")));
+    let fields = [("name", "text", name), ("date", "date", date)].map(|(field, of, text)| SetItemJson {
+        r#type: Some(of.into()),
+        ..SetItemJson::new(format!("{record}/{field}"), text)
+    });
+    context.call(SetFields::new(Vec::from(fields))).await?;
+    Ok(context.tell("/", context.locale.say(msg!("insights-kept", name))))
+}
+
+async fn charges(context: PageContext, name: String) -> PageResult {
+    let mut contracts = indexed(&context, ShowInsights::new()).await?.contracts;
+    let paid = context.items(ListSums::new().payee(&name).by(SumPeriod::Year)).await?;
+    contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));
+    let is_registered = context.call(ShowCompany::new(&name)).await.is_ok();
+    let (locale, all) = (&context.locale, Series::by_unit(&paid));
+    let total = |series: &Series<'_>| {
+        opens(&Period::default().payments(series.unit).with("payee", &name), locale.money(series.total(), series.unit))
+    };
+    let totals: Vec<Markup> = all.iter().map(total).collect();
+    let since = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();
+    let content = html! {
+        (back("/insights/renews", locale.say("insights-all-title")))
+        div.top {
+            h1 { (locale.say(msg!("insights-charged", name = &name, amount = locale.list(&totals), year = since))) }
+            (regular(&context, &contracts, paid.iter().map(|sum| sum.count).sum::<u64>()))
+        }
+        @for series in Series::by_group(&paid) { section.part { (by_year(locale, &series, &contracts)) } }
+        section.part {
+            h2 { (locale.say("insights-can-do")) }
+            ul.ledger {
+                li { (locale.link(Url::new("/payments").with("payee", &name).as_str(), "insights-see-payments")) }
+                @if let [series] = &Series::by_group(&paid)[..] {
+                    li { (correct_link(locale, series.group, "/insights")) }
+                }
+                @if is_registered {
+                    li { (locale.link(company_path(&name), msg!("insights-see-company", name = &name))) }
+                }
+            }
+            @for contract in &contracts {
+                div.actions {
+                    @if contracts.len() > 1 { span { b { (price(locale, contract)) } (hint(contract)) } }
+                    (news::end_it(locale, contract)) (news::compare(locale, contract))
+                }
+            }
+        }
+    };
+    Ok(context.screen(Tab::Data, &name, &content))
+}
+
+/// Renders a payee's contracts, and says so if they are only some of its `count` payments.
+fn regular(context: &PageContext, contracts: &[ContractJson], count: u64) -> Markup {
+    let (locale, here) = (&context.locale, context.here.to_string());
+    let counted: u64 = contracts.iter().map(|contract| contract.count).sum();
+    let is_part = counted > 0 && counted < count;
+    let id = if is_part || contracts.len() > 1 { "insights-one-regular" } else { "insights-you-pay" };
+    let said = |contract: &ContractJson| {
+        rise(locale, contract).unwrap_or_else(|| locale.text(msg!(id, price = price(locale, contract))))
+    };
+    html! {
+        @if is_part {
+            p { (locale.say(msg!("insights-among-others", regular = counted, all = count))) }
+        }
+        @for contract in contracts {
+            p.lead { (said(contract)) (hint(contract)) }
+            div.meta {
+                (locale.link(payments_url(contract).as_str(), "insights-see-these"))
+                (not_a_contract_button(context, &contract.group, &contract.value, &here))
+            }
+        }
+    }
+}
+
+/// Draws each year's total. With a contract, a table counts the payments, since a year that has only begun looks cheap.
+fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> Markup {
+    let is_contract = contracts.iter().any(|contract| contract.group == series.group && contract.unit == series.unit);
+    let written = |amount| locale.money(amount, series.unit);
+    let year = |sum: &SumJson| day(&sum.from).year().to_string();
+    let column = |sum: &&SumJson| Column { short: year(sum), long: year(sum), values: vec![Some(number(&sum.value))] };
+    let caption = locale.text(msg!("insights-total-by-year", name = series.group));
+    let chart = Chart {
+        note: Some(caption.clone()),
+        caption: caption.clone(),
+        titles: titles(locale, &["year", "spent"]),
+        columns: series.sums.iter().map(column).collect(),
+        average: None,
+        written: &written,
+    };
+    let link = |sum: &&SumJson| Period::of(sum).payments(series.unit).with("payee", series.group);
+    let links: Vec<Url> = series.sums.iter().map(link).collect();
+    let rows =
+        series.sums.iter().zip(&links).map(|(sum, link)| {
+            (html! { (year(sum)) }, vec![sum.count.render(), opens(link, written(number(&sum.value)))])
+        });
+    html! {
+        (chart.draw_linked(locale, &links, &|place| place + 1 == links.len()))
+        @if is_contract {
+            (table(&caption, &titles(locale, &["year", "payments", "spent"]), rows.collect()))
+        }
+    }
+}
+
+async fn energy(context: PageContext) -> PageResult {
+    let InsightsJson { meters, skipped, .. } = indexed(&context, ShowInsights::new()).await?;
+    let measured = context.items(ListSums::new().of("energy")).await?;
+    let locale = &context.locale;
+    let content = html! {
+        (back("/insights", locale.say("insights-place")))
+        @if measured.is_empty() {
+            div.top { h1 { (locale.say("page-kind-consumption")) } } (nothing_yet(locale, "insights-no-readings"))
+        }
+        @for (place, series) in Series::by_group(&measured).iter().enumerate() {
+            @if let Some(meter) = meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit) {
+                @let (title, line) = comparison(locale, meter)
+                    .unwrap_or_else(|| (group_name(locale, series.group), locale.text("insights-one-year")));
+                div.top { @if place == 0 { h1 { (title) } } @else { h2 { (title) } } p.lead { (line) } }
+                (two_years(locale, series, meter))
+            }
+        }
+        (too_many(locale, skipped))
+    };
+    Ok(context.screen(Tab::Data, &locale.text("page-kind-consumption"), &content))
+}
+
+fn two_years(locale: &Locale, series: &Series<'_>, meter: &MeterJson) -> Markup {
+    let (periods, december) = (series.periods(), series.last().last_of_year().first_of_month());
+    let [before, year] = [december.year() - 1, december.year()].map(|year| year.to_string());
+    let column = |first| Column {
+        short: month_name(locale, "insights-months", first),
+        long: month_name(locale, "page-months", first),
+        values: [months_before(first, 12), first].iter().map(|first| periods.get(first).copied()).collect(),
+    };
+    let written = |amount| measure(locale, amount, series.unit);
+    let chart = Chart {
+        caption: locale.text(msg!("insights-used-by-month", what = group_name(locale, series.group))),
+        note: Some(locale.text(msg!("insights-pairs", before = &before, year = &year))),
+        titles: vec![locale.text("insights-column-month"), before, year],
+        columns: (0..12).rev().map(|ago| column(months_before(december, ago))).collect(),
+        average: None,
+        written: &written,
+    };
+    html! {
+        section.part { (chart.draw(locale)) }
+        section.part {
+            h2 { (locale.say("insights-sources")) }
+            ul.ledger {
+                @for one in &meter.sources {
+                    li {
+                        div.row {
+                            span.yours {
+                                (one.source
+                                    .split_once(':')
+                                    .map_or_else(|| locale.say("page-source-typed"), |(_, name)| bdi(name)))
+                            }
+                            span.end.soft { (month(locale, day(&one.from))) " – " (month(locale, day(&one.to))) }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,204 @@
+//! Screens that change the person's address, and show which companies have received it.
+
+use allod_api::{FieldJson, ReadFields, Text};
+use allod_messages::{
+    rights::correct_path,
+    things::{self, ME, of_fields},
+};
+use axum::Router;
+use maud::{Markup, html};
+
+use crate::{
+    computer::letters::moving,
+    framework::{
+        FormData, Holding, Lent, Page, PageContext, PageError, PageResult, Tab, back, bdi, company, covers, get,
+        get_post, go, own_details, take_back_path, time,
+    },
+    screens::{editing::write, today::address_fields},
+};
+
+/// What a move changes.
+const FIELDS: [&str; 3] = ["street", "postcode", "city"];
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/move", get_post(first, change)).route("/move/sent", get(sent))
+}
+
+fn paths() -> [String; 3] {
+    FIELDS.map(|field| format!("{ME}/{field}"))
+}
+
+/// The fields that a move changes: the person's own, and those of `address/home` while that is the same address.
+async fn moved(context: &PageContext, mine: &[FieldJson]) -> Result<Vec<String>, PageError> {
+    let home = context.items_if_any(ReadFields::new(["address/home"])).await?;
+    let name = |field: &FieldJson| things::parts(&field.path).2.to_owned();
+    let lines = home.iter().filter(|line| FIELDS.contains(&name(line).as_str()));
+    let is_same = lines.clone().all(|line| mine.iter().any(|own| name(own) == name(line) && own.value == line.value));
+    Ok(paths().into_iter().chain(lines.filter(|_| is_same).map(|line| line.path.clone())).collect())
+}
+
+/// The address as one line.
+fn address(context: &PageContext, mine: &[FieldJson]) -> String {
+    let fields = mine.iter().filter(|field| paths().contains(&field.path));
+    of_fields(&context.locale, fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
+}
+
+fn country(mine: &[FieldJson]) -> &str {
+    mine.iter().find(|field| field.path == format!("{ME}/country")).map_or("", |field| field.value.as_text())
+}
+
+/// The companies that have some of the address.
+fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
+    lent.having(|selector| paths.iter().any(|path| covers(selector, path)))
+}
+
+/// Says which companies have the address and are not kept up to date.
+fn keep_the_old(context: &PageContext, lent: &Lent, paths: &[String], following: &[Holding]) -> Markup {
+    let is_left = |holding: &&Holding| following.binary_search_by(|other| other.peer.cmp(&holding.peer)).is_err();
+    let left: Vec<Markup> = holders(lent, paths).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
+    html! {
+        @if !left.is_empty() {
+            p { (context.locale.say(msg!("page-move-old", peers = context.locale.some_of(&left), count = left.len()))) }
+        }
+    }
+}
+
+async fn first(context: PageContext) -> PageResult {
+    form(&context, &FormData::default()).await
+}
+
+async fn form(context: &PageContext, sent: &FormData) -> PageResult {
+    let (mine, lent) = (own_details(context).await?, Lent::all(context).await?);
+    let locale = &context.locale;
+    let paths = moved(context, &mine).await?;
+    let (now, holders) = (address(context, &mine), holders(&lent.following(), &paths));
+    let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
+    let by_letter = moving::choices(context, &following, country(&mine), sent).await?;
+    let content = html! {
+        (back("/", locale.say("page-place-today")))
+        div.top {
+            h1 { (locale.say("page-move-title")) }
+            p.lead hidden[now.is_empty()] {
+                (locale.say("page-move-now")) " "
+                @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } }
+            }
+        }
+        form.stack method="post" action=(context.to("/move")) {
+            div.part { (address_fields(locale, FIELDS.map(|name| sent.one(name)))) (moving::day(context, sent)) }
+            section.part hidden[self::holders(&lent, &paths).is_empty()] {
+                h2 { (locale.say(msg!("page-move-who", count = holders.len()))) }
+                ul.ledger {
+                    @for holding in context.paged(&holders) {
+                        li {
+                            div.row { span { (bdi(&holding.peer)) } span.end.until { (locale.until(holding.until)) } }
+                        }
+                    }
+                }
+                (context.pager(holders.len()))
+                (keep_the_old(context, &lent, &paths, &holders))
+                @if let Some(holding) = holders.first() {
+                    @let path = if holders.len() == 1 {
+                        take_back_path(&holding.peer, &paths)
+                    } else {
+                        "/companies".to_owned()
+                    };
+                    p { (locale.say("page-move-not-know")) " " a href=(path) { (locale.say("page-move-take-back")) } }
+                }
+            }
+            (by_letter)
+            (locale.submit_or("page-move-do", "/", "page-not-now"))
+        }
+    };
+    Ok(context.question(Tab::Today, &locale.text("page-move-title"), &content))
+}
+
+async fn change(mut context: PageContext, sent: FormData) -> PageResult {
+    let paths = moved(&context, &own_details(&context).await?).await?;
+    let fields: Vec<(String, &str)> =
+        paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))).collect();
+    // Half an address would send somebody's parcel to a street in another city.
+    if fields.iter().any(|(_, value)| value.is_empty()) {
+        context.said = Some(context.locale.say("page-move-whole"));
+        return form(&context, &sent).await;
+    }
+    if moving::lacks_day(&context, &sent).await? {
+        context.said = Some(context.locale.say("letter-move-which-day"));
+        return form(&context, &sent).await;
+    }
+    write(&context, &fields, "/move/sent").await?;
+    moving::write(&context, &sent).await?;
+    Ok(go("/move/sent"))
+}
+
+async fn sent(context: PageContext) -> PageResult {
+    let (mine, lent) = (own_details(&context).await?, Lent::all(&context).await?);
+
+    let locale = &context.locale;
+    let paths = moved(&context, &mine).await?;
+    let holders = holders(&lent.following(), &paths);
+    let names: Vec<&str> = context.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
+    let peers = crate::peers::views(&context, &names).await?;
+    let view = |name: &str| peers.iter().find(|peer| peer.peer == name);
+    let has_it = |name: &str| view(name).is_some_and(|peer| peer.due == 0 && peer.queued == 0);
+    let old = keep_the_old(&context, &lent, &paths, &holders);
+    let changed = mine.iter().filter(|field| paths.contains(&field.path)).map(|field| field.at);
+    let (by_letter, unaddressed) = moving::rows(&context, changed.max().unwrap_or_default()).await?;
+
+    // No event reports that a company has received a value.
+    let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer.is_within_reach()));
+    let have = names.iter().filter(|name| has_it(name)).count();
+    let content = html! {
+        div.top {
+            @if holders.is_empty() && !by_letter.is_empty() {
+                h1 { (locale.say(msg!("letter-move-title", count = by_letter.len()))) }
+            } @else if holders.is_empty() && !unaddressed.is_empty() {
+                h1 { (locale.say("letter-move-saved")) }
+            } @else {
+                @let id = if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" };
+                h1 { (locale.say(msg!(id, have, count = holders.len()))) }
+            }
+            p.lead {
+                @if holders.is_empty() {
+                    span.yours { (address(&context, &mine)) }
+                } @else {
+                    mark.yours { (address(&context, &mine)) }
+                }
+            }
+        }
+        ul.ledger aria-live="polite" data-wait[is_on_its_way] {
+            @for holding in context.paged(&holders) {
+                li {
+                    div.row {
+                        h2.name { (company(&holding.peer)) }
+                        p.end {
+                            @if has_it(&holding.peer) {
+                                span.best { (locale.say("page-moved-has")) }
+                            } @else {
+                                (locale.say("page-moved-waits"))
+                            }
+                        }
+                    }
+                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| !peer.is_within_reach()) {
+                        @let since = view(&holding.peer)
+                            .and_then(|peer| time(&peer.last_seen))
+                            .map(|at| locale.since(at))
+                            .unwrap_or_default();
+                        p { (locale.say(msg!("page-moved-away", since))) }
+                    }
+                }
+            }
+            @for row in unaddressed.iter().chain(&by_letter) { (row) }
+        }
+        (context.pager(holders.len())) (old)
+        @let is_left = |one: &&Holding| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err();
+        @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(is_left) {
+            p { a href=(correct_path(peer, ME)) { (locale.about("letter-send-details", peer)) } }
+        }
+        (moving::public_bodies(&context, country(&mine)))
+        div.actions {
+            a.button href="/" { (locale.say("page-back-today")) }
+            @if have < names.len() { (locale.link("/move/sent", "page-look-again")) }
+        }
+    };
+    Ok(context.question(Tab::Today, &locale.text("page-move-title"), &content))
+}

@@ -1,0 +1,215 @@
+//! The screen of the payments behind a figure, and the list of all transactions.
+
+pub(crate) mod table;
+
+use std::time::Duration;
+
+use allod_api::{ListPayments, PaymentJson, PaymentsJson, PaymentsTotalJson, SortedRecordJson, Url};
+use allod_core::finance::sums::{Flow, INCOME, categories};
+use allod_messages::{
+    insights::{
+        figures::{group_name, label, number},
+        period::Period,
+    },
+    record_text::text_in,
+};
+use axum::Router;
+use jiff::civil::Date;
+use maud::{Markup, html};
+use rust_decimal::Decimal;
+
+use self::table::{ROWS, table};
+use crate::{
+    computer::corrections::correct_link,
+    framework::{
+        Field, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, charges_path, get, indexed, late,
+    },
+};
+
+/// The parts of the address that choose payments, besides the days.
+const CHOICES: [&str; 5] = ["company", "payee", "contract", "category", "currency"];
+
+pub fn routes() -> Router<Page> {
+    Router::new().route("/payments", get(payments))
+}
+
+/// Returns the URL with the screen's own choices and this period.
+fn address(context: &PageContext, period: Period) -> Url {
+    CHOICES.iter().fold(period.on(Url::new("/payments")), |url, name| url.with_some(name, context.query.some(name)))
+}
+
+async fn payments(context: PageContext) -> PageResult {
+    let (locale, query) = (&context.locale, &context.query);
+    let end = |name| query.one(name).parse().ok();
+    let period = Period { since: end("since"), until: end("until") };
+    // After unlocking, this shows the waiting screen until the books are made.
+    indexed(&context, ListPayments::new().limit(1)).await?;
+    let [company, payee, contract, category, currency] = CHOICES.map(|name| query.some(name).map(str::to_owned));
+    let request = ListPayments { company, payee, contract, category, currency, ..period.list_payments() };
+    let (found, refusal) = match context.try_call(request.after(context.skipped()).limit(ROWS)).await {
+        Ok(found) => (found, None),
+        Err(error) => (PaymentsJson::default(), Some(context.refusal(&error)?)),
+    };
+    let lines = found.totals.iter().map(|total| total.count + total.refunds).sum::<u64>();
+    let category = query.some("category").filter(|_| refusal.is_none());
+    let payees: Vec<Markup> = found.payees.iter().map(|name| bdi(name)).collect();
+    let content = html! {
+        (back(period.insights().as_str(), locale.say("insights-place")))
+        div.top {
+            h1 { (title(locale, &found.totals, category, period)) }
+            @if let Some(why) = &refusal { p role="alert" { (late(why)) } }
+            @if category.is_some_and(|category| category != INCOME) || !payees.is_empty() {
+                p.lead {
+                    @if let Some(category) = category { b { (group_name(locale, category)) } }
+                    @if category.is_some() && !payees.is_empty() { " · " }
+                    span.yours { (locale.some_of(&payees)) }
+                }
+            }
+            @if query.some("contract").is_some() && !found.items.is_empty() {
+                p { (locale.say("payments-of-contract")) }
+            }
+            (neighbours(&context, period))
+        }
+        @if !found.items.is_empty() {
+            div.part {
+                (table(&context, "payments-caption", &found.items, &found.totals))
+                (context.pager_by(usize::try_from(lines).unwrap_or(usize::MAX), ROWS))
+                p.soft.small { (locale.say(note(category))) }
+            }
+        }
+        @if let [payee] = &found.payees[..] { (about(&context, payee, category, !found.items.is_empty())) }
+        (choice(&context, found.items.is_empty()))
+    };
+    Ok(context.screen(Tab::Data, &locale.text("insights-column-payments"), &content))
+}
+
+fn title(locale: &Locale, totals: &[PaymentsTotalJson], category: Option<&str>, period: Period) -> Markup {
+    let is_negative = totals.iter().all(|total| number(&total.amount) < Decimal::ZERO);
+    let sign = if is_negative { Decimal::NEGATIVE_ONE } else { Decimal::ONE };
+    let amounts = totals.iter().map(|total| html! { (locale.money(sign * number(&total.amount), &total.currency)) });
+    let (amount, when) = (locale.list(&amounts.collect::<Vec<_>>()), period.words(locale));
+    match category.map_or(Flow::Spending, Flow::of) {
+        _ if totals.is_empty() => locale.say("payments-title-none"),
+        Flow::Spending => period.spent(locale, amount, is_negative),
+        Flow::Income => locale.say(msg!("payments-title-income", amount, when)),
+        Flow::LeftOut => locale.say(msg!("payments-title-left-out", amount, when)),
+    }
+}
+
+/// The id of the sentence that says how these payments were chosen.
+fn note(category: Option<&str>) -> &'static str {
+    match category.map_or(Flow::Spending, Flow::of) {
+        Flow::Spending => "payments-note",
+        Flow::Income => "payments-note-income",
+        Flow::LeftOut => "insights-left-out-guessed",
+    }
+}
+
+/// Renders links to the same payments in the month or the year before and after.
+fn neighbours(context: &PageContext, period: Period) -> Markup {
+    let today = context.locale.day_ahead(0);
+    let has_begun = |other: &Period| other.since.is_some_and(|first| first <= today);
+    let near: Vec<Period> =
+        [1, 0, -1].into_iter().filter_map(|steps| period.earlier(steps)).filter(has_begun).collect();
+    html! {
+        @if near.len() > 1 {
+            nav.local aria-label=(context.locale.text("insights-choose")) {
+                @for other in near {
+                    a href=(address(context, other).as_str())
+                        aria-current=[(other == period).then_some("page")]
+                    { span.sentence { (other.name(&context.locale).unwrap_or_default()) } }
+                }
+            }
+        }
+    }
+}
+
+/// Renders what else there is about one payee.
+fn about(context: &PageContext, payee: &str, category: Option<&str>, has_any: bool) -> Markup {
+    let locale = &context.locale;
+    let income = Url::new("/payments").with("payee", payee).with("category", INCOME);
+    html! {
+        p.actions {
+            @if has_any && category.is_none_or(|category| Flow::of(category) == Flow::Spending) {
+                (locale.link(charges_path(payee), "page-register-charges"))
+            } @else if category.is_none() {
+                (locale.link(income.as_str(), msg!("payments-see-income", name = payee)))
+            }
+            (correct_link(locale, payee, &context.here.to_string()))
+        }
+    }
+}
+
+/// Renders the form that chooses other payments.
+fn choice(context: &PageContext, is_open: bool) -> Markup {
+    let (locale, query) = (&context.locale, &context.query);
+    let day = |name, id| Field { kind: "date", ..Field::text(name, locale.say(id), query.one(name)) };
+    let who = if query.some("company").is_some() { "company" } else { "payee" };
+    html! {
+        details open[is_open] {
+            summary { (locale.say("payments-choose")) }
+            form.opened action="/payments" {
+                div.filters {
+                    (Field::text(who, locale.say("payments-column-payee"), query.one(who)))
+                    div.field {
+                        label for="category" { (locale.say("insights-column-category")) }
+                        select #category name="category" {
+                            option value="" { (locale.say("payments-all-spending")) }
+                            @for category in categories() {
+                                option value=(category) selected[query.one("category") == category] {
+                                    (group_name(locale, category))
+                                }
+                            }
+                        }
+                    }
+                }
+                div.filters { (day("since", "payments-since")) (day("until", "payments-until")) }
+                (locale.submit("payments-show"))
+            }
+        }
+    }
+}
+
+/// Renders these `transaction` records with their payees and categories. Amounts have the bank's own sign.
+pub async fn of_records(context: &PageContext, records: &[SortedRecordJson]) -> Result<Markup, PageError> {
+    let days: Option<Vec<Date>> = records.iter().map(|one| text_in(&one.fields, "date").parse().ok()).collect();
+    let days = days.unwrap_or_default();
+    // A time may fall on another day here than where it was written.
+    let since = days.iter().min().and_then(|day| day.yesterday().ok());
+    let period = Period { since, until: days.iter().max().and_then(|day| day.tomorrow().ok()) };
+    let paths: Vec<_> = records.iter().map(|one| &one.record).collect();
+    let known = indexed(context, period.list_payments().record(paths)).await?;
+    let row = |SortedRecordJson { record, fields }: &SortedRecordJson| {
+        let (known, text) = (known.items.iter().find(|known| known.record == *record), |name| text_in(fields, name));
+        PaymentJson {
+            record: record.clone(),
+            date: known.map_or_else(|| text("date"), |known| known.date.clone()),
+            amount: text("amount"),
+            currency: allod_core::finance::row::label(&text("currency")).to_owned(),
+            payee: known.and_then(|known| known.payee.clone()),
+            category: known.map(|known| known.category.clone()).unwrap_or_default(),
+            guessed: known.is_some_and(|known| known.guessed),
+            credit: known.is_some_and(|known| known.credit),
+            label: label(["counterparty", "description"].map(text)),
+        }
+    };
+    Ok(table(context, "payments-caption-all", &records.iter().map(row).collect::<Vec<_>>(), &[]))
+}
+
+/// Renders a link to the payments to those whom a search names, if there are any.
+pub async fn of_search(context: &PageContext, words: &str) -> Markup {
+    // A search does not wait for books that are still being made.
+    const AWAITED: Duration = Duration::from_millis(300);
+    let (locale, request) = (&context.locale, ListPayments::new().payee(words).limit(1));
+    let found = tokio::time::timeout(AWAITED, context.try_call(request)).await.ok().and_then(Result::ok);
+    html! {
+        @if let Some(found) = found.filter(|found| !found.items.is_empty()) {
+            @let names = locale.some_of(&found.payees.iter().map(|name| bdi(name)).collect::<Vec<_>>());
+            p {
+                a href=(Url::new("/payments").with("payee", words).as_str()) {
+                    (locale.say(msg!("payments-of-search", name = names)))
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+//! The tabs of a computer's page.
+
+use maud::Markup;
+
+use crate::framework::{
+    Locale, Tab,
+    frame::{TabLink, local},
+};
+
+pub const OF_A_PERSON: &[TabLink] =
+    &[Tab::TODAY, Tab::DATA, Tab::COMPANIES, (Tab::Buy, "/buy", "page-place-buy"), Tab::SETTINGS];
+
+pub const OF_A_COMPANY: &[TabLink] = &[
+    Tab::TODAY,
+    (Tab::Customers, "/customers", "page-place-customers"),
+    (Tab::Offers, "/shop/offers", "offers-place"),
+    (Tab::Requests, "/requests", "page-place-requests"),
+    Tab::DATA,
+    Tab::SETTINGS,
+];
+
+const DATA_PLACES: [(&str, &str); 5] = [
+    ("/data", "page-data-records"),
+    ("/documents", "documents-place"),
+    ("/answers", "answers-place"),
+    ("/insights", "insights-place"),
+    ("/import", "page-data-import"),
+];
+
+/// Renders the navigation within My data.
+#[must_use]
+pub fn data_places(locale: &Locale, here: &str) -> Markup {
+    let [records, .., import] = DATA_PLACES;
+    let of_a_company = [records, import];
+    local(locale, "page-place-data", here, if locale.for_company { &of_a_company } else { &DATA_PLACES })
+}

@@ -1,0 +1,106 @@
+//! The search in My data, and its table of transactions.
+
+use std::collections::BTreeSet;
+
+use allod_api::{FoundJson, Search, SortedRecordJson, Url};
+use allod_messages::things::{self, field_label, kind_label, parts};
+use maud::{Markup, html};
+
+use crate::{
+    computer::{
+        companies,
+        payments::{self, table::ROWS},
+    },
+    framework::{
+        LINES, Lent, Locale, PageContext, PageResult, Tab, back, bdi, beside, indexed, marked, own_details,
+        record_path, search_form,
+    },
+    screens::{data::own_screen, holders::holders_among},
+};
+
+pub fn search_box(locale: &Locale, value: &str) -> Markup {
+    search_form(locale, "/data", ["page-data-search", "page-data-search-for"], value)
+}
+
+pub async fn found(context: &PageContext, words: &str) -> PageResult {
+    let answer = indexed(context, Search::new(words).limit(LINES)).await?;
+    let (locale, lent) = (&context.locale, Lent::all(context).await?);
+    let (mine, others) = (own_details(context).await?, companies::without_allod(context).await?);
+    let elsewhere =
+        |path: &str| mine.iter().find(|own| own.path == path).map_or(0, |own| holders_among(&others, own).sure);
+    let screen_of = |field: &FoundJson| own_screen(&field.path);
+    let screens: BTreeSet<_> = answer.items.iter().filter_map(screen_of).collect();
+    let found: Vec<&FoundJson> = answer.items.iter().filter(|field| screen_of(field).is_none()).collect();
+    let has_payments = !context.is_company() && found.iter().any(|field| parts(&field.path).0 == "transaction");
+    let paid = if has_payments { payments::of_search(context, words).await } else { Markup::default() };
+    let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
+    let content = html! {
+        (back("/data", locale.say("page-place-data")))
+        div.top {
+            h1 { (locale.say(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words))) }
+        }
+        (context.shard_places("page-shards-records", Url::new("/data").with("q", words).as_str()))
+        (search_box(locale, words))
+        (paid)
+        ul.ledger {
+            @for (screen, title) in screens { li { a href=(screen) { (locale.say(title)) } } }
+            @for field in found {
+                @let path = &field.path;
+                @let (kind, _, name) = parts(path);
+                @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(locale, &field.beside));
+                li {
+                    div.row {
+                        a.yours href=(record_path(path)) {
+                            @let value = things::written(locale, path, field.r#type.as_str(), &field.value);
+                            @let shown = hits(&value, words);
+                            @if holders > 0 { (marked(shown)) } @else { (shown) }
+                        }
+                        @if !context.is_company() {
+                            p.end.until { (locale.say(msg!("page-have", count = holders))) }
+                        }
+                    }
+                    p.small.soft {
+                        @if things::is_mine(path) {
+                            (locale.say("page-about-me"))
+                        } @else {
+                            (kind_label(locale, kind))
+                        }
+                        ", "
+                        (field_label(locale, kind, name))
+                        @if let Some(of) = &field.record { ", " (bdi(of)) }
+                        @if !beside.is_empty() { ", " (beside) }
+                    }
+                }
+            }
+        }
+        p.soft { (locale.say("page-found-not")) }
+    };
+    Ok(context.screen(Tab::Data, words, &content))
+}
+
+/// The text with what was searched for in bold.
+pub fn hits(value: &str, words: &str) -> Markup {
+    let shown = things::shortened(value);
+    let lower = shown.to_lowercase();
+    let first = words.split_whitespace().next().unwrap_or_default().to_lowercase();
+    // The offsets only fit the original if lowercasing kept its length.
+    match lower.find(&first).filter(|_| lower.len() == shown.len() && !first.is_empty()) {
+        Some(start) if shown.is_char_boundary(start) && shown.is_char_boundary(start + first.len()) => {
+            let end = start + first.len();
+            html! { (&shown[..start]) b { (&shown[start..end]) } (&shown[end..]) }
+        }
+        _ => html! { (shown) },
+    }
+}
+
+pub async fn money(context: &PageContext, records: &[SortedRecordJson]) -> PageResult {
+    let (locale, title) = (&context.locale, kind_label(&context.locale, "transaction"));
+    let table = payments::of_records(context, &records[..records.len().min(ROWS)]).await?;
+    let content = html! {
+        (back("/data", locale.say("page-place-data")))
+        div.top { h1 { (title) } p { (locale.link("/insights", "page-import-spending")) } }
+        (search_box(locale, ""))
+        div.part { (table) (context.pager_by(context.skipped() + records.len(), ROWS)) }
+    };
+    Ok(context.screen(Tab::Data, &title, &content))
+}

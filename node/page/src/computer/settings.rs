@@ -1,0 +1,48 @@
+//! The parts of Settings for a company, for assistants, and for the export with the original files.
+
+use allod_api::ZIP_FORMAT;
+use allod_client::files::{Archive, Piece};
+use axum::body::Body;
+use futures::stream;
+use maud::{Markup, html};
+
+use crate::{
+    framework::{Locale, PageContext, PageResult},
+    screens::settings::attached,
+};
+
+pub fn sections(context: &PageContext) -> Markup {
+    let locale = &context.locale;
+    html! {
+        @if context.is_company() {
+            section.part {
+                h2 { (locale.say("page-settings-firm")) }
+                ul.ledger {
+                    @for name in ["terms", "domain", "leak"] {
+                        li {
+                            h3 { a href={ "/shop/" (name) } { (locale.say(format!("page-settings-firm-{name}"))) } }
+                            p { (locale.say(format!("page-settings-firm-{name}-how"))) }
+                        }
+                    }
+                }
+            }
+        }
+        (super::assistants::setting(locale))
+    }
+}
+
+pub fn export_link(locale: &Locale) -> Markup {
+    html! { p { a href={ "/settings/everything?format=" (ZIP_FORMAT) } { (locale.say("page-leaving-do")) } } }
+}
+
+pub async fn with_originals(context: &PageContext) -> PageResult {
+    let archive = Archive::begin(context.page.client(), None).await.map_err(|error| context.trouble(&error))?;
+    let pieces = stream::try_unfold(archive, |mut archive| async move {
+        match archive.next().await {
+            Ok(Piece::Bytes(bytes)) => Ok(Some((bytes, archive))),
+            Ok(Piece::End(_)) => Ok(None),
+            Err(_) => Err(std::io::Error::from(std::io::ErrorKind::UnexpectedEof)),
+        }
+    });
+    Ok(attached(ZIP_FORMAT, "application/zip", Body::from_stream(pieces)))
+}

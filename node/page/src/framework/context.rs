@@ -1,0 +1,109 @@
+//! The context that every screen receives.
+
+use std::time::Duration;
+
+use allod_api::Url;
+use allod_client::Client;
+use allod_messages::locale::Locale;
+use axum::{
+    extract::FromRequestParts,
+    http::{HeaderMap, Method, Uri, request::Parts},
+    response::{IntoResponse, Redirect, Response},
+};
+use maud::Markup;
+
+use super::{
+    Page,
+    document::come_in_first,
+    form_data::FormData,
+    host::Visit,
+    shards::{OnShard, on_shard},
+};
+
+/// The page asks for the passphrase after this long without a click.
+pub const IDLE_MAX: Duration = Duration::from_secs(30 * 60);
+/// The header that the script sets when it refreshes without a click.
+const BY_ITSELF: &str = "x-by-itself";
+
+/// Request context of a signed-in user, which every screen receives.
+pub struct PageContext {
+    pub page: Page,
+    pub locale: Locale,
+    pub token: String,
+    /// The status message that the previous action left.
+    pub said: Option<Markup>,
+    headers: HeaderMap,
+    /// The address of this screen. For a submitted form, it is that of Today.
+    pub here: Uri,
+    pub query: FormData,
+    /// The shard that the address names.
+    pub shard: Option<u8>,
+    /// This screen's own client. It keeps to that shard, and knows which shards were missing.
+    pub client: Client,
+}
+
+impl PageContext {
+    fn find(page: &Page, parts: &Parts) -> Option<(Self, bool)> {
+        let headers = &parts.headers;
+        let Visit { token, said, is_asleep } = page.host().visit(headers, headers.contains_key(BY_ITSELF))?;
+        let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
+        let (locale, query) = (page.locale(), FormData::of_query(&parts.uri));
+        let (shard, client) = (parts.extensions.get().map(|OnShard(shard)| *shard), page.client().afresh());
+        shard.into_iter().for_each(|shard| client.keep_to(shard));
+        let (page, headers) = (page.clone(), headers.clone());
+        Some((Self { page, locale, query, token, said, headers, here, shard, client }, is_asleep))
+    }
+
+    /// Whether this is a company's page.
+    pub fn is_company(&self) -> bool {
+        self.locale.for_company
+    }
+
+    /// Whether the script asks, to refresh a screen that is open. Such a request must not count as a use.
+    pub fn is_refresh(&self) -> bool {
+        self.headers.contains_key(BY_ITSELF)
+    }
+
+    /// Returns the path of the screen that asks for the passphrase and then comes back here.
+    pub fn opening(&self) -> String {
+        Url::new("/open").with("then", &on_shard(self.shard, &self.here.to_string())).as_str().to_owned()
+    }
+
+    /// Returns `None` if the work takes longer than a person should wait.
+    pub async fn within<T>(&self, deadline: Duration, work: impl Future<Output = T>) -> Option<T> {
+        self.client.environment().timeout(deadline, work).await
+    }
+
+    /// Stores a status message for the next screen.
+    pub fn say_next(&self, said: Markup) {
+        self.page.host().say_next(&self.headers, said);
+    }
+
+    /// Unlocks the session after the passphrase was accepted.
+    pub fn wake(&self) {
+        self.page.host().wake(&self.headers);
+    }
+}
+
+impl FromRequestParts<Page> for PageContext {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
+        match Self::find(page, parts) {
+            None => Err(come_in_first(page)),
+            Some((context, true)) => Err(Redirect::to(&context.opening()).into_response()),
+            Some((context, false)) => context.settled(&parts.uri).await,
+        }
+    }
+}
+
+/// Request context of a session that may need the passphrase. Only the screen that asks for it uses this.
+pub struct Sleeper(pub PageContext);
+
+impl FromRequestParts<Page> for Sleeper {
+    type Rejection = Response;
+
+    async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
+        PageContext::find(page, parts).map(|(context, _)| Self(context)).ok_or_else(|| come_in_first(page))
+    }
+}

@@ -1,0 +1,59 @@
+//! What the page needs of the program that serves it.
+
+use std::any::Any;
+
+use allod_messages::Lang;
+use allod_platform::sandbox::Stopped;
+use axum::{body::Bytes, http::HeaderMap};
+use futures::future::BoxFuture;
+use maud::Markup;
+
+/// The program that serves the page. It keeps the language and the sessions, which it finds by a request's headers.
+pub trait Host: Any + Send + Sync {
+    fn lang(&self) -> Lang;
+
+    /// Changes the language, and saves it.
+    fn speak(&self, lang: Lang);
+
+    /// Finds a request's session. Unless it is a refresh, the request counts as a click and takes the status message.
+    fn visit(&self, headers: &HeaderMap, is_refresh: bool) -> Option<Visit>;
+
+    /// Whether these headers carry a session that needs no passphrase now. This does not count as a click.
+    fn is_known(&self, headers: &HeaderMap) -> bool;
+
+    /// Stores a status message for the session's next screen.
+    fn say_next(&self, headers: &HeaderMap, said: Markup);
+
+    /// Unlocks the session after the passphrase was accepted.
+    fn wake(&self, headers: &HeaderMap);
+
+    /// Drops the pending status messages, and forgets which sessions gave the passphrase.
+    fn forget(&self);
+
+    /// Whether there is no home yet.
+    fn is_first_visit(&self) -> bool;
+
+    /// Whether the home has a passphrase. This only chooses what a form shows: the node checks what is sent.
+    fn is_protected(&self) -> bool;
+
+    /// Whether each session must give the passphrase, because an assistant is connected.
+    fn is_guarded(&self) -> bool;
+
+    /// Whether the vault is in PostgreSQL, where it has no passphrase and can't be locked.
+    fn is_of_shard(&self) -> bool;
+
+    /// The number of this node's shard and of all shards, unless it is known to be the only one.
+    fn several_shards(&self) -> Option<(u8, Vec<u8>)>;
+
+    /// Reads the QR code in a picture, which a stranger may have made.
+    fn scan(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>>;
+}
+
+/// What a request's session knows.
+pub struct Visit {
+    /// The token that each form must carry.
+    pub token: String,
+    pub said: Option<Markup>,
+    /// The session needs the passphrase before it sees anything.
+    pub is_asleep: bool,
+}

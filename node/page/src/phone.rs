@@ -1,0 +1,61 @@
+//! The features of a phone, which has the shared screens and knows only connected companies.
+
+use allod_api::{ListPeers, OptionalWord, RequestRight, RightWord};
+use allod_messages::rights::path;
+use allod_protocol::step::command::{NodeKind, PeerState};
+use axum::Router;
+use futures::FutureExt;
+use maud::Markup;
+
+use crate::{
+    framework::{
+        Features, FormData, Page, PageContext, PageResult, Reader, Tab, chosen, features::Added, frame::TabLink, get,
+        go, late, news::Source, post,
+    },
+    rights::new::{choose_company, choose_right},
+    screens, terms,
+};
+
+/// The features that need no operating system.
+pub struct Phone;
+
+impl Features for Phone {
+    fn routes(&self) -> Router<Page> {
+        screens::routes().route("/requests", post(send_request)).route("/requests/new", get(new_request))
+    }
+
+    fn tabs(&self, _: bool) -> &'static [TabLink] {
+        &[Tab::TODAY, Tab::DATA, Tab::COMPANIES, Tab::SETTINGS]
+    }
+
+    fn news<'c>(&self, reader: &'c Reader) -> Vec<Source<'c>> {
+        let mut sources = screens::news::of_lending(reader);
+        sources.push(terms::news(reader).boxed());
+        sources
+    }
+
+    fn addressees<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<(String, String)>> {
+        Box::pin(async {
+            let mut peers = context.items(ListPeers::new()).await?;
+            peers.retain(|peer| peer.kind.is(NodeKind::Vendor) && peer.state != PeerState::Closed);
+            Ok(peers.into_iter().map(|peer| (peer.id, peer.peer)).collect())
+        })
+    }
+}
+
+async fn new_request(context: PageContext, sent: FormData) -> PageResult {
+    let Some(who) = sent.some("who") else { return choose_company(&context).await };
+    let peer = context.peer(who).await?;
+    Ok(choose_right(&context, &sent, [&peer.id, &peer.peer], Some(&peer), &Markup::default()))
+}
+
+async fn send_request(mut context: PageContext, sent: FormData) -> PageResult {
+    let right: RightWord = chosen(sent.one("right")).map_err(|error| context.trouble(&error))?;
+    match context.try_call(RequestRight::new(sent.one("who"), right).text(sent.one("text"))).await {
+        Ok(made) => Ok(go(&path(&made.request.request))),
+        Err(error) => {
+            context.said = Some(late(context.refusal(&error)?));
+            new_request(context, sent).await
+        }
+    }
+}

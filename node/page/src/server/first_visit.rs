@@ -1,0 +1,72 @@
+//! State of the first visit, and the links that lead back to it.
+
+use std::sync::{Arc, Mutex, MutexGuard};
+
+use allod_client::first_visit::{is_own, socket};
+use allod_home::{Initialised, init::Unfinished};
+use allod_platform::local_socket::Listener;
+use tokio::{io::AsyncWriteExt, sync::oneshot};
+use zeroize::Zeroizing;
+
+use crate::framework::{Page, locked};
+
+/// Receives the new home's passphrase once the home is made.
+pub type Made = oneshot::Receiver<Option<Zeroizing<String>>>;
+
+/// Progress of the first visit. If a home exists, it is over from the start.
+#[derive(Clone, Default)]
+pub struct FirstVisit(Arc<Mutex<Stage>>);
+
+#[derive(Default)]
+pub enum Stage {
+    #[default]
+    Over,
+    /// No home yet.
+    Asking { name: String, made: oneshot::Sender<Option<Zeroizing<String>>> },
+    /// The home exists, but is still marked as unfinished.
+    Words {
+        asked: [usize; 3],
+        keyring: bool,
+        /// The backup folder that was typed beside a wrong word.
+        folder: String,
+        home: Unfinished,
+        shown: Initialised,
+        passphrase: Zeroizing<String>,
+        made: oneshot::Sender<Option<Zeroizing<String>>>,
+    },
+}
+
+impl FirstVisit {
+    /// Starts a first visit, and returns it with the receiver that signals the finished home.
+    #[must_use]
+    pub fn begin() -> (Self, Made) {
+        let (made, told) = oneshot::channel();
+        (Self(Arc::new(Mutex::new(Stage::Asking { name: String::new(), made }))), told)
+    }
+
+    pub(crate) fn stage(&self) -> MutexGuard<'_, Stage> {
+        locked(&self.0)
+    }
+
+    /// Serves new links while the visit lasts, so that a person who closed the browser can continue.
+    pub fn hand_out_links(page: Page) -> tokio::task::JoinHandle<()> {
+        let listener = Listener::bind_named(&socket(page.home()));
+        tokio::spawn(async move {
+            while let Ok(listener) = &listener
+                && let Ok(mut stream) = listener.accept().await
+            {
+                if is_own(&stream)
+                    && let Ok(link) = page.link().await
+                {
+                    let _ = stream.write_all(link.as_bytes()).await;
+                }
+            }
+        })
+    }
+
+    /// Whether there is no home yet.
+    #[must_use]
+    pub fn is_under_way(&self) -> bool {
+        !matches!(*self.stage(), Stage::Over)
+    }
+}

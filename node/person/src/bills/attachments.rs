@@ -1,0 +1,216 @@
+//! Imports the attachments of companies' mail as documents, without duplicates.
+//!
+//! The file is stored first, then its record, then the note that it was seen. A crash between any two leaves what the
+//! next call completes.
+
+use std::{
+    collections::BTreeSet,
+    sync::atomic::{AtomicU64, Ordering},
+};
+
+use allod_api::{AcceptDocuments, AcceptedDocumentsJson, DOCUMENT_KIND, WAITING_DOCUMENT_KIND, safe_name};
+use allod_app::{
+    files,
+    imports::{
+        mailed,
+        routes::{Writing, whole_id, would_leave},
+    },
+    index::with_index,
+    server::{
+        Api, Reply, Routes,
+        input::{read_kind, record_path},
+        rows::{Row, fingerprint},
+    },
+};
+use allod_core::{computer::blocking, failure::Failure};
+use allod_formats::import::{
+    mail::{Sender, key, label},
+    paper,
+};
+use allod_protocol::{
+    model::{
+        codec::Coded,
+        path::{FieldName, Path, RecordPath},
+        time::Timestamp,
+        value::{Moment, Scalar, Value},
+    },
+    step::{command, command::ImportItem},
+};
+use serde::{Deserialize, Serialize};
+use tokio::sync::Mutex;
+
+use super::{listing, quota::Quota};
+use crate::companies::register::Sources;
+
+/// The source of the values that came by mail.
+const SOURCE: &str = "mail";
+/// How many files are remembered. They fit in one row, and an older one is still known while its record exists.
+const SEEN_MAX: usize = 20_000;
+
+pub fn routes() -> Routes {
+    routes!("documents", [accept_documents])
+}
+
+/// A file that came with a company's mail.
+pub struct Attachment<'a> {
+    pub bytes: Vec<u8>,
+    pub name: &'a str,
+    /// The sender of this mail alone, so that `proven` says whether the provider confirmed this mail.
+    pub sender: &'a Sender,
+    /// When the provider received the mail. The sender can't choose it.
+    pub arrived: Timestamp,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ImportOutcome {
+    New,
+    /// It was kept before, and may have been removed since.
+    Known,
+    /// It is neither a PDF nor an invoice, or the person said that its sender is not a company.
+    NoDocument,
+    /// Its sender, or all senders that are not trusted, have stored as much as they may.
+    NoRoom,
+}
+
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+struct SeenFiles {
+    /// The files that mail has brought, oldest first.
+    files: Vec<u64>,
+    /// The import to which they all belong.
+    import: Option<String>,
+}
+
+impl Coded for SeenFiles {}
+
+impl Row for SeenFiles {
+    const NAME: &'static str = "documents.seen";
+}
+
+/// Serializes imports. It holds the last time of arrival that was stored, and the quota once it is counted.
+#[derive(Default)]
+struct ImportLock(Mutex<(u64, Option<Quota>)>);
+
+/// When a file was last rejected in this run, in milliseconds since 1970.
+#[derive(Default)]
+struct LastRefused(AtomicU64);
+
+/// When a mail's file last exceeded the quota.
+pub fn last_refused(api: &Api) -> Option<Timestamp> {
+    Some(api.kept::<LastRefused>().0.load(Ordering::Relaxed)).filter(|at| *at > 0).map(Timestamp::from_millis)
+}
+
+/// Imports a file as a document, unless it is known. While documents are lent, it waits for the user's approval.
+///
+/// # Errors
+/// Nothing can be stored or parsed now. No file causes an error by its content.
+pub async fn import(api: &Api, attachment: Attachment<'_>) -> Result<ImportOutcome, Failure> {
+    let Attachment { bytes, name, sender, arrived } = attachment;
+    let (turn, name) = (api.kept::<ImportLock>(), name.to_owned());
+    let mut held = turn.0.lock().await;
+    let (last, quota) = &mut *held;
+    let (original, bytes) = blocking(move || Ok((paper::fingerprint(&bytes), bytes))).await?;
+    let (mark, record) = (fingerprint(original.as_bytes()), paper::record_of(&original));
+    if api.row::<SeenFiles>().await?.files.contains(&mark) {
+        return Ok(ImportOutcome::Known);
+    }
+    let waiting = RecordPath { kind: read_kind(WAITING_DOCUMENT_KIND)?, id: record.id.clone() };
+    if exists(api, &record).await? || exists(api, &waiting).await? {
+        return note(api, Some(mark), None).await.map(|()| ImportOutcome::Known);
+    }
+    let Some(company) = company(api, sender).await? else { return Ok(ImportOutcome::NoDocument) };
+    let (from, size) = (sender.proven.then_some(sender.sender.as_str()), bytes.len() as u64);
+    // Counting reads every document, so it is done again only before a file is rejected.
+    if !quota.as_ref().is_some_and(|quota| quota.fits(from, size)) {
+        let all = Vec::from_iter(listing::read(api, "").await?.into_iter().map(|one| (one.document, one.is_trusted)));
+        if !quota.insert(Quota::of(&all)).fits(from, size) {
+            api.kept::<LastRefused>().0.store(api.now().as_millis(), Ordering::Relaxed);
+            return Ok(ImportOutcome::NoRoom);
+        }
+    }
+    let read = blocking(move || match paper::read(&bytes, &name) {
+        Ok(paper) => Ok((paper, bytes)),
+        Err(why) => Err(Failure::stopped(why, &safe_name(&name))),
+    });
+    let (Some(paper), bytes) = read.await? else { return Ok(ImportOutcome::NoDocument) };
+
+    // A provider gives whole seconds, and the warnings need to know which of two bills came first.
+    let millis = arrived.as_millis().min(api.now().as_millis());
+    *last = if millis / 1_000 == *last / 1_000 { millis.max(*last + 1) } else { millis };
+    let received = i64::try_from(*last).ok().and_then(|millis| Moment::from_micros(millis.checked_mul(1_000)?));
+    let mut item = paper.item();
+    let mut add = |name, value| item.fields.push((FieldName::parse(name).expect("these names are plain words"), value));
+    add("company", Value::text(company));
+    add("received_at", Value::Scalar(Scalar::Instant(received.ok_or_else(|| allod_app::server::internal("clock"))?)));
+    if sender.proven {
+        add("sender", Value::text(&sender.sender));
+        if !sender.host.is_empty() {
+            add("sender_host", Value::text(&sender.host));
+        }
+    }
+    if would_leave(api, &BTreeSet::from([record.kind])).await? {
+        item = ImportItem::new(waiting, item.fields);
+    }
+    if let Some(quota) = quota {
+        quota.add(from, size);
+    }
+    // The file is deleted unless this guard or a record names it.
+    let _file = files::put(api, &paper.file_name, &bytes).await?;
+    Ok(if write(api, item, Some(mark)).await? { ImportOutcome::New } else { ImportOutcome::Known })
+}
+
+/// Turns the waiting documents into documents, which those who borrow documents then get. Returns how many.
+async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedDocumentsJson> {
+    let (turn, mut accepted) = (api.kept::<ImportLock>(), 0);
+    let _turn = turn.0.lock().await;
+    for id in request.documents {
+        let (waiting, record) =
+            (record_path(&format!("{WAITING_DOCUMENT_KIND}/{id}"))?, record_path(&format!("{DOCUMENT_KIND}/{id}"))?);
+        if !exists(&api, &waiting).await? {
+            continue;
+        }
+        let (fields, _) = api.run(command::Get::new(vec![Path::Record(waiting.clone())], None)).await?;
+        let named =
+            |field: command::FieldView| Some((FieldName::parse(field.path.rsplit('/').next()?).ok()?, field.value));
+        // The person may have imported the same file meanwhile, and corrected it.
+        if !exists(&api, &record).await? {
+            write(&api, ImportItem::new(record, fields.into_iter().filter_map(named).collect()), None).await?;
+        }
+        api.run(command::Remove { path: Path::Record(waiting) }).await?;
+        accepted += 1;
+    }
+    Ok(AcceptedDocumentsJson { accepted })
+}
+
+async fn exists(api: &Api, record: &RecordPath) -> Result<bool, Failure> {
+    let record = record.to_string();
+    with_index(api, move |index| index.text(&record, files::ORIGINAL).is_some()).await
+}
+
+/// The register's name of a sender, or `None` if the person took it off the list.
+async fn company(api: &Api, sender: &Sender) -> Result<Option<String>, Failure> {
+    let sources = Sources::without_peers(api).await?;
+    let is_removed = |name: &&str| sources.books.corrections.about(&key(name)).is_some_and(|said| said.is_removed);
+    if [&sender.name, label(&sender.sender)].iter().any(is_removed) {
+        return Ok(None);
+    }
+    Ok(Some(sources.join().sender(&sender.sender).map_or(&sender.name, |entry| &entry.name).clone()))
+}
+
+/// Writes a record as a part of the mail's import, and returns whether it is new.
+async fn write(api: &Api, item: ImportItem, mark: Option<u64>) -> Result<bool, Failure> {
+    let import = api.row::<SeenFiles>().await?.import.map(whole_id).transpose()?;
+    let writing = Writing { name: SOURCE.to_owned(), import, dry_run: false, yes: false };
+    let imported = writing.write(api, SOURCE, None, [item].into_iter().collect()).await?;
+    mailed::note(api, imported.import.clone(), mailed::BILLS).await?;
+    note(api, mark, imported.import).await?;
+    Ok(imported.new > 0)
+}
+
+async fn note(api: &Api, mark: Option<u64>, import: Option<String>) -> Result<(), Failure> {
+    let change = move |seen: &mut SeenFiles| {
+        seen.files.extend(mark);
+        seen.files.drain(..seen.files.len().saturating_sub(SEEN_MAX));
+        seen.import = import.or(seen.import.take());
+    };
+    api.change_row(change).await.map(drop)
+}

@@ -1,0 +1,110 @@
+//! Corrects a document's values, marks a bill as paid, and confirms its sender.
+
+use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS};
+use allod_app::{
+    index::with_index,
+    server::{
+        Api, bad_parameter,
+        input::{field_path, record_path},
+    },
+};
+use allod_core::failure::Failure;
+use allod_protocol::{
+    model::{
+        path::Path,
+        refusal::Refusal,
+        value::{Scalar, Value},
+    },
+    step::command,
+};
+
+use super::{
+    document::{BY_HAND, Confirmations, Document, Origin},
+    listing::ListedDocument,
+};
+use crate::companies::stored_record;
+
+/// Writes the corrected values in one step. An empty value removes its field.
+pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument) -> Result<(), Failure> {
+    let (record, mut values, mut emptied) = (document.record(), Vec::new(), Vec::new());
+    for (name, text) in &correction.values {
+        let known = DOCUMENT_FIELDS.into_iter().find(|(known, _)| known == name);
+        let (name, of) = known.ok_or_else(|| bad_parameter("values", "names something that can't be corrected"))?;
+        let text = if name == "currency" { text.trim().to_uppercase() } else { text.trim().to_owned() };
+        if name == "category" && !DOCUMENT_CATEGORIES.contains(&text.as_str()) {
+            return Err(bad_parameter(name, "must be bill, credit_note or other"));
+        }
+        let bad = |error| Refusal::bad_value(&format!("{record}/{name}"), &error);
+        match text.is_empty() {
+            true => emptied.push(name),
+            false => values.push((name, Value::parse(of, &text).map_err(bad)?)),
+        }
+    }
+    // A value that is about to be removed stays a guess until then.
+    let is_settled = |name: &String| match emptied.contains(&name.as_str()) {
+        true => false,
+        false => correction.rest_is_right || correction.values.contains_key(name),
+    };
+    if document.guessed.iter().any(is_settled) {
+        let guessed = document.guessed.iter().filter(|name| !is_settled(name));
+        values.push(("guessed", Value::List(guessed.cloned().map(Scalar::Text).collect())));
+    }
+    // Writing the same day again would change nothing, and it would stay the stranger's word.
+    let is_strangers = document.origin == Origin::Unconfirmed && !document.is_due_typed;
+    if is_strangers && values.iter().any(|(name, _)| *name == "due") {
+        remove(api, &record, "due").await?;
+    }
+    stored_record::set(api, &record_path(&record)?, values).await?;
+    for name in emptied {
+        remove(api, &record, name).await?;
+    }
+    Ok(())
+}
+
+/// Marks a bill as paid, by this payment if one is named.
+pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> Result<(), Failure> {
+    let by = match by {
+        Some(by) => {
+            let record = format!("transaction/{}", by.strip_prefix("transaction/").unwrap_or(&by));
+            let wanted = record_path(&record)?.to_string();
+            let found = with_index(api, move |index| index.text(&wanted, "amount")).await?;
+            found.map(|_| record.clone()).ok_or(Refusal::NoRecord { record })?
+        }
+        None => BY_HAND.to_owned(),
+    };
+    stored_record::set(api, &record_path(&bill.document.record())?, vec![("paid_by", Value::text(by))]).await
+}
+
+/// Takes back the person's mark, and rules out the payment that is shown.
+pub async fn mark_unpaid(api: &Api, bill: &ListedDocument) -> Result<(), Failure> {
+    if let Some(payment) = bill.json.paid_by.clone() {
+        let id = bill.document.id.clone();
+        api.change_row(move |confirmations: &mut Confirmations| confirmations.not_paid_by.extend([(id, payment)]))
+            .await?;
+    }
+    // A bill may say by itself that nothing is left to pay.
+    let is_prepaid = bill.document.payable.is_some_and(|payable| payable.is_zero());
+    for name in ["paid_by"].into_iter().chain(is_prepaid.then_some("payable")) {
+        remove(api, &bill.document.record(), name).await?;
+    }
+    Ok(())
+}
+
+/// Vouches for a document's issuer and for the account that it names, or takes all of that back.
+pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Result<(), Failure> {
+    let (issuer, account) = (document.issuer(), document.account.clone());
+    let change = move |confirmations: &mut Confirmations| match undo {
+        true => confirmations.confirmed.retain(|(known, _)| *known != issuer),
+        false => confirmations.confirmed.extend([(issuer, account)]),
+    };
+    api.change_row(change).await.map(drop)
+}
+
+/// Removes a field, if the record has it.
+async fn remove(api: &Api, record: &str, name: &'static str) -> Result<(), Failure> {
+    let (path, record) = (Path::Field(field_path(&format!("{record}/{name}"))?), record.to_owned());
+    if with_index(api, move |index| index.text(&record, name)).await?.is_some() {
+        api.run(command::Remove { path }).await?;
+    }
+    Ok(())
+}

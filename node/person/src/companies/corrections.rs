@@ -1,0 +1,152 @@
+//! Single corrections: how they are stored, listed and undone, and the category of one payment.
+
+use std::collections::BTreeSet;
+
+use allod_api::{
+    CorrectionJson, CorrectionKind, Items, ListCorrections, OWN, PaymentGuessJson, SetPaymentCategory,
+    ShowPaymentCategory, Time, UndoCorrection,
+};
+use allod_app::{
+    books::books,
+    server::{Api, Reply, Routes, input::record_path},
+};
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    finance::{
+        Books, Payment,
+        corrections::{Change, Correction, Corrections, category_named},
+        sums::INCOME,
+    },
+};
+use allod_formats::{
+    import::record_name,
+    payee::category::{ALL, OTHER, TRANSFERS},
+};
+use allod_protocol::model::time::Timestamp;
+
+use super::{
+    register::{Entry, Sources, undo},
+    stored_record::{lock, set},
+};
+
+pub fn routes() -> Routes {
+    routes!("companies", [corrections_list, corrections_undo, payment_guess, payment_category])
+}
+
+pub fn correction_json(correction: &Correction) -> CorrectionJson {
+    let mut company = &correction.called;
+    let (what, value) = match &correction.change {
+        Change::Merge(parts) => {
+            company = parts.first().unwrap_or(company);
+            (CorrectionKind::Merge, parts.get(1..).map(|others| others.join(", ")))
+        }
+        Change::Rename(name) => (CorrectionKind::Rename, Some(name.clone())),
+        Change::Category(OWN) => (CorrectionKind::Own, None),
+        Change::Category(category) => (CorrectionKind::Category, Some((*category).to_owned())),
+        Change::Payment(_, category) => (CorrectionKind::Payment, Some((*category).to_owned())),
+        Change::Contract(true) => (CorrectionKind::Contract, None),
+        Change::Contract(false) => (CorrectionKind::NoContract, None),
+        Change::NoContractAt(price) => (CorrectionKind::NoContractAt, Some(price.to_string())),
+        Change::NoCompany => (CorrectionKind::NoCompany, None),
+        Change::Leave => (CorrectionKind::Leave, None),
+    };
+    let at = correction.at.map(Time);
+    CorrectionJson {
+        correction: correction.id.clone(),
+        at,
+        company: company.clone(),
+        what: what.into(),
+        value,
+        currency: None,
+    }
+}
+
+/// Describes a correction of a company that was paid in these currencies. A price is stored without one.
+pub fn paid_in(correction: &Correction, currencies: &BTreeSet<String>) -> CorrectionJson {
+    let is_known = matches!(correction.change, Change::NoContractAt(_)) && currencies.len() == 1;
+    CorrectionJson { currency: currencies.first().filter(|_| is_known).cloned(), ..correction_json(correction) }
+}
+
+/// The same with the currencies that the books show.
+fn with_currency(correction: &Correction, books: &Books) -> CorrectionJson {
+    let mut currencies = BTreeSet::new();
+    if matches!(correction.change, Change::NoContractAt(_)) {
+        for payment in &books.payments {
+            let payee = payment.payee.as_ref();
+            if payee.is_some_and(|payee| payee.name == correction.called || correction.keys.contains(&payee.key)) {
+                currencies.insert(payment.currency.to_string());
+            }
+        }
+    }
+    paid_in(correction, &currencies)
+}
+
+/// The category with this id.
+///
+/// # Errors
+/// `node-no-category`, which lists those that a person can choose.
+pub fn category(id: &str) -> Result<&'static str, Failure> {
+    category_named(&id.to_lowercase()).ok_or_else(|| {
+        let known = [&ALL[..], &[TRANSFERS, OTHER, OWN]].concat().join(", ");
+        NodeRefusal::NoCategory { name: id.to_owned(), known }.into()
+    })
+}
+
+/// The time of the next correction. It is after the last one even if the clock was set back.
+pub fn next_time(api: &Api, before: &Corrections) -> Timestamp {
+    let last = before.all().last().and_then(|last| last.at).map_or(0, |at| at.as_millis().saturating_add(1));
+    Timestamp::from_millis(last).max(api.now())
+}
+
+/// Stores corrections after those that exist. The caller holds the [`lock`].
+pub async fn store(api: &Api, before: &Corrections, new: Vec<Correction>) -> Result<Vec<CorrectionJson>, Failure> {
+    let (first, mut stored) = (next_time(api, before).as_millis(), Vec::new());
+    for (correction, millis) in new.into_iter().zip(first..) {
+        let id = format!("{}_{millis}", record_name(&correction.called));
+        let correction = Correction { id, at: Some(Timestamp::from_millis(millis)), ..correction };
+        set(api, &record_path(&format!("company/{}", correction.id))?, correction.written()).await?;
+        stored.push(correction_json(&correction));
+    }
+    Ok(stored)
+}
+
+async fn corrections_list(api: Api, _: ListCorrections) -> Reply<Items<CorrectionJson>> {
+    let books = books(&api).await?;
+    let items = books.corrections.all().iter().rev().map(|one| with_currency(one, &books)).collect();
+    Ok(Items { items, next: None })
+}
+
+async fn corrections_undo(api: Api, UndoCorrection { id }: UndoCorrection) -> Reply<CorrectionJson> {
+    let _lock = lock(&api).await;
+    let books = books(&api).await?;
+    let correction = books.corrections.all().iter().find(|correction| correction.id == id);
+    let correction = correction.ok_or(NodeRefusal::NoCorrection { id })?;
+    undo(&api, correction).await?;
+    Ok(with_currency(correction, &books))
+}
+
+fn guess_of(books: &Books, id: &str) -> Result<PaymentGuessJson, Failure> {
+    let lists = [(&books.payments, false), (&books.left_out, false), (&books.refunds, true), (&books.income, true)];
+    let guess = |list: &[Payment], credit| {
+        let payment = list.iter().find(|payment| &*payment.record == id)?;
+        let category = if std::ptr::eq(list, &*books.income) { INCOME } else { payment.category };
+        let payee = payment.payee.as_ref().map(|payee| payee.name.clone());
+        Some(PaymentGuessJson { payee, category: category.to_owned(), guessed: payment.is_guessed, credit })
+    };
+    let found = lists.into_iter().find_map(|(list, credit)| guess(list, credit));
+    found.ok_or_else(|| NodeRefusal::NoPayment { id: id.to_owned() }.into())
+}
+
+async fn payment_guess(api: Api, ShowPaymentCategory { id }: ShowPaymentCategory) -> Reply<PaymentGuessJson> {
+    Ok(guess_of(&*books(&api).await?, &id)?)
+}
+
+async fn payment_category(api: Api, request: SetPaymentCategory) -> Reply<CorrectionJson> {
+    let _lock = lock(&api).await;
+    let sources = Sources::without_peers(&api).await?;
+    let (guess, register, nobody) = (guess_of(&sources.books, &request.id)?, sources.join(), Entry::default());
+    let category = if guess.credit && request.category == INCOME { INCOME } else { category(&request.category)? };
+    let entry = guess.payee.and_then(|payee| register.payee(&payee)).unwrap_or(&nobody);
+    let correction = entry.correction(Change::Payment(request.id, category));
+    Ok(store(&api, &sources.books.corrections, vec![correction]).await?.remove(0))
+}

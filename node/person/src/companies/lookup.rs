@@ -1,0 +1,242 @@
+//! Lookups in the register for other features: which company a name means, where its letters go, and who holds a thing.
+
+use std::{collections::HashMap, sync::Arc};
+
+use allod_api::{CompanyJson, HoldJson, KnownBy, PaidJson, Who, addressee, things};
+use allod_app::{books::books, peers::loans, records::sender::sender, server::Api};
+use allod_core::{failure::Failure, limits::PAGE_MAX};
+use allod_formats::time_text::known_time;
+use allod_protocol::{
+    exchanges::rights,
+    model::{
+        id::RelationshipId,
+        refusal::{Code, Refusal},
+    },
+    step::command::{GrantState, GrantView, NodeKind, Page, PeerState},
+};
+use tokio::sync::Mutex;
+
+use super::{
+    corrections::paid_in,
+    directory::Match,
+    peer_cache,
+    recipient::recipient,
+    register::{Entry, Register, Sources},
+    stored_record::StoredRecord,
+};
+
+/// The company of the register, or the peer, that `who` names.
+pub async fn resolve(api: &Api, who: &str) -> Result<Who, Failure> {
+    Ok(one(api, who).await?.who)
+}
+
+/// The present name of the company that `who` names, and every id that names it.
+pub async fn names(api: &Api, who: &str) -> Result<(String, Vec<String>), Failure> {
+    let entry = Register::find(api, who).await?;
+    Ok((entry.name.clone(), entry.ids().collect()))
+}
+
+/// As [`resolve`], with all that is known about it.
+pub async fn one(api: &Api, who: &str) -> Result<CompanyJson, Failure> {
+    Ok(described(api, &[Register::find(api, who).await?]).await?.remove(0))
+}
+
+/// Returns the petname that the engine needs for the peer that `who` names. An unknown name is returned unchanged.
+///
+/// # Errors
+/// `node-several-companies` if a peer and a company that were not merged have the name, `no-peer` for a company without
+/// a peer.
+pub async fn peer(api: &Api, who: String) -> Result<String, Failure> {
+    let entry = match Register::find(api, &who).await {
+        Err(failure) if failure.code == Code::NotFound => return Ok(who),
+        found => found?,
+    };
+    let peer = entry.chosen().or(entry.peers.first()).map(|peer| peer.peer.clone());
+    peer.ok_or_else(|| Refusal::NoPeer { name: who, nearest: String::new() }.into())
+}
+
+/// All companies, those with a contract first and shops last.
+pub async fn all(api: &Api) -> Result<Vec<CompanyJson>, Failure> {
+    described(api, &Register::read(api).await?.listed()).await
+}
+
+/// The last answer of [`brief`], with all else that it depends on. It is cached with the books.
+type Brief = Mutex<Option<(Basis, Arc<[CompanyJson]>)>>;
+/// The revision of the `company` records, and the relationships.
+type Basis = (u64, Vec<(RelationshipId, String, PeerState, Option<NodeKind>)>);
+
+/// The companies that are not connected, in the order of [`all`]. Of their requests only letters are counted, and the
+/// public list is not read.
+pub async fn without_allod(api: &Api) -> Result<Vec<CompanyJson>, Failure> {
+    let mut all = brief(api).await?.to_vec();
+    let letters = if all.is_empty() { HashMap::new() } else { letters(api).await? };
+    all.iter_mut().for_each(|one| one.requests = one.ids.iter().filter_map(|id| letters.get(id)).sum());
+    Ok(all)
+}
+
+async fn brief(api: &Api) -> Result<Arc<[CompanyJson]>, Failure> {
+    let sources = Sources::without_peers(api).await?;
+    if sources.is_empty() {
+        return Ok(Arc::default());
+    }
+    let sources = sources.with_peers(api).await?;
+    let peers = sources.peers.iter().map(|peer| (peer.id, peer.peer.clone(), peer.state, peer.kind));
+    let (basis, cache): (Basis, _) =
+        ((sources.revision(), peers.collect()), sources.books.derived(|_| Brief::default()));
+    let mut cached = cache.lock().await;
+    if let Some((_, all)) = cached.as_ref().filter(|(known, _)| *known == basis) {
+        return Ok(Arc::clone(all));
+    }
+    let mut entries = sources.join().listed();
+    entries.retain(|entry| !entry.is_connected() && (!entry.keys.is_empty() || !entry.typed.is_empty()));
+    let mut all: Vec<_> = entries.iter().map(|entry| company_json(entry, &[], Match::default())).collect();
+    all.sort_by_cached_key(CompanyJson::rank);
+    Ok(Arc::clone(&cached.insert((basis, all.into())).1))
+}
+
+/// The companies that have a thing, and then those that may have it. Their `holds` name that thing alone.
+pub async fn having(api: &Api, what: &str) -> Result<Vec<CompanyJson>, Failure> {
+    // Most are shops that hold nothing, and need no description.
+    let mut entries = Register::read(api).await?.listed();
+    entries.retain(|entry| !entry.peers.is_empty() || !holds(entry, &[]).is_empty());
+    let mut companies = described(api, &entries).await?;
+    companies.iter_mut().for_each(|company| company.holds.retain(|hold| things::answers(&hold.what, what)));
+    companies.retain(|company| !company.holds.is_empty());
+    companies.sort_by_key(|company| !company.holds.iter().any(|hold| hold.sure));
+    Ok(companies)
+}
+
+/// How many requests went by letter to each id.
+async fn letters(api: &Api) -> Result<HashMap<String, u64>, Failure> {
+    let mut counts = HashMap::new();
+    for letter in StoredRecord::all(api, "request").await? {
+        let [id, name] = ["company", "who"].map(|field| letter.text(field).unwrap_or_default());
+        *counts.entry(addressee(&id, &name)).or_default() += 1;
+    }
+    Ok(counts)
+}
+
+/// The same, and how many went over Allod to each petname.
+async fn requests(api: &Api) -> Result<HashMap<String, u64>, Failure> {
+    let (mut counts, mut after) = (letters(api).await?, None);
+    let mut count = |name: String| *counts.entry(name).or_default() += 1;
+    loop {
+        let (listing, _) = api.run(rights::List { ours: Some(true), page: Page { limit: PAGE_MAX, after } }).await?;
+        listing.items.into_iter().for_each(|request| count(request.peer));
+        after = listing.next;
+        if after.is_none() {
+            return Ok(counts);
+        }
+    }
+}
+
+pub async fn described(api: &Api, entries: &[Entry]) -> Result<Vec<CompanyJson>, Failure> {
+    let mut peers = entries.iter().flat_map(|entry| &entry.peers);
+    let loans = match (peers.next(), peers.next()) {
+        (None, _) => Vec::new(),
+        (Some(peer), None) => loans(api, Some(peer.peer.clone())).await?,
+        _ => peer_cache::loans(api, &*books(api).await?).await?,
+    };
+    let mut by_peer: HashMap<&str, Vec<&GrantView>> = HashMap::new();
+    loans.iter().for_each(|loan| by_peer.entry(&loan.peer).or_default().push(loan));
+    let requests = requests(api).await?;
+    #[cfg(not(target_arch = "wasm32"))]
+    let directory = super::directory_files::load(api).await?;
+    #[cfg(target_arch = "wasm32")]
+    let directory = super::directory::Directory::default();
+    let country = sender(api).await?.country;
+    let describe = |(entry, found): (&Entry, _)| {
+        let loans = entry.peers.iter().filter_map(|peer| by_peer.get(peer.peer.as_str())).flatten();
+        let company = company_json(entry, &loans.copied().collect::<Vec<_>>(), found);
+        let requests = company.ids.iter().chain(&company.peers).filter_map(|name| requests.get(name)).sum();
+        CompanyJson { requests, ..company }
+    };
+    let mut companies: Vec<_> = entries.iter().zip(directory.matches(entries, &country)).map(describe).collect();
+    companies.sort_by_cached_key(CompanyJson::rank);
+    Ok(companies)
+}
+
+pub fn company_json(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> CompanyJson {
+    let Entry { peers, typed, senders, paid, .. } = entry;
+    let mut times: Vec<String> = senders.iter().flat_map(|sender| [&sender.first, &sender.last]).cloned().collect();
+    times.extend(paid.iter().flat_map(|paid| [&paid.first, &paid.last]).cloned());
+    times.extend(peers.iter().flat_map(|peer| [Some(peer.since), peer.last_seen]).flatten().map(known_time));
+    times.retain(|time| !time.is_empty());
+    if times.is_empty() {
+        times.extend(typed.iter().filter_map(|typed| typed.text("added")));
+    }
+    let ways = [
+        (KnownBy::Mail, !senders.is_empty()),
+        (KnownBy::Bank, paid.is_some()),
+        (KnownBy::Typed, !typed.is_empty()),
+        (KnownBy::Peer, !peers.is_empty()),
+    ];
+    let newest = loans.iter().filter(|loan| loan.state == GrantState::Active).max_by_key(|loan| loan.from);
+    let holds = holds(entry, loans);
+    CompanyJson {
+        shop: holds.is_empty() && peers.is_empty() && paid.as_ref().is_some_and(PaidJson::is_at_a_till),
+        ids: entry.ids().collect(),
+        peers: peers.iter().map(|peer| peer.peer.clone()).collect(),
+        merged: entry.parts().to_vec(),
+        namesakes: entry.namesakes.clone(),
+        who: recipient(entry, found),
+        known_by: ways.iter().filter(|way| way.1).map(|way| way.0.into()).collect(),
+        first: times.iter().min().cloned(),
+        last: times.into_iter().max(),
+        holds,
+        requests: 0,
+        agreement: newest.map(|loan| loan.agreement.clone()),
+        mail: senders.clone(),
+        bank: paid.clone(),
+        guess: entry.guess.clone(),
+        unlisted: !entry.is_listed,
+        corrections: entry.corrections.iter().map(|one| paid_in(one, &entry.guess.currencies)).collect(),
+        new: None,
+    }
+}
+
+/// Works out what a company holds. A mail proves the email address, and a direct debit or a salary proves the bank
+/// account. All else is a guess unless it is lent or the person noted it.
+fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
+    let mut found = Vec::new();
+    let mut add = |what: &str, since: &str, sure, by: KnownBy| {
+        let since = (!since.is_empty()).then(|| since.to_owned());
+        found.push(HoldJson { what: what.to_owned(), since, sure, lent: sure && by == KnownBy::Peer, by: by.into() });
+    };
+    for loan in loans {
+        let (runs, since) = (matches!(loan.state, GrantState::Active | GrantState::Suspended), known_time(loan.from));
+        // A company may remember what was taken back.
+        for selector in loan.selectors.iter().chain(&loan.taken_back) {
+            add(&selector.to_string(), &since, runs && !loan.taken_back.contains(selector), KnownBy::Peer);
+        }
+    }
+    for sender in &entry.senders {
+        add("email", &sender.first, sender.proven, KnownBy::Mail);
+        if sender.ads < sender.mails {
+            add("address", &sender.first, false, KnownBy::Mail);
+        }
+    }
+    if let Some(paid) = entry.paid.as_ref().filter(|paid| !paid.is_at_a_till()) {
+        if paid.may_show_account() {
+            add(
+                "bank_account",
+                paid.account_since.as_ref().unwrap_or(&paid.first),
+                paid.account_since.is_some(),
+                KnownBy::Bank,
+            );
+        }
+        add("address", &paid.first, false, KnownBy::Bank);
+    }
+    let mut denied = Vec::new();
+    for (what, since) in entry.notes() {
+        match since {
+            Some(since) => add(&what, &since, true, KnownBy::Typed),
+            None => denied.push(what),
+        }
+    }
+    found.retain(|hold| hold.sure || !denied.iter().any(|what| things::answers(&hold.what, what)));
+    found.sort_by_key(|hold| !hold.sure);
+    let mut seen = std::collections::HashSet::new();
+    found.retain(|hold| seen.insert(hold.what.clone()));
+    found
+}

@@ -1,0 +1,92 @@
+//! Caches the relationships and their loans for the register, and reloads only those that a commit has touched.
+//!
+//! Reading a thousand takes longer than a screen may. It is kept with the books, so `lock` drops it. What is stored
+//! is always current, but a peer's `online`, `via`, `due` and the like may be old, and the register must not show them.
+
+use std::collections::{BTreeMap, HashMap};
+
+use allod_app::{peers, server::Api};
+use allod_core::{failure::Failure, finance::Books};
+use allod_protocol::{
+    model::{id::RelationshipId, refusal::Code},
+    step::{
+        command,
+        command::{GrantView, PeerView},
+    },
+};
+use tokio::sync::Mutex;
+
+#[derive(Default)]
+struct Cache {
+    /// `None` until everything has been read.
+    revision: Option<u64>,
+    peers: BTreeMap<RelationshipId, PeerView>,
+    /// `None` until somebody asks for them.
+    loans: Option<HashMap<RelationshipId, Vec<GrantView>>>,
+}
+
+/// All relationships, by petname.
+pub async fn peers(api: &Api, books: &Books) -> Result<Vec<PeerView>, Failure> {
+    let shared = books.derived(|_| Mutex::<Cache>::default());
+    let mut cache = shared.lock().await;
+    cache.refresh(api).await?;
+    let mut peers: Vec<&PeerView> = cache.peers.values().collect();
+    peers.sort_by_key(|peer| &peer.peer);
+    Ok(peers.into_iter().cloned().collect())
+}
+
+/// All grants that the person gave, in any state.
+pub async fn loans(api: &Api, books: &Books) -> Result<Vec<GrantView>, Failure> {
+    let shared = books.derived(|_| Mutex::<Cache>::default());
+    let mut cache = shared.lock().await;
+    cache.refresh(api).await?;
+    if cache.loans.is_none() {
+        // A peer that is renamed just now is missed here, and read again next time.
+        let ids: HashMap<&str, RelationshipId> = cache.peers.values().map(|peer| (&*peer.peer, peer.id)).collect();
+        let mut loans: HashMap<_, Vec<_>> = HashMap::new();
+        for loan in peers::loans(api, None).await? {
+            if let Some(id) = ids.get(&*loan.peer) {
+                loans.entry(*id).or_default().push(loan);
+            }
+        }
+        cache.loans = Some(loans);
+    }
+    Ok(cache.loans.iter().flat_map(HashMap::values).flatten().cloned().collect())
+}
+
+impl Cache {
+    /// The revision moves last, so that work which fails or is cancelled is done again.
+    async fn refresh(&mut self, api: &Api) -> Result<(), Failure> {
+        let (revision, touched) = api.event_buffer().changes.touched_after(self.revision);
+        match touched {
+            Some(touched) => {
+                for id in touched {
+                    self.read_again(api, id).await?;
+                }
+            }
+            None => {
+                let (peers, _) = api.run(command::Peers {}).await?;
+                (self.peers, self.loans) = (peers.into_iter().map(|peer| (peer.id, peer)).collect(), None);
+            }
+        }
+        self.revision = Some(revision);
+        Ok(())
+    }
+
+    async fn read_again(&mut self, api: &Api, id: RelationshipId) -> Result<(), Failure> {
+        let peer = match api.run(command::Peer { name: id.long() }).await {
+            Err(failure) if failure.code == Code::NotFound => None,
+            found => Some(found?.0),
+        };
+        match (&mut self.loans, &peer) {
+            (Some(loans), Some(_)) => drop(loans.insert(id, peers::loans(api, Some(id.long())).await?)),
+            (Some(loans), None) => drop(loans.remove(&id)),
+            (None, _) => {}
+        }
+        match peer {
+            Some(peer) => self.peers.insert(id, peer),
+            None => self.peers.remove(&id),
+        };
+        Ok(())
+    }
+}

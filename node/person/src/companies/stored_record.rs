@@ -1,0 +1,120 @@
+//! The records behind the register. All have the kind `company`, which no gift and no stranger's file can write.
+//!
+//! | id | holds |
+//! |---|---|
+//! | `corner-shop` | what the person typed |
+//! | `c-…_peer` | what the person typed about a peer |
+//! | `corner-shop.fr` | what the mail of one sender shows |
+//! | `corner-shop_1798286400000` | one correction; see [`allod_core::finance::corrections`] |
+//! | `corner-shop_merged`, `corner-shop_removed` | the corrections of an older Allod |
+
+use std::{collections::BTreeMap, sync::Arc};
+
+use allod_app::server::{
+    Api,
+    input::{field_path, read_kind},
+};
+use allod_core::{failure::Failure, finance::corrections::MARKS, limits::PAGE_MAX};
+use allod_formats::{import::mail::Sender, json};
+use allod_protocol::{
+    model::{
+        path::{Path, RecordPath},
+        value::Value,
+    },
+    step::{
+        command,
+        command::{Input, Page, SetItem},
+    },
+};
+use serde_json::{Map, Value as Json};
+use tokio::sync::{Mutex, OwnedMutexGuard};
+
+/// One record with its values.
+#[derive(Clone)]
+pub struct StoredRecord {
+    pub path: RecordPath,
+    fields: Map<String, Json>,
+}
+
+impl StoredRecord {
+    pub async fn all(api: &Api, kind: &str) -> Result<Vec<Self>, Failure> {
+        let (mut all, mut after) = (Vec::new(), None);
+        loop {
+            let command = command::Export { kind: Some(read_kind(kind)?), page: Page { limit: PAGE_MAX, after } };
+            let (listing, _) = api.run(command).await?;
+            all.extend(listing.items.into_iter().map(|record| Self {
+                fields:
+                    record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
+                path: record.record,
+            }));
+            after = listing.next;
+            if after.is_none() {
+                all.sort_by_cached_key(|record| record.path.to_string());
+                return Ok(all);
+            }
+        }
+    }
+
+    pub fn text(&self, name: &str) -> Option<String> {
+        self.fields.get(name)?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
+    }
+
+    /// Returns the noted things, each with the time since which the company has it, or `None` if the person denied it.
+    pub fn notes(&self) -> BTreeMap<String, Option<String>> {
+        let notes = self.fields.get("has").and_then(Json::as_object).into_iter().flatten();
+        notes.map(|(what, since)| (what.clone(), since.as_str().map(str::to_owned))).collect()
+    }
+
+    pub fn sender(&self) -> Option<Sender> {
+        let text = |name| self.text(name).unwrap_or_default();
+        let count = |name: &str| self.fields.get(name).and_then(|count| count.as_u64()?.try_into().ok()).unwrap_or(0);
+        Some(Sender {
+            host: String::new(),
+            sender: self.text("sender")?,
+            name: self.text("name")?,
+            proven: self.fields.get("proven") == Some(&Json::Bool(true)),
+            mails: count("mails"),
+            purchases: count("purchases"),
+            ads: count("ads"),
+            first: text("first"),
+            last: text("last"),
+            to: text("to"),
+            reply: text("reply"),
+            unsubscribe: text("unsubscribe"),
+            last_ad: text("last_ad"),
+        })
+    }
+
+    pub fn is_correction(&self) -> bool {
+        MARKS.iter().any(|mark| self.fields.contains_key(*mark))
+    }
+}
+
+pub fn now(api: &Api) -> String {
+    allod_formats::time_text::known_time(api.now())
+}
+
+pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> Result<(), Failure> {
+    let mut items = Vec::new();
+    for (name, value) in fields {
+        let path = field_path(&format!("{record}/{name}"))?;
+        items.push(SetItem { path, explicit: Some(value.kind_of()), schema: None, input: Input::Typed(value) });
+    }
+    if !items.is_empty() {
+        api.run(command::Set { items, about: Vec::new() }).await?;
+    }
+    Ok(())
+}
+
+pub async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
+    api.run(command::Remove { path: Path::Record(record) }).await?;
+    Ok(())
+}
+
+#[derive(Default)]
+struct RegisterLock(Arc<Mutex<()>>);
+
+/// Serializes changes, since each one reads the register before it writes.
+pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
+    Arc::clone(&api.kept::<RegisterLock>().0).lock_owned().await
+}

@@ -1,0 +1,103 @@
+//! Routes that ask about the largest payees without a category, and take the answers.
+
+use std::{cmp::Reverse, collections::HashMap};
+
+use allod_api::{
+    AnswerUnknownPayees, CorrectionJson, Items, LEAVE, ListUnknownPayees, UnknownAnswer, UnknownPayeeJson,
+    UnknownPayeesJson,
+};
+use allod_app::{
+    books::books,
+    server::{Api, Reply, Routes},
+};
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    finance::{Books, corrections::Change},
+};
+use allod_formats::payee::{
+    Payee,
+    category::{OTHER, TRANSFERS},
+};
+use jiff::civil::Date;
+use rust_decimal::{Decimal, prelude::ToPrimitive};
+
+use super::{
+    corrections::{category, store},
+    register::Sources,
+    stored_record::lock,
+};
+
+/// How many payees Allod asks about at a time.
+const ASKED_MAX: usize = 10;
+
+pub fn routes() -> Routes {
+    routes!("companies", [unknown_payees, unknown_payees_answer])
+}
+
+/// The payments to one payee in one currency that have no category.
+struct UncategorizedPayee<'b> {
+    payee: &'b Payee,
+    payments: u64,
+    amount: Decimal,
+    last: Date,
+}
+
+fn largest(books: &Books) -> UnknownPayeesJson {
+    let mut spent: HashMap<&str, (u64, Decimal)> = HashMap::new();
+    let mut unknown: HashMap<(&str, &str), UncategorizedPayee<'_>> = HashMap::new();
+    for (payment, amount) in books.spending() {
+        let (count, sum) = spent.entry(&payment.currency).or_default();
+        (*count, *sum) = (*count + u64::from(!payment.is_foreign), *sum + amount);
+        let is_unknown = payment.is_guessed && [OTHER, TRANSFERS].contains(&payment.category);
+        let Some(payee) = payment.payee.as_deref().filter(|_| is_unknown) else { continue };
+        let first = UncategorizedPayee { payee, payments: 0, amount: Decimal::ZERO, last: payment.day };
+        let one = unknown.entry((&payee.key, &payment.currency)).or_insert(first);
+        one.amount += amount;
+        if amount > Decimal::ZERO {
+            (one.payments, one.last) = (one.payments + 1, payment.day);
+        }
+    }
+    let Some((main, (_, total))) = spent.into_iter().max_by_key(|(currency, (count, _))| (*count, *currency)) else {
+        return UnknownPayeesJson::default();
+    };
+    let mut all: Vec<_> = unknown.into_iter().filter(|(_, one)| one.amount > Decimal::ZERO).collect();
+    all.sort_by_key(|((key, currency), one)| (*currency != main, Reverse(one.amount), *key));
+    let (mut items, mut asked) = (Vec::<UnknownPayeeJson>::new(), Decimal::ZERO);
+    for ((_, currency), UncategorizedPayee { payee, payments, amount, last }) in all {
+        if items.len() == ASKED_MAX {
+            break;
+        }
+        let is_left = books.corrections.about_payee(payee).is_some_and(|said| said.is_left);
+        if !is_left && items.iter().all(|item| item.payee != payee.name) {
+            asked += if currency == main { amount } else { Decimal::ZERO };
+            let (payee, currency) = (payee.name.clone(), currency.to_owned());
+            items.push(UnknownPayeeJson {
+                payee,
+                payments,
+                amount: amount.to_string(),
+                currency,
+                last: last.to_string(),
+            });
+        }
+    }
+    let share = (asked * Decimal::ONE_HUNDRED).checked_div(total).and_then(|share| share.round().to_u64());
+    UnknownPayeesJson { items, share: share.unwrap_or(0).min(100) }
+}
+
+async fn unknown_payees(api: Api, _: ListUnknownPayees) -> Reply<UnknownPayeesJson> {
+    Ok(UnknownPayeesJson::clone(&books(&api).await?.derived(largest)))
+}
+
+async fn unknown_payees_answer(api: Api, request: AnswerUnknownPayees) -> Reply<Items<CorrectionJson>> {
+    let _lock = lock(&api).await;
+    let sources = Sources::without_peers(&api).await?;
+    let register = sources.join();
+    let correction = |answer: &UnknownAnswer| {
+        let change =
+            if answer.category == LEAVE { Change::Leave } else { Change::Category(category(&answer.category)?) };
+        let entry = register.payee(&answer.payee).ok_or(NodeRefusal::NoCompany { name: answer.payee.clone() })?;
+        Ok(entry.correction(change))
+    };
+    let corrections = request.answers.iter().map(correction).collect::<Result<_, Failure>>()?;
+    Ok(Items::all(store(&api, &sources.books.corrections, corrections).await?))
+}

@@ -1,0 +1,105 @@
+//! A token bucket with a burst size and a refill rate.
+
+use web_time::Instant;
+
+/// A token bucket. It has no timer, and refills whenever it is used.
+#[derive(Debug)]
+pub struct Bucket {
+    burst: u32,
+    per_second: u32,
+    tokens: f64,
+    asked: Instant,
+    overdrawn: u32,
+}
+
+impl Bucket {
+    /// A bucket with all its tokens.
+    #[must_use]
+    pub fn full(burst: u32, per_second: u32, now: Instant) -> Self {
+        Self { burst, per_second, tokens: f64::from(burst), asked: now, overdrawn: 0 }
+    }
+
+    fn refill(&mut self, now: Instant) {
+        let elapsed = now.saturating_duration_since(self.asked);
+        self.asked = self.asked.max(now);
+        self.tokens = (self.tokens + elapsed.as_secs_f64() * f64::from(self.per_second)).min(f64::from(self.burst));
+        if self.tokens >= f64::from(self.burst) {
+            self.overdrawn = 0;
+        }
+    }
+
+    /// Takes a token. If there is none, it counts the refusal.
+    pub fn take(&mut self, now: Instant) -> bool {
+        self.refill(now);
+        if self.tokens < 1.0 {
+            self.overdrawn = self.overdrawn.saturating_add(1);
+            return false;
+        }
+        self.tokens -= 1.0;
+        true
+    }
+
+    /// The number of refusals since the bucket was last full.
+    pub const fn overdrawn(&self) -> u32 {
+        self.overdrawn
+    }
+
+    pub fn refund(&mut self) {
+        self.tokens = (self.tokens + 1.0).min(f64::from(self.burst));
+    }
+
+    /// Takes tokens even if that leaves a debt. The debt never exceeds one fine.
+    pub fn fine(&mut self, tokens: u32, now: Instant) {
+        self.refill(now);
+        let tokens = f64::from(tokens);
+        self.tokens = (self.tokens - tokens).max(1.0 - tokens);
+    }
+
+    pub fn lacks(&mut self, now: Instant) -> f64 {
+        self.refill(now);
+        f64::from(self.burst) - self.tokens
+    }
+
+    pub fn is_full(&mut self, now: Instant) -> bool {
+        self.lacks(now) <= 0.0
+    }
+
+    /// The tokens at the last refill.
+    pub const fn tokens(&self) -> f64 {
+        self.tokens
+    }
+
+    /// Resets the count of refusals.
+    pub fn forgive(&mut self) {
+        self.overdrawn = 0;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+
+    #[test]
+    fn a_burst_is_served_the_next_is_refused_and_time_refills_it() {
+        let start = Instant::now();
+        let mut bucket = Bucket::full(3, 2, start);
+        assert_eq!([(); 5].map(|()| bucket.take(start)), [true, true, true, false, false]);
+        assert_eq!(bucket.overdrawn(), 2);
+        let later = start + Duration::from_millis(1100);
+        assert_eq!([(); 3].map(|()| bucket.take(later)), [true, true, false]);
+        assert_eq!(bucket.overdrawn(), 3);
+        let much_later = start + Duration::from_secs(3600);
+        assert_eq!([(); 4].map(|()| bucket.take(much_later)), [true, true, true, false], "never more than a burst");
+        assert_eq!(bucket.overdrawn(), 1, "a bucket that was full again has a clean record");
+    }
+
+    #[test]
+    fn a_clock_that_steps_back_mints_nothing() {
+        let start = Instant::now() + Duration::from_secs(10);
+        let mut bucket = Bucket::full(1, 1000, start);
+        assert!(bucket.take(start));
+        assert!(!bucket.take(start - Duration::from_secs(5)));
+    }
+}
