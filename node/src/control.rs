@@ -59,7 +59,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     }
     let hooks = allod_person::with_hooks(allod_daemon::hooks::HOOKS);
     let (Routes { router, entries }, api) = (all_routes(), allod_daemon::api(node, hooks, extensions));
-    let router = document::enforced(selling::shards::around(router, &api), &entries);
+    let router = allod_app::server::input::enforced(selling::shards::around(router, &api), &entries);
     preferences::supply(&api, Arc::new(PagePreferences(page.clone())));
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
@@ -85,7 +85,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
 }
 
 async fn document(_: Api, _: ShowOpenApi) -> Reply<Value> {
-    Ok(blocking(|| Ok(openapi())).await?)
+    blocking(|| Ok(openapi())).await
 }
 
 async fn no_route(uri: Uri) -> allod_app::server::ApiError {

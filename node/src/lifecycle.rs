@@ -3,9 +3,9 @@
 use std::{sync::OnceLock, time::Duration};
 
 use allod_api::{
-    ChangePassphrase, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, OpenPage, OpenedJson, PeerCounts,
-    ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Stop, StoppedJson, StoreJson, Time, Unlock,
-    VaultJson, VaultState, Word,
+    ChangePassphrase, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, NodeReach, OpenPage, OpenedJson,
+    PeerCounts, ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Stop, StoppedJson, StoreJson,
+    Time, Unlock, VaultJson, VaultState, Word,
 };
 use allod_app::{
     pairing::routes::LastViews,
@@ -20,7 +20,6 @@ use allod_core::{
 use allod_daemon::{
     HasNode, doctor,
     handle::StoreState,
-    reach::Reach,
     server::{gate::Inside, socket::GatewayUrl},
 };
 use allod_home::{disk_space::Space, vault_file::Key};
@@ -52,20 +51,20 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         Some(asked) => asked?,
         None => {
             let store = StoreState { engine: PostgresStore::ENGINE, size_bytes: 0, locked: node.lease.is_standby() };
-            EngineStatus { counts: None, store, reach: Reach::None, last_problem: None }
+            EngineStatus { counts: None, store, reach: NodeReach::None, last_problem: None }
         }
     };
-    let awaited = node.lease.awaits_database_for().map(|silent| node.clock().now().wall.before(silent));
+    let awaited = node.lease.awaits_database_for().map(|silent| node.clock.now().wall.before(silent));
     let count = |of: fn(&StatusView) -> u64| counts.as_ref().map(of);
     Ok(StatusJson {
-        name: counts.as_ref().map_or_else(|| node.settings().name.clone(), |counts| counts.name.clone()),
-        kind: node.settings().kind.into_kind().into(),
+        name: counts.as_ref().map_or_else(|| node.settings.name.clone(), |counts| counts.name.clone()),
+        kind: node.settings.kind.into_kind().into(),
         version: env!("CARGO_PKG_VERSION").into(),
-        uptime_s: node.clock().now().running.as_secs(),
+        uptime_s: node.clock.now().running.as_secs(),
         listen: node.listening(),
         announce: node.announced().to_vec(),
         reachable: node.is_reachable(),
-        reach: Word::parse(reach.as_str()),
+        reach: reach.into(),
         peers: counts.as_ref().map(|c| PeerCounts { paired: c.peers_paired, online: c.peers_online }),
         records: count(|c| c.records),
         fields: count(|c| c.fields),
@@ -93,7 +92,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
 struct EngineStatus {
     counts: Option<StatusView>,
     store: StoreState,
-    reach: Reach,
+    reach: NodeReach,
     last_problem: Option<ProblemJson>,
 }
 
@@ -105,12 +104,12 @@ async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> 
         Some(Err(failure)) if failure.code != Code::Locked => return Err(failure),
         _ => None,
     };
-    let store = node.engine().store().await.ok_or(NodeRefusal::Stopping {})?;
+    let store = node.engine.store().await.ok_or(NodeRefusal::Stopping {})?;
     let few = counts.as_ref().is_some_and(|counts| (1..=PEERS_LOOKED_AT_MAX).contains(&counts.peers_paired));
-    let short = Space::under(node.home()).filter(|space| space.is_short() && node.shard.is_none());
+    let short = Space::under(&node.home).filter(|space| space.is_short() && node.shard.is_none());
     let last_problem = if let Some(space) = short {
         let id = if space.is_full() { "status-disk-full" } else { "status-disk-short" };
-        Some(problem_json(id, node.clock().now().wall))
+        Some(problem_json(id, node.clock.now().wall))
     } else if few {
         last_problem(api).await?
     } else {
@@ -120,7 +119,7 @@ async fn ask_engine(api: &Api, is_brief: bool) -> Result<EngineStatus, Failure> 
 }
 
 async fn last_problem(api: &Api) -> Result<Option<ProblemJson>, Failure> {
-    let (peers, _) = api.run(command::Peers {}).await?;
+    let peers = api.output(command::Peers {}).await?;
     let away = peers.into_iter().filter(|peer| !peer.online);
     let problems = away.filter_map(|peer| Some((peer.last_problem?, peer.peer)));
     let last = problems.max_by_key(|((_, at), _)| *at);
@@ -188,7 +187,7 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
             node.change_passphrase(old, new.clone()).await?;
             if page.uses_keyring() {
                 // An assistant can write that choice into `page.toml` itself.
-                page.set_keyring(new.filter(|_| !node.gate().is_closed())).await;
+                page.set_keyring(new.filter(|_| !node.gate.is_closed())).await;
             }
             Ok(())
         })
@@ -219,12 +218,7 @@ async fn damaged_company(api: &Api) -> Option<Check> {
     api.shards()?;
     let asking = api.run(command::SomePeers { after: None, limit: 1 });
     let failure = tokio::time::timeout(PATIENCE, asking).await.ok()?.err()?;
-    (failure.id == "node-database-damaged").then_some(Check {
-        name: "shard",
-        ok: false,
-        id: failure.id,
-        facts: failure.facts,
-    })
+    (failure.id == "node-database-damaged").then_some(Check::failed("shard", failure))
 }
 
 /// The page of the node that serves this API.

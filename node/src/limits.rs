@@ -11,7 +11,7 @@ use allod_app::{
 use allod_core::{doctor::Check, failure::Failure, index::Index};
 use allod_daemon::HasNode;
 use allod_person::bills::attachments;
-use allod_protocol::{model::refusal::Fact, step::command};
+use allod_protocol::step::command;
 
 /// How long a mail's file that found no room is reported.
 const REFUSED_FILE_SHOWN_FOR: Duration = Duration::from_secs(7 * 86_400);
@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
 
 async fn reached(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     let one = |limit: &str, name: String| LimitJson { limit: limit.to_owned(), name };
-    let (of_peers, _) = api.run(command::LimitsReached {}).await?;
+    let of_peers = api.output(command::LimitsReached {}).await?;
     let mut all = Vec::from_iter(of_peers.into_iter().map(|it| one(it.limit.as_str(), it.peer.unwrap_or_default())));
     all.extend(api.node().limited_markets().await.into_iter().map(|market| one("market", market.to_string())));
     let now = api.now();
@@ -45,11 +45,6 @@ async fn limits_reached(api: Api, others: Others, _: ListLimits) -> Reply<Items<
 
 /// One failed check for each limit that was reached.
 pub async fn examine(api: &Api) -> Vec<Check> {
-    let check = |one: LimitJson| Check {
-        name: "limits",
-        ok: false,
-        id: one.message(),
-        facts: vec![("name", Fact::Text(one.name))],
-    };
+    let check = |one: LimitJson| Check::bad("limits", one.message()).text("name", one.name);
     reached(api).await.unwrap_or_default().into_iter().map(check).collect()
 }

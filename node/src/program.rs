@@ -7,7 +7,7 @@ mod usage;
 use std::{cell::RefCell, ffi::OsString, io::Write, path::PathBuf, process::ExitCode};
 
 use allod_cli::{
-    asks, assistants, backup, demo, markets,
+    CliCommand as Feature, asks, assistants, backup, demo, markets,
     node::{self, DemoAction, RunArgs},
     terminal::{
         Session,
@@ -25,7 +25,6 @@ use allod_platform::{
     sandbox::{self, Job},
     signals::{Farewell, Signals, StopSignal},
 };
-use allod_protocol::model::refusal::Code;
 use clap::{ArgMatches, Args, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 
 use crate::run::RunOptions;
@@ -42,7 +41,7 @@ pub(crate) static JOBS: [&Job; 8] = [
     &letters::WORDS,
 ];
 
-#[derive(Parser, Debug)]
+#[derive(Parser)]
 #[command(name = "allod", version, disable_help_subcommand = true, arg_required_else_help = true)]
 struct Arguments {
     #[command(flatten)]
@@ -52,13 +51,13 @@ struct Arguments {
 }
 
 /// What every verb takes.
-#[derive(Args, Debug, Clone)]
+#[derive(Args, Clone)]
 struct Global {
     #[arg(long, global = true, value_name = "DIR")]
     home: Option<PathBuf>,
     #[arg(long, global = true)]
     json: bool,
-    #[arg(long, global = true, value_name = "LANG", ignore_case = true)]
+    #[arg(long, global = true, ignore_case = true)]
     lang: Option<Language>,
 }
 
@@ -69,10 +68,10 @@ enum Language {
     Fr,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 enum CliCommand {
     #[command(flatten)]
-    Of(Box<allod_cli::CliCommand>),
+    Of(Box<Feature>),
     Completions(help::Completions),
     Man(help::Man),
 }
@@ -96,7 +95,7 @@ pub fn main() -> ExitCode {
     // A panic is printed once, in the requested form, by the code that catches it.
     std::panic::set_hook(Box::new(|_| ()));
     let outcome = std::panic::catch_unwind(|| start(typed, form, lang))
-        .unwrap_or_else(|fault| Err(CliError::failed(Code::Failed, msg!("cli-fault", why = words(&fault)))));
+        .unwrap_or_else(|fault| Err(CliError::internal(words(&fault))));
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(ending) => {
@@ -116,7 +115,7 @@ fn print_ending(ending: &CliError, form: Form, lang: Lang) {
     let mut err = std::io::stderr().lock();
     // Nothing is left to tell anyone if stderr is closed.
     let _ = match (ending, form) {
-        (CliError::PipeClosed | CliError::Reported(_), _) => Ok(()),
+        (CliError::JsonPrinted | CliError::PipeClosed | CliError::Reported(_), _) => Ok(()),
         (CliError::Interrupted | CliError::Terminated(_), Form::Json) => Ok(()),
         (CliError::Interrupted | CliError::Terminated(_), Form::Text) => {
             writeln!(err, "\n{}", Messages::of(lang).text("interrupted"))
@@ -141,7 +140,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
     let Ok((arguments, matches)) = parse(&mut help::grammar(), &typed) else {
         let mut command =
             if typed.iter().any(|word| word == "--help") { help::long(lang) } else { help::command(lang) };
-        let error = parse(&mut command, &typed).expect_err("the texts change no rule");
+        let error = parse(&mut command, &typed).err().expect("the texts change no rule");
         return usage::refuse(&error, &typed, &command, form, lang);
     };
     let home = home(&arguments.global)?;
@@ -158,16 +157,16 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
     };
     if matches!(
         verb,
-        allod_cli::CliCommand::node(node::CliCommand::Init(_) | node::CliCommand::Unlock(_))
-            | allod_cli::CliCommand::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
-            | allod_cli::CliCommand::store(_)
+        Feature::node(node::CliCommand::Init(_) | node::CliCommand::Unlock(_))
+            | Feature::backup(backup::CliCommand::Restore(_) | backup::CliCommand::Passphrase(_))
+            | Feature::store(_)
     ) {
         // The passphrase, the recovery phrase or a company's secret passes through this process.
         allod_platform::process::keep_out_others().map_err(CliError::internal)?;
     }
     match verb {
         // The daemon watches for signals itself.
-        allod_cli::CliCommand::node(node::CliCommand::Run(args)) => {
+        Feature::node(node::CliCommand::Run(args)) => {
             let threads = threads()?;
             let is_of_shard =
                 allod_home::config::Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
@@ -191,21 +190,18 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             }
         }
         // So does a market. Its fetches of sellers' files are not waited for.
-        allod_cli::CliCommand::markets(markets::CliCommand::Market(args)) if args.is_serve() => {
+        Feature::markets(markets::CliCommand::Market(args)) if args.is_serve() => {
             let threads = threads()?;
             let outcome = threads.block_on(markets::market(&session, args));
             threads.shutdown_background();
             outcome
         }
-        allod_cli::CliCommand::node(node::CliCommand::Demo(args)) => {
+        Feature::node(node::CliCommand::Demo(args)) => {
             if let Some(DemoAction::Customer { invitation }) = args.action {
                 return threads()?.block_on(demo::customer::run(&session, invitation));
             }
             let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::Stop };
-            let shown = demo::run(afterwards, Messages::of(lang), &mut std::io::stdout());
-            shown.map_err(|failed| {
-                CliError::failed(Code::Failed, msg!("demo-failed", step = failed.step, why = failed.why))
-            })
+            demo::run(afterwards, Messages::of(lang), &mut std::io::stdout())
         }
         verb => {
             let runtime =
@@ -268,7 +264,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
     if let Some(file) = &args.passphrase_file {
-        asking::warn_of_open_file(&session.screen, file);
+        asking::warn_of_open_file(session, file);
     }
     let absolute = |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
     let (tls_cert, tls_key) = (absolute(args.tls_cert), absolute(args.tls_key));
@@ -287,9 +283,9 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
         prompt: asking::prompt(passphrase_question(session)),
         locked: args.locked,
         standby: args.standby,
-        warn: (!session.screen.is_json()).then(|| warn_in(session.screen.lang())),
-        json: session.screen.is_json(),
-        lang: session.screen.lang(),
+        warn: (!session.is_json()).then(|| warn_in(session.lang())),
+        json: session.is_json(),
+        lang: session.lang(),
         first_visit: args.first_visit,
     }
 }

@@ -267,7 +267,7 @@ impl Daemon {
             let url = state.kept::<GatewayUrl>().0.get_or_init(|| listener.url().to_owned()).clone();
             (url, tokio::spawn(gateway::server::serve(listener, state, router.clone())))
         });
-        page.set_company(node.settings().kind == KindWord::Vendor);
+        page.set_company(node.settings.kind == KindWord::Vendor);
         page.attach(socket::inside(router.clone(), node.stopping()), Arc::clone(&node.gate), node.lease.clone());
         let home_watch = HomeWatch {
             home,
@@ -372,8 +372,8 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     // A closed stdout is no reason to stop.
     let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
     let in_window = io::stdout().is_terminal() && !json;
-    let telling =
-        in_window.then(|| tokio::spawn(notice::tell(daemon.node().event_buffer(), Messages::of(lang), locked)));
+    let telling = in_window
+        .then(|| tokio::spawn(notice::tell(Arc::clone(&daemon.node().event_buffer), Messages::of(lang), locked)));
     // Notify on the desktop if `open` or the service started the node, which they do locked. A node that a program runs
     // with `--json` stays silent.
     let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_services();
@@ -391,8 +391,8 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
 async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
     loop {
         // The position is taken before the query, so that no event is missed in between.
-        let after = node.event_buffer().newest();
-        if let Ok((status, _)) = node.engine().run(command::Status {}).await
+        let after = node.event_buffer.newest();
+        if let Ok((status, _)) = node.engine.run(command::Status {}).await
             && !status.older_than.is_empty()
         {
             tracing::warn!(
@@ -401,7 +401,7 @@ async fn warn_of_an_older_copy(node: Arc<Node>, warn: Warn) {
             );
             return warn(&status.older_than);
         }
-        node.event_buffer().next_of("forked", after).await;
+        node.event_buffer.next_of("forked", after).await;
     }
 }
 

@@ -1,8 +1,5 @@
 //! Answers that are computed from the user's data, such as whether they are over 18.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::Items;
 
 operations! {
@@ -10,23 +7,22 @@ operations! {
     GET "/v1/answers" ListComputedAnswers -> Items<ComputedAnswerJson>;
 }
 
-/// One computed answer, as it would leave now.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ComputedAnswerJson {
-    pub path: String,
-    /// Absent if something is missing.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub value: Option<serde_json::Value>,
-    /// The first day of the month.
-    pub as_of: String,
-    /// `birthday`, `address`, `readings`, `hourly_readings` or `statements`; `person` on a company's node, which
-    /// computes no answers.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub missing: Option<String>,
-    /// It has left this month, and so stays the same for everybody until the next.
-    pub fixed: bool,
-    /// It needs a yes of its own, and never stands in a wish.
-    pub delicate: bool,
+json_structs! {
+    /// One computed answer, as it would leave now.
+    pub struct ComputedAnswerJson {
+        path: String,
+        /// Absent if something is missing.
+        value?: Option<serde_json::Value>,
+        /// The first day of the month.
+        as_of: String,
+        /// `birthday`, `address`, `readings`, `hourly_readings` or `statements`; `person` on a company's node, which
+        /// computes no answers.
+        missing?: Option<String>,
+        /// It has left this month, and so stays the same for everybody until the next.
+        fixed: bool,
+        /// It needs a yes of its own, and never stands in a wish.
+        delicate: bool,
+    }
 }
 
 impl ComputedAnswerJson {

@@ -5,12 +5,12 @@ use std::time::Duration;
 use allod_protocol::{
     model::{path::Selector, purpose::Purpose, value::Type},
     sharing::ask_everybody::{Round, Stage, Tally},
-    step::command::{AskDirection, AskState, AskView, Mode},
+    step::command::{Answer, AskDirection, AskState, AskView, Delivery, Mode},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, TermsChoiceJson, Time, Word};
+use crate::{AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, TermsChoiceJson, Time, Word, convert_all};
 
 /// Shards that begin the same ask within this time are in one round. Their clocks may differ.
 const BEGUN_WITHIN: Duration = Duration::from_secs(60);
@@ -95,133 +95,92 @@ states! {
     pub enum RoundState { None = "none", Counted = "counted", Running = "running", Done = "done", Stopped = "stopped" }
 }
 
-/// One ask.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct AskJson {
-    pub ask: String,
-    pub peer: String,
-    /// `in`: we were asked. `out`: we asked.
-    #[schema(value_type = String)]
-    pub direction: Word<AskWay>,
-    pub selectors: Vec<AskedSelectorJson>,
-    pub purpose: String,
-    pub reason: Option<String>,
-    pub benefit: Option<String>,
-    #[schema(value_type = String)]
-    pub mode: Word<Mode>,
-    pub until: Option<Time>,
-    /// The asker's terms, if it brings any: the code of a ready set, or `own`.
-    pub terms: Option<String>,
-    pub at: Time,
-    /// `open`, `granted`, `partly`, `declined` or `withdrawn`.
-    #[schema(value_type = String)]
-    pub state: Word<AskState>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub declined_because: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grant: Option<String>,
-    /// A second grant, which has the computed answers.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub answers_grant: Option<String>,
-}
-
-impl From<AskView> for AskJson {
-    fn from(ask: AskView) -> Self {
-        let selector = |(selector, required): (Selector, bool)| AskedSelectorJson {
-            selector: selector.to_string(),
-            required,
-            delicate: selector.is_delicate(),
-        };
-        Self {
-            ask: ask.ask,
-            peer: ask.peer,
-            direction: if ask.direction == AskDirection::Incoming { AskWay::In } else { AskWay::Out }.into(),
-            selectors: ask.selectors.into_iter().map(selector).collect(),
-            purpose: ask.purpose.as_str().to_owned(),
-            reason: ask.reason,
-            benefit: ask.benefit,
-            mode: ask.mode.into(),
-            until: ask.until.and_then(Time::unless_never),
-            terms: ask.terms,
-            at: Time(ask.at),
-            state: ask.state.into(),
-            declined_because: ask.declined_because,
-            grant: ask.grant,
-            answers_grant: ask.answers_grant,
-        }
+json_structs! {
+    /// One ask.
+    #[derive(Clone)]
+    pub struct AskJson from ask: AskView {
+        ask: String,
+        peer: String,
+        /// `in`: we were asked. `out`: we asked.
+        direction: Word<AskWay> as String =
+            if ask.direction == AskDirection::Incoming { AskWay::In } else { AskWay::Out }.into(),
+        selectors: Vec<AskedSelectorJson> = convert_all(ask.selectors),
+        purpose: String,
+        reason: Option<String>,
+        benefit: Option<String>,
+        mode: Word<Mode> as String,
+        until: Option<Time>,
+        /// The asker's terms, if it brings any: the code of a ready set, or `own`.
+        terms: Option<String>,
+        at: Time,
+        /// `open`, `granted`, `partly`, `declined` or `withdrawn`.
+        state: Word<AskState> as String,
+        declined_because?: Option<String>,
+        grant?: Option<String>,
+        /// A second grant, which has the computed answers.
+        answers_grant?: Option<String>,
     }
-}
 
-/// A selector that is asked for.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct AskedSelectorJson {
-    pub selector: String,
-    pub required: bool,
-    /// It is lent only if the answer names it.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub delicate: bool,
-}
+    /// A selector that is asked for.
+    #[derive(Clone)]
+    pub struct AskedSelectorJson from asked: (Selector, bool) {
+        selector: String = asked.0.to_string(),
+        required: bool = asked.1,
+        /// It is lent only if the answer names it.
+        delicate?: bool = asked.0.is_delicate(),
+    }
 
-/// An ask, and what would leave if it were answered in full.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AskDetailJson {
-    #[serde(flatten)]
-    pub ask: AskJson,
-    pub values: Vec<FieldJson>,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub flags: Vec<AskFlagJson>,
-    /// The terms that they would go under, while the ask waits for us.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub under: Option<TermsChoiceJson>,
-    /// Where something like a value is that is asked for and missing.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub alike: Vec<AlikeJson>,
-    /// Present if one of the person's own assistants asks. The values are then the texts that it would read.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub agent: Option<AgentAskJson>,
-}
+    /// An ask, and what would leave if it were answered in full.
+    pub struct AskDetailJson {
+        #[serde(flatten)]
+        ask: AskJson,
+        values: Vec<FieldJson>,
+        flags?: Vec<AskFlagJson>,
+        /// The terms that they would go under, while the ask waits for us.
+        under?: Option<TermsChoiceJson>,
+        /// Where something like a value is that is asked for and missing.
+        alike?: Vec<AlikeJson>,
+        /// Present if one of the person's own assistants asks. The values are then the texts that it would read.
+        agent?: Option<AgentAskJson>,
+    }
 
-/// Something to notice about an ask before answering it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AskFlagJson {
-    /// `purpose`: its purpose does not usually need these. `before`: the peer has not asked for these before.
-    pub beyond: String,
-    pub selectors: Vec<String>,
-}
+    /// Something to notice about an ask before answering it.
+    pub struct AskFlagJson {
+        /// `purpose`: its purpose does not usually need these. `before`: the peer has not asked for these before.
+        beyond: String,
+        selectors: Vec<String>,
+    }
 
-/// A value that may be the one that is asked for.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AlikeJson {
-    /// What is asked for, and is not there.
-    pub selector: String,
-    /// Where something like it is.
-    pub path: String,
-    pub value: serde_json::Value,
-    #[schema(value_type = String)]
-    pub r#type: Word<Type>,
-}
+    /// A value that may be the one that is asked for.
+    pub struct AlikeJson {
+        /// What is asked for, and is not there.
+        selector: String,
+        /// Where something like it is.
+        path: String,
+        value: serde_json::Value,
+        r#type: Word<Type> as String,
+    }
 
-/// One time that everybody is asked. Customers who left are not counted.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct RoundJson {
-    /// `counted` for a dry run, `running`, `done`, `stopped` if a full disk ended it, or `none` before the first.
-    #[schema(value_type = String)]
-    pub state: Word<RoundState>,
-    pub began: Option<Time>,
-    /// The required ones first.
-    pub selectors: Vec<String>,
-    pub purpose: Option<String>,
-    /// So far, or as it would be. Whoever is offline gets the ask later.
-    pub asked: u64,
-    /// Not asked: they lend it for this purpose, apart from optional things that they left out.
-    pub lending: u64,
-    /// Not asked: an open ask for this purpose has all that they don't lend.
-    pub waiting: u64,
-    /// Could not be asked, for example because the relationship is frozen or too many asks are open.
-    pub unable: u64,
-    /// The shards that answer, and have had no part in this round.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub left_out: Vec<u8>,
+    /// One time that everybody is asked. Customers who left are not counted.
+    #[derive(Default)]
+    pub struct RoundJson {
+        /// `counted` for a dry run, `running`, `done`, `stopped` if a full disk ended it, or `none` before the first.
+        state: Word<RoundState> as String,
+        began: Option<Time>,
+        /// The required ones first.
+        selectors: Vec<String>,
+        purpose: Option<String>,
+        /// So far, or as it would be. Whoever is offline gets the ask later.
+        asked: u64,
+        /// Not asked: they lend it for this purpose, apart from optional things that they left out.
+        lending: u64,
+        /// Not asked: an open ask for this purpose has all that they don't lend.
+        waiting: u64,
+        /// Could not be asked, for example because the relationship is frozen or too many asks are open.
+        unable: u64,
+        /// The shards that answer, and have had no part in this round.
+        left_out?: Vec<u8>,
+    }
 }
 
 impl RoundJson {
@@ -268,23 +227,27 @@ impl RoundJson {
     }
 }
 
+same_cases!(Stage => RoundState: Running, Done, Stopped);
+
 impl From<Round> for RoundJson {
     fn from(round: Round) -> Self {
-        let state = match round.stage {
-            Stage::Running => RoundState::Running,
-            Stage::Done => RoundState::Done,
-            Stage::Stopped => RoundState::Stopped,
-        };
         let (asked, began) = (round.question, Some(Time(round.began)));
-        Self { began, ..Self::of(state, [asked.required, asked.optional], &asked.purpose, round.tally) }
+        Self { began, ..Self::of(round.stage.into(), [asked.required, asked.optional], &asked.purpose, round.tally) }
     }
 }
 
-/// An ask that is on its way.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AskedJson {
-    pub ask: String,
-    /// `sent` or `queued`.
-    #[schema(value_type = String)]
-    pub state: Word<AskDelivery>,
+json_structs! {
+    /// An ask that is on its way.
+    pub struct AskedJson {
+        ask: String,
+        /// `sent` or `queued`.
+        state: Word<AskDelivery> as String,
+    }
+}
+
+impl From<Answer<String>> for AskedJson {
+    fn from((ask, told): Answer<String>) -> Self {
+        let is_sent = told.first().is_some_and(|told| told.state == Delivery::Delivered);
+        Self { ask, state: if is_sent { AskDelivery::Sent } else { AskDelivery::Queued }.into() }
+    }
 }

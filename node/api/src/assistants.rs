@@ -1,8 +1,5 @@
 //! The user's own assistants.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::{DoneJson, Items, Time};
 
 /// `runs_at` of an assistant whose model runs on this computer.
@@ -29,31 +26,30 @@ operations! {
     POST "/v1/agents/{name}/remove" RemoveAgent[name] -> DoneJson;
 }
 
-/// What an ask has in addition if an assistant made it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AgentAskJson {
-    pub runs_at: String,
-    /// For how long it asked. It gets 60 at most, unless the answer names an end.
-    pub minutes: u64,
-}
+json_structs! {
+    /// What an ask has in addition if an assistant made it.
+    pub struct AgentAskJson {
+        runs_at: String,
+        /// For how long it asked. It gets 60 at most, unless the answer names an end.
+        minutes: u64,
+    }
 
-/// A connected assistant.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AgentJson {
-    /// Its name as a peer.
-    pub agent: String,
-    /// The id of its relationship.
-    pub id: String,
-    pub runs_at: String,
-    pub since: Time,
-    /// Whether its program has called since the node started.
-    pub seen: bool,
-    /// The id of the message that says why it can't call now.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub cut_off: Option<String>,
-    /// What its program starts, with `args`.
-    pub command: String,
-    pub args: Vec<String>,
-    /// All that a sandbox needs of the home.
-    pub socket: String,
+    /// A connected assistant.
+    pub struct AgentJson {
+        /// Its name as a peer.
+        agent: String,
+        /// The id of its relationship.
+        id: String,
+        runs_at: String,
+        since: Time,
+        /// Whether its program has called since the node started.
+        seen: bool,
+        /// The id of the message that says why it can't call now.
+        cut_off?: Option<String>,
+        /// What its program starts, with `args`.
+        command: String,
+        args: Vec<String>,
+        /// All that a sandbox needs of the home.
+        socket: String,
+    }
 }

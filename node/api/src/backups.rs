@@ -1,8 +1,5 @@
 //! Downloading a backup, and the daily backups to a folder.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::{Raw, Time};
 
 pub const BACKUP_RECORDS_HEADER: &str = "allod-records";
@@ -39,34 +36,35 @@ operations! {
     POST "/v1/backups/stop" StopBackups -> BackupsJson;
 }
 
-/// The daily backups.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct BackupsJson {
-    /// Absent if none are made.
-    pub folder: Option<String>,
-    /// The days that a backup is kept, which is also the most backups.
-    pub keep: Option<u8>,
-    /// The backups in the folder, newest first.
-    pub files: Vec<BackupFileJson>,
-    /// The time of the last backup, also of one that was made by hand.
-    pub last: Option<Time>,
-    /// Until when a backup in the folder may hold what is removed now.
-    pub holds_until: Option<Time>,
-    /// Why the last attempt failed: `missing`, `full`, `forbidden` or `failed`.
-    pub problem: Option<String>,
-    /// Whether the folder is on the same disk as the home, and would be lost with it.
-    pub same_disk: bool,
-    /// Whether this is a company's home, whose backups keep what customers lent also after they took it back.
-    pub holds_lent: bool,
-    /// The folder that was used until this home was restored. No backups are made until one is chosen again.
-    pub before_restore: Option<String>,
-}
+json_structs! {
+    /// The daily backups.
+    #[derive(Default)]
+    pub struct BackupsJson {
+        /// Absent if none are made.
+        folder: Option<String>,
+        /// The days that a backup is kept, which is also the most backups.
+        keep: Option<u8>,
+        /// The backups in the folder, newest first.
+        files: Vec<BackupFileJson>,
+        /// The time of the last backup, also of one that was made by hand.
+        last: Option<Time>,
+        /// Until when a backup in the folder may hold what is removed now.
+        holds_until: Option<Time>,
+        /// Why the last attempt failed: `missing`, `full`, `forbidden` or `failed`.
+        problem: Option<String>,
+        /// Whether the folder is on the same disk as the home, and would be lost with it.
+        same_disk: bool,
+        /// Whether this is a company's home, whose backups keep what customers lent also after they took it back.
+        holds_lent: bool,
+        /// The folder that was used until this home was restored. No backups are made until one is chosen again.
+        before_restore: Option<String>,
+    }
 
-/// One backup in the folder.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct BackupFileJson {
-    pub file: String,
-    pub at: Time,
-    /// It is removed from then on, once there is a newer one.
-    pub until: Time,
+    /// One backup in the folder.
+    pub struct BackupFileJson {
+        file: String,
+        at: Time,
+        /// It is removed from then on, once there is a newer one.
+        until: Time,
+    }
 }

@@ -4,8 +4,6 @@ use std::collections::BTreeMap;
 
 use allod_protocol::model::value::Type;
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::Items;
 
@@ -78,91 +76,77 @@ operations! {
     ) -> AcceptedDocumentsJson;
 }
 
-/// What `documents save` wrote.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct SavedFileJson {
-    pub file: String,
-    pub bytes: u64,
+json_structs! {
+    /// What `documents save` wrote.
+    pub struct SavedFileJson {
+        file: String,
+        bytes: u64,
+    }
 }
 
-/// Where a bill stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum BillState {
-    /// Its due day lies ahead or is at most 60 days ago, and nothing shows for sure that it is paid.
-    Due,
-    Paid,
-    /// Allod can't tell: it is old, it names no due day, or its mail was not confirmed.
-    Open,
-    /// It is not a bill.
-    None,
+json_enums! {
+    /// Where a bill stands.
+    pub enum BillState {
+        /// Its due day lies ahead or is at most 60 days ago, and nothing shows for sure that it is paid.
+        Due,
+        Paid,
+        /// Allod can't tell: it is old, it names no due day, or its mail was not confirmed.
+        Open,
+        /// It is not a bill.
+        None,
+    }
 }
 
-/// A bill or another paper.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DocumentJson {
-    pub document: String,
-    pub title: String,
-    /// `bill`, `credit_note` or `other`, unless the person typed something else.
-    pub category: String,
-    /// The register's name of its sender. For a file, that of the printed seller if the register has it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub company: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub company_id: Option<String>,
-    /// The printed seller.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub author: Option<String>,
-    /// The domain or address that the mail provider confirmed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub sender: Option<String>,
-    /// The whole host that the mail came from, where that is below `sender`.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub sender_host: Option<String>,
-    /// When its mail arrived.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub received: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub date: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub due: Option<String>,
-    /// It names a due day, but neither the provider nor the person confirmed its sender. So `due` is absent.
-    pub due_withheld: bool,
-    /// With tax, and negative for a credit.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub amount: Option<String>,
-    /// What the bill itself says is left to pay.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub payable: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub currency: Option<String>,
-    /// Show these wherever the amount is shown.
-    pub warnings: Vec<BillWarning>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub reference: Option<String>,
-    /// The account to pay.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub iban: Option<String>,
-    /// The seller says that it collects the money itself.
-    pub direct_debit: bool,
-    /// The members that are guesses.
-    pub guessed: Vec<String>,
-    pub state: BillState,
-    /// The `transaction` record that settled it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub paid_by: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub payment: Option<SettlingPaymentJson>,
-    /// The person said that it is paid.
-    pub marked_paid: bool,
-    /// The person confirmed its sender.
-    pub confirmed: bool,
-    /// It came while documents were lent, and nobody gets it until the person accepts it.
-    pub waiting: bool,
-    pub bytes: u64,
-    /// The fingerprint under which `/v1/files` has its file.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub original: Option<String>,
+json_structs! {
+    /// A bill or another paper.
+    pub struct DocumentJson {
+        document: String,
+        title: String,
+        /// `bill`, `credit_note` or `other`, unless the person typed something else.
+        category: String,
+        /// The register's name of its sender. For a file, that of the printed seller if the register has it.
+        company?: Option<String>,
+        company_id?: Option<String>,
+        /// The printed seller.
+        author?: Option<String>,
+        /// The domain or address that the mail provider confirmed.
+        sender?: Option<String>,
+        /// The whole host that the mail came from, where that is below `sender`.
+        sender_host?: Option<String>,
+        /// When its mail arrived.
+        received?: Option<String>,
+        date?: Option<String>,
+        due?: Option<String>,
+        /// It names a due day, but neither the provider nor the person confirmed its sender. So `due` is absent.
+        due_withheld: bool,
+        /// With tax, and negative for a credit.
+        amount?: Option<String>,
+        /// What the bill itself says is left to pay.
+        payable?: Option<String>,
+        currency?: Option<String>,
+        /// Show these wherever the amount is shown.
+        warnings: Vec<BillWarning>,
+        reference?: Option<String>,
+        /// The account to pay.
+        iban?: Option<String>,
+        /// The seller says that it collects the money itself.
+        direct_debit: bool,
+        /// The members that are guesses.
+        guessed: Vec<String>,
+        state: BillState,
+        /// The `transaction` record that settled it.
+        paid_by?: Option<String>,
+        payment?: Option<SettlingPaymentJson>,
+        /// The person said that it is paid.
+        marked_paid: bool,
+        /// The person confirmed its sender.
+        confirmed: bool,
+        /// It came while documents were lent, and nobody gets it until the person accepts it.
+        waiting: bool,
+        bytes: u64,
+        /// The fingerprint under which `/v1/files` has its file.
+        original?: Option<String>,
+    }
 }
 
 impl DocumentJson {
@@ -214,37 +198,37 @@ impl DocumentJson {
     }
 }
 
-/// The payment that `paid_by` names.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct SettlingPaymentJson {
-    pub date: String,
-    /// Empty if the bank's text names nobody.
-    pub payee: String,
+json_structs! {
+    /// The payment that `paid_by` names.
+    pub struct SettlingPaymentJson {
+        date: String,
+        /// Empty if the bank's text names nobody.
+        payee: String,
+    }
+
+    /// How many waiting documents were accepted.
+    pub struct AcceptedDocumentsJson {
+        accepted: u64,
+    }
 }
 
-/// How many waiting documents were accepted.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AcceptedDocumentsJson {
-    pub accepted: u64,
-}
-
-/// A reason to look twice before paying.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum BillWarning {
-    /// The mail provider did not confirm who sent it.
-    UnconfirmedSender,
-    /// The person never paid or confirmed this company.
-    NeverPaid,
-    /// The person pays a company of this name, but nothing shows that this sender is that company.
-    UnknownSender,
-    /// A bank account differs from those that this company had, or the bill no longer names one.
-    AccountChanged,
-    /// Its name begins like that of a company which the person pays, or whose bills come from another sender.
-    LookAlike,
-    /// It asks for money to an account that the person never paid or confirmed. No sender vouches for an account, since
-    /// many relay what their users write.
-    UnknownAccount,
+json_enums! {
+    /// A reason to look twice before paying.
+    pub enum BillWarning {
+        /// The mail provider did not confirm who sent it.
+        UnconfirmedSender,
+        /// The person never paid or confirmed this company.
+        NeverPaid,
+        /// The person pays a company of this name, but nothing shows that this sender is that company.
+        UnknownSender,
+        /// A bank account differs from those that this company had, or the bill no longer names one.
+        AccountChanged,
+        /// Its name begins like that of a company which the person pays, or whose bills come from another sender.
+        LookAlike,
+        /// It asks for money to an account that the person never paid or confirmed. No sender vouches for an account,
+        /// since many relay what their users write.
+        UnknownAccount,
+    }
 }
 
 /// Whether a sender writes through a mailing service, at which anybody can choose the same name.

@@ -3,8 +3,6 @@
 use std::collections::BTreeSet;
 
 use allod_protocol::exchanges::{breach::View, rules::sort_of};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{DoneJson, Items, Time, ToldJson};
 
@@ -24,28 +22,29 @@ operations! {
     POST "/v1/breaches/{id}/done" CloseBreach[id] -> DoneJson;
 }
 
-/// Who hears of a breach.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct BreachToldJson {
-    pub told: Vec<ToldJson>,
-    /// Who is touched and gets no notice: a peer whose program reads none, and everybody in a dry run.
-    pub untold: Vec<String>,
-}
+json_structs! {
+    /// Who hears of a breach.
+    #[derive(Default)]
+    pub struct BreachToldJson {
+        told: Vec<ToldJson>,
+        /// Who is touched and gets no notice: a peer whose program reads none, and everybody in a dry run.
+        untold: Vec<String>,
+    }
 
-/// A notice that we received.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct BreachJson {
-    pub breach: String,
-    pub peer: String,
-    pub at: Time,
-    pub since: Option<Time>,
-    pub text: String,
-    pub grants: Vec<String>,
-    pub selectors: Vec<String>,
-    pub still_lent: Vec<String>,
-    /// What to watch out for: `messages`, `bank`, `identity` or `others`.
-    pub advice: Vec<String>,
-    pub done: bool,
+    /// A notice that we received.
+    pub struct BreachJson {
+        breach: String,
+        peer: String,
+        at: Time,
+        since: Option<Time>,
+        text: String,
+        grants: Vec<String>,
+        selectors: Vec<String>,
+        still_lent: Vec<String>,
+        /// What to watch out for: `messages`, `bank`, `identity` or `others`.
+        advice: Vec<String>,
+        done: bool,
+    }
 }
 
 impl From<View> for BreachJson {

@@ -11,12 +11,10 @@ use allod_protocol::{
     exchanges::wishes::{FollowView, WishState},
     model::market::{Category, MarketUrl},
 };
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
 pub use self::amount::*;
-use crate::{ClauseJson, FieldJson, Items, Letter, Listing, Time, ToldJson, Word};
+use crate::{ClauseJson, FieldJson, Items, Letter, Listing, Time, ToldJson, Word, to_texts};
 
 operations! {
     /// Our wishes, newest first. One that has ended is kept for 90 days.
@@ -126,32 +124,29 @@ states! {
     pub enum ChoiceState { Lent = "lent", Queued = "queued", Failed = "failed" }
 }
 
-/// One wish of ours.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct WishJson {
-    pub intent: String,
-    pub text: String,
-    #[schema(value_type = String)]
-    pub category: Word<Category>,
-    pub area: String,
-    pub until: Time,
-    /// `private`, `queued`, `published`, `chosen` or `closed`. A wish whose time is over is closed.
-    #[schema(value_type = String)]
-    pub state: Word<WishState>,
-    #[schema(value_type = Option<String>)]
-    pub max: Option<OfferAmount>,
-    /// The code or name of the terms that it goes under.
-    pub terms: Option<String>,
-    /// The markets that have it. Once it has ended, those that could not be told yet.
-    pub markets: Vec<String>,
-    /// The markets that it is meant for and that don't have it yet, each with the reason.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub waits_for: Vec<MarketUseJson>,
-    /// The peers that it was sent to in the user's name.
-    pub sent_to: Vec<String>,
-    /// The user's last choice, also if that failed. The wish is then open again until its end.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub choice: Option<ChoiceJson>,
+json_structs! {
+    /// One wish of ours.
+    #[derive(Clone)]
+    pub struct WishJson {
+        intent: String,
+        text: String,
+        category: Word<Category> as String,
+        area: String,
+        until: Time,
+        /// `private`, `queued`, `published`, `chosen` or `closed`. A wish whose time is over is closed.
+        state: Word<WishState> as String,
+        max: Option<OfferAmount> as Option<String>,
+        /// The code or name of the terms that it goes under.
+        terms: Option<String>,
+        /// The markets that have it. Once it has ended, those that could not be told yet.
+        markets: Vec<String>,
+        /// The markets that it is meant for and that don't have it yet, each with the reason.
+        waits_for?: Vec<MarketUseJson>,
+        /// The peers that it was sent to in the user's name.
+        sent_to: Vec<String>,
+        /// The user's last choice, also if that failed. The wish is then open again until its end.
+        choice?: Option<ChoiceJson>,
+    }
 }
 
 impl WishJson {
@@ -185,63 +180,60 @@ impl WishJson {
     }
 }
 
-/// What goes along with a wish. Nothing does unless it is named here.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct TellRequest {
-    /// The paths of at most three computed answers. Income is never told.
-    #[serde(default)]
-    pub tell: Vec<String>,
-    /// One sentence for the companies, of at most 400 bytes.
-    pub say: Option<String>,
-    /// The company that is asked in the user's name. Without it, the wish is for markets.
-    pub who: Option<String>,
-    /// `en` or `fr`: the language of a letter.
-    pub lang: Option<String>,
-    /// The `digest` of the preview. If anything else would leave now, the request is refused with `conflict`.
-    pub digest: Option<String>,
-}
+json_structs! {
+    /// What goes along with a wish. Nothing does unless it is named here.
+    #[derive(Clone, Default)]
+    #[serde(deny_unknown_fields)]
+    pub struct TellRequest {
+        /// The paths of at most three computed answers. Income is never told.
+        #[serde(default)]
+        tell: Vec<String>,
+        /// One sentence for the companies, of at most 400 bytes.
+        say: Option<String>,
+        /// The company that is asked in the user's name. Without it, the wish is for markets.
+        who: Option<String>,
+        /// `en` or `fr`: the language of a letter.
+        lang: Option<String>,
+        /// The `digest` of the preview. If anything else would leave now, the request is refused with `conflict`.
+        digest: Option<String>,
+    }
 
-/// All that would leave with a wish, and where it would go.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct WishPreviewJson {
-    /// `market`, `allod` or `letter`.
-    #[schema(value_type = String)]
-    pub via: Word<WishChannel>,
-    pub category: String,
-    pub area: String,
-    /// The last day, in UTC, as `2027-01-13`.
-    pub last_day: String,
-    /// The values of the answers, by path.
-    #[schema(value_type = Object)]
-    pub tells: BTreeMap<String, Value>,
-    pub says: Option<String>,
-    /// With `market`: each market in use. Those without a `problem` get the wish and see the user's IP address.
-    pub markets: Vec<MarketUseJson>,
-    /// With `allod` and `letter`: the company, which knows whom the wish is from.
-    pub to: Option<String>,
-    /// With `allod` and `letter`: the terms that go along.
-    pub clauses: Vec<ClauseJson>,
-    /// With `allod` and `letter`: the markets that this wish is published at, where the company can recognise it.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub published_at: Vec<String>,
-    /// With `letter`: the whole letter. Allod does not send it.
-    pub letter: Option<Letter>,
-    pub digest: String,
-}
+    /// All that would leave with a wish, and where it would go.
+    #[derive(Default)]
+    pub struct WishPreviewJson {
+        /// `market`, `allod` or `letter`.
+        via: Word<WishChannel> as String,
+        category: String,
+        area: String,
+        /// The last day, in UTC, as `2027-01-13`.
+        last_day: String,
+        /// The values of the answers, by path.
+        tells: BTreeMap<String, Value> as Object,
+        says: Option<String>,
+        /// With `market`: each market in use. Those without a `problem` get the wish and see the user's IP address.
+        markets: Vec<MarketUseJson>,
+        /// With `allod` and `letter`: the company, which knows whom the wish is from.
+        to: Option<String>,
+        /// With `allod` and `letter`: the terms that go along.
+        clauses: Vec<ClauseJson>,
+        /// With `allod` and `letter`: the markets that this wish is published at, where the company can recognise it.
+        published_at?: Vec<String>,
+        /// With `letter`: the whole letter. Allod does not send it.
+        letter: Option<Letter>,
+        digest: String,
+    }
 
-/// One market, and what kept it from being used.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-pub struct MarketUseJson {
-    pub market: String,
-    /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that knows the user runs it,
-    /// so it gets no new wish and its board is not read; it did not answer; it said no; one of its limits is reached;
-    /// it was only read in part.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub problem: Option<String>,
-    /// The company that runs it, if that is the problem.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
+    /// One market, and what kept it from being used.
+    #[derive(Clone, Debug, PartialEq, Eq)]
+    pub struct MarketUseJson {
+        market: String,
+        /// `of_peer`, `unreachable`, `refused`, `limit` or `partly`. In this order: a company that knows the user runs
+        /// it, so it gets no new wish and its board is not read; it did not answer; it said no; one of its limits is
+        /// reached; it was only read in part.
+        problem?: Option<String>,
+        /// The company that runs it, if that is the problem.
+        peer?: Option<String>,
+    }
 }
 
 impl MarketUseJson {
@@ -251,120 +243,109 @@ impl MarketUseJson {
     }
 }
 
-/// How a wish went to one company.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct WishSentJson {
-    /// `allod` or `letter`.
-    #[schema(value_type = String)]
-    pub via: Word<WishChannel>,
-    /// The files of a letter. The command line writes them, so the route leaves this empty.
-    pub files: Vec<String>,
-    pub told: Vec<ToldJson>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub letter: Option<Letter>,
-}
+json_structs! {
+    /// How a wish went to one company.
+    pub struct WishSentJson {
+        /// `allod` or `letter`.
+        via: Word<WishChannel> as String,
+        /// The files of a letter. The command line writes them, so the route leaves this empty.
+        files: Vec<String>,
+        told: Vec<ToldJson>,
+        letter?: Option<Letter>,
+    }
 
-/// An offer's id.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct OfferIdJson {
-    pub offer: String,
-}
+    /// An offer's id.
+    pub struct OfferIdJson {
+        offer: String,
+    }
 
-/// The offers for one wish, judged at home.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ComparisonJson {
-    /// Eligible ones first. Then those with a price in `currency`, cheapest first, then other currencies, then those
-    /// without a price.
-    pub items: Vec<ComparedJson>,
-    pub wish: WishJson,
-    /// That of the user's present offer, else of their highest price, else of most offers.
-    pub currency: Option<String>,
-    /// The readings that prices by kWh were computed from, if there are any.
-    pub usage: Option<UsageJson>,
-    /// Each market in use. One that was asked saw the user's IP address, and the wish's category and country.
-    pub markets: Vec<MarketUseJson>,
-    /// How many standing offers of markets are left out since the user blocked their domain.
-    pub blocked: u64,
+    /// The offers for one wish, judged at home.
+    pub struct ComparisonJson {
+        /// Eligible ones first. Then those with a price in `currency`, cheapest first, then other currencies, then
+        /// those without a price.
+        items: Vec<ComparedJson>,
+        wish: WishJson,
+        /// That of the user's present offer, else of their highest price, else of most offers.
+        currency: Option<String>,
+        /// The readings that prices by kWh were computed from, if there are any.
+        usage: Option<UsageJson>,
+        /// Each market in use. One that was asked saw the user's IP address, and the wish's category and country.
+        markets: Vec<MarketUseJson>,
+        /// How many standing offers of markets are left out since the user blocked their domain.
+        blocked: u64,
+    }
 }
 
 impl Listing for ComparisonJson {
     type Item = ComparedJson;
 }
 
-/// The readings behind prices by kWh.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UsageJson {
-    /// The first and the last month, as `2026-01`.
-    pub from: String,
-    pub to: String,
-    /// How many days have readings, at most 365.
-    pub days: u64,
-    /// Their sum, as a decimal.
-    pub kwh: OfferNumber,
-}
+json_structs! {
+    /// The readings behind prices by kWh.
+    pub struct UsageJson {
+        /// The first and the last month, as `2026-01`.
+        from: String,
+        to: String,
+        /// How many days have readings, at most 365.
+        days: u64,
+        /// Their sum, as a decimal.
+        kwh: OfferNumber,
+    }
 
-/// One offer, judged at home.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-#[allow(clippy::struct_excessive_bools, reason = "each is a key of the JSON")]
-pub struct ComparedJson {
-    pub offer: String,
-    pub name: String,
-    /// The seller's domain, else its name.
-    pub from: String,
-    /// The peer that sent it. An offer from a market never has one, whichever domain it names.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-    /// `typed`, `peer` or `market`.
-    #[schema(value_type = String)]
-    pub via: Word<OfferSource>,
-    /// It was made for this wish, and is no standing offer.
-    pub quote: bool,
-    /// It is what the user has now.
-    pub current: bool,
-    /// `market` or `me`: who checked that the domain is the seller's. Null if nobody did.
-    #[schema(value_type = Option<String>)]
-    pub checked_by: Option<Word<CheckedBy>>,
-    /// The cost of the first year, with taxes. Null if it can't be computed.
-    #[schema(value_type = Option<String>)]
-    pub price: Option<OfferAmount>,
-    /// `no_readings`, `no_off_peak`, `unknown_zone`, `two_clocks` or `out_of_range`: why there is no price.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub unpriced_because: Option<String>,
-    /// The saving on the user's present offer, which is negative if it costs more. Both have one currency.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    pub saves: Option<OfferAmount>,
-    pub estimated: bool,
-    /// Why it is: `few_days` were scaled up to a year, or `coarse_readings` were spread evenly over their hours.
-    pub estimated_because: Vec<String>,
-    /// The price as the seller states it.
-    pub tariff: TariffJson,
-    /// What each month of the user's readings would have cost, oldest first, without what is paid once.
-    pub months: Vec<MonthCostJson>,
-    /// Its price is in another currency than the comparison's, so it is compared with nothing.
-    pub other_currency: bool,
-    /// It is for energy and names no price per kWh, while another offer does. It has no `saves` then.
-    pub omits_kwh: bool,
-    /// Another offer in the list with the same seller, name, price, facts and request. The page shows one of them.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub same_as: Option<String>,
-    pub over_max: bool,
-    /// The user meets all of `requires`.
-    pub eligible: bool,
-    pub requires: Vec<RequirementJson>,
-    #[schema(value_type = Object)]
-    pub facts: BTreeMap<String, Value>,
-    /// The paths that are lent if the user chooses it.
-    pub asks: Vec<String>,
-    pub purpose: String,
-    /// For how long they are lent, as `30d` or `1y`.
-    pub keeps: String,
-    /// Whether the seller accepts the wish's terms. Null for a typed offer.
-    pub takes_terms: Option<bool>,
-    /// The codes of the terms that the seller accepts.
-    pub terms: Vec<String>,
-    /// When it ends. Null for a typed offer, which lasts as long as its wish.
-    pub valid: Option<Time>,
+    /// One offer, judged at home.
+    #[derive(Clone)]
+    #[allow(clippy::struct_excessive_bools, reason = "each is a key of the JSON")]
+    pub struct ComparedJson {
+        offer: String,
+        name: String,
+        /// The seller's domain, else its name.
+        from: String,
+        /// The peer that sent it. An offer from a market never has one, whichever domain it names.
+        peer?: Option<String>,
+        /// `typed`, `peer` or `market`.
+        via: Word<OfferSource> as String,
+        /// It was made for this wish, and is no standing offer.
+        quote: bool,
+        /// It is what the user has now.
+        current: bool,
+        /// `market` or `me`: who checked that the domain is the seller's. Null if nobody did.
+        checked_by: Option<Word<CheckedBy>> as Option<String>,
+        /// The cost of the first year, with taxes. Null if it can't be computed.
+        price: Option<OfferAmount> as Option<String>,
+        /// `no_readings`, `no_off_peak`, `unknown_zone`, `two_clocks` or `out_of_range`: why there is no price.
+        unpriced_because?: Option<String>,
+        /// The saving on the user's present offer, which is negative if it costs more. Both have one currency.
+        saves?: Option<OfferAmount> as Option<String>,
+        estimated: bool,
+        /// Why it is: `few_days` were scaled up to a year, or `coarse_readings` were spread evenly over their hours.
+        estimated_because: Vec<String>,
+        /// The price as the seller states it.
+        tariff: TariffJson,
+        /// What each month of the user's readings would have cost, oldest first, without what is paid once.
+        months: Vec<MonthCostJson>,
+        /// Its price is in another currency than the comparison's, so it is compared with nothing.
+        other_currency: bool,
+        /// It is for energy and names no price per kWh, while another offer does. It has no `saves` then.
+        omits_kwh: bool,
+        /// Another offer in the list with the same seller, name, price, facts and request. The page shows one of them.
+        same_as?: Option<String>,
+        over_max: bool,
+        /// The user meets all of `requires`.
+        eligible: bool,
+        requires: Vec<RequirementJson>,
+        facts: BTreeMap<String, Value> as Object,
+        /// The paths that are lent if the user chooses it.
+        asks: Vec<String>,
+        purpose: String,
+        /// For how long they are lent, as `30d` or `1y`.
+        keeps: String,
+        /// Whether the seller accepts the wish's terms. Null for a typed offer.
+        takes_terms: Option<bool>,
+        /// The codes of the terms that the seller accepts.
+        terms: Vec<String>,
+        /// When it ends. Null for a typed offer, which lasts as long as its wish.
+        valid: Option<Time>,
+    }
 }
 
 impl ComparedJson {
@@ -380,27 +361,28 @@ impl ComparedJson {
     }
 }
 
-/// A price as its seller states it. All numbers are decimals in `currency`.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct TariffJson {
-    pub currency: String,
-    pub once: OfferNumber,
-    pub monthly: OfferNumber,
-    pub kwh: Option<OfferNumber>,
-    pub rates: Vec<TariffRateJson>,
-    /// The time zone of the rates' hours, if its clock differs from the user's. It is a stranger's text.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub zone: Option<String>,
-}
+json_structs! {
+    /// A price as its seller states it. All numbers are decimals in `currency`.
+    #[derive(Clone)]
+    pub struct TariffJson {
+        currency: String,
+        once: OfferNumber,
+        monthly: OfferNumber,
+        kwh: Option<OfferNumber>,
+        rates: Vec<TariffRateJson>,
+        /// The time zone of the rates' hours, if its clock differs from the user's. It is a stranger's text.
+        zone?: Option<String>,
+    }
 
-/// The price of a kWh at some hours.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct TariffRateJson {
-    /// Such as `22:00-06:00`, or the word meter for the off-peak hours that the grid set.
-    pub hours: String,
-    /// 1 is Monday. It is empty for every day.
-    pub days: Vec<u8>,
-    pub kwh: OfferNumber,
+    /// The price of a kWh at some hours.
+    #[derive(Clone)]
+    pub struct TariffRateJson {
+        /// Such as `22:00-06:00`, or the word meter for the off-peak hours that the grid set.
+        hours: String,
+        /// 1 is Monday. It is empty for every day.
+        days: Vec<u8>,
+        kwh: OfferNumber,
+    }
 }
 
 impl TariffRateJson {
@@ -412,100 +394,95 @@ impl TariffRateJson {
     }
 }
 
-/// The cost of one month.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct MonthCostJson {
-    /// As `2026-01`.
-    pub month: String,
-    /// A decimal in the offer's currency.
-    pub cost: OfferNumber,
-    /// The readings cover only a part of the month.
-    pub partial: bool,
-}
+json_structs! {
+    /// The cost of one month.
+    #[derive(Clone)]
+    pub struct MonthCostJson {
+        /// As `2026-01`.
+        month: String,
+        /// A decimal in the offer's currency.
+        cost: OfferNumber,
+        /// The readings cover only a part of the month.
+        partial: bool,
+    }
 
-/// One criterion of a seller, tested at home.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct RequirementJson {
-    /// The path of a computed answer.
-    pub answer: String,
-    pub met: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub min: Option<OfferNumber>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub max: Option<OfferNumber>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub is: Option<Value>,
-    /// The user's own answer, which stays at home.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub value: Option<Value>,
-    /// `too_low`, `too_high`, `differs`, `missing`, `other_currency` or `unknown`: why it is not met.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub because: Option<String>,
-}
+    /// One criterion of a seller, tested at home.
+    #[derive(Clone)]
+    pub struct RequirementJson {
+        /// The path of a computed answer.
+        answer: String,
+        met: bool,
+        min?: Option<OfferNumber>,
+        max?: Option<OfferNumber>,
+        is?: Option<Value>,
+        /// The user's own answer, which stays at home.
+        value?: Option<Value>,
+        /// `too_low`, `too_high`, `differs`, `missing`, `other_currency` or `unknown`: why it is not met.
+        because?: Option<String>,
+    }
 
-/// How an offer is chosen.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ChoiceRequest {
-    /// The wish, which is needed only if the offer fits several open ones.
-    pub wish: Option<String>,
-    /// Lends only these of the paths that the offer asks for. A sensitive one is lent only if it is named here.
-    /// It may also name the answers of the preview's `reveals`.
-    pub only: Option<Vec<String>>,
-    /// Terms in place of the wish's.
-    pub terms: Option<String>,
-    /// The `digest` of the preview. If anything else would leave now, the request is refused with `conflict`.
-    pub digest: Option<String>,
-}
+    /// How an offer is chosen.
+    #[derive(Clone, Default)]
+    #[serde(deny_unknown_fields)]
+    pub struct ChoiceRequest {
+        /// The wish, which is needed only if the offer fits several open ones.
+        wish: Option<String>,
+        /// Lends only these of the paths that the offer asks for. A sensitive one is lent only if it is named here.
+        /// It may also name the answers of the preview's `reveals`.
+        only: Option<Vec<String>>,
+        /// Terms in place of the wish's.
+        terms: Option<String>,
+        /// The `digest` of the preview. If anything else would leave now, the request is refused with `conflict`.
+        digest: Option<String>,
+    }
 
-/// All that would leave with a choice. An offer that is over, not eligible or against the user's terms has no preview.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ChoicePreviewJson {
-    pub wish: String,
-    /// The seller also learns that the user meets its `requires`.
-    pub offer: ComparedJson,
-    /// The name by which Allod introduces the user, if the seller does not know them yet.
-    pub introduced_as: Option<String>,
-    /// What is lent.
-    pub values: Vec<FieldJson>,
-    /// The paths that are asked for and have no value. The user can't choose until they have one.
-    pub missing: Vec<String>,
-    /// The paths that are lent only if `only` names them.
-    pub delicate: Vec<String>,
-    /// The criteria on a sensitive answer. Choosing tells the seller that the answer lies within them, under no loan.
-    #[serde(default)]
-    pub reveals: Vec<RequirementJson>,
-    /// When the loan would end.
-    pub until: Time,
-    /// The code or name of the terms that it goes under, and their clauses.
-    pub terms: Option<String>,
-    pub clauses: Vec<ClauseJson>,
-    /// The web site that is asked whether the offer is its own. It sees the user's IP address.
-    pub site: Option<String>,
-    /// The seller's markets, at which the choice is left. They see the user's IP address.
-    pub markets: Vec<String>,
-    /// The markets that the choice can't avoid, although another company that knows the user runs them.
-    pub watched: Vec<MarketUseJson>,
-    pub digest: String,
-}
+    /// All that would leave with a choice. An offer that is over, not eligible or against the user's terms has no
+    /// preview.
+    pub struct ChoicePreviewJson {
+        wish: String,
+        /// The seller also learns that the user meets its `requires`.
+        offer: ComparedJson,
+        /// The name by which Allod introduces the user, if the seller does not know them yet.
+        introduced_as: Option<String>,
+        /// What is lent.
+        values: Vec<FieldJson>,
+        /// The paths that are asked for and have no value. The user can't choose until they have one.
+        missing: Vec<String>,
+        /// The paths that are lent only if `only` names them.
+        delicate: Vec<String>,
+        /// The criteria on a sensitive answer. Choosing tells the seller that the answer lies within them, under no
+        /// loan.
+        #[serde(default)]
+        reveals: Vec<RequirementJson>,
+        /// When the loan would end.
+        until: Time,
+        /// The code or name of the terms that it goes under, and their clauses.
+        terms: Option<String>,
+        clauses: Vec<ClauseJson>,
+        /// The web site that is asked whether the offer is its own. It sees the user's IP address.
+        site: Option<String>,
+        /// The seller's markets, at which the choice is left. They see the user's IP address.
+        markets: Vec<String>,
+        /// The markets that the choice can't avoid, although another company that knows the user runs them.
+        watched: Vec<MarketUseJson>,
+        digest: String,
+    }
 
-/// A choice, and how far it has come.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ChoiceJson {
-    pub offer: String,
-    /// `lent`, `queued` or `failed`. Choosing itself never answers the last.
-    #[schema(value_type = String)]
-    pub state: Word<ChoiceState>,
-    pub name: String,
-    pub from: String,
-    /// The seller, once it is connected.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grant: Option<String>,
-    /// Why it waits or failed: the message `wishes-choice-` and this word says it, with the facts `from` and `name`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub because: Option<String>,
+    /// A choice, and how far it has come.
+    #[derive(Clone)]
+    pub struct ChoiceJson {
+        offer: String,
+        /// `lent`, `queued` or `failed`. Choosing itself never answers the last.
+        state: Word<ChoiceState> as String,
+        name: String,
+        from: String,
+        /// The seller, once it is connected.
+        peer?: Option<String>,
+        grant?: Option<String>,
+        /// Why it waits or failed: the message `wishes-choice-` and this word says it, with the facts `from` and
+        /// `name`.
+        because?: Option<String>,
+    }
 }
 
 impl ChoiceJson {
@@ -518,27 +495,19 @@ impl ChoiceJson {
     }
 }
 
-/// A domain whose offers are not shown, nor those of any name under it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct BlockedJson {
-    pub domain: String,
-}
+json_structs! {
+    /// A domain whose offers are not shown, nor those of any name under it.
+    pub struct BlockedJson {
+        domain: String,
+    }
 
-/// A connected company whose standing offers the user asked to see.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct FollowedJson {
-    pub peer: String,
-    /// It is empty once the user no longer follows it.
-    pub categories: Vec<String>,
-    /// How many of its standing offers are here.
-    pub offers: u64,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub told: Vec<ToldJson>,
-}
-
-impl From<FollowView> for FollowedJson {
-    fn from(FollowView { peer, categories, offers }: FollowView) -> Self {
-        let categories = categories.iter().map(|category| category.as_str().to_owned()).collect();
-        Self { peer, categories, offers: offers.len() as u64, told: Vec::new() }
+    /// A connected company whose standing offers the user asked to see.
+    pub struct FollowedJson from view: FollowView {
+        peer: String,
+        /// It is empty once the user no longer follows it.
+        categories: Vec<String> = to_texts(view.categories.iter().map(|category| category.as_str())),
+        /// How many of its standing offers are here.
+        offers: u64 = view.offers.len() as u64,
+        told?: Vec<ToldJson> = Vec::new(),
     }
 }

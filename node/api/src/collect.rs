@@ -1,8 +1,5 @@
 //! Folders whose files the node imports as they appear.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::{Items, Time};
 
 operations! {
@@ -28,21 +25,21 @@ operations! {
     ) -> Items<CollectedJson>;
 }
 
-/// Why a file waits.
-///
-/// It would change or add to what is `lent`, or it leaves a `question` open, such as the order of day and month. Or it
-/// was given up: it needed too much `memory` or `time`, it became too much `output`, its reader `crashed`, or the node
-/// itself stopped, which left it `interrupted`.
-#[derive(Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum CollectWhy {
-    Lent,
-    Question,
-    Memory,
-    Time,
-    Output,
-    Crashed,
-    Interrupted,
+json_enums! {
+    /// Why a file waits.
+    ///
+    /// It would change or add to what is `lent`, or it leaves a `question` open, such as the order of day and month. Or
+    /// it was given up: it needed too much `memory` or `time`, it became too much `output`, its reader `crashed`, or
+    /// the node itself stopped, which left it `interrupted`.
+    pub enum CollectWhy {
+        Lent,
+        Question,
+        Memory,
+        Time,
+        Output,
+        Crashed,
+        Interrupted,
+    }
 }
 
 impl CollectWhy {
@@ -65,25 +62,24 @@ impl CollectWhy {
     }
 }
 
-/// A collected folder.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct CollectedJson {
-    pub folder: String,
-    /// When a file last brought something.
-    pub last: Option<Time>,
-    /// How many new records its files brought.
-    pub records: u64,
-    /// Whether the folder can be opened now.
-    pub readable: bool,
-    pub waiting: Vec<CollectWaitingJson>,
-}
+json_structs! {
+    /// A collected folder.
+    pub struct CollectedJson {
+        folder: String,
+        /// When a file last brought something.
+        last: Option<Time>,
+        /// How many new records its files brought.
+        records: u64,
+        /// Whether the folder can be opened now.
+        readable: bool,
+        waiting: Vec<CollectWaitingJson>,
+    }
 
-/// A file that waits until the person imports it, has it tried again, or takes it out of the folder.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct CollectWaitingJson {
-    pub file: String,
-    pub why: CollectWhy,
-    /// The name of the file inside it that is meant, if it is an archive.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub inside: Option<String>,
+    /// A file that waits until the person imports it, has it tried again, or takes it out of the folder.
+    pub struct CollectWaitingJson {
+        file: String,
+        why: CollectWhy,
+        /// The name of the file inside it that is meant, if it is an archive.
+        inside?: Option<String>,
+    }
 }

@@ -6,8 +6,6 @@ use allod_formats::{
     import::mail::{Sender, key},
     payee::means::Means,
 };
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{CorrectionJson, ImportedJson, Items, Time, Word};
 
@@ -93,50 +91,49 @@ operations! {
     GET "/v1/unsubscribed" ListUnsubscribed -> Items<UnsubscribedJson>;
 }
 
-/// A company of a public list.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ListedCompanyJson {
-    pub company: String,
-    pub email: Option<String>,
-    pub address: Option<String>,
-    /// Its form for requests, or else its site.
-    pub web: Option<String>,
-    pub domain: Option<String>,
-    /// Other services for which it answers.
-    pub runs: Vec<String>,
-    /// Where it answers for them: country codes, or `all`.
-    pub countries: Vec<String>,
-    /// What to type for it in the person's register, if it is there.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub known_as: Option<String>,
-}
+json_structs! {
+    /// A company of a public list.
+    #[derive(Clone)]
+    pub struct ListedCompanyJson {
+        company: String,
+        email: Option<String>,
+        address: Option<String>,
+        /// Its form for requests, or else its site.
+        web: Option<String>,
+        domain: Option<String>,
+        /// Other services for which it answers.
+        runs: Vec<String>,
+        /// Where it answers for them: country codes, or `all`.
+        countries: Vec<String>,
+        /// What to type for it in the person's register, if it is there.
+        known_as?: Option<String>,
+    }
 
-/// The state of the two lists: that of datenanfragen.de, and the CNIL's.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DirectoryListsJson {
-    pub here: Vec<bool>,
-    /// It was here once. A backup does not hold it, so a restore loses it.
-    pub lost: Vec<bool>,
-}
+    /// The state of the two lists: that of datenanfragen.de, and the CNIL's.
+    pub struct DirectoryListsJson {
+        here: Vec<bool>,
+        /// It was here once. A backup does not hold it, so a restore loses it.
+        lost: Vec<bool>,
+    }
 
-/// The payments between the person and one company.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct PaidJson {
-    /// What it is called in the sums.
-    pub name: String,
-    /// The person's payments to it.
-    pub payments: u64,
-    /// Its salaries to the person.
-    pub salaries: u64,
-    pub first: String,
-    pub last: String,
-    #[schema(value_type = Vec<Means>)]
-    pub means: BTreeSet<Means>,
-    /// The first direct debit or salary, which proves that it has the person's bank account.
-    pub account_since: Option<String>,
-    /// Whether the person said that it is a contract, or else whether a rhythm, a direct debit, a salary or the rent
-    /// suggests one.
-    pub contract: bool,
+    /// The payments between the person and one company.
+    #[derive(Clone)]
+    pub struct PaidJson {
+        /// What it is called in the sums.
+        name: String,
+        /// The person's payments to it.
+        payments: u64,
+        /// Its salaries to the person.
+        salaries: u64,
+        first: String,
+        last: String,
+        means: BTreeSet<Means> as Vec<Means>,
+        /// The first direct debit or salary, which proves that it has the person's bank account.
+        account_since: Option<String>,
+        /// Whether the person said that it is a contract, or else whether a rhythm, a direct debit, a salary or the
+        /// rent suggests one.
+        contract: bool,
+    }
 }
 
 impl PaidJson {
@@ -171,67 +168,60 @@ impl PaidJson {
     }
 }
 
-/// What Allod guessed about the payments to a company, or what the person said instead.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-pub struct PayeeGuessJson {
-    /// That of most of its payments; `own` for the person's own account. Absent if the person never paid it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub category: Option<String>,
-    #[serde(default)]
-    pub category_guessed: bool,
-    /// The price of each regular payment that counts as a contract.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub contracts: Vec<ContractPriceJson>,
-    /// The currencies in which it was paid.
-    #[serde(skip)]
-    pub currencies: BTreeSet<String>,
-}
+json_structs! {
+    /// What Allod guessed about the payments to a company, or what the person said instead.
+    #[derive(Clone, Default)]
+    pub struct PayeeGuessJson {
+        /// That of most of its payments; `own` for the person's own account. Absent if the person never paid it.
+        category?: Option<String>,
+        #[serde(default)]
+        category_guessed: bool,
+        /// The price of each regular payment that counts as a contract.
+        contracts?: Vec<ContractPriceJson>,
+        /// The currencies in which it was paid.
+        #[serde(skip)]
+        currencies: BTreeSet<String>,
+    }
 
-/// An amount of money.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ContractPriceJson {
-    pub amount: String,
-    pub currency: String,
-}
+    /// An amount of money.
+    #[derive(Clone)]
+    pub struct ContractPriceJson {
+        amount: String,
+        currency: String,
+    }
 
-/// A company, and how to reach it.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-pub struct Who {
-    pub company: String,
-    /// It names this company alone: `company/…`, or the `c-` id of a peer that was merged with nothing.
-    #[serde(default)]
-    pub id: String,
-    /// What to type as WHO: its name, or its id where the name fits another company too.
-    #[serde(default, rename = "who")]
-    pub handle: String,
-    /// The peer that gets its requests.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-    /// The `c-` id of that peer.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub relationship: Option<String>,
-    /// Its name in the public list.
-    pub legal_name: Option<String>,
-    pub email: Option<String>,
-    /// A postal address, which may have several lines.
-    pub address: Option<String>,
-    pub web: Option<String>,
-    /// Where notices about a contract go, if the person said so. The addresses above are for questions about data.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub contract_email: Option<String>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub contract_address: Option<String>,
-    /// The person's customer or contract number there.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub number: Option<String>,
-    /// Whether `email`, `address` and `web` come from the public list or from its mail, and are not confirmed.
-    pub guessed: bool,
-    /// Where several domains write under its name, none is guessed, and all are here.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub claims: Vec<SenderClaimJson>,
-    /// The public list has an address for some countries, and `contact/me/country` is empty.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub needs_country: bool,
+    /// A company, and how to reach it.
+    #[derive(Clone, Debug, Default)]
+    pub struct Who {
+        company: String,
+        /// It names this company alone: `company/…`, or the `c-` id of a peer that was merged with nothing.
+        #[serde(default)]
+        id: String,
+        /// What to type as WHO: its name, or its id where the name fits another company too.
+        #[serde(default, rename = "who")]
+        handle: String,
+        /// The peer that gets its requests.
+        peer?: Option<String>,
+        /// The `c-` id of that peer.
+        relationship?: Option<String>,
+        /// Its name in the public list.
+        legal_name: Option<String>,
+        email: Option<String>,
+        /// A postal address, which may have several lines.
+        address: Option<String>,
+        web: Option<String>,
+        /// Where notices about a contract go, if the person said so. The addresses above are for questions about data.
+        contract_email?: Option<String>,
+        contract_address?: Option<String>,
+        /// The person's customer or contract number there.
+        number?: Option<String>,
+        /// Whether `email`, `address` and `web` come from the public list or from its mail, and are not confirmed.
+        guessed: bool,
+        /// Where several domains write under its name, none is guessed, and all are here.
+        claims?: Vec<SenderClaimJson>,
+        /// The public list has an address for some countries, and `contact/me/country` is empty.
+        needs_country?: bool,
+    }
 }
 
 impl Who {
@@ -291,105 +281,97 @@ pub fn addressee(id: &str, name: &str) -> String {
     if id.is_empty() { format!("{ID_PREFIX}{}", key(name)) } else { id.to_owned() }
 }
 
-/// One of several domains that write under a company's name.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct SenderClaimJson {
-    pub sender: String,
-    /// The address that seems to take replies.
-    pub email: Option<String>,
+json_structs! {
+    /// One of several domains that write under a company's name.
+    #[derive(Clone, Debug)]
+    pub struct SenderClaimJson {
+        sender: String,
+        /// The address that seems to take replies.
+        email: Option<String>,
+    }
+
+    /// The public list, and what was found in it.
+    pub struct DirectoryJson {
+        /// How many it has; 0 until it is fetched.
+        companies: usize,
+        date: Option<String>,
+        /// How many fit. The closest 200 are listed.
+        found: usize,
+        items: Vec<ListedCompanyJson>,
+    }
 }
 
-/// The public list, and what was found in it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DirectoryJson {
-    /// How many it has; 0 until it is fetched.
-    pub companies: usize,
-    pub date: Option<String>,
-    /// How many fit. The closest 200 are listed.
-    pub found: usize,
-    pub items: Vec<ListedCompanyJson>,
+json_enums! {
+    pub enum UnsubscribeState {
+        /// The answer to a dry run, or to a request that named none of the sites.
+        Offered,
+        Unsubscribed,
+        NotOffered,
+    }
 }
 
-#[derive(Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum UnsubscribeState {
-    /// The answer to a dry run, or to a request that named none of the sites.
-    Offered,
-    Unsubscribed,
-    NotOffered,
-}
+json_structs! {
+    pub struct UnsubscribeJson {
+        company: String,
+        id: String,
+        state: UnsubscribeState,
+        lists: Vec<MailingListJson>,
+    }
 
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UnsubscribeJson {
-    pub company: String,
-    pub id: String,
-    pub state: UnsubscribeState,
-    pub lists: Vec<MailingListJson>,
-}
+    /// A sender, and the site at which its newsletters are left.
+    pub struct MailingListJson {
+        sender: String,
+        host: String,
+    }
 
-/// A sender, and the site at which its newsletters are left.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MailingListJson {
-    pub sender: String,
-    pub host: String,
-}
+    /// A sender whose newsletters the person left.
+    pub struct UnsubscribedJson {
+        company: String,
+        id: String,
+        sender: String,
+        at: Time,
+        /// When its last newsletter arrived, if that was more than two days later.
+        goes_on: Option<Time>,
+        /// Whether the person has written an objection to the company.
+        objected: bool,
+    }
 
-/// A sender whose newsletters the person left.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UnsubscribedJson {
-    pub company: String,
-    pub id: String,
-    pub sender: String,
-    pub at: Time,
-    /// When its last newsletter arrived, if that was more than two days later.
-    pub goes_on: Option<Time>,
-    /// Whether the person has written an objection to the company.
-    pub objected: bool,
-}
-
-/// A company of the register.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct CompanyJson {
-    #[serde(flatten)]
-    pub who: Who,
-    /// Any of `mail`, `bank`, `typed` and `peer`.
-    #[schema(value_type = Vec<String>)]
-    pub known_by: Vec<Word<KnownBy>>,
-    pub first: Option<String>,
-    pub last: Option<String>,
-    pub holds: Vec<HoldJson>,
-    /// How many requests the person made to it.
-    pub requests: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub agreement: Option<String>,
-    pub mail: Vec<Sender>,
-    pub bank: Option<PaidJson>,
-    #[serde(flatten)]
-    pub guess: PayeeGuessJson,
-    /// It is a payee or a peer that is not on the list of companies.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub unlisted: bool,
-    /// What the person corrected, the newest first.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub corrections: Vec<CorrectionJson>,
-    /// It was only paid by card at a till, so nothing shows that it knows the person.
-    #[serde(default)]
-    pub shop: bool,
-    /// Every id that names it.
-    #[serde(default)]
-    pub ids: Vec<String>,
-    /// The petnames of all of its peers.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub peers: Vec<String>,
-    /// The names of the entries that the person merged into this one.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub merged: Vec<String>,
-    /// The ids of other entries that its name fits.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub namesakes: Vec<String>,
-    /// In the answer of `discover`: no earlier one has listed it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub new: Option<bool>,
+    /// A company of the register.
+    #[derive(Clone)]
+    pub struct CompanyJson {
+        #[serde(flatten)]
+        who: Who,
+        /// Any of `mail`, `bank`, `typed` and `peer`.
+        known_by: Vec<Word<KnownBy>> as Vec<String>,
+        first: Option<String>,
+        last: Option<String>,
+        holds: Vec<HoldJson>,
+        /// How many requests the person made to it.
+        requests: u64,
+        agreement?: Option<String>,
+        mail: Vec<Sender>,
+        bank: Option<PaidJson>,
+        #[serde(flatten)]
+        guess: PayeeGuessJson,
+        /// It is a payee or a peer that is not on the list of companies.
+        unlisted?: bool,
+        /// What the person corrected, the newest first.
+        corrections?: Vec<CorrectionJson>,
+        /// It was only paid by card at a till, so nothing shows that it knows the person.
+        #[serde(default)]
+        shop: bool,
+        /// Every id that names it.
+        #[serde(default)]
+        ids: Vec<String>,
+        /// The petnames of all of its peers.
+        peers?: Vec<String>,
+        /// The names of the entries that the person merged into this one.
+        merged?: Vec<String>,
+        /// The ids of other entries that its name fits.
+        namesakes?: Vec<String>,
+        /// In the answer of `discover`: no earlier one has listed it.
+        new?: Option<bool>,
+    }
 }
 
 impl CompanyJson {
@@ -419,15 +401,16 @@ states! {
     pub enum KnownBy { Mail = "mail", Bank = "bank", Typed = "typed", Peer = "peer" }
 }
 
-/// Something that a company has, or may have.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct HoldJson {
-    /// One of `name email phone address birthday bank_account`, a selector, or the person's own words.
-    pub what: String,
-    pub since: Option<String>,
-    pub sure: bool,
-    pub lent: bool,
-    /// `mail`, `bank`, `typed` or `peer`.
-    #[schema(value_type = String)]
-    pub by: Word<KnownBy>,
+json_structs! {
+    /// Something that a company has, or may have.
+    #[derive(Clone)]
+    pub struct HoldJson {
+        /// One of `name email phone address birthday bank_account`, a selector, or the person's own words.
+        what: String,
+        since: Option<String>,
+        sure: bool,
+        lent: bool,
+        /// `mail`, `bank`, `typed` or `peer`.
+        by: Word<KnownBy> as String,
+    }
 }

@@ -1,8 +1,5 @@
 //! The person's corrections of what Allod guessed about companies and payments.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::{CompanyJson, Items, Time, Word};
 
 /// The answer that leaves a payee as it is.
@@ -80,63 +77,61 @@ states! {
     }
 }
 
-/// One thing that the person corrected.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct CorrectionJson {
-    /// Its id.
-    pub correction: String,
-    /// Unknown for the corrections of an older Allod.
-    pub at: Option<Time>,
-    /// What the company or the payee was called then.
-    pub company: String,
-    /// `merge`, `rename`, `category`, `own`, `payment`, `contract`, `no_contract`, `no_contract_at`, `no_company` or
-    /// `leave`.
-    #[schema(value_type = String)]
-    pub what: Word<CorrectionKind>,
-    /// The names that were merged into it, its new name, the category, or the price.
-    pub value: Option<String>,
-    /// The currency of the price, if the company was always paid in one.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub currency: Option<String>,
-}
+json_structs! {
+    /// One thing that the person corrected.
+    #[derive(Clone)]
+    pub struct CorrectionJson {
+        /// Its id.
+        correction: String,
+        /// Unknown for the corrections of an older Allod.
+        at: Option<Time>,
+        /// What the company or the payee was called then.
+        company: String,
+        /// `merge`, `rename`, `category`, `own`, `payment`, `contract`, `no_contract`, `no_contract_at`, `no_company`
+        /// or `leave`.
+        what: Word<CorrectionKind> as String,
+        /// The names that were merged into it, its new name, the category, or the price.
+        value: Option<String>,
+        /// The currency of the price, if the company was always paid in one.
+        currency?: Option<String>,
+    }
 
-/// The payee and the category of one payment.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct PaymentGuessJson {
-    pub payee: Option<String>,
-    /// `income` for money that came in, and `own` for a transfer to the person's own account.
-    pub category: String,
-    pub guessed: bool,
-    /// The money came in.
-    pub credit: bool,
-}
+    /// The payee and the category of one payment.
+    pub struct PaymentGuessJson {
+        payee: Option<String>,
+        /// `income` for money that came in, and `own` for a transfer to the person's own account.
+        category: String,
+        guessed: bool,
+        /// The money came in.
+        credit: bool,
+    }
 
-/// What the person says about one payee.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct UnknownAnswer {
-    pub payee: String,
-    /// A category, `own`, or `leave` if Allod shall not ask again.
-    pub category: String,
-}
+    /// What the person says about one payee.
+    #[serde(deny_unknown_fields)]
+    pub struct UnknownAnswer {
+        payee: String,
+        /// A category, `own`, or `leave` if Allod shall not ask again.
+        category: String,
+    }
 
-/// The largest payees whose payments have no category.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-pub struct UnknownPayeesJson {
-    /// At most ten, the largest first. Those in the currency of most payments come before the others.
-    pub items: Vec<UnknownPayeeJson>,
-    /// Their share of the spending in that currency, in whole per cent.
-    pub share: u64,
-}
+    /// The largest payees whose payments have no category.
+    #[derive(Clone, Default)]
+    pub struct UnknownPayeesJson {
+        /// At most ten, the largest first. Those in the currency of most payments come before the others.
+        items: Vec<UnknownPayeeJson>,
+        /// Their share of the spending in that currency, in whole per cent.
+        share: u64,
+    }
 
-/// A payee whose payments have no category.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct UnknownPayeeJson {
-    pub payee: String,
-    pub payments: u64,
-    /// Their sum, less refunds.
-    pub amount: String,
-    pub currency: String,
-    /// The day of the last one.
-    pub last: String,
+    /// A payee whose payments have no category.
+    #[derive(Clone)]
+    pub struct UnknownPayeeJson {
+        payee: String,
+        payments: u64,
+        /// Their sum, less refunds.
+        amount: String,
+        currency: String,
+        /// The day of the last one.
+        last: String,
+    }
 }

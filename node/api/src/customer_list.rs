@@ -1,9 +1,7 @@
 //! A company's contacts, and their links to its customers.
 
 use allod_protocol::operations::customer_list::Standing;
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
 use crate::{Items, Listing, Word};
 
@@ -39,16 +37,16 @@ states! {
     }
 }
 
-/// How a record stands to the customers.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RecordLinkJson {
-    /// `linked`, `unlinked`, `everybody`, or `offered`: it is not linked, and carries the number of `person`.
-    #[schema(value_type = String)]
-    pub state: Word<RecordLinkState>,
-    /// The customer's `c-` id.
-    pub person: Option<String>,
-    /// The customer's name, which they may have chosen themselves.
-    pub who: Option<String>,
+json_structs! {
+    /// How a record stands to the customers.
+    pub struct RecordLinkJson {
+        /// `linked`, `unlinked`, `everybody`, or `offered`: it is not linked, and carries the number of `person`.
+        state: Word<RecordLinkState> as String,
+        /// The customer's `c-` id.
+        person: Option<String>,
+        /// The customer's name, which they may have chosen themselves.
+        who: Option<String>,
+    }
 }
 
 impl From<Standing> for RecordLinkJson {
@@ -64,33 +62,33 @@ impl From<Standing> for RecordLinkJson {
     }
 }
 
-/// A contact of the customer list.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ListedRowJson {
-    pub record: String,
-    /// `value` and `type` by field name, without files.
-    #[schema(value_type = Object)]
-    pub fields: Value,
-    #[serde(flatten)]
-    pub link: RecordLinkJson,
-}
+json_structs! {
+    /// A contact of the customer list.
+    pub struct ListedRowJson {
+        record: String,
+        /// `value` and `type` by field name, without files.
+        fields: Value as Object,
+        #[serde(flatten)]
+        link: RecordLinkJson,
+    }
 
-/// A page of the customer list.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct CustomerListJson {
-    /// How many contacts are linked in the whole list.
-    pub linked: u64,
-    pub unlinked: u64,
-    #[serde(flatten)]
-    pub page: Items<ListedRowJson>,
+    /// A page of the customer list.
+    pub struct CustomerListJson {
+        /// How many contacts are linked in the whole list.
+        linked: u64,
+        unlinked: u64,
+        #[serde(flatten)]
+        page: Items<ListedRowJson>,
+    }
 }
 
 impl Listing for CustomerListJson {
     type Item = ListedRowJson;
 }
 
-/// How many records were linked.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct LinkedJson {
-    pub linked: u64,
+json_structs! {
+    /// How many records were linked.
+    pub struct LinkedJson {
+        linked: u64,
+    }
 }

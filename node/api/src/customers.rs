@@ -8,8 +8,6 @@ use allod_protocol::{
     sharing::feed::{Activity, Deed},
     step::command::{LoanView, PeerState},
 };
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{DoneJson, Items, Listing, Time, Word};
 
@@ -72,43 +70,41 @@ states! {
     }
 }
 
-/// Who a customer is.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct CustomerNameJson {
-    /// The whole id of the relationship.
-    pub person: String,
-    pub name: String,
-    /// The customer chose the name, and the company has typed none. A customer number does not check a name.
-    pub self_named: bool,
-    /// The customer number, or else the account.
-    pub customer: Option<String>,
-}
+json_structs! {
+    /// Who a customer is.
+    #[derive(Clone)]
+    pub struct CustomerNameJson {
+        /// The whole id of the relationship.
+        person: String,
+        name: String,
+        /// The customer chose the name, and the company has typed none. A customer number does not check a name.
+        self_named: bool,
+        /// The customer number, or else the account.
+        customer: Option<String>,
+    }
 
-/// One row of the table of customers.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ListedCustomerJson {
-    pub who: CustomerNameJson,
-    /// `paired`, `frozen`, `closed` or `restored`.
-    #[schema(value_type = String)]
-    pub state: Word<PeerState>,
-    pub since: Time,
-    /// What may be read now. With a purpose, only what is lent for it.
-    pub lent: Vec<ListedLoanJson>,
-    /// What the customer did last.
-    pub last: Option<DeedJson>,
-}
+    /// One row of the table of customers.
+    pub struct ListedCustomerJson {
+        who: CustomerNameJson,
+        /// `paired`, `frozen`, `closed` or `restored`.
+        state: Word<PeerState> as String,
+        since: Time,
+        /// What may be read now. With a purpose, only what is lent for it.
+        lent: Vec<ListedLoanJson>,
+        /// What the customer did last.
+        last: Option<DeedJson>,
+    }
 
-/// One loan of a customer.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ListedLoanJson {
-    pub purpose: String,
-    pub selectors: Vec<String>,
-    /// When it was made, if its values do not follow changes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub as_of: Option<Time>,
-    pub ends: Option<Time>,
-    /// Empty unless a purpose was named.
-    pub values: Vec<LentValueJson>,
+    /// One loan of a customer.
+    pub struct ListedLoanJson {
+        purpose: String,
+        selectors: Vec<String>,
+        /// When it was made, if its values do not follow changes.
+        as_of?: Option<Time>,
+        ends: Option<Time>,
+        /// Empty unless a purpose was named.
+        values: Vec<LentValueJson>,
+    }
 }
 
 impl ListedLoanJson {
@@ -140,176 +136,151 @@ impl ListedLoanJson {
     }
 }
 
-/// One lent value.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct LentValueJson {
-    /// The field, or the column that it is part of.
-    pub selector: String,
-    #[schema(value_type = String)]
-    pub r#type: Word<Type>,
-    pub value: serde_json::Value,
-}
+json_structs! {
+    /// One lent value.
+    pub struct LentValueJson {
+        /// The field, or the column that it is part of.
+        selector: String,
+        r#type: Word<Type> as String,
+        value: serde_json::Value,
+    }
 
-/// A page of the table of customers.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct CustomerTableJson {
-    pub items: Vec<ListedCustomerJson>,
-    /// Give it as `after` to read on; absent on the last page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub next: Option<String>,
-    /// How many customers fit, on all pages.
-    pub found: usize,
-    /// All purposes that any customer lends for.
-    pub purposes: Vec<String>,
+    /// A page of the table of customers.
+    pub struct CustomerTableJson {
+        items: Vec<ListedCustomerJson>,
+        /// Give it as `after` to read on; absent on the last page.
+        next?: Option<String>,
+        /// How many customers fit, on all pages.
+        found: usize,
+        /// All purposes that any customer lends for.
+        purposes: Vec<String>,
+    }
 }
 
 impl Listing for CustomerTableJson {
     type Item = ListedCustomerJson;
 }
 
-/// The order of one shard's table.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct CustomerOrderJson {
-    /// How many of its customers fit.
-    pub found: usize,
-    /// All purposes that any of its customers lends for.
-    pub purposes: Vec<String>,
-    /// When the customer of each wanted row did something last, in milliseconds since 1970.
-    pub changed: Vec<u64>,
-}
+json_structs! {
+    /// The order of one shard's table.
+    pub struct CustomerOrderJson {
+        /// How many of its customers fit.
+        found: usize,
+        /// All purposes that any of its customers lends for.
+        purposes: Vec<String>,
+        /// When the customer of each wanted row did something last, in milliseconds since 1970.
+        changed: Vec<u64>,
+    }
 
-/// What a customer did, without any value.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DeedJson {
-    /// `joined`, `lent`, `changed`, `removed`, `took_back` or `left`.
-    #[schema(value_type = String)]
-    pub deed: Word<CustomerDeed>,
-    pub selectors: Vec<String>,
-    pub at: Time,
-}
-
-impl From<&Activity> for DeedJson {
-    fn from(activity: &Activity) -> Self {
-        let deed = match activity.deed {
-            Deed::Joined => CustomerDeed::Joined,
-            Deed::Lent => CustomerDeed::Lent,
-            Deed::Changed => CustomerDeed::Changed,
-            Deed::Removed => CustomerDeed::Removed,
-            Deed::TookBack => CustomerDeed::TookBack,
-            Deed::Left => CustomerDeed::Left,
-        };
-        let selectors = activity.selectors.iter().map(Selector::text).collect();
-        Self { deed: deed.into(), selectors, at: Time(activity.at) }
+    /// What a customer did, without any value.
+    pub struct DeedJson from activity: &Activity {
+        /// `joined`, `lent`, `changed`, `removed`, `took_back` or `left`.
+        deed: Word<CustomerDeed> as String = CustomerDeed::from(activity.deed).into(),
+        selectors: Vec<String> = activity.selectors.iter().map(Selector::text).collect(),
+        at: Time,
     }
 }
 
-/// A deed with its customer.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct CustomerDeedJson {
-    pub who: CustomerNameJson,
-    pub did: DeedJson,
-}
+same_cases!(Deed => CustomerDeed: Joined, Lent, Changed, Removed, TookBack, Left);
 
-/// What customers did last, and what waits for the company.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct CustomerNewsJson {
-    /// How many customers have not left.
-    pub connected: usize,
-    /// How many lend something.
-    pub lending: usize,
-    /// Newest first, at most 200.
-    pub deeds: Vec<CustomerDeedJson>,
-    /// How many rights requests wait for an answer.
-    pub requests: usize,
-    /// The three of them that are due first.
-    pub due: Vec<DueRequestJson>,
-    /// How many customers wait for an answer to the terms that they proposed.
-    pub proposing: usize,
-    /// The ids of up to three open asks of customers.
-    pub asks: Vec<String>,
-    /// The ids of up to three customers whose identity is in doubt after a restore.
-    pub doubted: Vec<String>,
-    /// How many more asks and doubts there are.
-    pub others: usize,
-    /// Set while customers wait to hear that their copies were dropped.
-    pub purges: Option<HeldPurgesJson>,
-}
+json_structs! {
+    /// A deed with its customer.
+    pub struct CustomerDeedJson {
+        who: CustomerNameJson,
+        did: DeedJson,
+    }
 
-/// A request that waits for the company's answer.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DueRequestJson {
-    pub request: String,
-    pub who: CustomerNameJson,
-    pub due: Time,
-    /// Its shard, if that is another than this node's.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub shard: Option<u8>,
-}
+    /// What customers did last, and what waits for the company.
+    pub struct CustomerNewsJson {
+        /// How many customers have not left.
+        connected: usize,
+        /// How many lend something.
+        lending: usize,
+        /// Newest first, at most 200.
+        deeds: Vec<CustomerDeedJson>,
+        /// How many rights requests wait for an answer.
+        requests: usize,
+        /// The three of them that are due first.
+        due: Vec<DueRequestJson>,
+        /// How many customers wait for an answer to the terms that they proposed.
+        proposing: usize,
+        /// The ids of up to three open asks of customers.
+        asks: Vec<String>,
+        /// The ids of up to three customers whose identity is in doubt after a restore.
+        doubted: Vec<String>,
+        /// How many more asks and doubts there are.
+        others: usize,
+        /// Set while customers wait to hear that their copies were dropped.
+        purges: Option<HeldPurgesJson>,
+    }
 
-/// Confirmations that wait for the company's systems.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct HeldPurgesJson {
-    pub people: usize,
-    /// Since when the first has waited.
-    pub since: Time,
-    /// The systems that the first hundred of them wait for.
-    pub systems: Vec<String>,
-}
+    /// A request that waits for the company's answer.
+    pub struct DueRequestJson {
+        request: String,
+        who: CustomerNameJson,
+        due: Time,
+        /// Its shard, if that is another than this node's.
+        shard?: Option<u8>,
+    }
 
-/// Which customers go into a file.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct DownloadRequest {
-    /// As in `GET /v1/customers`.
-    pub search: Option<String>,
-    /// Without one, the file holds no lent value.
-    pub purpose: Option<String>,
-    /// Where the file is going to be, for finding it again. By default it gets a name with the day and its id.
-    pub file: Option<String>,
-    /// `en` for commas, or `fr` for semicolons and French headings.
-    pub lang: Option<String>,
-}
+    /// Confirmations that wait for the company's systems.
+    pub struct HeldPurgesJson {
+        people: usize,
+        /// Since when the first has waited.
+        since: Time,
+        /// The systems that the first hundred of them wait for.
+        systems: Vec<String>,
+    }
 
-/// A download that is recorded.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct WrittenFileJson {
-    pub download: String,
-    pub file: String,
-    pub rows: usize,
-}
+    /// Which customers go into a file.
+    #[serde(deny_unknown_fields)]
+    pub struct DownloadRequest {
+        /// As in `GET /v1/customers`.
+        search: Option<String>,
+        /// Without one, the file holds no lent value.
+        purpose: Option<String>,
+        /// Where the file is going to be, for finding it again. By default it gets a name with the day and its id.
+        file: Option<String>,
+        /// `en` for commas, or `fr` for semicolons and French headings.
+        lang: Option<String>,
+    }
 
-/// The same with the file's content.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct CustomerFileJson {
-    pub recorded: WrittenFileJson,
-    pub csv: String,
-}
+    /// A download that is recorded.
+    pub struct WrittenFileJson {
+        download: String,
+        file: String,
+        rows: usize,
+    }
 
-/// A file that the company has not yet deleted.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DownloadJson {
-    pub download: String,
-    pub file: String,
-    pub at: Time,
-    pub purpose: Option<String>,
-    pub rows: u64,
-    /// Up to twenty customers for whose sake it has to be deleted. It may stay while there is none.
-    pub delete_for: Vec<CustomerNameJson>,
-    /// Whether there are more of them.
-    pub more: bool,
-}
+    /// The same with the file's content.
+    pub struct CustomerFileJson {
+        recorded: WrittenFileJson,
+        csv: String,
+    }
 
-/// A company's shards.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ShardsJson {
-    /// That of the node which answers.
-    pub shard: u8,
-    pub shards: Vec<u8>,
-}
+    /// A file that the company has not yet deleted.
+    pub struct DownloadJson {
+        download: String,
+        file: String,
+        at: Time,
+        purpose: Option<String>,
+        rows: u64,
+        /// Up to twenty customers for whose sake it has to be deleted. It may stay while there is none.
+        delete_for: Vec<CustomerNameJson>,
+        /// Whether there are more of them.
+        more: bool,
+    }
 
-/// Where an id belongs.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct WhereJson {
-    /// It is `null` if no shard has the id.
-    pub shard: Option<u8>,
+    /// A company's shards.
+    pub struct ShardsJson {
+        /// That of the node which answers.
+        shard: u8,
+        shards: Vec<u8>,
+    }
+
+    /// Where an id belongs.
+    pub struct WhereJson {
+        /// It is `null` if no shard has the id.
+        shard: Option<u8>,
+    }
 }

@@ -1,8 +1,5 @@
 //! Domain proofs, which a company publishes and a person's node checks.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::{DoneJson, Items, PeerJson, Time, Word};
 
 operations! {
@@ -37,18 +34,18 @@ states! {
     }
 }
 
-/// The domain that a peer names.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DomainJson {
-    /// In ASCII, so that letters of other scripts show as punycode.
-    pub name: String,
-    pub key: String,
-    /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it was
-    /// proven before).
-    #[schema(value_type = String)]
-    pub state: Word<DomainState>,
-    /// When the domain last named the key.
-    pub checked: Option<Time>,
+json_structs! {
+    /// The domain that a peer names.
+    pub struct DomainJson {
+        /// In ASCII, so that letters of other scripts show as punycode.
+        name: String,
+        key: String,
+        /// `checking`, `unchecked` (it never answered), `denied`, `proven`, `stale` (no answer lately) or `gone` (it
+        /// was proven before).
+        state: Word<DomainState> as String,
+        /// When the domain last named the key.
+        checked: Option<Time>,
+    }
 }
 
 impl DomainJson {
@@ -75,25 +72,24 @@ impl DomainJson {
     }
 }
 
-/// Our own domain.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct OwnDomainJson {
-    pub domain: String,
-    pub key: String,
-    /// Where the file has to be.
-    pub url: String,
-    /// The text of the file.
-    pub file: String,
-    /// What this node found there just now: `proven`, `denied`, or `unchecked` if there was no answer.
-    #[schema(value_type = String)]
-    pub state: Word<DomainState>,
-    /// The file that is published names the key, but lists other addresses than `file` does, or none.
-    pub is_outdated: bool,
-}
+json_structs! {
+    /// Our own domain.
+    pub struct OwnDomainJson {
+        domain: String,
+        key: String,
+        /// Where the file has to be.
+        url: String,
+        /// The text of the file.
+        file: String,
+        /// What this node found there just now: `proven`, `denied`, or `unchecked` if there was no answer.
+        state: Word<DomainState> as String,
+        /// The file that is published names the key, but lists other addresses than `file` does, or none.
+        is_outdated: bool,
+    }
 
-/// A peer whose proof is gone.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct LostDomainJson {
-    pub peer: String,
-    pub domain: DomainJson,
+    /// A peer whose proof is gone.
+    pub struct LostDomainJson {
+        peer: String,
+        domain: DomainJson,
+    }
 }

@@ -7,11 +7,13 @@ use utoipa::ToSchema;
 
 use crate::Word;
 
-/// Why a request was not done.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
-#[schema(as = Error)]
-pub struct ErrorJson {
-    pub error: ErrorBody,
+json_structs! {
+    /// Why a request was not done.
+    #[derive(Debug)]
+    #[schema(as = Error)]
+    pub struct ErrorJson {
+        error: ErrorBody,
+    }
 }
 
 // An assistant's socket sends fewer members, so each has a default.

@@ -1,13 +1,13 @@
-//! The fields of requests: which values fill them, and when they are left out.
+//! The fields of requests and answers: which values fill them, and when they are left out.
 
 use std::collections::BTreeMap;
 
-use allod_protocol::model::time::Timestamp;
+use allod_protocol::model::{path::Selector, purpose::Purpose, time::Timestamp};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use zeroize::{Zeroize, Zeroizing};
 
-use crate::time::Time;
+use crate::{time::Time, word::Word};
 
 /// A value that can fill a field of type `T`. Texts may be borrowed, and `Some` need not be written.
 #[diagnostic::on_unimplemented(message = "a field of type `{T}` can't be filled with `{Self}`")]
@@ -37,6 +37,12 @@ into_field! {
     [S: AsRef<str> + ?Sized] |texts: Vec<&S>| -> Vec<String> { texts.as_slice().into_field() }
     [S: AsRef<str>, const N: usize] |texts: [S; N]| -> Vec<String> { texts.as_slice().into_field() }
     [] |time: Timestamp| -> Option<String> { Some(Time(time).to_string()) }
+    [] |time: Timestamp| -> Time { Time(time) }
+    [] |time: Option<Timestamp>| -> Option<Time> { time.and_then(Time::unless_never) }
+    [T] |case: T| -> Word<T> { Word::Known(case) }
+    [T] |case: Option<T>| -> Option<Word<T>> { case.map(Word::Known) }
+    [] |purpose: Purpose| -> String { purpose.as_str().to_owned() }
+    [] |selectors: Vec<Selector>| -> Vec<String> { to_texts(selectors) }
 }
 
 /// A field that is not sent while it has its default, so that an older node takes the request.
@@ -86,4 +92,14 @@ impl Drop for Secret {
     fn drop(&mut self) {
         self.0.zeroize();
     }
+}
+
+/// Each of these as a text.
+pub fn to_texts(items: impl IntoIterator<Item: ToString>) -> Vec<String> {
+    items.into_iter().map(|item| item.to_string()).collect()
+}
+
+/// Each of these in the form that an answer has for it.
+pub fn convert_all<T>(items: impl IntoIterator<Item: Into<T>>) -> Vec<T> {
+    items.into_iter().map(Into::into).collect()
 }

@@ -3,8 +3,6 @@
 mod name;
 
 use allod_protocol::model::path::Kind;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 pub use self::name::{safe_name, safe_name_for};
 use crate::{DOCUMENT_KIND, Raw, WAITING_DOCUMENT_KIND};
@@ -27,11 +25,12 @@ operations! {
         answer_headers = &[(FILE_NAME_HEADER, "string", "A name that is safe on a disk, in Base64")];
 }
 
-/// A file of an answer that was stored.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct StoredFileJson {
-    /// The record that names it. The file is removed with this record.
-    pub record: String,
+json_structs! {
+    /// A file of an answer that was stored.
+    pub struct StoredFileJson {
+        /// The record that names it. The file is removed with this record.
+        record: String,
+    }
 }
 
 /// Whether records of this kind can name a file.

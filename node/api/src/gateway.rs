@@ -1,13 +1,13 @@
 //! What a company's own programs call at its gateway.
 
-use allod_protocol::step::command::PeerState;
+use allod_protocol::step::command::{Asking, PeerState};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
 use crate::{
     AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items, OpenRightJson, OwnOfferJson, PairingJson,
-    PairingState, QuoteRequest, Raw, RightPartRequest, Time, WaitingForJson, Word,
+    PairingState, QuoteRequest, Raw, RightPartRequest, Time, WaitingForJson, Word, to_texts,
 };
 
 operations! {
@@ -145,15 +145,15 @@ operations! {
     DELETE "/v1/offers/{id}" GatewayWithdrawOffer[id] -> OwnOfferJson;
 }
 
-/// An invitation for one customer.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[schema(as = Invited)]
-pub struct CustomerInvitedJson {
-    #[serde(flatten)]
-    pub invited: InvitedJson,
-    /// The QR code as an `<svg>` element, if it was asked for.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub svg: Option<String>,
+json_structs! {
+    /// An invitation for one customer.
+    #[schema(as = Invited)]
+    pub struct CustomerInvitedJson {
+        #[serde(flatten)]
+        invited: InvitedJson,
+        /// The QR code as an `<svg>` element, if it was asked for.
+        svg?: Option<String>,
+    }
 }
 
 /// A page of a listing of the whole company.
@@ -171,110 +171,96 @@ pub struct MergedItems<T> {
     pub missing: Vec<u8>,
 }
 
-/// One customer.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[schema(as = ListedPerson)]
-pub struct ListedPersonJson {
-    pub person: String,
-    /// The company's own number for this customer. Several people may share one.
-    pub customer: Option<String>,
-    /// `paired`, `frozen`, `restored` or `closed`.
-    #[schema(value_type = String)]
-    pub state: Word<PeerState>,
-}
+json_structs! {
+    /// One customer.
+    #[schema(as = ListedPerson)]
+    pub struct ListedPersonJson {
+        person: String,
+        /// The company's own number for this customer. Several people may share one.
+        customer: Option<String>,
+        /// `paired`, `frozen`, `restored` or `closed`.
+        state: Word<PeerState> as String,
+    }
 
-/// Somebody whose loans, values, requests or state changed.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[schema(as = ChangedPerson)]
-pub struct ChangedPersonJson {
-    pub person: String,
-    pub customer: Option<String>,
-}
+    /// Somebody whose loans, values, requests or state changed.
+    #[schema(as = ChangedPerson)]
+    pub struct ChangedPersonJson {
+        person: String,
+        customer: Option<String>,
+    }
 
-/// A page of the feed.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[schema(as = Feed)]
-pub struct FeedJson {
-    pub items: Vec<ChangedPersonJson>,
-    /// Give it as `after` to read on, and to `done` once these people's copies are equal.
-    pub cursor: String,
-    /// Present if `after` was from before a restore, so that this page is the feed's beginning. Drop the copies of
-    /// everybody who is not listed again before a page is empty. With shards all begin again, and the call gets 503 in
-    /// the place of that empty page while one of them is down that has not listed its people.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub restarted: bool,
-    /// Present if shards did not answer. The cursor keeps their places, so their news come when they are back.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(value_type = Vec<u32>)]
-    pub missing: Vec<u8>,
-}
+    /// A page of the feed.
+    #[schema(as = Feed)]
+    pub struct FeedJson {
+        items: Vec<ChangedPersonJson>,
+        /// Give it as `after` to read on, and to `done` once these people's copies are equal.
+        cursor: String,
+        /// Present if `after` was from before a restore, so that this page is the feed's beginning. Drop the copies of
+        /// everybody who is not listed again before a page is empty. With shards all begin again, and the call gets 503
+        /// in the place of that empty page while one of them is down that has not listed its people.
+        restarted?: bool,
+        /// Present if shards did not answer. The cursor keeps their places, so their news come when they are back.
+        missing?: Vec<u8> as Vec<u32>,
+    }
 
-/// The system that has confirmed.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[schema(as = Confirmed)]
-pub struct FeedConfirmedJson {
-    pub system: String,
-    /// Present if shards did not answer. Their customers go on waiting until a later call confirms this cursor or a
-    /// newer one, so call `done` after an empty page too.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schema(value_type = Vec<u32>)]
-    pub missing: Vec<u8>,
-}
+    /// The system that has confirmed.
+    #[schema(as = Confirmed)]
+    pub struct FeedConfirmedJson {
+        system: String,
+        /// Present if shards did not answer. Their customers go on waiting until a later call confirms this cursor or a
+        /// newer one, so call `done` after an empty page too.
+        missing?: Vec<u8> as Vec<u32>,
+    }
 
-/// One customer, with all that they lend for the key's purposes.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[schema(as = Person)]
-pub struct PersonJson {
-    pub person: String,
-    pub customer: Option<String>,
-    /// `paired`, `frozen`, `restored` or `closed`.
-    #[schema(value_type = String)]
-    pub state: Word<PeerState>,
-    /// A copy must hold nothing else.
-    pub lent: Vec<LentRecordJson>,
-    /// Present if values were left out, because the person lends more than 16 MiB.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub cut: bool,
-}
+    /// One customer, with all that they lend for the key's purposes.
+    #[schema(as = Person)]
+    pub struct PersonJson {
+        person: String,
+        customer: Option<String>,
+        /// `paired`, `frozen`, `restored` or `closed`.
+        state: Word<PeerState> as String,
+        /// A copy must hold nothing else.
+        lent: Vec<LentRecordJson>,
+        /// Present if values were left out, because the person lends more than 16 MiB.
+        cut?: bool,
+    }
 
-/// What one grant lends of one record. For each purpose a field appears once, and an address comes from one grant.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[schema(as = Lent)]
-pub struct LentRecordJson {
-    pub grant: String,
-    pub purpose: String,
-    pub record: String,
-    /// Decimals and integers beyond 2^53 are strings, and bytes are Base64.
-    #[schema(value_type = Object)]
-    pub fields: Map<String, Value>,
-    /// When these values were lent. Present only if they do not follow changes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub as_of: Option<Time>,
-    /// When the loan ends as agreed.
-    pub ends: Option<Time>,
-    /// A copy must not be read after this, unless a later answer extends it.
-    pub readable_until: Option<Time>,
-}
+    /// What one grant lends of one record. For each purpose a field appears once, and an address comes from one grant.
+    #[schema(as = Lent)]
+    pub struct LentRecordJson {
+        grant: String,
+        purpose: String,
+        record: String,
+        /// Decimals and integers beyond 2^53 are strings, and bytes are Base64.
+        fields: Map<String, Value> as Object,
+        /// When these values were lent. Present only if they do not follow changes.
+        as_of?: Option<Time>,
+        /// When the loan ends as agreed.
+        ends: Option<Time>,
+        /// A copy must not be read after this, unless a later answer extends it.
+        readable_until: Option<Time>,
+    }
 
-/// An ask for whoever pairs by an invitation or a counter code.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct PlannedAskJson {
-    /// What is required.
-    pub selectors: Vec<String>,
-    /// What is welcome.
-    #[serde(default)]
-    pub optional: Vec<String>,
-    pub purpose: String,
-    pub reason: Option<String>,
-    pub benefit: Option<String>,
-    /// RFC 3339. Whoever pairs after that is not asked.
-    pub until: Option<String>,
-    /// How long the loan is to last from the moment of asking, in seconds. With `until`, the earlier end counts.
-    #[serde(default, deserialize_with = "allod_formats::json::integer")]
-    pub lasts_s: Option<u64>,
-    /// `follow` unless given, `once` or `reference`.
-    pub mode: Option<String>,
-    /// The name of the company's own terms.
-    pub terms: Option<String>,
+    /// An ask for whoever pairs by an invitation or a counter code.
+    #[derive(Default)]
+    #[serde(deny_unknown_fields)]
+    pub struct PlannedAskJson from ask: Asking {
+        /// What is required.
+        selectors: Vec<String> = to_texts(ask.required),
+        /// What is welcome.
+        #[serde(default)]
+        optional: Vec<String>,
+        purpose: String,
+        reason: Option<String>,
+        benefit: Option<String>,
+        /// RFC 3339. Whoever pairs after that is not asked.
+        until: Option<String> = ask.until.and_then(allod_formats::time_text::time),
+        /// How long the loan is to last from the moment of asking, in seconds. With `until`, the earlier end counts.
+        #[serde(default, deserialize_with = "allod_formats::json::integer")]
+        lasts_s: Option<u64> = ask.lasts.map(|lasts| lasts.as_secs()),
+        /// `follow` unless given, `once` or `reference`.
+        mode: Option<String> = Some(ask.mode.as_str().to_owned()),
+        /// The name of the company's own terms.
+        terms: Option<String>,
+    }
 }

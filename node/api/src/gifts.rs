@@ -1,8 +1,6 @@
 //! Records that a peer gives unasked, and the decision to accept them.
 
 use allod_protocol::{model::path::Kind, sharing::gift::acceptance::Decision};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{Items, ToldJson};
 
@@ -22,25 +20,25 @@ operations! {
     POST "/v1/gifts/{name}/refuse" RefuseGift[name, kind] -> GiftJson;
 }
 
-/// What one giver gives of one kind.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct GiftJson {
-    pub peer: String,
-    /// The relationship to which the decision belongs. It is taken wherever a peer is named.
-    pub id: String,
-    pub kind: String,
-    /// Records that came unasked. Those that only answer a request of ours are not among them.
-    pub records: u64,
-    /// Whether they count in sums, the register and queries.
-    pub accepted: bool,
-    /// Whether we said no. If neither is true, the gift waits for a decision.
-    pub refused: bool,
-    /// The newest five records; only where one gift is asked for.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub newest: Vec<String>,
-    /// After a no: who was told, if it ended a running gift.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub told: Vec<ToldJson>,
+json_structs! {
+    /// What one giver gives of one kind.
+    #[derive(Default)]
+    pub struct GiftJson {
+        peer: String,
+        /// The relationship to which the decision belongs. It is taken wherever a peer is named.
+        id: String,
+        kind: String,
+        /// Records that came unasked. Those that only answer a request of ours are not among them.
+        records: u64,
+        /// Whether they count in sums, the register and queries.
+        accepted: bool,
+        /// Whether we said no. If neither is true, the gift waits for a decision.
+        refused: bool,
+        /// The newest five records; only where one gift is asked for.
+        newest?: Vec<String>,
+        /// After a no: who was told, if it ended a running gift.
+        told?: Vec<ToldJson>,
+    }
 }
 
 impl GiftJson {

@@ -10,7 +10,7 @@ use allod_protocol::{
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::{EntryJson, FieldJson, Items, Time, ToldJson, Word, told};
+use crate::{EntryJson, FieldJson, Items, Time, ToldJson, Word, convert_all, told};
 
 operations! {
     /// Lends without being asked.
@@ -90,55 +90,43 @@ impl CopyAccess {
     }
 }
 
-impl From<Direction> for GrantDirection {
-    fn from(direction: Direction) -> Self {
-        match direction {
-            Direction::Given => Self::Given,
-            Direction::Held => Self::Held,
-        }
-    }
-}
+same_cases!(Direction => GrantDirection: Given, Held);
+same_cases!(GrantDirection => Direction: Given, Held);
 
-/// One grant.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct GrantJson {
-    pub grant: String,
-    pub peer: String,
-    /// `given` or `held`.
-    #[schema(value_type = String)]
-    pub direction: Word<GrantDirection>,
-    pub selectors: Vec<String>,
-    /// Selectors that were revoked while the rest of the grant stays active.
-    pub taken_back: Vec<String>,
-    pub purpose: String,
-    #[schema(value_type = String)]
-    pub mode: Word<Mode>,
-    pub from: Time,
-    pub until: Option<Time>,
-    pub lease_until: Option<Time>,
-    /// `active`, `suspended`, `revoked` or `expired`.
-    #[schema(value_type = String)]
-    pub state: Word<GrantState>,
-    pub ended_at: Option<Time>,
-    /// Its holder ended it.
-    pub given_back: bool,
-    /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come yet.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub ended_early: bool,
-    /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and values.
-    #[schema(value_type = String)]
-    pub purge: Word<Purge>,
-    pub purged_at: Option<Time>,
-    /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has, `lost` if the holder has no
-    /// record of the grant since a restore.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    pub unconfirmed: Option<Word<Unconfirmed>>,
-    /// Hex of the agreement's hash.
-    pub agreement: String,
-    pub last_delivery: Option<Time>,
-    pub last_use: Option<Time>,
-    pub uses: u64,
+json_structs! {
+    /// One grant.
+    pub struct GrantJson from grant: GrantView {
+        grant: String,
+        peer: String,
+        /// `given` or `held`.
+        direction: Word<GrantDirection> as String = GrantDirection::from(grant.direction).into(),
+        selectors: Vec<String>,
+        /// Selectors that were revoked while the rest of the grant stays active.
+        taken_back: Vec<String>,
+        purpose: String,
+        mode: Word<Mode> as String,
+        from: Time,
+        until: Option<Time>,
+        lease_until: Option<Time>,
+        /// `active`, `suspended`, `revoked` or `expired`.
+        state: Word<GrantState> as String,
+        ended_at: Option<Time>,
+        /// Its holder ended it.
+        given_back: bool,
+        /// Our clock ran ahead and ended it. `ended_at` is the end that was agreed, which has not come yet.
+        ended_early?: bool,
+        /// `none`, `awaited` or `confirmed`: whether the holder said that it dropped keys and values.
+        purge: Word<Purge> as String,
+        purged_at: Option<Time>,
+        /// While the purge is awaited: `untold` if the end has not arrived, `heard` if it has, `lost` if the holder has
+        /// no record of the grant since a restore.
+        unconfirmed?: Option<Word<Unconfirmed>> as Option<String>,
+        /// Hex of the agreement's hash.
+        agreement: String,
+        last_delivery: Option<Time>,
+        last_use: Option<Time>,
+        uses: u64,
+    }
 }
 
 impl GrantJson {
@@ -166,151 +154,85 @@ impl GrantJson {
     }
 }
 
-impl From<GrantView> for GrantJson {
-    fn from(grant: GrantView) -> Self {
-        Self {
-            grant: grant.grant,
-            peer: grant.peer,
-            direction: GrantDirection::from(grant.direction).into(),
-            selectors: texts(&grant.selectors),
-            taken_back: texts(&grant.taken_back),
-            purpose: grant.purpose.as_str().to_owned(),
-            mode: grant.mode.into(),
-            from: Time(grant.from),
-            until: grant.until.and_then(Time::unless_never),
-            lease_until: grant.lease_until.and_then(Time::unless_never),
-            state: grant.state.into(),
-            ended_at: grant.ended_at.and_then(Time::unless_never),
-            given_back: grant.given_back,
-            ended_early: grant.ended_early,
-            purge: grant.purge.into(),
-            purged_at: grant.purged_at.and_then(Time::unless_never),
-            unconfirmed: grant.unconfirmed.map(Word::Known),
-            agreement: grant.agreement,
-            last_delivery: grant.last_delivery.and_then(Time::unless_never),
-            last_use: grant.last_use.and_then(Time::unless_never),
-            uses: grant.uses,
-        }
+json_structs! {
+    /// How often a field was handed out to a purpose, in a period.
+    pub struct UsedJson from used: UsedView {
+        at: Time,
+        peer: String,
+        direction: Word<GrantDirection> as String = GrantDirection::from(used.direction).into(),
+        grant: String,
+        path: String,
+        purpose: String,
+        count: u64,
+        from: Time,
+        to: Time,
+        /// Why it was read, in the reader's words.
+        reason: Option<String>,
+        /// The reader keeps it in its own database, where reads are not counted.
+        kept: bool,
+        /// The reader downloaded it into a file, which taking back does not reach. Absent otherwise.
+        downloaded?: bool,
+        unusual?: Option<UnusualJson> =
+            used.unusual.map(|month| UnusualJson { count: month.count, usual: month.usual }),
     }
-}
 
-/// How often a field was handed out to a purpose, in a period.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UsedJson {
-    pub at: Time,
-    pub peer: String,
-    #[schema(value_type = String)]
-    pub direction: Word<GrantDirection>,
-    pub grant: String,
-    pub path: String,
-    pub purpose: String,
-    pub count: u64,
-    pub from: Time,
-    pub to: Time,
-    /// Why it was read, in the reader's words.
-    pub reason: Option<String>,
-    /// The reader keeps it in its own database, where reads are not counted.
-    pub kept: bool,
-    /// The reader downloaded it into a file, which taking back does not reach. Absent otherwise.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub downloaded: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub unusual: Option<UnusualJson>,
-}
-
-impl From<UsedView> for UsedJson {
-    fn from(used: UsedView) -> Self {
-        Self {
-            at: Time(used.at),
-            peer: used.peer,
-            direction: GrantDirection::from(used.direction).into(),
-            grant: used.grant,
-            path: used.path,
-            purpose: used.purpose.as_str().to_owned(),
-            count: used.count,
-            from: Time(used.from),
-            to: Time(used.to),
-            reason: used.reason,
-            kept: used.kept,
-            downloaded: used.downloaded,
-            unusual: used.unusual.map(|month| UnusualJson { count: month.count, usual: month.usual }),
-        }
+    /// In the month of a report (UTC), the peer used our things more than three times as often as usual.
+    pub struct UnusualJson {
+        count: u64,
+        usual: u64,
     }
-}
 
-/// In the month of a report (UTC), the peer used our things more than three times as often as usual.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UnusualJson {
-    pub count: u64,
-    pub usual: u64,
-}
-
-/// What was lent.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct GrantedJson {
-    pub grant: String,
-    /// A second grant, which lends the computed answers among `selectors` once.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub answers_grant: Option<String>,
-    #[schema(value_type = String)]
-    pub mode: Word<Mode>,
-    pub peer: String,
-    pub selectors: Vec<String>,
-    pub until: Option<Time>,
-    pub lease_until: Option<Time>,
-    /// The id of its agreement, unless that is the built-in one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub signed: Option<String>,
-    pub told: Vec<ToldJson>,
+    /// What was lent.
+    pub struct GrantedJson from granted: GrantedView {
+        grant: String,
+        /// A second grant, which lends the computed answers among `selectors` once.
+        answers_grant?: Option<String>,
+        mode: Word<Mode> as String,
+        peer: String,
+        selectors: Vec<String>,
+        until: Option<Time>,
+        lease_until: Option<Time>,
+        /// The id of its agreement, unless that is the built-in one.
+        signed?: Option<String>,
+        told: Vec<ToldJson> = Vec::new(),
+    }
 }
 
 impl From<Answer<GrantedView>> for GrantedJson {
     fn from((granted, who): Answer<GrantedView>) -> Self {
-        Self {
-            grant: granted.grant,
-            answers_grant: granted.answers_grant,
-            signed: granted.signed,
-            mode: granted.mode.into(),
-            peer: granted.peer,
-            selectors: texts(&granted.selectors),
-            until: granted.until.and_then(Time::unless_never),
-            lease_until: granted.lease_until.and_then(Time::unless_never),
-            told: told(who),
-        }
+        Self { told: told(who), ..granted.into() }
     }
 }
 
-/// A grant, what passed under it, and how it was used.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct GrantDetailJson {
-    #[serde(flatten)]
-    pub grant: GrantJson,
-    pub entries: Vec<EntryJson>,
-    pub used: Vec<UsedJson>,
-}
+json_structs! {
+    /// A grant, what passed under it, and how it was used.
+    pub struct GrantDetailJson {
+        #[serde(flatten)]
+        grant: GrantJson,
+        entries: Vec<EntryJson>,
+        used: Vec<UsedJson>,
+    }
 
-/// What was taken back. What was read before stays known.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RevokedJson {
-    pub revoked: Vec<RevokedGrantJson>,
-    /// What the peer still gets under another grant.
-    pub still_lent: Vec<StillLentJson>,
-    pub told: Vec<ToldJson>,
-    /// `awaited` or `confirmed`.
-    #[schema(value_type = String)]
-    pub purge: Word<Purge>,
-    /// Until when an honest node that hears nothing may still read.
-    pub lease_until: Option<Time>,
-    /// The peer has reported that it downloaded some of this into a file. Absent otherwise.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub downloaded: bool,
+    /// What was taken back. What was read before stays known.
+    pub struct RevokedJson {
+        revoked: Vec<RevokedGrantJson>,
+        /// What the peer still gets under another grant.
+        still_lent: Vec<StillLentJson>,
+        told: Vec<ToldJson>,
+        /// `awaited` or `confirmed`.
+        purge: Word<Purge> as String,
+        /// Until when an honest node that hears nothing may still read.
+        lease_until: Option<Time>,
+        /// The peer has reported that it downloaded some of this into a file. Absent otherwise.
+        downloaded?: bool,
+    }
 }
 
 impl From<Answer<RevokedView>> for RevokedJson {
     fn from((view, who): Answer<RevokedView>) -> Self {
         let still = |(grant, selector): (String, Selector)| StillLentJson { grant, selector: selector.to_string() };
         Self {
-            revoked: view.revoked.into_iter().map(RevokedGrantJson::from).collect(),
+            revoked: convert_all(view.revoked),
             still_lent: view.still_lent.into_iter().map(still).collect(),
             told: told(who),
             purge: view.purge.into(),
@@ -320,47 +242,28 @@ impl From<Answer<RevokedView>> for RevokedJson {
     }
 }
 
-/// One grant that was taken back, in whole or in part.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RevokedGrantJson {
-    pub grant: String,
-    #[schema(value_type = String)]
-    pub mode: Word<Mode>,
-    pub selectors: Vec<String>,
-    pub at: Time,
-    /// The newest version that was handed over; 0 if none was.
-    pub delivered_through: u64,
-}
-
-impl From<RevokedGrant> for RevokedGrantJson {
-    fn from(revoked: RevokedGrant) -> Self {
-        Self {
-            grant: revoked.grant,
-            mode: revoked.mode.into(),
-            selectors: texts(&revoked.selectors),
-            at: Time(revoked.at),
-            delivered_through: revoked.delivered_through,
-        }
+json_structs! {
+    /// One grant that was taken back, in whole or in part.
+    pub struct RevokedGrantJson from revoked: RevokedGrant {
+        grant: String,
+        mode: Word<Mode> as String,
+        selectors: Vec<String>,
+        at: Time,
+        /// The newest version that was handed over; 0 if none was.
+        delivered_through: u64,
     }
-}
 
-/// A selector that another grant to the same peer covers.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct StillLentJson {
-    pub grant: String,
-    pub selector: String,
-}
+    /// A selector that another grant to the same peer covers.
+    pub struct StillLentJson {
+        grant: String,
+        selector: String,
+    }
 
-/// A grant that its holder ended.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct GaveBackJson {
-    pub grant: String,
-    pub told: Vec<ToldJson>,
-    /// How many values were removed, if that was asked for.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub removed: Option<u64>,
-}
-
-fn texts(selectors: &[Selector]) -> Vec<String> {
-    selectors.iter().map(ToString::to_string).collect()
+    /// A grant that its holder ended.
+    pub struct GaveBackJson {
+        grant: String,
+        told: Vec<ToldJson>,
+        /// How many values were removed, if that was asked for.
+        removed?: Option<u64>,
+    }
 }

@@ -5,11 +5,9 @@ use allod_formats::{
     json,
 };
 use allod_protocol::step::command::{AboutOtherView, BroughtView, HeldBackView, ImportView};
-use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
-use utoipa::ToSchema;
 
-use crate::{Items, Time, Word};
+use crate::{Items, Time, Word, to_texts};
 
 /// The word for an export with its originals, and the ending of its file.
 pub const ZIP_FORMAT: &str = "zip";
@@ -69,46 +67,41 @@ states! {
     pub enum BroughtState { New = "new", Changed = "changed" }
 }
 
-/// What an import did, or would do.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-pub struct ImportedJson {
-    /// Its id: `allod import --undo` takes it. None where nothing was to be written.
-    pub import: Option<String>,
-    pub format: String,
-    pub records: u64,
-    pub new: u64,
-    pub changed: u64,
-    pub unchanged: u64,
-    /// How many of those unchanged a person had removed: they stay removed.
-    pub stay_removed: u64,
-    /// The new and the changed ones, a hundred at most.
-    pub brought: Vec<BroughtJson>,
-    /// What stays as it was. Where others have it, the same request with `yes` changes it.
-    pub held_back: Vec<HeldBackJson>,
-    /// How much more is held back than listed.
-    pub held_back_more: u64,
-    pub skipped: Vec<SkippedJson>,
-    /// How a table of payments was understood, or one that was read by a map.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub table: Option<Understood>,
-    /// With `number`: how many rows have the number of a connected customer.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub numbered: Option<u64>,
-    /// With `ask_number`: the columns of a table of contacts. Nothing was written then.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub columns: Vec<ListColumnJson>,
-    /// How many PDFs are kept as documents without being read as bills.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub other_papers: Option<u64>,
-    /// How many files of an export went back to their records.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub originals: Option<u64>,
-    /// The command adds how many mails it read.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub mails: Option<u64>,
-    /// The command adds its files, unless it was given a single one.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub files: Vec<ImportedFileJson>,
+json_structs! {
+    /// What an import did, or would do.
+    #[derive(Clone, Default)]
+    pub struct ImportedJson {
+        /// Its id: `allod import --undo` takes it. None where nothing was to be written.
+        import: Option<String>,
+        format: String,
+        records: u64,
+        new: u64,
+        changed: u64,
+        unchanged: u64,
+        /// How many of those unchanged a person had removed: they stay removed.
+        stay_removed: u64,
+        /// The new and the changed ones, a hundred at most.
+        brought: Vec<BroughtJson>,
+        /// What stays as it was. Where others have it, the same request with `yes` changes it.
+        held_back: Vec<HeldBackJson>,
+        /// How much more is held back than listed.
+        held_back_more: u64,
+        skipped: Vec<SkippedJson>,
+        /// How a table of payments was understood, or one that was read by a map.
+        table?: Option<Understood>,
+        /// With `number`: how many rows have the number of a connected customer.
+        numbered?: Option<u64>,
+        /// With `ask_number`: the columns of a table of contacts. Nothing was written then.
+        columns?: Vec<ListColumnJson>,
+        /// How many PDFs are kept as documents without being read as bills.
+        other_papers?: Option<u64>,
+        /// How many files of an export went back to their records.
+        originals?: Option<u64>,
+        /// The command adds how many mails it read.
+        mails?: Option<u64>,
+        /// The command adds its files, unless it was given a single one.
+        files?: Vec<ImportedFileJson>,
+    }
 }
 
 impl ImportedJson {
@@ -144,50 +137,41 @@ impl ImportedJson {
     }
 }
 
-/// One of several files.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ImportedFileJson {
-    pub name: String,
-    /// `read`, `known` or `unknown`.
-    #[schema(value_type = String)]
-    pub state: Word<ImportedFileState>,
-    pub records: u64,
-    /// How it was understood, if it is a table. It has the schema `Table`.
-    #[schema(value_type = Option<Object>)]
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub table: Option<Understood>,
-}
-
-/// A record that an import made or changed.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct BroughtJson {
-    pub record: String,
-    /// What a person would call it.
-    pub name: Option<String>,
-    /// `new` or `changed`.
-    #[schema(value_type = String)]
-    pub state: Word<BroughtState>,
-}
-
-impl From<BroughtView> for BroughtJson {
-    fn from(brought: BroughtView) -> Self {
-        let state = if brought.is_new { BroughtState::New } else { BroughtState::Changed }.into();
-        Self { record: brought.record.to_string(), name: brought.name, state }
+json_structs! {
+    /// One of several files.
+    #[derive(Clone)]
+    pub struct ImportedFileJson {
+        name: String,
+        /// `read`, `known` or `unknown`.
+        state: Word<ImportedFileState> as String,
+        records: u64,
+        /// How it was understood, if it is a table. It has the schema `Table`.
+        table?: Option<Understood> as Option<Object>,
     }
-}
 
-/// A field that would change for a peer who has it, or a record that is about somebody else than its row.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct HeldBackJson {
-    pub path: String,
-    pub peer: String,
-    /// Its value, `null` if it has none.
-    pub now: Value,
-    /// What it would be, `null` if it would be gone.
-    pub then: Value,
-    /// `path` is a record about `peer`, and the row is not. No `yes` changes it, and `skipped` says what to do.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub about_other: bool,
+    /// A record that an import made or changed.
+    #[derive(Clone)]
+    pub struct BroughtJson from brought: BroughtView {
+        record: String = brought.record.to_string(),
+        /// What a person would call it.
+        name: Option<String>,
+        /// `new` or `changed`.
+        state: Word<BroughtState> as String =
+            if brought.is_new { BroughtState::New } else { BroughtState::Changed }.into(),
+    }
+
+    /// A field that would change for a peer who has it, or a record that is about somebody else than its row.
+    #[derive(Clone)]
+    pub struct HeldBackJson from held: HeldBackView {
+        path: String = held.path.to_string(),
+        peer: String,
+        /// Its value, `null` if it has none.
+        now: Value = held.now.as_ref().map_or(Value::Null, json::to_json),
+        /// What it would be, `null` if it would be gone.
+        then: Value = held.then.as_ref().map_or(Value::Null, json::to_json),
+        /// `path` is a record about `peer`, and the row is not. No `yes` changes it, and `skipped` says what to do.
+        about_other?: bool = false,
+    }
 }
 
 impl From<&AboutOtherView> for HeldBackJson {
@@ -197,88 +181,60 @@ impl From<&AboutOtherView> for HeldBackJson {
     }
 }
 
-impl From<HeldBackView> for HeldBackJson {
-    fn from(held: HeldBackView) -> Self {
-        let value = |value: Option<_>| value.as_ref().map_or(Value::Null, json::to_json);
-        Self {
-            path: held.path.to_string(),
-            peer: held.peer,
-            now: value(held.now),
-            then: value(held.then),
-            about_other: false,
-        }
+json_structs! {
+    /// What an import brought.
+    pub struct ImportJson from import: ImportView {
+        import: String = import.import.long(),
+        at: Time,
+        /// The names of its files.
+        files: Vec<String> = to_texts(import.sources.iter().filter_map(|source| file_name(source))),
+        new: u64,
+        changed: u64,
+        /// When it was taken back.
+        undone: Option<Time>,
+        /// `bills` or `companies`, if it holds what the mailboxes brought. Undoing it does not read those mails again.
+        from_mailbox?: Option<String> = None,
+    }
+
+    /// What undoing an import did.
+    pub struct UndoneJson {
+        #[serde(flatten)]
+        import: ImportJson,
+        /// Records that it had made.
+        removed: u64,
+        /// Records that are again what they were.
+        restored: u64,
+        /// Records that were changed since, and stay.
+        kept: u64,
+        held_back: Vec<HeldBackJson>,
+        held_back_more: u64,
+    }
+
+    /// Something that was left out.
+    #[derive(Clone)]
+    pub struct SkippedJson {
+        /// In English.
+        r#where: String,
+        /// In English.
+        why: String,
+        /// The key of this reason in the message catalogues.
+        id?: String,
+        /// The facts of both: texts and numbers.
+        facts?: Map<String, Value> as Object,
+        /// The command adds the file, if there are several.
+        file?: Option<String>,
+    }
+
+    /// A column of a table of contacts.
+    #[derive(Clone)]
+    pub struct ListColumnJson {
+        /// The field that it becomes, which `number` takes.
+        column: String,
+        examples: Vec<String>,
     }
 }
 
-/// What an import brought.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ImportJson {
-    pub import: String,
-    pub at: Time,
-    /// The names of its files.
-    pub files: Vec<String>,
-    pub new: u64,
-    pub changed: u64,
-    /// When it was taken back.
-    pub undone: Option<Time>,
-    /// `bills` or `companies`, if it holds what the mailboxes brought. Undoing it does not read those mails again.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub from_mailbox: Option<String>,
-}
-
-impl From<ImportView> for ImportJson {
-    fn from(import: ImportView) -> Self {
-        let name = |source: &String| source.strip_prefix("import:").unwrap_or_default().to_owned();
-        Self {
-            import: import.import.long(),
-            at: Time(import.at),
-            files: import.sources.iter().map(name).filter(|name| !name.is_empty()).collect(),
-            new: import.new,
-            changed: import.changed,
-            undone: import.undone.and_then(Time::unless_never),
-            from_mailbox: None,
-        }
-    }
-}
-
-/// What undoing an import did.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UndoneJson {
-    #[serde(flatten)]
-    pub import: ImportJson,
-    /// Records that it had made.
-    pub removed: u64,
-    /// Records that are again what they were.
-    pub restored: u64,
-    /// Records that were changed since, and stay.
-    pub kept: u64,
-    pub held_back: Vec<HeldBackJson>,
-    pub held_back_more: u64,
-}
-
-/// Something that was left out.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct SkippedJson {
-    /// In English.
-    pub r#where: String,
-    /// In English.
-    pub why: String,
-    /// The key of this reason in the message catalogues.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub id: String,
-    /// The facts of both: texts and numbers.
-    #[schema(value_type = Object)]
-    #[serde(default, skip_serializing_if = "Map::is_empty")]
-    pub facts: Map<String, Value>,
-    /// The command adds the file, if there are several.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub file: Option<String>,
-}
-
-/// A column of a table of contacts.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ListColumnJson {
-    /// The field that it becomes, which `number` takes.
-    pub column: String,
-    pub examples: Vec<String>,
+/// The name of the file in the source of an imported field.
+fn file_name(source: &str) -> Option<&str> {
+    source.strip_prefix("import:").filter(|name| !name.is_empty())
 }

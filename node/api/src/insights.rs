@@ -51,16 +51,16 @@ operations! {
     GET "/v1/insights/overview" ShowInsights -> InsightsJson;
 }
 
-/// `day`, `month` (the default), `year`, or `whole` for one period.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
-#[serde(rename_all = "lowercase")]
-pub enum SumPeriod {
-    Day,
-    Month,
-    Year,
-    #[cfg_attr(feature = "clap", value(skip))]
-    Whole,
+json_enums! {
+    /// `day`, `month` (the default), `year`, or `whole` for one period.
+    #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+    pub enum SumPeriod {
+        Day,
+        Month,
+        Year,
+        #[cfg_attr(feature = "clap", value(skip))]
+        Whole,
+    }
 }
 
 impl SumPeriod {
@@ -75,34 +75,36 @@ impl SumPeriod {
     }
 }
 
-/// For money: `category`, `payee` or `none`. The default is `payee` for income and for a company, else `category`.
-#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum SumGroup {
-    Category,
-    Payee,
-    None,
+json_enums! {
+    /// For money: `category`, `payee` or `none`. The default is `payee` for income and for a company, else `category`.
+    pub enum SumGroup {
+        Category,
+        Payee,
+        None,
+    }
 }
 
-/// A cancellation that went out, and that was neither refused nor taken back.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct CancelledJson {
-    pub request: String,
-    pub company: String,
-    /// The day on which it went out.
-    pub sent: String,
-    pub last_day: Option<String>,
-    /// The person said that day. Otherwise it is counted from the rule.
-    pub sure: bool,
-    /// The newest payment after the last day, or after `sent` if that is not known.
-    pub debit: Option<LateDebitJson>,
-}
+json_structs! {
+    /// A cancellation that went out, and that was neither refused nor taken back.
+    #[derive(Clone)]
+    pub struct CancelledJson {
+        request: String,
+        company: String,
+        /// The day on which it went out.
+        sent: String,
+        last_day: Option<String>,
+        /// The person said that day. Otherwise it is counted from the rule.
+        sure: bool,
+        /// The newest payment after the last day, or after `sent` if that is not known.
+        debit: Option<LateDebitJson>,
+    }
 
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct LateDebitJson {
-    pub date: String,
-    pub amount: String,
-    pub currency: String,
+    #[derive(Clone)]
+    pub struct LateDebitJson {
+        date: String,
+        amount: String,
+        currency: String,
+    }
 }
 
 /// A row: its values by column.
@@ -110,57 +112,55 @@ pub struct LateDebitJson {
 #[schema(value_type = Object)]
 pub struct QueryRowJson(pub serde_json::Value);
 
-/// The sum of one period, unit and group.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct SumJson {
-    /// The first day.
-    pub from: String,
-    /// The last day.
-    pub to: String,
-    /// Of spending: what was paid less what came back, which may be less than zero.
-    pub value: String,
-    /// A currency or a measure; empty where the file names none.
-    pub unit: String,
-    /// The category, the company, or what was measured.
-    pub group: String,
-    /// Payments, not counting refunds, or days with a reading.
-    pub count: u64,
-}
+json_structs! {
+    /// The sum of one period, unit and group.
+    pub struct SumJson {
+        /// The first day.
+        from: String,
+        /// The last day.
+        to: String,
+        /// Of spending: what was paid less what came back, which may be less than zero.
+        value: String,
+        /// A currency or a measure; empty where the file names none.
+        unit: String,
+        /// The category, the company, or what was measured.
+        group: String,
+        /// Payments, not counting refunds, or days with a reading.
+        count: u64,
+    }
 
-/// Payments that will probably come again.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ContractJson {
-    /// The day of the last payment.
-    pub from: String,
-    /// The day on which the next one is expected.
-    pub to: String,
-    /// The last payment.
-    pub value: String,
-    pub unit: String,
-    /// The company.
-    pub group: String,
-    /// Such as `energy` or `other`, guessed from the payments' labels.
-    pub category: String,
-    /// Months between two payments, or 0 if it is paid by the week.
-    pub months: u8,
-    /// Weeks between two payments, or 0 if it is paid by the month.
-    pub weeks: u8,
-    /// The payments in a year, such as 13 for four weeks, or 11 if one month is always left out.
-    pub per_year: u8,
-    /// The price before, if it went up when it last changed.
-    pub before: Option<String>,
-    /// The first day of the higher price.
-    pub since: Option<String>,
-    /// The id of its last payment, which `/v1/payments` takes as `contract`.
-    pub record: String,
-    /// The number of its payments in the last three years.
-    pub count: u64,
-    /// The bank's text of its last payment, if the company has several contracts.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub label: Option<String>,
-    /// The cancellation that ends it.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub cancelled: Option<CancelledJson>,
+    /// Payments that will probably come again.
+    pub struct ContractJson {
+        /// The day of the last payment.
+        from: String,
+        /// The day on which the next one is expected.
+        to: String,
+        /// The last payment.
+        value: String,
+        unit: String,
+        /// The company.
+        group: String,
+        /// Such as `energy` or `other`, guessed from the payments' labels.
+        category: String,
+        /// Months between two payments, or 0 if it is paid by the week.
+        months: u8,
+        /// Weeks between two payments, or 0 if it is paid by the month.
+        weeks: u8,
+        /// The payments in a year, such as 13 for four weeks, or 11 if one month is always left out.
+        per_year: u8,
+        /// The price before, if it went up when it last changed.
+        before: Option<String>,
+        /// The first day of the higher price.
+        since: Option<String>,
+        /// The id of its last payment, which `/v1/payments` takes as `contract`.
+        record: String,
+        /// The number of its payments in the last three years.
+        count: u64,
+        /// The bank's text of its last payment, if the company has several contracts.
+        label?: Option<String>,
+        /// The cancellation that ends it.
+        cancelled?: Option<CancelledJson>,
+    }
 }
 
 impl ContractJson {
@@ -171,38 +171,39 @@ impl ContractJson {
     }
 }
 
-/// The latest figures.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct InsightsJson {
-    /// The seven days up to the last payment or refund, for each currency. The group is who got most, if known.
-    pub week: Vec<SumJson>,
-    /// The refunds that were taken off in these days, for each currency.
-    pub refunded: Vec<SumJson>,
-    /// Records that are in no sum because there were too many meters, units or currencies.
-    pub skipped: u64,
-    pub contracts: Vec<ContractJson>,
-    /// All cancellations, also of contracts whose payments have stopped.
-    pub cancelled: Vec<CancelledJson>,
-    pub meters: Vec<MeterJson>,
-}
+json_structs! {
+    /// The latest figures.
+    #[derive(Default)]
+    pub struct InsightsJson {
+        /// The seven days up to the last payment or refund, for each currency. The group is who got most, if known.
+        week: Vec<SumJson>,
+        /// The refunds that were taken off in these days, for each currency.
+        refunded: Vec<SumJson>,
+        /// Records that are in no sum because there were too many meters, units or currencies.
+        skipped: u64,
+        contracts: Vec<ContractJson>,
+        /// All cancellations, also of contracts whose payments have stopped.
+        cancelled: Vec<CancelledJson>,
+        meters: Vec<MeterJson>,
+    }
 
-/// One thing that is measured, in its latest year against the year before. Only days that both years have are compared.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MeterJson {
-    pub group: String,
-    pub unit: String,
-    /// The day of the last reading.
-    pub last: String,
-    pub days: u64,
-    pub value: String,
-    pub before: String,
-    pub sources: Vec<MeterSourceJson>,
-}
+    /// One thing that is measured, in its latest year against the year before. Only days that both years have are
+    /// compared.
+    pub struct MeterJson {
+        group: String,
+        unit: String,
+        /// The day of the last reading.
+        last: String,
+        days: u64,
+        value: String,
+        before: String,
+        sources: Vec<MeterSourceJson>,
+    }
 
-/// A file or a company that readings came from.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MeterSourceJson {
-    pub source: String,
-    pub from: String,
-    pub to: String,
+    /// A file or a company that readings came from.
+    pub struct MeterSourceJson {
+        source: String,
+        from: String,
+        to: String,
+    }
 }

@@ -1,10 +1,8 @@
 //! The keys of a company's gateway, and the systems that keep copies.
 
 use allod_protocol::sharing::{api_keys::ApiKey, systems::SystemView};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use crate::{DoneJson, Items, Time};
+use crate::{DoneJson, Items, Time, to_texts};
 
 operations! {
     /// The keys of the gateway, without their secrets, each with its last use on any shard.
@@ -40,65 +38,41 @@ operations! {
     POST "/v1/systems/{name}/remove" RemoveSystem[name] -> DoneJson;
 }
 
-/// A new key.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AddedKeyJson {
-    pub key: String,
-    /// It is shown this once. Only its hash is kept.
-    pub secret: String,
-}
-
-/// A key without its secret.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct KeyJson {
-    pub key: String,
-    pub name: String,
-    pub scopes: Vec<String>,
-    pub system: Option<String>,
-    pub until: Option<Time>,
-    /// It may have been used for up to ten minutes after this.
-    pub last_use: Option<Time>,
-}
-
-impl From<ApiKey> for KeyJson {
-    fn from(ApiKey { id, name, scopes, system, until, last_use }: ApiKey) -> Self {
-        let scopes = scopes.iter().map(ToString::to_string).collect();
-        Self {
-            key: id.long(),
-            name,
-            scopes,
-            system,
-            until: until.and_then(Time::unless_never),
-            last_use: last_use.and_then(Time::unless_never),
-        }
+json_structs! {
+    /// A new key.
+    pub struct AddedKeyJson {
+        key: String,
+        /// It is shown this once. Only its hash is kept.
+        secret: String,
     }
-}
 
-/// A new system.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AddedSystemJson {
-    pub system: String,
-    /// It signs the webhooks, and is shown this once.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub webhook_secret: Option<String>,
-}
+    /// A key without its secret.
+    pub struct KeyJson from key: ApiKey {
+        key: String = key.id.long(),
+        name: String,
+        scopes: Vec<String> = to_texts(key.scopes),
+        system: Option<String>,
+        until: Option<Time>,
+        /// It may have been used for up to ten minutes after this.
+        last_use: Option<Time>,
+    }
 
-/// A program that keeps copies, and how far it has followed the feed.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct SystemJson {
-    pub system: String,
-    /// How many people it has not confirmed.
-    pub behind: u64,
-    /// When the one changed who has waited longest.
-    pub oldest: Option<Time>,
-    pub rights: bool,
-    /// Whether it has a webhook. An answer of 410 ends one.
-    pub webhook: bool,
-}
+    /// A new system.
+    pub struct AddedSystemJson {
+        system: String,
+        /// It signs the webhooks, and is shown this once.
+        webhook_secret?: Option<String>,
+    }
 
-impl From<SystemView> for SystemJson {
-    fn from(SystemView { system, behind, oldest, .. }: SystemView) -> Self {
-        let (rights, webhook) = (system.answers_rights, system.webhook.is_some());
-        Self { system: system.name, behind, oldest: oldest.and_then(Time::unless_never), rights, webhook }
+    /// A program that keeps copies, and how far it has followed the feed.
+    pub struct SystemJson from view: SystemView {
+        system: String = view.system.name,
+        /// How many people it has not confirmed.
+        behind: u64,
+        /// When the one changed who has waited longest.
+        oldest: Option<Time>,
+        rights: bool = view.system.answers_rights,
+        /// Whether it has a webhook. An answer of 410 ends one.
+        webhook: bool = view.system.webhook.is_some(),
     }
 }

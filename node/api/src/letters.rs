@@ -8,8 +8,6 @@ mod proceeding;
 use std::time::Duration;
 
 use allod_formats::text::plain;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 pub use self::{day::*, mail::*, notice::*, proceeding::*};
 use crate::{NextStep, RequestJson, RequestState, RightWord, SentRequestJson, Word};
@@ -89,15 +87,16 @@ operations! {
     } -> MailedRequestJson;
 }
 
-/// The law of the place where the person lives.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
-pub enum Law {
-    Eu,
-    Fr,
-    Uk,
-    California,
+json_enums! {
+    /// The law of the place where the person lives.
+    #[derive(PartialOrd, Ord)]
+    #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+    pub enum Law {
+        Eu,
+        Fr,
+        Uk,
+        California,
+    }
 }
 
 impl Law {
@@ -106,41 +105,40 @@ impl Law {
     }
 }
 
-/// Where a request stands today.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-pub struct LetterStanding {
-    pub today: Day,
-    #[schema(value_type = String)]
-    pub state: Word<RequestState>,
-    /// The day after which the clock runs. For a draft it is today.
-    pub start: Day,
-    /// `received`, `sent`, or `post` (sending, plus the days that the post takes).
-    pub counted_from: String,
-    pub due: Day,
-    /// Whether the law sets `due`, or only the letter asks for it.
-    pub by_law: bool,
-    pub confirm_by: Option<Day>,
-    /// Until when the company could still extend.
-    pub extendable_to: Option<Day>,
-    /// `send`, `remind`, `complain`, `resume` or `inquire`; empty once the request has ended.
-    #[schema(value_type = String)]
-    pub next: Word<NextStep>,
-    pub next_to: String,
-    pub next_on: Day,
-    /// What was asked and has not been found in an answer.
-    pub missing: Vec<String>,
-}
+json_structs! {
+    /// Where a request stands today.
+    #[derive(Clone, Debug, Default)]
+    pub struct LetterStanding {
+        today: Day,
+        state: Word<RequestState> as String,
+        /// The day after which the clock runs. For a draft it is today.
+        start: Day,
+        /// `received`, `sent`, or `post` (sending, plus the days that the post takes).
+        counted_from: String,
+        due: Day,
+        /// Whether the law sets `due`, or only the letter asks for it.
+        by_law: bool,
+        confirm_by: Option<Day>,
+        /// Until when the company could still extend.
+        extendable_to: Option<Day>,
+        /// `send`, `remind`, `complain`, `resume` or `inquire`; empty once the request has ended.
+        next: Word<NextStep> as String,
+        next_to: String,
+        next_on: Day,
+        /// What was asked and has not been found in an answer.
+        missing: Vec<String>,
+    }
 
-/// The letters and clocks of a request.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct LetterJson {
-    pub proceeding: Proceeding,
-    pub standing: LetterStanding,
-    /// The request itself went over Allod. A reminder or a complaint about it is written, but not stored.
-    pub over_allod: bool,
-    /// Where one request is shown: the mail that Allod can send, if a letter waits and has an email address.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub outgoing: Option<OutgoingMail>,
+    /// The letters and clocks of a request.
+    #[derive(Clone)]
+    pub struct LetterJson {
+        proceeding: Proceeding,
+        standing: LetterStanding,
+        /// The request itself went over Allod. A reminder or a complaint about it is written, but not stored.
+        over_allod: bool,
+        /// Where one request is shown: the mail that Allod can send, if a letter waits and has an email address.
+        outgoing?: Option<OutgoingMail>,
+    }
 }
 
 impl LetterJson {
@@ -155,43 +153,44 @@ impl LetterJson {
     }
 }
 
-/// A mail that waits for the person's yes.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct OutgoingMail {
-    /// The mailboxes that can send it.
-    pub from: Vec<String>,
-    pub to: String,
-    /// A hash of its text, its recipient and the earlier attempts.
-    pub fingerprint: String,
-}
+json_structs! {
+    /// A mail that waits for the person's yes.
+    #[derive(Clone)]
+    pub struct OutgoingMail {
+        /// The mailboxes that can send it.
+        from: Vec<String>,
+        to: String,
+        /// A hash of its text, its recipient and the earlier attempts.
+        fingerprint: String,
+    }
 
-/// A request whose letter was just sent.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MailedRequestJson {
-    #[serde(flatten)]
-    pub request: RequestJson,
-    /// Whether the mailbox's Sent folder has a copy.
-    pub in_sent_folder: bool,
-}
+    /// A request whose letter was just sent.
+    pub struct MailedRequestJson {
+        #[serde(flatten)]
+        request: RequestJson,
+        /// Whether the mailbox's Sent folder has a copy.
+        in_sent_folder: bool,
+    }
 
-/// The whole text of a letter, and its recipient.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-pub struct Letter {
-    /// `en` or `fr`.
-    pub lang: String,
-    /// The lines of the sender.
-    pub from: Vec<String>,
-    /// The lines of the recipient.
-    pub to: Vec<String>,
-    /// The recipient's mail address; empty if it is not known.
-    pub email: String,
-    pub dated: String,
-    pub subject: String,
-    /// Paragraphs, from the greeting to the closing.
-    pub body: Vec<String>,
-    /// Who signs.
-    pub name: String,
+    /// The whole text of a letter, and its recipient.
+    #[derive(Clone, Debug, Default, PartialEq, Eq)]
+    #[serde(default)]
+    pub struct Letter {
+        /// `en` or `fr`.
+        lang: String,
+        /// The lines of the sender.
+        from: Vec<String>,
+        /// The lines of the recipient.
+        to: Vec<String>,
+        /// The recipient's mail address; empty if it is not known.
+        email: String,
+        dated: String,
+        subject: String,
+        /// Paragraphs, from the greeting to the closing.
+        body: Vec<String>,
+        /// Who signs.
+        name: String,
+    }
 }
 
 impl Letter {

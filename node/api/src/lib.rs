@@ -12,6 +12,8 @@
 //! ```
 
 #[macro_use]
+mod json;
+#[macro_use]
 mod operation;
 #[macro_use]
 mod word;

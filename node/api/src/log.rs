@@ -2,9 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
-use utoipa::ToSchema;
 
 use crate::{Items, Time};
 
@@ -25,48 +23,44 @@ operations! {
     GET "/v1/verify" VerifyLogs { peer: Option<String> } -> VerifiedJson;
 }
 
-/// One entry of a log.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct EntryJson {
-    pub at: Time,
-    pub peer: String,
-    /// `sent` or `received`.
-    pub direction: String,
-    pub log: String,
-    pub seq: u64,
-    pub kind: String,
-    /// One line, in English.
-    pub summary: String,
-    /// The key and the facts of that line in the message catalogues.
-    pub summary_of: LineJson,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grant: Option<String>,
-    pub selectors: Vec<String>,
-}
+json_structs! {
+    /// One entry of a log.
+    pub struct EntryJson {
+        at: Time,
+        peer: String,
+        /// `sent` or `received`.
+        direction: String,
+        log: String,
+        seq: u64,
+        kind: String,
+        /// One line, in English.
+        summary: String,
+        /// The key and the facts of that line in the message catalogues.
+        summary_of: LineJson,
+        grant?: Option<String>,
+        selectors: Vec<String>,
+    }
 
-/// A line of the message catalogues.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct LineJson {
-    pub id: String,
-    #[schema(value_type = Object)]
-    pub facts: Map<String, Value>,
-}
+    /// A line of the message catalogues.
+    pub struct LineJson {
+        id: String,
+        facts: Map<String, Value> as Object,
+    }
 
-/// Whether all logs hold together.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct VerifiedJson {
-    pub ok: bool,
-    pub entries: u64,
-    /// What is missing or wrong, a line each, in English.
-    pub gaps: Vec<String>,
-    pub gaps_of: Vec<LineJson>,
-    /// Each log's position.
-    pub heads: BTreeMap<String, HeadJson>,
-}
+    /// Whether all logs hold together.
+    pub struct VerifiedJson {
+        ok: bool,
+        entries: u64,
+        /// What is missing or wrong, a line each, in English.
+        gaps: Vec<String>,
+        gaps_of: Vec<LineJson>,
+        /// Each log's position.
+        heads: BTreeMap<String, HeadJson>,
+    }
 
-/// Where a log stands.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct HeadJson {
-    pub seq: u64,
-    pub hash: String,
+    /// Where a log stands.
+    pub struct HeadJson {
+        seq: u64,
+        hash: String,
+    }
 }

@@ -1,8 +1,5 @@
 //! Connecting, reading and removing mailboxes.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::{Items, Secret, Time};
 
 /// The most bytes of certificates that one mailbox has.
@@ -51,39 +48,41 @@ operations! {
     POST "/v1/mail/remove" RemoveMailbox(mailbox: String) -> Items<MailboxJson>;
 }
 
-/// How much came.
-#[derive(Clone, Copy, Default, PartialEq, Serialize, Deserialize, ToSchema)]
-pub struct MailNewJson {
-    pub mails: u64,
-    pub companies: u64,
-    pub documents: u64,
-    pub replies: u64,
+json_structs! {
+    /// How much came.
+    #[derive(Clone, Copy, Default, PartialEq)]
+    pub struct MailNewJson {
+        mails: u64,
+        companies: u64,
+        documents: u64,
+        replies: u64,
+    }
+
+    /// Something that was not taken.
+    #[derive(Clone, PartialEq)]
+    pub struct MailSkippedJson {
+        /// The folder, and the day on which the mail arrived or else its UID.
+        #[serde(rename = "where")]
+        place: String,
+        why: MailWhy,
+    }
 }
 
-/// Something that was not taken.
-#[derive(Clone, PartialEq, Serialize, Deserialize, ToSchema)]
-pub struct MailSkippedJson {
-    /// The folder, and the day on which the mail arrived or else its UID.
-    #[serde(rename = "where")]
-    pub place: String,
-    pub why: MailWhy,
-}
-
-/// Why something was not taken.
-///
-/// A mail is `unreadable`, has a file that is `too_large` or `too_many` of them, or is one reply too many for its
-/// request (`request_full`). The server `refused` a folder or a mail, or a mail is tried again `later`. There
-/// is `no_room` for a file once its sender, or all unknown senders together, have stored too much.
-#[derive(Clone, Copy, PartialEq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum MailWhy {
-    Unreadable,
-    TooLarge,
-    TooMany,
-    RequestFull,
-    Refused,
-    Later,
-    NoRoom,
+json_enums! {
+    /// Why something was not taken.
+    ///
+    /// A mail is `unreadable`, has a file that is `too_large` or `too_many` of them, or is one reply too many for its
+    /// request (`request_full`). The server `refused` a folder or a mail, or a mail is tried again `later`. There
+    /// is `no_room` for a file once its sender, or all unknown senders together, have stored too much.
+    pub enum MailWhy {
+        Unreadable,
+        TooLarge,
+        TooMany,
+        RequestFull,
+        Refused,
+        Later,
+        NoRoom,
+    }
 }
 
 impl MailWhy {
@@ -101,23 +100,24 @@ impl MailWhy {
     }
 }
 
-/// What came from a mailbox since this route last answered about it, whether by this reading or by itself.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MailSyncedJson {
-    pub mailbox: String,
-    pub new: MailNewJson,
-    pub skipped: Vec<MailSkippedJson>,
+json_structs! {
+    /// What came from a mailbox since this route last answered about it, whether by this reading or by itself.
+    pub struct MailSyncedJson {
+        mailbox: String,
+        new: MailNewJson,
+        skipped: Vec<MailSkippedJson>,
+    }
 }
 
-/// How the last check of a mailbox went.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum MailboxState {
-    Ok,
-    Reading,
-    LoginRefused,
-    Untrusted,
-    Unreachable,
+json_enums! {
+    /// How the last check of a mailbox went.
+    pub enum MailboxState {
+        Ok,
+        Reading,
+        LoginRefused,
+        Untrusted,
+        Unreachable,
+    }
 }
 
 impl MailboxState {
@@ -137,31 +137,31 @@ impl MailboxState {
     }
 }
 
-/// A connected mailbox.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MailboxJson {
-    /// Its address.
-    pub mailbox: String,
-    pub imap: String,
-    /// Without it, the mailbox is only read.
-    pub smtp: Option<String>,
-    pub state: MailboxState,
-    /// When it was last read to its end.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub last: Option<Time>,
-    /// How many of its mails were read.
-    pub mails: u64,
-}
+json_structs! {
+    /// A connected mailbox.
+    pub struct MailboxJson {
+        /// Its address.
+        mailbox: String,
+        imap: String,
+        /// Without it, the mailbox is only read.
+        smtp: Option<String>,
+        state: MailboxState,
+        /// When it was last read to its end.
+        last?: Option<Time>,
+        /// How many of its mails were read.
+        mails: u64,
+    }
 
-/// Where the password of a mailbox would go.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct MailServersJson {
-    pub mailbox: String,
-    pub imap: String,
-    pub smtp: Option<String>,
-    pub user: String,
-    /// Whether the provider wants a password that is made for one program.
-    pub app_password: bool,
-    /// Whether these are the settings of a mailbox that is connected already.
-    pub connected: bool,
+    /// Where the password of a mailbox would go.
+    #[derive(Default)]
+    pub struct MailServersJson {
+        mailbox: String,
+        imap: String,
+        smtp: Option<String>,
+        user: String,
+        /// Whether the provider wants a password that is made for one program.
+        app_password: bool,
+        /// Whether these are the settings of a mailbox that is connected already.
+        connected: bool,
+    }
 }

@@ -1,8 +1,5 @@
 //! The markets that this node uses.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::Items;
 
 operations! {
@@ -27,17 +24,17 @@ operations! {
     POST "/v1/markets/remove" RemoveMarket(market: String) -> Items<MarketJson>;
 }
 
-/// One of our markets.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MarketJson {
-    pub market: String,
-    /// Whether it answered just now.
-    pub online: bool,
-    /// How often it releases new wishes, in seconds. It is null while the market does not answer.
-    pub round_s: Option<u64>,
-    pub sells: Vec<String>,
-    pub areas: Vec<String>,
-    /// The proxy, without its user name and password.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub proxy: Option<String>,
+json_structs! {
+    /// One of our markets.
+    pub struct MarketJson {
+        market: String,
+        /// Whether it answered just now.
+        online: bool,
+        /// How often it releases new wishes, in seconds. It is null while the market does not answer.
+        round_s: Option<u64>,
+        sells: Vec<String>,
+        areas: Vec<String>,
+        /// The proxy, without its user name and password.
+        proxy?: Option<String>,
+    }
 }

@@ -1,8 +1,5 @@
 //! The mirror, which keeps what customers lend in a company's PostgreSQL database.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::Word;
 
 operations! {
@@ -35,26 +32,26 @@ states! {
     }
 }
 
-/// How the mirror is doing.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MirrorJson {
-    /// `filling`, `current`, `behind` or `down`.
-    #[schema(value_type = String)]
-    pub state: Word<MirrorState>,
-    /// The people whose rows may be out of date. Counting stops at 100,000.
-    pub due: u64,
-    /// Those of them whose rows the database would not change, mostly because of a lock. They are tried again.
-    pub locked: u64,
-    /// How long ago the person changed who has waited longest.
-    pub lag_s: u64,
-    /// Hosts, ports and name of the database.
-    pub database: String,
-    /// One word for why it is down.
-    pub fault: Option<String>,
-    /// The server's error code, if it gave one.
-    pub sqlstate: Option<String>,
-    /// Only after setting: the former database could not be emptied, and its copies were declared gone.
-    pub left_copies: Option<bool>,
+json_structs! {
+    /// How the mirror is doing.
+    pub struct MirrorJson {
+        /// `filling`, `current`, `behind` or `down`.
+        state: Word<MirrorState> as String,
+        /// The people whose rows may be out of date. Counting stops at 100,000.
+        due: u64,
+        /// Those of them whose rows the database would not change, mostly because of a lock. They are tried again.
+        locked: u64,
+        /// How long ago the person changed who has waited longest.
+        lag_s: u64,
+        /// Hosts, ports and name of the database.
+        database: String,
+        /// One word for why it is down.
+        fault: Option<String>,
+        /// The server's error code, if it gave one.
+        sqlstate: Option<String>,
+        /// Only after setting: the former database could not be emptied, and its copies were declared gone.
+        left_copies: Option<bool>,
+    }
 }
 
 impl MirrorJson {
@@ -68,13 +65,13 @@ impl MirrorJson {
     }
 }
 
-/// A mirror that was removed.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MirrorRemovedJson {
-    pub removed: bool,
-    /// The database could not be emptied, and its copies were declared gone.
-    pub left_copies: bool,
-    /// The other shards that may still have rows there. Each confirms no further purge until it has removed them.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub waiting: Vec<u8>,
+json_structs! {
+    /// A mirror that was removed.
+    pub struct MirrorRemovedJson {
+        removed: bool,
+        /// The database could not be emptied, and its copies were declared gone.
+        left_copies: bool,
+        /// The other shards that may still have rows there. Each confirms no further purge until it has removed them.
+        waiting?: Vec<u8>,
+    }
 }

@@ -1,10 +1,7 @@
 //! Operations on the node itself: its status, its events, its vault and its health.
 
-use allod_protocol::model::limit::Limit;
-use allod_protocol::step::command::NodeKind;
-use serde::{Deserialize, Serialize};
+use allod_protocol::{model::limit::Limit, step::command::NodeKind};
 use serde_json::{Map, Value};
-use utoipa::ToSchema;
 
 use crate::{Items, ProblemJson, Raw, Secret, Time, Word};
 
@@ -82,13 +79,14 @@ states! {
     pub enum NodeRole { Writer = "writer", Standby = "standby" }
 }
 
-/// A limit of this node that was reached lately.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct LimitJson {
-    /// `peer-budget`, `peer-log`, `market-share`, `counter`, `sessions`, `market`, `mail` or `search`.
-    pub limit: String,
-    /// The peer that reached it, or the market that has it. Empty for the others.
-    pub name: String,
+json_structs! {
+    /// A limit of this node that was reached lately.
+    pub struct LimitJson {
+        /// `peer-budget`, `peer-log`, `market-share`, `counter`, `sessions`, `market`, `mail` or `search`.
+        limit: String,
+        /// The peer that reached it, or the market that has it. Empty for the others.
+        name: String,
+    }
 }
 
 impl LimitJson {
@@ -108,62 +106,49 @@ impl LimitJson {
     }
 }
 
-/// How the node is.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct StatusJson {
-    pub name: String,
-    #[schema(value_type = String)]
-    pub kind: Word<NodeKind>,
-    pub version: String,
-    pub uptime_s: u64,
-    pub listen: Vec<String>,
-    /// The addresses that others are told in place of those.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub announce: Vec<String>,
-    /// Whether others are told an address beyond this machine. The address may be a private one: `doctor` tells.
-    pub reachable: bool,
-    /// `direct`, `market` or `none`: how it can be called from another network. The first needs a public address, which
-    /// nobody has tried, and the second a market that answered within half a minute.
-    #[schema(value_type = String)]
-    pub reach: Word<NodeReach>,
-    /// Absent while the vault is sealed, as all counts are.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peers: Option<PeerCounts>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub records: Option<u64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub fields: Option<u64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grants: Option<GrantCounts>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub due: Option<u64>,
-    /// Peers that know more of this home than it does itself: it is an older copy, and nothing more is exchanged with
-    /// them.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub older_than: Vec<String>,
-    /// `open`: the keys are in memory. `sealed`: the node is locked, or is a standby.
-    #[schema(value_type = String)]
-    pub vault: Word<VaultState>,
-    pub store: StoreJson,
-    pub rss_bytes: u64,
-    /// The part of that memory which the search index takes; absent while it is being filled or used.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub index_bytes: Option<u64>,
-    pub process: u32,
-    /// `writer`: this node writes its store. `standby`: it waits to take over its shard, and gives no counts.
-    #[schema(value_type = String)]
-    pub role: Word<NodeRole>,
-    /// The number of its shard, which is 0 on a local store.
-    pub shard: u8,
-    /// When PostgreSQL last answered, if that is five seconds ago or more. Until it is back there are no counts.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub database_awaited_since: Option<Time>,
-    /// The URL at which a company's programs call, if there is one.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub gateway: Option<String>,
-    /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked for
-    /// where there are few.
-    pub last_problem: Option<ProblemJson>,
+json_structs! {
+    /// How the node is.
+    pub struct StatusJson {
+        name: String,
+        kind: Word<NodeKind> as String,
+        version: String,
+        uptime_s: u64,
+        listen: Vec<String>,
+        /// The addresses that others are told in place of those.
+        announce?: Vec<String>,
+        /// Whether others are told an address beyond this machine. The address may be a private one: `doctor` tells.
+        reachable: bool,
+        /// `direct`, `market` or `none`: how it can be called from another network. The first needs a public address,
+        /// which nobody has tried, and the second a market that answered within half a minute.
+        reach: Word<NodeReach> as String,
+        /// Absent while the vault is sealed, as all counts are.
+        peers?: Option<PeerCounts>,
+        records?: Option<u64>,
+        fields?: Option<u64>,
+        grants?: Option<GrantCounts>,
+        due?: Option<u64>,
+        /// Peers that know more of this home than it does itself: it is an older copy, and nothing more is exchanged
+        /// with them.
+        older_than?: Vec<String>,
+        /// `open`: the keys are in memory. `sealed`: the node is locked, or is a standby.
+        vault: Word<VaultState> as String,
+        store: StoreJson,
+        rss_bytes: u64,
+        /// The part of that memory which the search index takes; absent while it is being filled or used.
+        index_bytes?: Option<u64>,
+        process: u32,
+        /// `writer`: this node writes its store. `standby`: it waits to take over its shard, and gives no counts.
+        role: Word<NodeRole> as String,
+        /// The number of its shard, which is 0 on a local store.
+        shard: u8,
+        /// When PostgreSQL last answered, if that is five seconds ago or more. Until it is back there are no counts.
+        database_awaited_since?: Option<Time>,
+        /// The URL at which a company's programs call, if there is one.
+        gateway?: Option<String>,
+        /// A disk that is nearly full, or what went wrong last with a peer that is not connected; that is only looked
+        /// for where there are few.
+        last_problem: Option<ProblemJson>,
+    }
 }
 
 impl StatusJson {
@@ -174,83 +159,73 @@ impl StatusJson {
     }
 }
 
-/// How many peers.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct PeerCounts {
-    pub paired: u64,
-    pub online: u64,
-}
+json_structs! {
+    /// How many peers.
+    pub struct PeerCounts {
+        paired: u64,
+        online: u64,
+    }
 
-/// How many grants that are not over.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct GrantCounts {
-    pub given: u64,
-    pub held: u64,
-}
+    /// How many grants that are not over.
+    pub struct GrantCounts {
+        given: u64,
+        held: u64,
+    }
 
-/// The store.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct StoreJson {
-    pub engine: String,
-    /// In PostgreSQL, those of all shards together, or 0 if this node does not serve now.
-    pub bytes: u64,
-}
+    /// The store.
+    pub struct StoreJson {
+        engine: String,
+        /// In PostgreSQL, those of all shards together, or 0 if this node does not serve now.
+        bytes: u64,
+    }
 
-/// Where the node listens.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ListeningJson {
-    pub listen: Vec<String>,
-    /// Whether others can reach it from their machines; not where this one has no network.
-    pub reachable: bool,
-}
+    /// Where the node listens.
+    pub struct ListeningJson {
+        listen: Vec<String>,
+        /// Whether others can reach it from their machines; not where this one has no network.
+        reachable: bool,
+    }
 
-/// The node has stopped.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct StoppedJson {
-    pub stopped: bool,
-}
+    /// The node has stopped.
+    pub struct StoppedJson {
+        stopped: bool,
+    }
 
-/// Whether the keys are in memory.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct VaultJson {
-    /// `open` or `sealed`.
-    #[schema(value_type = String)]
-    pub vault: Word<VaultState>,
-}
+    /// Whether the keys are in memory.
+    pub struct VaultJson {
+        /// `open` or `sealed`.
+        vault: Word<VaultState> as String,
+    }
 
-/// How the vault is protected.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ProtectionJson {
-    /// `passphrase` or `none`.
-    pub protection: String,
-}
+    /// How the vault is protected.
+    pub struct ProtectionJson {
+        /// `passphrase` or `none`.
+        protection: String,
+    }
 
-/// A link to the page of this node.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct OpenedJson {
-    /// Good once, for a minute.
-    pub url: String,
-}
+    /// A link to the page of this node.
+    pub struct OpenedJson {
+        /// Good once, for a minute.
+        url: String,
+    }
 
-/// What was looked at, and what to do about it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DoctorJson {
-    pub checks: Vec<CheckJson>,
-}
+    /// What was looked at, and what to do about it.
+    pub struct DoctorJson {
+        checks: Vec<CheckJson>,
+    }
 
-/// One thing that was looked at.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct CheckJson {
-    pub name: String,
-    pub ok: bool,
-    /// In English.
-    pub detail: String,
-    /// In English; absent where nothing needs to be done.
-    pub r#try: Option<String>,
-    /// The key of these two lines in the message catalogues.
-    pub id: String,
-    #[schema(value_type = Object)]
-    pub facts: Map<String, Value>,
+    /// One thing that was looked at.
+    pub struct CheckJson {
+        name: String,
+        ok: bool,
+        /// In English.
+        detail: String,
+        /// In English; absent where nothing needs to be done.
+        r#try: Option<String>,
+        /// The key of these two lines in the message catalogues.
+        id: String,
+        facts: Map<String, Value> as Object,
+    }
 }
 
 impl CheckJson {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     model::limits::ACCEPT_WITHIN,
     peer::pairing::invitation::Scanned,
-    step::command::{Asking, EmojiView, InvitationView, PairingStage},
+    step::command::{EmojiView, InvitationView, PairingStage},
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -82,139 +82,79 @@ states! {
     }
 }
 
-impl From<PairingStage> for PairingState {
-    fn from(stage: PairingStage) -> Self {
-        match stage {
-            PairingStage::Open => Self::Open,
-            PairingStage::Comparing => Self::Comparing,
-            PairingStage::Waiting => Self::Waiting,
-            PairingStage::Paired => Self::Paired,
-            PairingStage::Ended => Self::Ended,
-        }
+same_cases!(PairingStage => PairingState: Open, Comparing, Waiting, Paired, Ended);
+same_cases!(PairingState => PairingStage: Open, Comparing, Waiting, Paired, Ended);
+
+json_structs! {
+    /// An invitation to show.
+    #[derive(Clone)]
+    pub struct InvitedJson {
+        /// Its pairing's id.
+        id: String,
+        /// The text, which is also what the QR code holds. Whoever has it can try to pair, once.
+        invitation: String,
+        expires: Time,
     }
-}
 
-impl From<PairingState> for PairingStage {
-    fn from(state: PairingState) -> Self {
-        match state {
-            PairingState::Open => Self::Open,
-            PairingState::Comparing => Self::Comparing,
-            PairingState::Waiting => Self::Waiting,
-            PairingState::Paired => Self::Paired,
-            PairingState::Ended => Self::Ended,
-        }
+    /// An invitation without its secret.
+    pub struct InvitationJson from invitation: InvitationView {
+        id: String = invitation.id.long(),
+        expires: Time,
+        /// `open`, `used`, `expired` or `cancelled`.
+        state: String,
     }
-}
 
-impl From<Asking> for PlannedAskJson {
-    fn from(ask: Asking) -> Self {
-        let texts = |selectors: Vec<_>| selectors.iter().map(ToString::to_string).collect();
-        Self {
-            selectors: texts(ask.required),
-            optional: texts(ask.optional),
-            purpose: ask.purpose.as_str().to_owned(),
-            reason: ask.reason,
-            benefit: ask.benefit,
-            until: ask.until.and_then(allod_formats::time_text::time),
-            lasts_s: ask.lasts.map(|lasts| lasts.as_secs()),
-            mode: Some(ask.mode.as_str().to_owned()),
-            terms: ask.terms,
-        }
+    /// What `POST /v1/pairings/{id}/confirm` takes.
+    #[serde(deny_unknown_fields)]
+    pub struct ConfirmRequest {
+        /// Whether both screens show the same words.
+        same: bool,
     }
-}
 
-/// An invitation to show.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct InvitedJson {
-    /// Its pairing's id.
-    pub id: String,
-    /// The text, which is also what the QR code holds. Whoever has it can try to pair, once.
-    pub invitation: String,
-    pub expires: Time,
-}
-
-/// An invitation without its secret.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct InvitationJson {
-    pub id: String,
-    pub expires: Time,
-    /// `open`, `used`, `expired` or `cancelled`.
-    pub state: String,
-}
-
-impl From<InvitationView> for InvitationJson {
-    fn from(invitation: InvitationView) -> Self {
-        Self { id: invitation.id.long(), expires: Time(invitation.expires), state: invitation.state.into() }
+    /// How far a pairing is.
+    #[derive(Clone, Debug, Default)]
+    pub struct PairingJson {
+        id: String,
+        /// `open`, `comparing`, `waiting` (for the other side's person), `paired` or `ended`.
+        stage: Word<PairingState> as String,
+        peer?: Option<String>,
+        /// Six words, once they are known.
+        words: Vec<String>,
+        /// Seven emoji that say the same.
+        emoji: Vec<EmojiJson>,
+        /// Whether our side's person said that they are the same.
+        confirmed: bool,
+        /// How many others tried the same invitation.
+        others_tried: u64,
+        /// The account that the inviter says this is for.
+        account?: Option<String>,
+        /// The relationship's id, once there are words, and unless the pairing ended.
+        person?: Option<String>,
+        /// The customer number that our invitation carried, or else its account.
+        customer?: Option<String>,
+        /// It began with a counter code: nobody compares the words now, and `same` only says whether to connect.
+        by_code?: bool,
+        /// Why it ended.
+        error?: Option<serde_json::Value> as Option<ErrorBody>,
     }
-}
 
-/// What `POST /v1/pairings/{id}/confirm` takes.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct ConfirmRequest {
-    /// Whether both screens show the same words.
-    pub same: bool,
-}
-
-/// How far a pairing is.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-pub struct PairingJson {
-    pub id: String,
-    /// `open`, `comparing`, `waiting` (for the other side's person), `paired` or `ended`.
-    #[schema(value_type = String)]
-    pub stage: Word<PairingState>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-    /// Six words, once they are known.
-    pub words: Vec<String>,
-    /// Seven emoji that say the same.
-    pub emoji: Vec<EmojiJson>,
-    /// Whether our side's person said that they are the same.
-    pub confirmed: bool,
-    /// How many others tried the same invitation.
-    pub others_tried: u64,
-    /// The account that the inviter says this is for.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub account: Option<String>,
-    /// The relationship's id, once there are words, and unless the pairing ended.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub person: Option<String>,
-    /// The customer number that our invitation carried, or else its account.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub customer: Option<String>,
-    /// It began with a counter code: nobody compares the words now, and `same` only says whether to connect.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub by_code: bool,
-    /// Why it ended.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<ErrorBody>)]
-    pub error: Option<serde_json::Value>,
-}
-
-/// One emoji and its name.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct EmojiJson {
-    pub emoji: String,
-    /// In English.
-    pub name: String,
-    pub name_fr: String,
-}
-
-impl From<EmojiView> for EmojiJson {
-    fn from(emoji: EmojiView) -> Self {
-        Self { emoji: emoji.emoji, name: emoji.name_en, name_fr: emoji.name_fr }
+    /// One emoji and its name.
+    #[derive(Clone, Debug)]
+    pub struct EmojiJson from emoji: EmojiView {
+        emoji: String,
+        /// In English.
+        name: String = emoji.name_en,
+        name_fr: String,
     }
-}
 
-/// A peer that was found again.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct MovedJson {
-    pub peer: String,
-    /// The invitation's addresses, at one of which it has proved itself.
-    pub addresses: Vec<String>,
-    /// Whether it now has what was waiting for it; left out if nothing was.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub told: Vec<ToldJson>,
+    /// A peer that was found again.
+    pub struct MovedJson {
+        peer: String,
+        /// The invitation's addresses, at one of which it has proved itself.
+        addresses: Vec<String>,
+        /// Whether it now has what was waiting for it; left out if nothing was.
+        told?: Vec<ToldJson>,
+    }
 }
 
 /// The markets that a code names, as requests and sentences write them.

@@ -1,8 +1,5 @@
 //! The payments behind a figure.
 
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
-
 use crate::Listing;
 
 /// What the path of each payment's record begins with.
@@ -34,48 +31,47 @@ operations! {
     } -> PaymentsJson;
 }
 
-/// One payment, refund or credit.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct PaymentJson {
-    pub record: String,
-    pub date: String,
-    /// What it adds to the figure. Among spending, a payment is positive and a refund is negative.
-    pub amount: String,
-    /// Empty where the file names none.
-    pub currency: String,
-    /// Who got or sent the money. Cash and cheques have none.
-    pub payee: Option<String>,
-    pub category: String,
-    /// False once the person has set the category.
-    pub guessed: bool,
-    /// The money came in.
-    pub credit: bool,
-    /// The bank's own text.
-    pub label: String,
-}
+json_structs! {
+    /// One payment, refund or credit.
+    pub struct PaymentJson {
+        record: String,
+        date: String,
+        /// What it adds to the figure. Among spending, a payment is positive and a refund is negative.
+        amount: String,
+        /// Empty where the file names none.
+        currency: String,
+        /// Who got or sent the money. Cash and cheques have none.
+        payee: Option<String>,
+        category: String,
+        /// False once the person has set the category.
+        guessed: bool,
+        /// The money came in.
+        credit: bool,
+        /// The bank's own text.
+        label: String,
+    }
 
-/// The sum of all pages in one currency.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct PaymentsTotalJson {
-    pub amount: String,
-    pub currency: String,
-    /// The lines that were added.
-    pub count: u64,
-    /// The lines that were taken off.
-    pub refunds: u64,
-}
+    /// The sum of all pages in one currency.
+    pub struct PaymentsTotalJson {
+        amount: String,
+        currency: String,
+        /// The lines that were added.
+        count: u64,
+        /// The lines that were taken off.
+        refunds: u64,
+    }
 
-/// A page of payments.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct PaymentsJson {
-    pub items: Vec<PaymentJson>,
-    /// Give it as `after` to read on; absent on the last page.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub next: Option<String>,
-    /// One for each currency, the most used first. There are none with `record`.
-    pub totals: Vec<PaymentsTotalJson>,
-    /// The names that `company` or `payee` stood for.
-    pub payees: Vec<String>,
+    /// A page of payments.
+    #[derive(Default)]
+    pub struct PaymentsJson {
+        items: Vec<PaymentJson>,
+        /// Give it as `after` to read on; absent on the last page.
+        next?: Option<String>,
+        /// One for each currency, the most used first. There are none with `record`.
+        totals: Vec<PaymentsTotalJson>,
+        /// The names that `company` or `payee` stood for.
+        payees: Vec<String>,
+    }
 }
 
 impl Listing for PaymentsJson {

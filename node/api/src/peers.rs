@@ -3,15 +3,13 @@
 use allod_formats::time_text;
 use allod_protocol::{
     model::value::Type,
-    step::command::{DoubtView, PeerState, Untold, Via},
+    step::command::{DoubtView, PeerState, PeerView, Untold, Via},
     wire::body::NodeKind,
 };
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{
     AskJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, ProposalJson, RequestJson, RevokedJson,
-    Time, ToldJson, Word,
+    Time, ToldJson, Word, convert_all, to_texts,
 };
 
 operations! {
@@ -75,84 +73,67 @@ operations! {
     } -> RevokedJson;
 }
 
-/// One relationship.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct PeerJson {
-    /// Never changes; it is taken wherever a peer is named.
-    pub id: String,
-    /// Our own name for it.
-    pub peer: String,
-    /// `person` or `vendor`, as it says itself.
-    #[schema(value_type = Option<String>)]
-    pub kind: Option<Word<NodeKind>>,
-    /// Its own name for itself, which nothing proves.
-    pub calls_itself: String,
-    /// The account that our invitation named, or that was set here since.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub account: Option<String>,
-    /// On a company's node: its own number for this customer, who never sees it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub customer: Option<String>,
-    /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub self_named: bool,
-    /// It began with a counter code or a chosen offer, so nobody compared the words then.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub by_code: bool,
-    /// With `by_code`: the six words that both sides keep, to compare before the company links an account.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub words: Vec<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub domain: Option<DomainJson>,
-    pub since: Time,
-    pub online: bool,
-    /// `direct` or `market`: the way that its connection takes. It is null while there is none.
-    #[schema(value_type = Option<String>)]
-    pub via: Option<Word<Via>>,
-    /// The markets at which both sides have a box.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub markets: Vec<String>,
-    /// Its other markets, which this node does not contact.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub other_markets: Vec<String>,
-    /// It is offline, and has neither a public address nor a market in common with this node.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub needs_market: bool,
-    /// It has many customers, and asked this node to come back by then. It is not connected, but news goes to it at
-    /// once.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub next_visit: Option<Time>,
-    pub last_seen: Option<Time>,
-    /// Until when what it lends may be read without hearing from it.
-    pub lease_until: Option<Time>,
-    pub theirs: PositionJson,
-    pub mine: PositionJson,
-    /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a backup, and what it lends
-    /// is suspended.
-    #[schema(value_type = String)]
-    pub state: Word<PeerState>,
-    /// It is frozen since this home is an older copy than the peer knows.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub knows_newer: bool,
-    /// It is a company that has not said that it reads requests.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub needs_letters: bool,
-    /// Doubts about who one of the two sides is, after somebody restored a backup.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub doubts: Vec<DoubtJson>,
-    /// Entries of ours that it has not acknowledged.
-    pub queued: u64,
-    /// Fields whose newest version it does not have yet.
-    pub due: u64,
-    pub addresses: Vec<String>,
-    /// Why it was not reached last.
-    pub last_problem: Option<ProblemJson>,
-    /// Problems that do not stop the relationship.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub concerns: Vec<ConcernJson>,
-    /// What was taken back, if it has not heard of that.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub untold: Option<UntoldJson>,
+json_structs! {
+    /// One relationship.
+    pub struct PeerJson from peer: PeerView {
+        /// Never changes; it is taken wherever a peer is named.
+        id: String = peer.id.long(),
+        /// Our own name for it.
+        peer: String,
+        /// `person` or `vendor`, as it says itself.
+        kind: Option<Word<NodeKind>> as Option<String>,
+        /// Its own name for itself, which nothing proves.
+        calls_itself: String,
+        /// The account that our invitation named, or that was set here since.
+        account?: Option<String>,
+        /// On a company's node: its own number for this customer, who never sees it.
+        customer?: Option<String>,
+        /// On a company's node: the company is not known to have chosen `peer`, so `about` does not take that name.
+        self_named?: bool,
+        /// It began with a counter code or a chosen offer, so nobody compared the words then.
+        by_code?: bool,
+        /// With `by_code`: the six words that both sides keep, to compare before the company links an account.
+        words?: Vec<String>,
+        domain?: Option<DomainJson> = None,
+        since: Time,
+        online: bool,
+        /// `direct` or `market`: the way that its connection takes. It is null while there is none.
+        via: Option<Word<Via>> as Option<String>,
+        /// The markets at which both sides have a box.
+        markets?: Vec<String> = to_texts(peer.markets),
+        /// Its other markets, which this node does not contact.
+        other_markets?: Vec<String> = to_texts(peer.other_markets),
+        /// It is offline, and has neither a public address nor a market in common with this node.
+        needs_market?: bool = false,
+        /// It has many customers, and asked this node to come back by then. It is not connected, but news goes to it at
+        /// once.
+        next_visit?: Option<Time>,
+        last_seen: Option<Time>,
+        /// Until when what it lends may be read without hearing from it.
+        lease_until: Option<Time>,
+        theirs: PositionJson = PositionJson { seq: peer.theirs_seq },
+        mine: PositionJson = PositionJson { seq: peer.mine_seq },
+        /// `paired`, `pending`, `frozen`, `closed`, or `restored`: this node was restored from a backup, and what it
+        /// lends is suspended.
+        state: Word<PeerState> as String,
+        /// It is frozen since this home is an older copy than the peer knows.
+        knows_newer?: bool,
+        /// It is a company that has not said that it reads requests.
+        needs_letters?: bool,
+        /// Doubts about who one of the two sides is, after somebody restored a backup.
+        doubts?: Vec<DoubtJson> = convert_all(peer.doubts),
+        /// Entries of ours that it has not acknowledged.
+        queued: u64,
+        /// Fields whose newest version it does not have yet.
+        due: u64,
+        addresses: Vec<String>,
+        /// Why it was not reached last.
+        last_problem: Option<ProblemJson> = None,
+        /// Problems that do not stop the relationship.
+        concerns?: Vec<ConcernJson> = peer.concerns.iter().map(|concern| concern.line().into()).collect(),
+        /// What was taken back, if it has not heard of that.
+        untold?: Option<UntoldJson> = peer.untold.map(Into::into),
+    }
 }
 
 impl PeerJson {
@@ -169,43 +150,42 @@ impl PeerJson {
     }
 }
 
-/// One thing that is wrong with a peer.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ConcernJson {
-    /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`: its
-    /// key in the message catalogues.
-    pub id: String,
-    /// The minutes by which its clock differs, or the age of the keys in days; else 0.
-    pub count: u64,
-}
+json_structs! {
+    /// One thing that is wrong with a peer.
+    pub struct ConcernJson from line: (&str, u64) {
+        /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`:
+        /// its key in the message catalogues.
+        id: String = line.0.to_owned(),
+        /// The minutes by which its clock differs, or the age of the keys in days; else 0.
+        count: u64 = line.1,
+    }
 
-/// Where a log stands.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct PositionJson {
-    pub seq: u64,
-}
+    /// Where a log stands.
+    pub struct PositionJson {
+        seq: u64,
+    }
 
-/// Something that went wrong, and when.
-#[derive(Clone, Serialize, Deserialize, ToSchema)]
-pub struct ProblemJson {
-    /// Its key in the message catalogues.
-    pub id: String,
-    /// In English.
-    pub message: String,
-    pub at: Time,
-    /// With whom, where that is not said beside it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-}
+    /// Something that went wrong, and when.
+    #[derive(Clone)]
+    pub struct ProblemJson {
+        /// Its key in the message catalogues.
+        id: String,
+        /// In English.
+        message: String,
+        at: Time,
+        /// With whom, where that is not said beside it.
+        peer?: Option<String>,
+    }
 
-/// One doubt.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct DoubtJson {
-    /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`, `doubt-rival-let-in`,
-    /// `doubt-contested`. The peer's about us begin with `doubt-we-`.
-    pub id: String,
-    /// The end of the pause, the date of the backup, or when the second computer was seen.
-    pub at: Option<String>,
+    /// One doubt.
+    #[derive(Clone, Debug)]
+    pub struct DoubtJson from doubt: DoubtView {
+        /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-rival`, `doubt-rival-let-in`,
+        /// `doubt-contested`. The peer's about us begin with `doubt-we-`.
+        id: String,
+        /// The end of the pause, the date of the backup, or when the second computer was seen.
+        at: Option<String> = doubt.at.map(time_text::rfc3339),
+    }
 }
 
 impl DoubtJson {
@@ -215,101 +195,77 @@ impl DoubtJson {
     pub const BACKUP_WAITS: &str = "doubt-backup-waits";
 }
 
-impl From<DoubtView> for DoubtJson {
-    fn from(doubt: DoubtView) -> Self {
-        Self { id: doubt.id.to_owned(), at: doubt.at.map(time_text::rfc3339) }
+json_structs! {
+    /// What was taken back from a peer that has not heard of it.
+    pub struct UntoldJson from untold: Untold {
+        selectors: Vec<String>,
+        /// When the peer was last heard.
+        since: Time,
+        /// Until when its node lets it read them, which may have passed; `null` if it can until it hears.
+        readable_until: Option<Time> = Time::unless_never(untold.readable_until),
     }
-}
 
-/// What was taken back from a peer that has not heard of it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UntoldJson {
-    pub selectors: Vec<String>,
-    /// When the peer was last heard.
-    pub since: Time,
-    /// Until when its node lets it read them, which may have passed; `null` if it can until it hears.
-    pub readable_until: Option<Time>,
-}
-
-impl From<Untold> for UntoldJson {
-    fn from(untold: Untold) -> Self {
-        Self {
-            selectors: untold.selectors.iter().map(ToString::to_string).collect(),
-            since: Time(untold.since),
-            readable_until: Time::unless_never(untold.readable_until),
-        }
+    /// What changed.
+    pub struct ChangesJson {
+        /// The `after` of the next request. It counts from the start of this process.
+        revision: u64,
+        /// Their ids; `null` if any of them may have changed.
+        peers: Option<Vec<String>>,
+        /// Changes whenever the list of open asks may have.
+        asks: u64,
     }
-}
 
-/// What changed.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ChangesJson {
-    /// The `after` of the next request. It counts from the start of this process.
-    pub revision: u64,
-    /// Their ids; `null` if any of them may have changed.
-    pub peers: Option<Vec<String>>,
-    /// Changes whenever the list of open asks may have.
-    pub asks: u64,
-}
+    /// A peer that has not heard that something was taken back.
+    pub struct UntoldPeerJson {
+        peer: String,
+        untold: UntoldJson,
+    }
 
-/// A peer that has not heard that something was taken back.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UntoldPeerJson {
-    pub peer: String,
-    pub untold: UntoldJson,
-}
+    /// What goes on with one peer besides grants. Each list has at most 50 items: the open ones, and then the newest.
+    pub struct DealingsJson {
+        asks: Vec<AskJson>,
+        requests: Vec<RequestJson>,
+        proposals: Vec<ProposalJson>,
+        /// On a company's node: the fields of each of the 20 records about this customer that changed last.
+        records: Vec<Vec<FieldJson>>,
+        /// How many records are about this customer. Counting stops at 1,000.
+        record_count: u64,
+        /// The systems for which the confirmation of a purge waits.
+        waits_for: Vec<String>,
+        /// How many other customers have this one's customer number.
+        sharing_number: u64,
+    }
 
-/// What goes on with one peer besides grants. Each list has at most 50 items: the open ones, and then the newest.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct DealingsJson {
-    pub asks: Vec<AskJson>,
-    pub requests: Vec<RequestJson>,
-    pub proposals: Vec<ProposalJson>,
-    /// On a company's node: the fields of each of the 20 records about this customer that changed last.
-    pub records: Vec<Vec<FieldJson>>,
-    /// How many records are about this customer. Counting stops at 1,000.
-    pub record_count: u64,
-    /// The systems for which the confirmation of a purge waits.
-    pub waits_for: Vec<String>,
-    /// How many other customers have this one's customer number.
-    pub sharing_number: u64,
-}
+    /// What a customer lends for one purpose.
+    pub struct ReadLentJson {
+        values: Vec<ReadValueJson>,
+        /// What is lent without a copy, so that only `/v1/fields` reads it.
+        live: Vec<String>,
+        /// Whether values were left out, because there are more than one answer holds.
+        is_cut: bool,
+    }
 
-/// What a customer lends for one purpose.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ReadLentJson {
-    pub values: Vec<ReadValueJson>,
-    /// What is lent without a copy, so that only `/v1/fields` reads it.
-    pub live: Vec<String>,
-    /// Whether values were left out, because there are more than one answer holds.
-    pub is_cut: bool,
-}
+    /// One lent value.
+    pub struct ReadValueJson {
+        path: String,
+        r#type: Word<Type> as String,
+        value: serde_json::Value,
+        /// When it was lent, if it does not follow changes.
+        as_of?: Option<Time>,
+    }
 
-/// One lent value.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ReadValueJson {
-    pub path: String,
-    #[schema(value_type = String)]
-    pub r#type: Word<Type>,
-    pub value: serde_json::Value,
-    /// When it was lent, if it does not follow changes.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub as_of: Option<Time>,
-}
+    /// A relationship that is closed.
+    pub struct ForgottenJson {
+        peer: String,
+        /// The grants that ended with it.
+        revoked: Vec<String>,
+        told: Vec<ToldJson>,
+    }
 
-/// A relationship that is closed.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ForgottenJson {
-    pub peer: String,
-    /// The grants that ended with it.
-    pub revoked: Vec<String>,
-    pub told: Vec<ToldJson>,
-}
-
-/// The result of resuming after a restore.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ResumedJson {
-    pub peer: String,
-    /// The grants that were resumed.
-    pub resumed: Vec<GrantJson>,
+    /// The result of resuming after a restore.
+    pub struct ResumedJson {
+        peer: String,
+        /// The grants that were resumed.
+        resumed: Vec<GrantJson>,
+    }
 }

@@ -5,9 +5,7 @@ use allod_protocol::{
     model::value::Type,
     step::command::{ExportedRecord, FieldView, RecordView, WrittenView},
 };
-use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
-use utoipa::ToSchema;
 
 use crate::{Items, Listing, Time, ToldJson, Word};
 
@@ -81,36 +79,33 @@ operations! {
     GET "/v1/kinds/{kind}" ListOfKind[kind] { skip: Option<usize>, limit: Option<usize> } -> Items<SortedRecordJson>;
 }
 
-/// Whether the customer has heard of it. The list is empty if nothing changed.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[schema(as = Told)]
-pub struct GivenJson {
-    pub told: Vec<ToldJson>,
-}
+json_structs! {
+    /// Whether the customer has heard of it. The list is empty if nothing changed.
+    #[schema(as = Told)]
+    pub struct GivenJson {
+        told: Vec<ToldJson>,
+    }
 
-/// One field to write: exactly one of `value` and `bytes` is there. Neither is where only `about` is said; then `path`
-/// may name a record.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct SetItemJson {
-    pub path: String,
-    /// One of the nine types. Without it the kind's schema decides, else the field's present type, else text.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub r#type: Option<String>,
-    /// As `/v1/fields` gives it, or its written form as a text.
-    #[serde(alias = "text", skip_serializing_if = "Option::is_none")]
-    pub value: Option<Value>,
-    /// Base64.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub bytes: Option<String>,
-    /// On a company's node: whom the record is about, by an account, a name that the company typed, a `c-` id,
-    /// `everybody` or `nobody`. It stays as it is unless given.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub about: Option<String>,
-    /// On a company's node: the value is a conclusion about that peer, drawn by these criteria. They are written to
-    /// `FIELD.concluded`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub concluded: Option<String>,
+    /// One field to write: exactly one of `value` and `bytes` is there. Neither is where only `about` is said; then
+    /// `path` may name a record.
+    #[derive(Default)]
+    #[serde(deny_unknown_fields)]
+    pub struct SetItemJson {
+        path: String,
+        /// One of the nine types. Without it the kind's schema decides, else the field's present type, else text.
+        r#type?: Option<String>,
+        /// As `/v1/fields` gives it, or its written form as a text.
+        #[serde(alias = "text", skip_serializing_if = "Option::is_none")]
+        value: Option<Value>,
+        /// Base64.
+        bytes?: Option<String>,
+        /// On a company's node: whom the record is about, by an account, a name that the company typed, a `c-` id,
+        /// `everybody` or `nobody`. It stays as it is unless given.
+        about?: Option<String>,
+        /// On a company's node: the value is a conclusion about that peer, drawn by these criteria. They are written to
+        /// `FIELD.concluded`.
+        concluded?: Option<String>,
+    }
 }
 
 impl SetItemJson {
@@ -120,88 +115,57 @@ impl SetItemJson {
     }
 }
 
-/// What was written.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct WrittenJson {
-    pub written: Vec<VersionJson>,
-    pub told: Vec<ToldJson>,
-}
-
-/// A field and the number of its newest version.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct VersionJson {
-    pub path: String,
-    pub version: u64,
-}
-
-impl From<WrittenView> for VersionJson {
-    fn from(written: WrittenView) -> Self {
-        Self { path: written.path.to_string(), version: written.version }
+json_structs! {
+    /// What was written.
+    pub struct WrittenJson {
+        written: Vec<VersionJson>,
+        told: Vec<ToldJson>,
     }
-}
 
-/// One field.
-#[derive(Clone, Default, Serialize, Deserialize, ToSchema)]
-pub struct FieldJson {
-    pub path: String,
-    /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other types are JSON's own.
-    pub value: serde_json::Value,
-    #[schema(value_type = String)]
-    pub r#type: Word<Type>,
-    pub version: u64,
-    pub at: Time,
-    pub source: String,
-    /// Who lends it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub grant: Option<String>,
-    /// Under which selector it would leave, where that is the question.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub selector: Option<String>,
-    /// On a company's node: whom the record is about, in a word that `/v1/set` takes. No other peer can get it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub about: Option<String>,
-}
-
-impl From<FieldView> for FieldJson {
-    fn from(FieldView { path, value, version, at, source, peer, grant, selector, about, .. }: FieldView) -> Self {
-        let (r#type, value) = (value.kind_of().into(), json::to_json(&value));
-        let selector = selector.map(|selector| selector.to_string());
-        Self { path, value, r#type, version, at: Time(at), source, peer, grant, selector, about }
+    /// A field and the number of its newest version.
+    pub struct VersionJson from written: WrittenView {
+        path: String = written.path.to_string(),
+        version: u64,
     }
-}
 
-/// A record without its values.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RecordJson {
-    pub id: String,
-    pub kind: String,
-    pub fields: Vec<String>,
-    pub at: Time,
-    /// As in a field.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub about: Option<String>,
-}
-
-impl From<RecordView> for RecordJson {
-    fn from(record: RecordView) -> Self {
-        let RecordView { id, kind, fields, at, about } = record;
-        Self { id, kind: kind.to_string(), fields, at: Time(at), about }
+    /// One field.
+    #[derive(Clone, Default)]
+    pub struct FieldJson from field: FieldView {
+        path: String,
+        /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other types are JSON's own.
+        value: serde_json::Value = json::to_json(&field.value),
+        r#type: Word<Type> as String = field.value.kind_of().into(),
+        version: u64,
+        at: Time,
+        source: String,
+        /// Who lends it.
+        peer?: Option<String>,
+        grant?: Option<String>,
+        /// Under which selector it would leave, where that is the question.
+        selector?: Option<String> = field.selector.map(|selector| selector.to_string()),
+        /// On a company's node: whom the record is about, in a word that `/v1/set` takes. No other peer can get it.
+        about?: Option<String>,
     }
-}
 
-/// A record with its values.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ExportedJson {
-    pub record: String,
-    /// By field name: `{"value","type","version","at","source"}`. Members of lists and maps carry their types.
-    /// A given value also has `accepted`.
-    #[schema(value_type = Object)]
-    pub fields: Map<String, Value>,
-    /// As in a field.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub about: Option<String>,
+    /// A record without its values.
+    pub struct RecordJson from record: RecordView {
+        id: String,
+        kind: String = record.kind.to_string(),
+        fields: Vec<String>,
+        at: Time,
+        /// As in a field.
+        about?: Option<String>,
+    }
+
+    /// A record with its values.
+    pub struct ExportedJson {
+        record: String,
+        /// By field name: `{"value","type","version","at","source"}`. Members of lists and maps carry their types.
+        /// A given value also has `accepted`.
+        fields: Map<String, Value> as Object,
+        /// As in a field.
+        about?: Option<String>,
+    }
 }
 
 impl From<ExportedRecord> for ExportedJson {
@@ -218,69 +182,55 @@ impl From<ExportedRecord> for ExportedJson {
     }
 }
 
-/// A page of an export.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ExportPageJson {
-    /// Now.
-    pub exported: Time,
-    #[serde(flatten)]
-    pub page: Items<ExportedJson>,
+json_structs! {
+    /// A page of an export.
+    pub struct ExportPageJson {
+        /// Now.
+        exported: Time,
+        #[serde(flatten)]
+        page: Items<ExportedJson>,
+    }
 }
 
 impl Listing for ExportPageJson {
     type Item = ExportedJson;
 }
 
-/// What was removed.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RemovedJson {
-    pub removed: u64,
-    pub told: Vec<ToldJson>,
-    /// Until when a daily backup may still hold it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub backup_until: Option<Time>,
-}
-
-/// A field that was found.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct FoundJson {
-    pub path: String,
-    /// What the record is called, where the value does not say it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub record: Option<String>,
-    /// The day and amount of an own record, where it has them.
-    #[serde(default)]
-    pub beside: Value,
-    pub value: Value,
-    #[schema(value_type = String)]
-    pub r#type: Word<Type>,
-    pub at: Time,
-    pub source: String,
-    /// Who lends it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub peer: Option<String>,
-}
-
-impl From<FieldView> for FoundJson {
-    fn from(view: FieldView) -> Self {
-        let FieldView { path, value, at, source, peer, .. } = view;
-        let (r#type, value) = (value.kind_of().into(), json::to_json(&value));
-        Self { path, record: None, beside: serde_json::json!({}), value, r#type, at: Time(at), source, peer }
+json_structs! {
+    /// What was removed.
+    pub struct RemovedJson {
+        removed: u64,
+        told: Vec<ToldJson>,
+        /// Until when a daily backup may still hold it.
+        backup_until?: Option<Time>,
     }
-}
 
-/// A kind, and how many records it has.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct KindJson {
-    pub kind: String,
-    pub records: u64,
-}
+    /// A field that was found.
+    pub struct FoundJson from field: FieldView {
+        path: String,
+        /// What the record is called, where the value does not say it.
+        record?: Option<String> = None,
+        /// The day and amount of an own record, where it has them.
+        #[serde(default)]
+        beside: Value = Map::new().into(),
+        value: Value = json::to_json(&field.value),
+        r#type: Word<Type> as String = field.value.kind_of().into(),
+        at: Time,
+        source: String,
+        /// Who lends it.
+        peer?: Option<String>,
+    }
 
-/// A record in the list of its kind.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct SortedRecordJson {
-    pub record: String,
-    /// `value` and `type` by field name, without files.
-    #[schema(value_type = Object)]
-    pub fields: Value,
+    /// A kind, and how many records it has.
+    pub struct KindJson {
+        kind: String,
+        records: u64,
+    }
+
+    /// A record in the list of its kind.
+    pub struct SortedRecordJson {
+        record: String,
+        /// `value` and `type` by field name, without files.
+        fields: Value as Object,
+    }
 }

@@ -4,7 +4,7 @@ use allod_protocol::step::command::{self, Delivery, DeliveryStatus, Hindrance};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::Word;
+use crate::{Word, convert_all};
 
 /// A page of a listing.
 #[derive(Debug, Serialize, Deserialize, ToSchema)]
@@ -26,13 +26,19 @@ impl<T> Listing for Items<T> {
     type Item = T;
 }
 
+impl<T> FromIterator<T> for Items<T> {
+    fn from_iter<I: IntoIterator<Item = T>>(items: I) -> Self {
+        Self { items: Vec::from_iter(items), next: None }
+    }
+}
+
 impl<T> Items<T> {
     /// A page of the engine's listing.
     pub fn of<U>(listing: command::Listing<U>) -> Self
     where
         T: From<U>,
     {
-        Self { items: listing.items.into_iter().map(T::from).collect(), next: listing.next }
+        Self { items: convert_all(listing.items), next: listing.next }
     }
 
     /// A listing that has one page.
@@ -40,32 +46,25 @@ impl<T> Items<T> {
     where
         T: From<U>,
     {
-        Self { items: items.into_iter().map(T::from).collect(), next: None }
+        Self { items: convert_all(items), next: None }
     }
 }
 
-/// Whether a peer has been told, or will be.
-#[derive(Debug, Serialize, Deserialize, ToSchema)]
-pub struct ToldJson {
-    pub peer: String,
-    /// `delivered`, `queued` or `kept`: a market says that it has it for the peer, who has not received it yet.
-    #[schema(value_type = String)]
-    pub state: Word<Delivery>,
-    /// Why it is queued: `offline`, `unanswered`, `suspended`, `paused`, `contested`, `older_copy` or `forked`. The
-    /// last three never go out.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    pub because: Option<Word<Hindrance>>,
-}
-
-impl From<DeliveryStatus> for ToldJson {
-    fn from(told: DeliveryStatus) -> Self {
-        Self { peer: told.peer, state: told.state.into(), because: told.because.map(Into::into) }
+json_structs! {
+    /// Whether a peer has been told, or will be.
+    #[derive(Debug)]
+    pub struct ToldJson from told: DeliveryStatus {
+        peer: String,
+        /// `delivered`, `queued` or `kept`: a market says that it has it for the peer, who has not received it yet.
+        state: Word<Delivery> as String,
+        /// Why it is queued: `offline`, `unanswered`, `suspended`, `paused`, `contested`, `older_copy` or `forked`. The
+        /// last three never go out.
+        because?: Option<Word<Hindrance>> as Option<String>,
     }
 }
 
 pub fn told(told: Vec<DeliveryStatus>) -> Vec<ToldJson> {
-    told.into_iter().map(ToldJson::from).collect()
+    convert_all(told)
 }
 
 /// A command that has nothing to say.

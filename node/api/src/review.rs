@@ -1,10 +1,8 @@
 //! A company's review of its keys, codes and systems after a restore.
 
-use allod_protocol::operations::review::Waiting;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
+use allod_protocol::{operations::review::Waiting, sharing::api_keys::ApiKey};
 
-use crate::Time;
+use crate::{Time, convert_all, to_texts};
 
 operations! {
     /// What waits for the review, on any shard.
@@ -14,26 +12,23 @@ operations! {
     POST "/v1/review/{id}/approve" ApproveReview[id] -> ReviewJson;
 }
 
-/// What waits for a company's review after a restore.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct ReviewJson {
-    /// The systems that the backup knows. Absent once the company has said that the list is complete.
-    pub systems: Option<Vec<String>>,
-    /// The gateway's keys that are off.
-    pub keys: Vec<ReviewKeyJson>,
-    /// The counter codes that are off.
-    pub codes: Vec<ReviewCodeJson>,
+json_structs! {
+    /// What waits for a company's review after a restore.
+    #[derive(Default)]
+    pub struct ReviewJson {
+        /// The systems that the backup knows. Absent once the company has said that the list is complete.
+        systems: Option<Vec<String>>,
+        /// The gateway's keys that are off.
+        keys: Vec<ReviewKeyJson>,
+        /// The counter codes that are off.
+        codes: Vec<ReviewCodeJson>,
+    }
 }
 
 impl From<Waiting> for ReviewJson {
     fn from(Waiting { systems, keys, codes }: Waiting) -> Self {
-        let keys = keys.into_iter().map(|key| ReviewKeyJson {
-            key: key.id.long(),
-            name: key.name,
-            scopes: key.scopes.iter().map(ToString::to_string).collect(),
-        });
         let codes = codes.into_iter().map(|(code, made)| ReviewCodeJson { code: code.long(), made: Time(made) });
-        Self { systems, keys: keys.collect(), codes: codes.collect() }
+        Self { systems, keys: convert_all(keys), codes: codes.collect() }
     }
 }
 
@@ -57,17 +52,19 @@ impl ReviewJson {
     }
 }
 
-/// A key that is off.
-#[derive(PartialEq, Serialize, Deserialize, ToSchema)]
-pub struct ReviewKeyJson {
-    pub key: String,
-    pub name: String,
-    pub scopes: Vec<String>,
-}
+json_structs! {
+    /// A key that is off.
+    #[derive(PartialEq)]
+    pub struct ReviewKeyJson from key: ApiKey {
+        key: String = key.id.long(),
+        name: String,
+        scopes: Vec<String> = to_texts(key.scopes),
+    }
 
-/// A counter code that is off.
-#[derive(PartialEq, Serialize, Deserialize, ToSchema)]
-pub struct ReviewCodeJson {
-    pub code: String,
-    pub made: Time,
+    /// A counter code that is off.
+    #[derive(PartialEq)]
+    pub struct ReviewCodeJson {
+        code: String,
+        made: Time,
+    }
 }

@@ -82,59 +82,54 @@ operations! {
     POST "/v1/rights/{id}/withdraw" WithdrawRight[id] -> SentRequestJson;
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
-pub enum OutcomeWord {
-    Done,
-    Partly,
-    Refuse,
-    Extend,
+json_enums! {
+    #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+    pub enum OutcomeWord {
+        Done,
+        Partly,
+        Refuse,
+        Extend,
+    }
 }
 
-/// One request.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RequestJson {
-    pub request: String,
-    pub who: String,
-    /// The `c-` id of who asks, in a request to us.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub person: Option<String>,
-    /// In a listing: its shard, if that is another than this node's. Customers choose the ids of their requests, so two
-    /// shards can have the same.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub shard: Option<u8>,
-    /// `in` or `out`.
-    #[schema(value_type = String)]
-    pub direction: Word<RequestDirection>,
-    pub right: RightWord,
-    pub paths: Vec<String>,
-    pub text: String,
-    /// Only for a request by letter. Its state can also be `draft`, `paused` or `complained`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub letter: Option<LetterJson>,
-    /// The last letter that Allod sent, and that did not come back.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub sent: Option<Mailing>,
-    /// Only for a request by letter: the mails that came about it, in order of arrival. Listings leave out their texts.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub replies: Option<Vec<LetterReply>>,
-    /// `waiting`, `extended`, `overdue`, `answered`, `partly`, `refused` or `withdrawn`.
-    #[schema(value_type = String)]
-    pub state: Word<RequestState>,
-    pub asked: Time,
-    /// The time of the company's receipt. Until there is one, `due` counts from `asked`.
-    pub received: Option<Time>,
-    /// The last second of the last day, in UTC.
-    pub due: Time,
-    /// None once the request has ended.
-    pub next: Option<NextStepJson>,
-    pub extension: Option<ExplanationJson>,
-    pub answer: Option<ExplanationJson>,
-    /// The other side is frozen or was restored lately, so it may not be who it was.
-    pub in_doubt: bool,
-    #[serde(flatten)]
-    pub outcome: RightOutcomeJson,
+json_structs! {
+    /// One request.
+    pub struct RequestJson {
+        request: String,
+        who: String,
+        /// The `c-` id of who asks, in a request to us.
+        person?: Option<String>,
+        /// In a listing: its shard, if that is another than this node's. Customers choose the ids of their requests, so
+        /// two shards can have the same.
+        shard?: Option<u8>,
+        /// `in` or `out`.
+        direction: Word<RequestDirection> as String,
+        right: RightWord,
+        paths: Vec<String>,
+        text: String,
+        /// Only for a request by letter. Its state can also be `draft`, `paused` or `complained`.
+        letter?: Option<LetterJson>,
+        /// The last letter that Allod sent, and that did not come back.
+        sent?: Option<Mailing>,
+        /// Only for a request by letter: the mails that came about it, in order of arrival. Listings leave out their
+        /// texts.
+        replies?: Option<Vec<LetterReply>>,
+        /// `waiting`, `extended`, `overdue`, `answered`, `partly`, `refused` or `withdrawn`.
+        state: Word<RequestState> as String,
+        asked: Time,
+        /// The time of the company's receipt. Until there is one, `due` counts from `asked`.
+        received: Option<Time>,
+        /// The last second of the last day, in UTC.
+        due: Time,
+        /// None once the request has ended.
+        next: Option<NextStepJson>,
+        extension: Option<ExplanationJson>,
+        answer: Option<ExplanationJson>,
+        /// The other side is frozen or was restored lately, so it may not be who it was.
+        in_doubt: bool,
+        #[serde(flatten)]
+        outcome: RightOutcomeJson,
+    }
 }
 
 impl RequestJson {
@@ -188,15 +183,7 @@ impl From<View> for RequestJson {
             right: request.body.right.into(),
             paths: request.body.paths,
             text: request.body.text,
-            state: Word::Known(match state {
-                State::Waiting => RequestState::Waiting,
-                State::Extended => RequestState::Extended,
-                State::Overdue => RequestState::Overdue,
-                State::Answered => RequestState::Answered,
-                State::Partly => RequestState::Partly,
-                State::Refused => RequestState::Refused,
-                State::Withdrawn => RequestState::Withdrawn,
-            }),
+            state: RequestState::from(state).into(),
             asked: Time(request.body.asked),
             received: request.body.received.map(Time),
             due,
@@ -243,6 +230,8 @@ states! {
     }
 }
 
+same_cases!(State => RequestState: Waiting, Extended, Overdue, Answered, Partly, Refused, Withdrawn);
+
 impl Word<RequestState> {
     /// Whether the request was refused or withdrawn.
     pub fn is_void(&self) -> bool {
@@ -260,42 +249,38 @@ impl Word<RequestState> {
     }
 }
 
-/// What our side should do next.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct NextStepJson {
-    /// `answer` by that time, or `remind` after it. For a letter also `send`, `resume`, `complain` or `inquire`.
-    #[schema(value_type = String)]
-    pub what: Word<NextStep>,
-    pub to: String,
-    pub on: Time,
-}
+json_structs! {
+    /// What our side should do next.
+    pub struct NextStepJson {
+        /// `answer` by that time, or `remind` after it. For a letter also `send`, `resume`, `complain` or `inquire`.
+        what: Word<NextStep> as String,
+        to: String,
+        on: Time,
+    }
 
-/// An answer or an extension, in its writer's words.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ExplanationJson {
-    pub at: Time,
-    pub ground: String,
-    pub text: String,
-    /// Others to whom the request was passed on.
-    pub passed_to: Vec<String>,
-}
+    /// An answer or an extension, in its writer's words.
+    pub struct ExplanationJson {
+        at: Time,
+        ground: String,
+        text: String,
+        /// Others to whom the request was passed on.
+        passed_to: Vec<String>,
+    }
 
-/// A request after a step of ours.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct SentRequestJson {
-    #[serde(flatten)]
-    pub request: RequestJson,
-    /// How it went out: `allod` or `letter`.
-    pub via: String,
-    /// The letters that were written; none when it goes by Allod.
-    pub files: Vec<String>,
-    pub told: Vec<ToldJson>,
-    /// The unlinked records that may be about the person, and that an answer left out. They are not told.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub left_out: Vec<UnlinkedJson>,
-    /// At least so many more are not listed.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub left_out_more: Option<u64>,
+    /// A request after a step of ours.
+    pub struct SentRequestJson {
+        #[serde(flatten)]
+        request: RequestJson,
+        /// How it went out: `allod` or `letter`.
+        via: String,
+        /// The letters that were written; none when it goes by Allod.
+        files: Vec<String>,
+        told: Vec<ToldJson>,
+        /// The unlinked records that may be about the person, and that an answer left out. They are not told.
+        left_out?: Vec<UnlinkedJson>,
+        /// At least so many more are not listed.
+        left_out_more?: Option<u64>,
+    }
 }
 
 impl SentRequestJson {
@@ -304,86 +289,76 @@ impl SentRequestJson {
     }
 }
 
-/// An open request, as a company's systems see it.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct OpenRightJson {
-    pub request: String,
-    /// The `c-` id of who asks.
-    pub person: String,
-    /// The customer number, or else the account. Without one, the company does not know who this is.
-    pub customer: Option<String>,
-    pub right: RightWord,
-    /// Records, fields or columns; none for everything.
-    pub paths: Vec<String>,
-    pub due: Time,
-    /// The systems whose part is missing or incomplete.
-    pub waiting_for: Vec<String>,
-}
+json_structs! {
+    /// An open request, as a company's systems see it.
+    pub struct OpenRightJson from open: OpenRequest {
+        request: String = open.request.long(),
+        /// The `c-` id of who asks.
+        person: String = open.person.long(),
+        /// The customer number, or else the account. Without one, the company does not know who this is.
+        customer: Option<String>,
+        right: RightWord = open.right.into(),
+        /// Records, fields or columns; none for everything.
+        paths: Vec<String>,
+        due: Time,
+        /// The systems whose part is missing or incomplete.
+        waiting_for: Vec<String>,
+    }
 
-impl From<OpenRequest> for OpenRightJson {
-    fn from(OpenRequest { request, person, customer, right, paths, due, waiting_for }: OpenRequest) -> Self {
-        let (request, person, due) = (request.long(), person.long(), Time(due));
-        Self { request, person, customer, right: right.into(), paths, due, waiting_for }
+    /// One system's part of an answer, or one page of it. `{}` says that the system holds nothing about the person.
+    #[serde(deny_unknown_fields)]
+    pub struct RightPartRequest {
+        /// What it hands over, for `access` and `port` only. One page takes 512 KiB. A part has up to 32 kinds, with
+        /// 512 names of fields in all.
+        #[serde(default)]
+        #[schema(max_items = 1000)]
+        records: Vec<PartRecordJson>,
+        /// What it has removed.
+        #[serde(default)]
+        #[schema(max_items = 32)]
+        erased: Vec<KindCountJson>,
+        /// What it leaves as it is. Anything here makes the answer `partly`.
+        #[serde(default)]
+        #[schema(max_items = 32)]
+        kept: Vec<KindKeptJson>,
+        /// 1 unless given. A page replaces the one of its number and drops all later ones, so page 1 begins again.
+        #[schema(minimum = 1, maximum = 32)]
+        page: Option<u32>,
+        /// Another page follows. Until the last one has come, the part counts as missing.
+        #[serde(default)]
+        more: bool,
+    }
+
+    /// A record that a system hands over.
+    #[serde(deny_unknown_fields)]
+    pub struct PartRecordJson {
+        /// `KIND/ID`, such as `order/7`.
+        record: String,
+        /// The values by name. One that is `null` is left out.
+        fields: serde_json::Map<String, Value> as Object,
+    }
+
+    /// What an answer still waits for.
+    pub struct WaitingForJson {
+        /// The systems whose part is missing or incomplete.
+        waiting_for: Vec<String>,
     }
 }
 
-/// One system's part of an answer, or one page of it. `{}` says that the system holds nothing about the person.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct RightPartRequest {
-    /// What it hands over, for `access` and `port` only. One page takes 512 KiB. A part has up to 32 kinds, with 512
-    /// names of fields in all.
-    #[serde(default)]
-    #[schema(max_items = 1000)]
-    pub records: Vec<PartRecordJson>,
-    /// What it has removed.
-    #[serde(default)]
-    #[schema(max_items = 32)]
-    pub erased: Vec<KindCountJson>,
-    /// What it leaves as it is. Anything here makes the answer `partly`.
-    #[serde(default)]
-    #[schema(max_items = 32)]
-    pub kept: Vec<KindKeptJson>,
-    /// 1 unless given. A page replaces the one of its number and drops all later ones, so page 1 begins again.
-    #[schema(minimum = 1, maximum = 32)]
-    pub page: Option<u32>,
-    /// Another page follows. Until the last one has come, the part counts as missing.
-    #[serde(default)]
-    pub more: bool,
-}
-
-/// A record that a system hands over.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct PartRecordJson {
-    /// `KIND/ID`, such as `order/7`.
-    pub record: String,
-    /// The values by name. One that is `null` is left out.
-    #[schema(value_type = Object)]
-    pub fields: serde_json::Map<String, Value>,
-}
-
-/// What an answer still waits for.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct WaitingForJson {
-    /// The systems whose part is missing or incomplete.
-    pub waiting_for: Vec<String>,
-}
-
-/// One of the nine rights.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
-pub enum RightWord {
-    Access,
-    Erase,
-    Port,
-    Rectify,
-    Restrict,
-    Object,
-    Review,
-    Cancel,
-    Undo,
+json_enums! {
+    /// One of the nine rights.
+    #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+    pub enum RightWord {
+        Access,
+        Erase,
+        Port,
+        Rectify,
+        Restrict,
+        Object,
+        Review,
+        Cancel,
+        Undo,
+    }
 }
 
 impl RightWord {
@@ -393,7 +368,11 @@ impl RightWord {
 
     /// Whether it is about `data` or about a `contract`.
     pub fn family(self) -> &'static str {
-        if matches!(self, Self::Cancel | Self::Undo) { "contract" } else { "data" }
+        if self.is_about_contract() { "contract" } else { "data" }
+    }
+
+    pub fn is_about_contract(self) -> bool {
+        matches!(self, Self::Cancel | Self::Undo)
     }
 
     /// The id of one of its sentences.
@@ -402,16 +381,5 @@ impl RightWord {
     }
 }
 
-// Both enums list the rights in the same order.
-impl From<RightWord> for Right {
-    fn from(word: RightWord) -> Self {
-        Self::ALL[word as usize]
-    }
-}
-
-impl From<Right> for RightWord {
-    fn from(right: Right) -> Self {
-        use RightWord::*;
-        [Access, Erase, Port, Rectify, Restrict, Object, Review, Cancel, Undo][right as usize]
-    }
-}
+same_cases!(RightWord => Right: Access, Erase, Port, Rectify, Restrict, Object, Review, Cancel, Undo);
+same_cases!(Right => RightWord: Access, Erase, Port, Rectify, Restrict, Object, Review, Cancel, Undo);

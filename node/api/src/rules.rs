@@ -1,8 +1,6 @@
 //! Rules that answer asks for the user, and the loans that they made.
 
 use allod_protocol::{exchanges::rules::Flags, model::path::Selector};
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{AskFlagJson, DoneJson, Items, Time};
 
@@ -32,60 +30,57 @@ operations! {
     POST "/v1/grants/{id}/keep" KeepRuleLoan[id] -> DoneJson;
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
-pub enum RuleAction {
-    Refuse,
-    Lend,
+json_enums! {
+    #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+    pub enum RuleAction {
+        Refuse,
+        Lend,
+    }
 }
 
-/// One rule.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RuleJson {
-    pub rule: String,
-    pub action: RuleAction,
-    /// The id of the relationship that it is bound to; none for anybody.
-    pub relationship: Option<String>,
-    /// The present name of that peer; none if this home does not have the relationship.
-    pub who: Option<String>,
-    pub purposes: Vec<String>,
-    pub what: Vec<String>,
-    /// What it would lend now.
-    pub selectors: Vec<String>,
-    /// How many asks it has answered.
-    pub answered: u64,
-    pub last: Option<Time>,
-    pub last_peer: Option<String>,
-    /// The open asks that came before the rule, and that it would have refused.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub waiting: Vec<RuleWaitingJson>,
-}
+json_structs! {
+    /// One rule.
+    pub struct RuleJson {
+        rule: String,
+        action: RuleAction,
+        /// The id of the relationship that it is bound to; none for anybody.
+        relationship: Option<String>,
+        /// The present name of that peer; none if this home does not have the relationship.
+        who: Option<String>,
+        purposes: Vec<String>,
+        what: Vec<String>,
+        /// What it would lend now.
+        selectors: Vec<String>,
+        /// How many asks it has answered.
+        answered: u64,
+        last: Option<Time>,
+        last_peer: Option<String>,
+        /// The open asks that came before the rule, and that it would have refused.
+        waiting?: Vec<RuleWaitingJson>,
+    }
 
-/// An open ask that a rule would have refused.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RuleWaitingJson {
-    pub ask: String,
-    pub peer: String,
-}
+    /// An open ask that a rule would have refused.
+    pub struct RuleWaitingJson {
+        ask: String,
+        peer: String,
+    }
 
-/// A company to which a rule could lend.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RuleCandidateJson {
-    pub who: String,
-    pub selectors: Vec<String>,
-}
+    /// A company to which a rule could lend.
+    pub struct RuleCandidateJson {
+        who: String,
+        selectors: Vec<String>,
+    }
 
-/// A loan by a rule that the person has neither kept nor taken back.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RuleLoanJson {
-    pub grant: String,
-    pub peer: String,
-    pub selectors: Vec<String>,
-    pub purpose: String,
-    pub at: Time,
-    pub until: Option<Time>,
-    pub active: bool,
+    /// A loan by a rule that the person has neither kept nor taken back.
+    pub struct RuleLoanJson {
+        grant: String,
+        peer: String,
+        selectors: Vec<String>,
+        purpose: String,
+        at: Time,
+        until: Option<Time>,
+        active: bool,
+    }
 }
 
 impl AskFlagJson {

@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::ToSchema;
 
-use crate::{AskWay, Items, Letter, Time, ToldJson, Word};
+use crate::{AskWay, Items, Letter, Time, ToldJson, Word, convert_all};
 
 operations! {
     /// The ready sets of terms, and our own.
@@ -113,65 +113,61 @@ states! {
     }
 }
 
-/// A state in which a proposal waits for an answer.
-#[derive(Clone, Copy, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum OpenProposalState {
-    Proposed,
-    Countered,
+json_enums! {
+    /// A state in which a proposal waits for an answer.
+    pub enum OpenProposalState {
+        Proposed,
+        Countered,
+    }
 }
 
-/// A set of terms.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct TermsJson {
-    /// What `--terms` takes.
-    pub terms: String,
-    pub name: String,
-    pub clauses: Vec<ClauseJson>,
-    /// The purposes and classes that it is the default for, or `all`.
-    pub default_for: Vec<String>,
-    /// This company signs it without being asked.
-    pub accepted: bool,
+json_structs! {
+    /// A set of terms.
+    pub struct TermsJson {
+        /// What `--terms` takes.
+        terms: String,
+        name: String,
+        clauses: Vec<ClauseJson>,
+        /// The purposes and classes that it is the default for, or `all`.
+        default_for: Vec<String>,
+        /// This company signs it without being asked.
+        accepted: bool,
+    }
 }
 
 impl TermsJson {
     #[must_use]
     pub fn new(name: String, Listed { set, default_for, is_accepted }: Listed) -> Self {
-        Self { terms: set.name, name, clauses: each(&set.clauses), default_for, accepted: is_accepted }
+        Self { terms: set.name, name, clauses: convert_all(&set.clauses), default_for, accepted: is_accepted }
     }
 }
 
-/// One proposal.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ProposalJson {
-    pub proposal: String,
-    pub who: String,
-    /// `in` or `out`.
-    #[schema(value_type = String)]
-    pub direction: Word<AskWay>,
-    /// `proposed`, `countered`, `accepted` or `declined`. After a refused counter-offer the first text is `proposed`
-    /// again.
-    #[schema(value_type = String)]
-    pub state: Word<TermsState>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub agreement: Option<String>,
-    /// Hex of the agreement's hash, which grants name.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub hash: Option<String>,
-    /// What our side can answer now: some of `accept`, `decline` and `counter`.
-    #[schema(value_type = Vec<String>)]
-    pub answers: Vec<Word<TermsAnswerWord>>,
-    /// The text that is open or accepted.
-    pub clauses: Vec<ClauseJson>,
-    /// How that text differs from the person's first one.
-    pub changes: Vec<TermsChangeJson>,
-    /// The time of the last step.
-    pub at: Time,
-    pub until: Option<Time>,
-    /// Its time is over or the relationship is closed.
-    pub ended: bool,
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub told: Vec<ToldJson>,
+json_structs! {
+    /// One proposal.
+    pub struct ProposalJson {
+        proposal: String,
+        who: String,
+        /// `in` or `out`.
+        direction: Word<AskWay> as String,
+        /// `proposed`, `countered`, `accepted` or `declined`. After a refused counter-offer the first text is
+        /// `proposed` again.
+        state: Word<TermsState> as String,
+        agreement?: Option<String>,
+        /// Hex of the agreement's hash, which grants name.
+        hash?: Option<String>,
+        /// What our side can answer now: some of `accept`, `decline` and `counter`.
+        answers: Vec<Word<TermsAnswerWord>> as Vec<String>,
+        /// The text that is open or accepted.
+        clauses: Vec<ClauseJson>,
+        /// How that text differs from the person's first one.
+        changes: Vec<TermsChangeJson>,
+        /// The time of the last step.
+        at: Time,
+        until: Option<Time>,
+        /// Its time is over or the relationship is closed.
+        ended: bool,
+        told?: Vec<ToldJson>,
+    }
 }
 
 impl ProposalJson {
@@ -194,11 +190,11 @@ impl From<View> for ProposalJson {
             proposal: proposal.shown.long(),
             who: peer,
             direction: if proposal.is_ours { AskWay::Out } else { AskWay::In }.into(),
-            state: state_word(body.state()),
+            state: TermsState::from(body.state()).into(),
             agreement: proposal.agreement.map(|hash| AgreementId::of(&hash).long()),
             hash: proposal.agreement.map(|hash| hex(&hash)),
             answers: answers.copied().filter_map(answer_word).collect(),
-            clauses: each(&body.text().clauses),
+            clauses: convert_all(&body.text().clauses),
             changes: changes(&body.first.clauses, &body.text().clauses),
             at: body.steps.last().map(|step| Time(step.at)).unwrap_or_default(),
             until: body.until.map(Time),
@@ -208,20 +204,21 @@ impl From<View> for ProposalJson {
     }
 }
 
-/// Terms that both sides signed.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AgreementJson {
-    pub agreement: String,
-    pub who: String,
-    /// Our set with this text, or else the proposal's id. `terms show` takes either.
-    pub terms: String,
-    /// Hex. Every value that is lent under the agreement is sealed with it.
-    pub hash: String,
-    pub since: Time,
-    pub until: Option<Time>,
-    /// It is only kept as proof.
-    pub ended: bool,
-    pub signed: AgreementSignaturesJson,
+json_structs! {
+    /// Terms that both sides signed.
+    pub struct AgreementJson {
+        agreement: String,
+        who: String,
+        /// Our set with this text, or else the proposal's id. `terms show` takes either.
+        terms: String,
+        /// Hex. Every value that is lent under the agreement is sealed with it.
+        hash: String,
+        since: Time,
+        until: Option<Time>,
+        /// It is only kept as proof.
+        ended: bool,
+        signed: AgreementSignaturesJson,
+    }
 }
 
 impl From<View> for AgreementJson {
@@ -246,23 +243,22 @@ impl From<View> for AgreementJson {
     }
 }
 
-/// The two Ed25519 signatures that make an agreement, in Base64.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct AgreementSignaturesJson {
-    pub mine: String,
-    pub theirs: String,
-}
+json_structs! {
+    /// The two Ed25519 signatures that make an agreement, in Base64.
+    pub struct AgreementSignaturesJson {
+        mine: String,
+        theirs: String,
+    }
 
-/// The terms that the answer to an ask would go under.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct TermsChoiceJson {
-    /// `built_in`, `unsent`, `announced`, `differs`, `cannot_sign`, or the state of the proposal.
-    #[schema(value_type = String)]
-    pub state: Word<TermsState>,
-    pub proposal: Option<String>,
-    pub clauses: Vec<ClauseJson>,
-    /// How the company's terms differ from the person's, while that waits for an answer.
-    pub changes: Vec<TermsChangeJson>,
+    /// The terms that the answer to an ask would go under.
+    pub struct TermsChoiceJson {
+        /// `built_in`, `unsent`, `announced`, `differs`, `cannot_sign`, or the state of the proposal.
+        state: Word<TermsState> as String,
+        proposal: Option<String>,
+        clauses: Vec<ClauseJson>,
+        /// How the company's terms differ from the person's, while that waits for an answer.
+        changes: Vec<TermsChangeJson>,
+    }
 }
 
 impl TermsChoiceJson {
@@ -286,7 +282,12 @@ impl From<Choice> for TermsChoiceJson {
                 let (state, text) = (one.body.state(), &one.body.text().clauses);
                 let mine = if state == State::Countered { &one.body.first.clauses } else { text };
                 let proposal = Some(one.shown.long());
-                return Self { state: state_word(state), proposal, clauses: each(mine), changes: changes(mine, text) };
+                return Self {
+                    state: TermsState::from(state).into(),
+                    proposal,
+                    clauses: convert_all(mine),
+                    changes: changes(mine, text),
+                };
             }
             Standing::BuiltIn => TermsState::BuiltIn,
             Standing::Unsent { is_announced: false } => TermsState::Unsent,
@@ -295,30 +296,29 @@ impl From<Choice> for TermsChoiceJson {
             Standing::CannotSign => TermsState::CannotSign,
         };
         let changes = theirs.map(|theirs| changes(&mine.clauses, &theirs)).unwrap_or_default();
-        Self { state: state.into(), proposal: None, clauses: each(&mine.clauses), changes }
+        Self { state: state.into(), proposal: None, clauses: convert_all(&mine.clauses), changes }
     }
 }
 
-/// One point on which two texts differ. A side that says nothing on it has none.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct TermsChangeJson {
-    pub person: Option<ClauseJson>,
-    pub company: Option<ClauseJson>,
-}
+json_structs! {
+    /// One point on which two texts differ. A side that says nothing on it has none.
+    pub struct TermsChangeJson {
+        person: Option<ClauseJson>,
+        company: Option<ClauseJson>,
+    }
 
-/// One clause.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct ClauseJson {
-    /// The word of a ready clause, or `own`.
-    pub clause: String,
-    pub text: String,
-    /// `software`, `check` or `promise`.
-    #[schema(value_type = String)]
-    pub kept_by: Word<Enforcement>,
-    /// Its line in W3C DPV 2.3, which is compared and shown but never evaluated.
-    pub machine: String,
-    /// The signed sentence in each language.
-    pub sentences: BTreeMap<String, String>,
+    /// One clause.
+    pub struct ClauseJson {
+        /// The word of a ready clause, or `own`.
+        clause: String,
+        text: String,
+        /// `software`, `check` or `promise`.
+        kept_by: Word<Enforcement> as String,
+        /// Its line in W3C DPV 2.3, which is compared and shown but never evaluated.
+        machine: String,
+        /// The signed sentence in each language.
+        sentences: BTreeMap<String, String>,
+    }
 }
 
 impl ClauseJson {
@@ -343,11 +343,7 @@ impl ClauseJson {
 impl From<&Clause> for ClauseJson {
     fn from(clause: &Clause) -> Self {
         let ready = Ready::of(clause);
-        let kept_by = match ready.map(|ready| ready.kept_by) {
-            Some(KeptBy::Software) => Enforcement::Software,
-            Some(KeptBy::Check) => Enforcement::Check,
-            Some(KeptBy::Promise) | None => Enforcement::Promise,
-        };
+        let kept_by = ready.map_or(Enforcement::Promise, |ready| ready.kept_by.into());
         let json = Self {
             clause: ready.map_or(Self::OWN, |ready| ready.word).to_owned(),
             text: String::new(),
@@ -371,23 +367,14 @@ pub fn company_letter_stem(subject: &str, who: &str) -> String {
     format!("{subject}-{}", who.to_lowercase().replace(|letter: char| !letter.is_ascii_alphanumeric(), "-"))
 }
 
-fn each(clauses: &[Clause]) -> Vec<ClauseJson> {
-    clauses.iter().map(Into::into).collect()
-}
-
 fn changes(persons: &[Clause], companys: &[Clause]) -> Vec<TermsChangeJson> {
     let pairs = clauses::difference(persons, companys).into_iter();
     pairs.map(|pair| TermsChangeJson { person: pair.0.map(Into::into), company: pair.1.map(Into::into) }).collect()
 }
 
-const fn state_word(state: State) -> Word<TermsState> {
-    Word::Known(match state {
-        State::Proposed => TermsState::Proposed,
-        State::Countered => TermsState::Countered,
-        State::Accepted => TermsState::Accepted,
-        State::Declined => TermsState::Declined,
-    })
-}
+same_cases!(State => TermsState: Proposed, Countered, Accepted, Declined);
+same_cases!(OpenProposalState => State: Proposed, Countered);
+same_cases!(KeptBy => Enforcement: Software, Check, Promise);
 
 fn answer_word(verb: Verb) -> Option<Word<TermsAnswerWord>> {
     Some(Word::Known(match verb {

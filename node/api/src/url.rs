@@ -4,6 +4,12 @@
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Url(String);
 
+impl AsRef<str> for Url {
+    fn as_ref(&self) -> &str {
+        self.as_str()
+    }
+}
+
 impl Url {
     /// Begins with a path that needs no escaping.
     #[must_use]

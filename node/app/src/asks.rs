@@ -1,4 +1,4 @@
 //! Requests for fields, and their answers.
 
 mod alike;
-pub(crate) mod routes;
+pub mod routes;

@@ -5,7 +5,7 @@ use allod_core::failure::Failure;
 use allod_protocol::exchanges::breach::{self, Tell};
 
 use crate::{
-    server::{Api, Reply, Routes, input::selectors, read_time},
+    server::{Api, Reply, Routes, input::selectors, read_optional_time},
     shards::Others,
 };
 
@@ -24,7 +24,7 @@ async fn report_breach(api: Api, others: Others, new: ReportBreach) -> Reply<Bre
 }
 
 async fn tell(api: &Api, new: ReportBreach) -> Result<BreachToldJson, Failure> {
-    let since = new.since.as_deref().map(read_time).transpose()?;
+    let since = read_optional_time(&new.since)?;
     let mut page =
         Tell { selectors: selectors(&new.selectors)?, since, text: new.text, dry_run: new.dry_run, after: None };
     let mut all = BreachToldJson::default();
@@ -40,7 +40,7 @@ async fn tell(api: &Api, new: ReportBreach) -> Result<BreachToldJson, Failure> {
 }
 
 async fn list_breaches(api: Api, _: ListBreaches) -> Reply<Items<BreachJson>> {
-    Ok(Items::all(api.run(breach::List).await?.0))
+    Ok(Items::all(api.output(breach::List).await?))
 }
 
 async fn close_breach(api: Api, CloseBreach { id }: CloseBreach) -> Reply<DoneJson> {

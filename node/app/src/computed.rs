@@ -47,7 +47,7 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Result<
     if api.is_company() {
         return Err(Refusal::AnswersOfPersons {}.into());
     }
-    let (fixed, _) = api.run(List).await?;
+    let fixed = api.output(List).await?;
     let (as_of, answers) = (as_of.clone(), answers.to_vec());
     with_index(api, move |index| {
         let one = |answer| match fixed.iter().find(|one| one.is(answer, as_of.month())) {
@@ -126,7 +126,7 @@ pub async fn as_lent(
     if answers.is_empty() {
         return Ok(());
     }
-    let ((fixed, _), (mut grants, _)) = (api.run(List).await?, api.run(command::AccessPeer { peer }).await?);
+    let (fixed, mut grants) = (api.output(List).await?, api.output(command::AccessPeer { peer }).await?);
     grants.retain(|grant| grant.direction == Direction::Given);
     for answer in answers {
         let naming = grants.iter().filter(|grant| grant.selectors.contains(&answer.selector()));
@@ -157,7 +157,7 @@ pub async fn get(api: &Api, paths: &[Path]) -> Result<Option<Vec<FieldView>>, Fa
             {
                 return Err(Refusal::NoSuchAnswer { path: record.to_string() }.into());
             }
-            views.extend(api.run(command::Get::new(vec![path.clone()], None)).await?.0);
+            views.extend(api.output(command::Get::new(vec![path.clone()], None)).await?);
             continue;
         }
         let mut found = values(api, &as_of, &selectors, Missing::Skipped).await?;
@@ -172,7 +172,7 @@ pub async fn get(api: &Api, paths: &[Path]) -> Result<Option<Vec<FieldView>>, Fa
 /// The values that have left, newest first, if this is the path of an answer.
 pub async fn history(api: &Api, path: &str) -> Result<Option<Vec<FieldView>>, Failure> {
     let Some(answer) = ComputedAnswer::parse(path) else { return Ok(None) };
-    let (fixed, _) = api.run(List).await?;
+    let fixed = api.output(List).await?;
     let versions = fixed.iter().filter(|one| one.answer == answer).zip(1..);
     let mut views = Vec::from_iter(versions.map(|(one, version)| FieldView { version, ..fixed_view(api, one) }));
     views.reverse();

@@ -26,16 +26,16 @@ async fn list_gifts(api: Api, _: ListGifts) -> Reply<Items<GiftJson>> {
     let given = with_index(&api, |index| index.gifts()).await?.into_iter();
     let counts: BTreeMap<_, _> =
         given.filter_map(|(giver, kind, records)| Some(((giver, Kind::parse(&kind).ok()?), records))).collect();
-    let (decisions, _) = api.run(Decisions(counts.keys().cloned().collect())).await?;
+    let decisions = api.output(Decisions(counts.keys().cloned().collect())).await?;
     let json = |decision: Decision| {
         let records = counts.get(&(decision.giver, decision.kind.clone())).copied().unwrap_or(0);
         GiftJson::of(decision, records)
     };
-    Ok(Items { items: decisions.into_iter().map(json).collect(), next: None })
+    Ok(decisions.into_iter().map(json).collect())
 }
 
 async fn one_gift(api: Api, ShowGift { name: peer, kind }: ShowGift) -> Reply<GiftJson> {
-    let (decision, _) = api.run(Decided { peer, kind: read_kind(&kind)? }).await?;
+    let decision = api.output(Decided { peer, kind: read_kind(&kind)? }).await?;
     let giver = decision.giver;
     let mut newest = with_index(&api, move |index| index.given(giver, &kind)).await?;
     let gift = GiftJson::of(decision, newest.len() as u64);
@@ -44,17 +44,17 @@ async fn one_gift(api: Api, ShowGift { name: peer, kind }: ShowGift) -> Reply<Gi
 }
 
 async fn accept_gift(api: Api, AcceptGift { name: peer, kind }: AcceptGift) -> Reply<GiftJson> {
-    Ok(decide(&api, Decide { peer, kind: read_kind(&kind)?, accepts: true }).await?)
+    decide(&api, Decide { peer, kind: read_kind(&kind)?, accepts: true }).await
 }
 
 async fn refuse_gift(api: Api, RefuseGift { name: peer, kind }: RefuseGift) -> Reply<GiftJson> {
-    Ok(decide(&api, Decide { peer, kind: read_kind(&kind)?, accepts: false }).await?)
+    decide(&api, Decide { peer, kind: read_kind(&kind)?, accepts: false }).await
 }
 
 async fn decide(api: &Api, decide: Decide) -> Result<GiftJson, Failure> {
     // Unwanted gifts must be given back even if the caller disconnects.
     let decided = api.to_its_end(|api| async move {
-        let ((decision, unwanted), _) = api.run(decide).await?;
+        let (decision, unwanted) = api.output(decide).await?;
         let (giver, kind) = (decision.giver, decision.kind.to_string());
         let records = with_index(&api, move |index| index.given(giver, &kind)).await?;
         let mut gift = GiftJson::of(decision, records.len() as u64);

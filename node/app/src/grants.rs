@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use allod_api::{
-    FieldJson, GaveBackJson, GiveBack, GrantDetailJson, GrantDirection, GrantJson, GrantedJson, Items, Lend,
-    ListGrants, ListUses, PreviewGrant, RevokeGrant, RevokedJson, ShowAccess, ShowGrant, UsedJson, told,
+    FieldJson, GaveBackJson, GiveBack, GrantDetailJson, GrantJson, GrantedJson, Items, Lend, ListGrants, ListUses,
+    PreviewGrant, RevokeGrant, RevokedJson, ShowAccess, ShowGrant, UsedJson, convert_all, told,
 };
 use allod_protocol::{
     sharing::terms::choice::Loan,
-    step::command::{self, Direction, GrantState, Lending, Missing, Mode},
+    step::command::{self, GrantState, Lending, Missing, Mode},
 };
 
 use crate::{
@@ -16,7 +16,7 @@ use crate::{
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{field_path, read_mode_for, read_purpose, selectors},
-        page, read_time,
+        page, read_optional_time,
     },
 };
 
@@ -31,7 +31,7 @@ async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
         peer: request.peer,
         selectors,
         purpose: read_purpose(&request.purpose)?,
-        until: request.until.as_deref().map(read_time).transpose()?,
+        until: read_optional_time(&request.until)?,
         mode,
         terms: request.terms,
     };
@@ -48,7 +48,7 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     let (mut fields, mut stored) = (Vec::new(), all.clone());
     stored.retain(|selector| !selector.kind().is_computed());
     if !stored.is_empty() || all.is_empty() {
-        (fields, _) = api.run(command::Preview { peer: peer.clone(), selectors: stored, missing }).await?;
+        fields = api.output(command::Preview { peer: peer.clone(), selectors: stored, missing }).await?;
     }
     if let Some(preview) = api.host.hooks.preview {
         preview(&api, missing, &all, &mut fields).await?;
@@ -62,26 +62,22 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
 }
 
 async fn grants(api: Api, request: ListGrants) -> Reply<Items<GrantJson>> {
-    let direction = request.direction.map(|direction| match direction {
-        GrantDirection::Given => Direction::Given,
-        GrantDirection::Held => Direction::Held,
-    });
+    let direction = request.direction.map(Into::into);
     let page = page(request.limit, request.after)?;
-    let (listing, _) = api.run(command::Grants { direction, peer: request.peer, page }).await?;
-    Ok(Items::of(listing))
+    Ok(Items::of(api.output(command::Grants { direction, peer: request.peer, page }).await?))
 }
 
 async fn grant_detail(api: Api, ShowGrant { id }: ShowGrant) -> Reply<GrantDetailJson> {
-    let ((grant, entries, used), _) = api.run(command::GrantDetail { grant: id }).await?;
+    let (grant, entries, used) = api.output(command::GrantDetail { grant: id }).await?;
     Ok(GrantDetailJson {
         grant: grant.into(),
         entries: entries.into_iter().map(entry_json).collect(),
-        used: used.into_iter().map(UsedJson::from).collect(),
+        used: convert_all(used),
     })
 }
 
 async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBackJson> {
-    let ((grant, _, _), _) = api.run(command::GrantDetail { grant: id.clone() }).await?;
+    let (grant, _, _) = api.output(command::GrantDetail { grant: id.clone() }).await?;
     let removes = remove && grant.mode == Mode::Give;
     let mut answer = GaveBackJson { grant: grant.grant, told: Vec::new(), removed: removes.then_some(0) };
     if !removes || grant.state == GrantState::Active {
@@ -90,7 +86,7 @@ async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBac
     }
     let mut after = None;
     while let Some(sum) = &mut answer.removed {
-        let ((removed, next), _) = api.run(command::RemoveGift { grant: id.clone(), after }).await?;
+        let (removed, next) = api.output(command::RemoveGift { grant: id.clone(), after }).await?;
         *sum += removed;
         after = next;
         if after.is_none() {
@@ -111,23 +107,22 @@ async fn revoke(api: Api, RevokeGrant { id }: RevokeGrant) -> Reply<RevokedJson>
 
 async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     let peer = request.peer;
-    let since = request.since.as_deref().map(read_time).transpose()?;
+    let since = read_optional_time(&request.since)?;
     let mut page = page(request.limit, request.after)?;
     if let Some(since) = since.filter(|_| page.after.is_none()) {
         // The list is in order of time, and its cursor counts the lines to skip.
         let all = command::Page { limit: usize::MAX, after: None };
-        let (all, _) = api.run(command::Used { peer: peer.clone(), page: all }).await?;
+        let all = api.output(command::Used { peer: peer.clone(), page: all }).await?;
         page.after = Some(all.items.partition_point(|used| used.at < since).to_string());
     }
-    let (listing, _) = api.run(command::Used { peer, page }).await?;
-    Ok(Items::of(listing))
+    Ok(Items::of(api.output(command::Used { peer, page }).await?))
 }
 
 async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
-    let (grants, _) = match (request.path, request.peer) {
-        (Some(path), None) => api.run(command::AccessField { path: field_path(&path)? }).await?,
-        (None, Some(peer)) => api.run(command::AccessPeer { peer }).await?,
-        _ => return Err(bad_parameter("path", "or else \"peer\" is needed, and not both").into()),
+    let grants = match (request.path, request.peer) {
+        (Some(path), None) => api.output(command::AccessField { path: field_path(&path)? }).await?,
+        (None, Some(peer)) => api.output(command::AccessPeer { peer }).await?,
+        _ => return Err(bad_parameter("path", "or else \"peer\" is needed, and not both")),
     };
     Ok(Items::all(grants))
 }

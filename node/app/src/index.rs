@@ -46,7 +46,7 @@ pub async fn wipe(api: &Api) {
 
 async fn kinds(api: Api, _: ListKinds) -> Reply<Items<KindJson>> {
     let kinds = with_index(&api, |index| index.kinds()).await?;
-    Ok(Items::all(kinds.into_iter().map(|(kind, records)| KindJson { kind, records }).collect()))
+    Ok(kinds.into_iter().map(|(kind, records)| KindJson { kind, records }).collect())
 }
 
 async fn of_kind(api: Api, request: ListOfKind) -> Reply<Items<SortedRecordJson>> {
@@ -54,5 +54,5 @@ async fn of_kind(api: Api, request: ListOfKind) -> Reply<Items<SortedRecordJson>
     let limit = request.limit.unwrap_or(50).min(FOUND_MAX);
     let [skip, limit] = [skip, limit].map(|number| u32::try_from(number).unwrap_or(u32::MAX));
     let records = with_index(&api, move |index| index.records(&request.kind, skip, limit)).await?;
-    Ok(Items::all(records.into_iter().map(|(record, fields)| SortedRecordJson { record, fields }).collect()))
+    Ok(records.into_iter().map(|(record, fields)| SortedRecordJson { record, fields }).collect())
 }

@@ -9,7 +9,7 @@ extern crate allod_messages;
 #[macro_use]
 pub mod server;
 
-mod asks;
+pub mod asks;
 pub mod books;
 mod breaches;
 #[cfg(not(target_arch = "wasm32"))]

@@ -8,7 +8,7 @@ use allod_messages::{Facts, Lang, Messages};
 use allod_protocol::step::command::{self, EntryView, LogQuery};
 use serde_json::Value;
 
-use crate::server::{Api, Reply, Routes, page, read_time};
+use crate::server::{Api, Reply, Routes, page, read_optional_time};
 
 pub fn routes() -> Routes {
     routes!("log", [log, latest, verify])
@@ -54,21 +54,19 @@ fn entries(listing: command::Listing<EntryView>) -> Items<EntryJson> {
 
 async fn log(api: Api, request: ReadLog) -> Reply<Items<EntryJson>> {
     let peer = request.peer;
-    let since = request.since.as_deref().map(read_time).transpose()?;
+    let since = read_optional_time(&request.since)?;
     let page = page(request.limit, request.after)?;
-    let (listing, _) = api.run(command::Log { query: LogQuery { peer, since, page } }).await?;
-    Ok(entries(listing))
+    Ok(entries(api.output(command::Log { query: LogQuery { peer, since, page } }).await?))
 }
 
 async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
     let (peer, skip) = (request.peer, request.skip.unwrap_or(0));
     let limit = request.limit.unwrap_or(PAGE_DEFAULT).min(PAGE_MAX);
-    let (listing, _) = api.run(command::Latest { peer, skip, limit }).await?;
-    Ok(entries(listing))
+    Ok(entries(api.output(command::Latest { peer, skip, limit }).await?))
 }
 
 async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson> {
-    let (verified, _) = api.run(command::Verify { peer }).await?;
+    let verified = api.output(command::Verify { peer }).await?;
     let (gaps, gaps_of) = verified.gaps.into_iter().map(line).unzip();
     let heads = verified.heads.into_iter().map(|(log, seq, hash)| (log, HeadJson { seq, hash })).collect();
     Ok(VerifiedJson { ok: verified.ok, entries: verified.entries, gaps, gaps_of, heads })

@@ -1,11 +1,10 @@
 //! Routes that list, rename and sync paired peers: `/v1/peers` and `/v1/sync`.
 
 use allod_api::{
-    ChangesJson, ConcernJson, DomainJson, DomainState, DoneJson, DoubtJson, Items, ListChanges, ListPeers, ListUntold,
-    PeerJson, PositionJson, ProblemJson, RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time,
-    UntoldPeerJson,
+    ChangesJson, DomainJson, DomainState, DoneJson, Items, ListChanges, ListPeers, ListUntold, PeerJson, ProblemJson,
+    RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time, UntoldPeerJson,
 };
-use allod_core::{domain_file::key_text, failure::Failure, limits::PAGE_MAX};
+use allod_core::{domain_file::key_text, failure::Failure};
 use allod_protocol::{
     model::{address::any_is_open_to_all, time::Timestamp},
     operations::view::AllUntold,
@@ -13,7 +12,7 @@ use allod_protocol::{
         domain::{self, Standing},
         naming::{SetAccount, SetCustomer},
     },
-    step::command::{self, Direction, GrantView, Page, PeerState, PeerView},
+    step::command::{self, Direction, GrantView, PeerState, PeerView},
 };
 
 use crate::server::{Api, Reply, Routes};
@@ -24,6 +23,17 @@ pub fn routes() -> Routes {
 
 pub fn problem_json(id: &str, at: Timestamp) -> ProblemJson {
     ProblemJson { id: id.into(), message: allod_messages::english(id).0, at: Time(at), peer: None }
+}
+
+/// Whether calls to this peer fail, and it has neither a public address nor a market in common with us. One that
+/// gives out only this machine's own addresses is here, or never wanted to be called.
+#[must_use]
+pub fn needs_market(peer: &PeerView, is_here: bool) -> bool {
+    // One that we have left still has to hear of it.
+    let has_not_heard = peer.state == PeerState::Closed && peer.queued > 0 && !peer.other_markets.is_empty();
+    let is_missed = (peer.state == PeerState::Paired || has_not_heard) && !peer.online && peer.markets.is_empty();
+    let is_elsewhere = peer.last_problem.is_some() && !is_here || !peer.other_markets.is_empty();
+    is_missed && is_elsewhere && !any_is_open_to_all(&peer.addresses)
 }
 
 pub fn domain_json(standing: Standing) -> DomainJson {
@@ -39,67 +49,23 @@ pub fn domain_json(standing: Standing) -> DomainJson {
     DomainJson { name: standing.domain, key, state: state.into(), checked }
 }
 
-/// Whether calls to this peer fail, and it has neither a public address nor a market in common with us. One that
-/// gives out only this machine's own addresses is here, or never wanted to be called.
-#[must_use]
-pub fn needs_market(peer: &PeerView, is_here: bool) -> bool {
-    // One that we have left still has to hear of it.
-    let has_not_heard = peer.state == PeerState::Closed && peer.queued > 0 && !peer.other_markets.is_empty();
-    let is_missed = (peer.state == PeerState::Paired || has_not_heard) && !peer.online && peer.markets.is_empty();
-    let is_elsewhere = peer.last_problem.is_some() && !is_here || !peer.other_markets.is_empty();
-    is_missed && is_elsewhere && !any_is_open_to_all(&peer.addresses)
-}
-
-pub fn peer_json(api: &Api, peer: PeerView) -> PeerJson {
+/// A peer, with the three fields that `From` leaves empty.
+pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
     let needs_market =
         needs_market(&peer, api.host.hooks.only_here.is_some_and(|only_here| only_here(&peer.addresses)));
-    let concerns = peer.concerns.iter().map(|concern| concern.line());
-    PeerJson {
-        id: peer.id.long(),
-        peer: peer.peer,
-        kind: peer.kind.map(Into::into),
-        calls_itself: peer.calls_itself,
-        account: peer.account,
-        customer: peer.customer,
-        self_named: peer.self_named,
-        by_code: peer.by_code,
-        words: peer.words,
-        domain: peer.domain.map(domain_json),
-        since: Time(peer.since),
-        online: peer.online,
-        via: peer.via.map(Into::into),
-        markets: peer.markets.iter().map(ToString::to_string).collect(),
-        other_markets: peer.other_markets.iter().map(ToString::to_string).collect(),
-        needs_market,
-        next_visit: peer.next_visit.and_then(Time::unless_never),
-        last_seen: peer.last_seen.and_then(Time::unless_never),
-        lease_until: peer.lease_until.and_then(Time::unless_never),
-        theirs: PositionJson { seq: peer.theirs_seq },
-        mine: PositionJson { seq: peer.mine_seq },
-        state: peer.state.into(),
-        knows_newer: peer.knows_newer,
-        needs_letters: peer.needs_letters,
-        doubts: peer.doubts.into_iter().map(DoubtJson::from).collect(),
-        queued: peer.queued,
-        due: peer.due,
-        addresses: peer.addresses,
-        concerns: concerns.map(|(id, count)| ConcernJson { id: id.to_owned(), count }).collect(),
-        untold: peer.untold.map(Into::into),
-        last_problem: peer.last_problem.map(|(id, at)| problem_json(id, at)),
-    }
+    let last_problem = peer.last_problem.map(|(id, at)| problem_json(id, at));
+    PeerJson { domain: peer.domain.take().map(domain_json), needs_market, last_problem, ..peer.into() }
 }
 
 async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
     /// A shard has too many for one step, in which nobody else would be served.
     const PEERS_PER_STEP: usize = 100;
     if api.host.shard.is_none() {
-        return Ok(Items::all(
-            api.run(command::Peers {}).await?.0.into_iter().map(|peer| peer_json(&api, peer)).collect(),
-        ));
+        return Ok(api.output(command::Peers {}).await?.into_iter().map(|peer| peer_json(&api, peer)).collect());
     }
     let (mut peers, mut after) = (Vec::<PeerJson>::new(), None);
     loop {
-        let (page, _) = api.run(command::SomePeers { after, limit: PEERS_PER_STEP }).await?;
+        let page = api.output(command::SomePeers { after, limit: PEERS_PER_STEP }).await?;
         after = page.get(PEERS_PER_STEP - 1).map(|last| last.id);
         peers.extend(page.into_iter().map(|peer| peer_json(&api, peer)));
         if after.is_none() {
@@ -111,8 +77,8 @@ async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
 
 async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
     let all =
-        api.run(AllUntold).await?.0.into_iter().map(|(peer, untold)| UntoldPeerJson { peer, untold: untold.into() });
-    Ok(Items::all(all.collect()))
+        api.output(AllUntold).await?.into_iter().map(|(peer, untold)| UntoldPeerJson { peer, untold: untold.into() });
+    Ok(all.collect())
 }
 
 async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
@@ -124,8 +90,8 @@ async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
     })
 }
 
-async fn peer(api: Api, ShowPeer { name }: ShowPeer) -> Reply<PeerJson> {
-    Ok(peer_json(&api, api.run(command::Peer { name }).await?.0))
+pub(crate) async fn peer(api: Api, ShowPeer { name }: ShowPeer) -> Reply<PeerJson> {
+    Ok(peer_json(&api, api.output(command::Peer { name }).await?))
 }
 
 async fn rename(api: Api, request: RenamePeer) -> Reply<DoneJson> {
@@ -134,33 +100,22 @@ async fn rename(api: Api, request: RenamePeer) -> Reply<DoneJson> {
 }
 
 async fn peer_account(api: Api, request: SetPeerAccount) -> Reply<PeerJson> {
-    let id = api.run(SetAccount { peer: request.name, account: request.account }).await?.0;
+    let id = api.output(SetAccount { peer: request.name, account: request.account }).await?;
     peer(api, ShowPeer::new(id.long())).await
 }
 
 async fn peer_customer(api: Api, request: SetPeerCustomer) -> Reply<PeerJson> {
-    let id = api.run(SetCustomer { peer: request.name, customer: request.customer }).await?.0;
+    let id = api.output(SetCustomer { peer: request.name, customer: request.customer }).await?;
     peer(api, ShowPeer::new(id.long())).await
 }
 
 async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {
-    Ok(Items::all(
-        api.run(command::Sync { peer: request.peer }).await?.0.into_iter().map(|peer| peer_json(&api, peer)).collect(),
-    ))
+    Ok(api.output(command::Sync { peer: request.peer }).await?.into_iter().map(|peer| peer_json(&api, peer)).collect())
 }
 
 /// Everything that the person lends or has lent, to one peer or to all.
 pub async fn loans(api: &Api, peer: Option<String>) -> Result<Vec<GrantView>, Failure> {
-    let (mut all, mut after) = (Vec::new(), None);
-    loop {
-        let (direction, page) = (Some(Direction::Given), Page { limit: PAGE_MAX, after });
-        let (listing, _) = api.run(command::Grants { direction, peer: peer.clone(), page }).await?;
-        all.extend(listing.items);
-        after = listing.next;
-        if after.is_none() {
-            return Ok(all);
-        }
-    }
+    api.list_all(|page| command::Grants { direction: Some(Direction::Given), peer: peer.clone(), page }).await
 }
 
 /// The name by which the engine knows the peer that the user named.

@@ -2,7 +2,7 @@
 
 mod lent;
 
-use allod_api::{FoundJson, Items, Search, Time, Word};
+use allod_api::{FoundJson, Items, Search, Time, Word, convert_all};
 use allod_core::index::SearchHit;
 
 use self::lent::LentSearch;
@@ -33,7 +33,7 @@ async fn search(api: Api, request: Search) -> Reply<Items<FoundJson>> {
     let end = skip.saturating_add(limit);
     let (items, has_more) = if let Some(peer) = request.from {
         let (found, has_more) = LentSearch { peer, text, kind, purpose, after: None }.read(&api, skip, limit).await?;
-        (found.into_iter().map(Into::into).collect(), has_more)
+        (convert_all(found), has_more)
     } else {
         let kind = kind.map(|kind| kind.to_string());
         let found = with_index(&api, move |index| index.search(&text, kind.as_deref(), end.saturating_add(1))).await?;

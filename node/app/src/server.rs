@@ -12,21 +12,27 @@ pub mod document;
 pub(crate) mod errors;
 mod hooks;
 pub mod input;
+mod keyword;
 pub mod rows;
 mod rules;
 
 use std::{
     convert::Infallible,
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex},
 };
 
 use allod_core::{
-    event_buffer::EventBuffer, failure::Failure, kind::KindWord, market::clients::Clients, system::System,
+    event_buffer::EventBuffer,
+    failure::Failure,
+    kind::KindWord,
+    limits::PAGE_MAX,
+    market::clients::Clients,
+    system::{System, locked, until_reached},
 };
 use allod_protocol::{
-    model::time::Timestamp,
-    step::command::{Answer, Command},
+    model::{refusal::Code, time::Timestamp},
+    step::command::{Answer, Command, Listing, Page},
 };
 use axum::{
     extract::FromRequestParts,
@@ -35,7 +41,7 @@ use axum::{
 use tokio::sync::watch::Receiver;
 
 pub use self::{
-    errors::{ApiError, internal, read_time},
+    errors::{ApiError, internal, read_optional_time, read_time},
     hooks::Hooks,
     input::{Parameters, bad_parameter, page},
     routes::{Answers, Reply, Routes},
@@ -83,6 +89,37 @@ impl Api {
     /// Runs a command in the engine. Returns its output, and who has received what it wrote.
     pub async fn run<C: Command>(&self, command: C) -> Result<Answer<C::Output>, Failure> {
         self.system().run(command).await
+    }
+
+    /// Runs a command, and returns only its output.
+    pub async fn output<C: Command>(&self, command: C) -> Reply<C::Output> {
+        Ok(self.run(command).await?.0)
+    }
+
+    /// Like [`Self::output`], but returns `None` if what the command names is not found.
+    pub async fn find<C: Command>(&self, command: C) -> Reply<Option<C::Output>> {
+        match self.output(command).await {
+            Err(failure) if failure.code == Code::NotFound => Ok(None),
+            output => output.map(Some),
+        }
+    }
+
+    /// Reads all pages of a listing, each in its own step.
+    pub async fn list_all<T, C: Command<Output = Listing<T>>>(&self, command: impl Fn(Page) -> C) -> Reply<Vec<T>> {
+        let (mut all, mut after) = (Vec::new(), None);
+        loop {
+            let listing = self.output(command(Page { limit: PAGE_MAX, after })).await?;
+            all.extend(listing.items);
+            after = listing.next;
+            if after.is_none() {
+                return Ok(all);
+            }
+        }
+    }
+
+    /// Runs background work until it ends or the node stops.
+    pub async fn until_stopped(&self, work: impl Future<Output = ()>) {
+        until_reached(self.stopping(), work).await;
     }
 
     /// Runs the work to completion even if its caller disconnects.
@@ -144,9 +181,4 @@ impl FromRequestParts<Self> for Api {
 
 pub fn shown(uri: &Uri) -> String {
     uri.path().chars().take(128).collect()
-}
-
-/// Locks state that stays valid even if its holder panicked.
-pub fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
-    state.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -42,5 +42,5 @@ pub async fn lend<C: Command>(
 
 /// Returns the terms under which an ask would be granted. If there are none, answering the ask reports why.
 pub async fn choice_for(api: &Api, ask: &str) -> Option<TermsChoiceJson> {
-    Some(api.run(Choose { loan: Loan::Asked(ask.to_owned()), named: None, propose: false }).await.ok()?.0.into())
+    Some(api.output(Choose { loan: Loan::Asked(ask.to_owned()), named: None, propose: false }).await.ok()?.into())
 }

@@ -25,7 +25,10 @@ use crate::{
     grants,
     peers::shown,
     rules::note_flags,
-    terminal::{CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, Table, asking, forms, notes::Notes},
+    terminal::{
+        CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, Table, asking, forms, joined::Joined,
+        notes::Notes,
+    },
     terms::choice_lines,
 };
 
@@ -37,45 +40,44 @@ commands! {
     Decline(DeclineArgs) => decline, Notes::json::<DoneJson>().example("allod asks --in");
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct AskArgs {
     #[command(subcommand)]
-    pub action: Option<AskAction>,
+    action: Option<AskAction>,
     #[command(flatten)]
-    pub request: Option<NewAskArgs>,
+    request: Option<NewAskArgs>,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum AskAction {
     Withdraw { ask: String },
     Everybody(Box<everybody::EverybodyArgs>),
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct NewAskArgs {
-    #[arg(value_name = "PEER", required = true)]
-    pub peer: String,
+    #[arg(required = true)]
+    peer: String,
     #[arg(value_name = "PATH")]
-    pub paths: Vec<String>,
+    paths: Vec<String>,
     #[arg(long, value_name = "PATH")]
-    pub optional: Vec<String>,
-    #[arg(long, value_name = "PURPOSE", required = true)]
-    pub purpose: String,
+    optional: Vec<String>,
+    #[arg(long, required = true)]
+    purpose: String,
     #[arg(long, value_name = "TEXT")]
-    pub reason: Option<String>,
+    reason: Option<String>,
     #[arg(long, value_name = "TEXT")]
-    pub benefit: Option<String>,
+    benefit: Option<String>,
     #[arg(long, value_name = "TIME")]
-    pub until: Option<String>,
-    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
-    pub mode: Option<String>,
+    until: Option<String>,
+    #[arg(long, value_parser = forms::MODES)]
+    mode: Option<String>,
     #[arg(long, value_name = "REF")]
-    pub terms: Option<String>,
+    terms: Option<String>,
 }
 
-pub async fn ask(session: &Session, args: AskArgs) -> Done {
-    let screen = &session.screen;
+async fn ask(session: &Session, args: AskArgs) -> Done {
     match args.action {
         Some(AskAction::Withdraw { ask }) => {
             return session.order(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask)).await;
@@ -87,14 +89,14 @@ pub async fn ask(session: &Session, args: AskArgs) -> Done {
     if args.paths.is_empty() && args.optional.is_empty() {
         return Err(CliError::usage("cli-nothing-asked"));
     }
-    let (purpose, until) = (forms::purpose(&args.purpose)?, forms::end(session, args.until.as_deref())?);
+    let (purpose, until) = (forms::purpose(&args.purpose)?, session.typed_end(args.until.as_deref())?);
     let NewAskArgs { peer, paths: selectors, optional, reason, benefit, mode, terms, .. } = args;
     let request = SendAsk { peer, selectors, purpose, optional, reason, benefit, until, mode, terms };
-    let Some(answer) = session.answer(&request).await? else { return Ok(()) };
+    let answer = session.answer(&request).await?;
     let id = if answer.state == AskDelivery::Queued { "ask-queued" } else { "ask-sent" };
-    screen.say(msg!(id, ask = answer.ask, peer = request.peer))?;
+    session.say(msg!(id, ask = answer.ask, peer = request.peer))?;
     if request.mode.is_none() && forms::names_an_answer(&[request.selectors, request.optional].concat()) {
-        screen.say("answers-asked-once")?;
+        session.say("answers-asked-once")?;
     }
     Ok(())
 }
@@ -105,27 +107,27 @@ fn selectors(screen: &Screen, ask: &AskJson) -> String {
         let selector = forms::text(&item.selector);
         if item.required { selector } else { screen.text(msg!("optional", selector)) }
     });
-    each.collect::<Vec<_>>().join(", ")
+    each.joined(", ")
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct AsksArgs {
     #[command(subcommand)]
-    pub action: Option<AsksAction>,
+    action: Option<AsksAction>,
     #[arg(long = "in", conflicts_with = "outgoing")]
-    pub incoming: bool,
+    incoming: bool,
     #[arg(long = "out")]
-    pub outgoing: bool,
+    outgoing: bool,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum AsksAction {
     Show { ask: String },
 }
 
-pub async fn asks(session: &Session, args: AsksArgs) -> Done {
+async fn asks(session: &Session, args: AsksArgs) -> Done {
     if let Some(AsksAction::Show { ask }) = args.action {
         return show(session, &ask).await;
     }
@@ -139,43 +141,42 @@ fn row(screen: &Screen, ask: &AskJson) -> Row {
 }
 
 fn properties(screen: &Screen, ask: &AskJson) -> Row {
-    vec![
-        ("column-ask", forms::short(&ask.ask)),
-        ("column-peer", forms::text(&ask.peer)),
-        ("column-direction", screen.term("ask-direction", ask.direction.as_str())),
-        ("column-selectors", selectors(screen, ask)),
-        ("column-purpose", screen.purpose(&ask.purpose)),
-        ("column-reason", forms::text(&ask.reason)),
-        ("column-benefit", forms::text(&ask.benefit)),
-        ("column-mode", screen.term("mode", ask.mode.as_str())),
-        ("column-until", forms::until(screen, &ask.until)),
-        ("column-at", screen.time(&ask.at)),
-        ("column-state", screen.term("ask-state", ask.state.as_str())),
-        ("column-declined-because", forms::text(&ask.declined_because)),
-        ("column-grant", forms::short(&ask.grant)),
-    ]
+    row! {
+        "column-ask" => forms::short(&ask.ask),
+        "column-peer" => ask.peer,
+        "column-direction" => screen.term("ask-direction", &ask.direction),
+        "column-selectors" => selectors(screen, ask),
+        "column-purpose" => screen.purpose(&ask.purpose),
+        "column-reason" => ask.reason,
+        "column-benefit" => ask.benefit,
+        "column-mode" => screen.term("mode", &ask.mode),
+        "column-until" => screen.until(&ask.until),
+        "column-at" => screen.time(&ask.at),
+        "column-state" => screen.term("ask-state", &ask.state),
+        "column-declined-because" => ask.declined_because,
+        "column-grant" => forms::short(&ask.grant),
+    }
 }
 
 async fn show(session: &Session, id: &str) -> Done {
-    let screen = &session.screen;
-    let Some(detail) = session.answer(ShowAsk::new(id)).await? else { return Ok(()) };
+    let detail = session.answer(ShowAsk::new(id)).await?;
     let ask = &detail.ask;
-    screen.properties(&properties(screen, ask))?;
-    choice_lines(screen, &ask.ask, &ask.peer, detail.under.as_ref()).iter().try_for_each(|line| screen.print(line))?;
-    note_flags(screen, &detail.flags);
+    session.properties(&properties(session, ask))?;
+    session.print_lines(choice_lines(session, &ask.ask, &ask.peer, detail.under.as_ref()))?;
+    note_flags(session, &detail.flags);
     let AskDetailJson { ask, mut values, agent, .. } = with_alike(session, detail, asking::has_terminal()).await?;
     let unset = unset(&ask, &values);
-    values.extend(unset.iter().map(|selector| no_value_yet(screen, selector)));
+    values.extend(unset.iter().map(|selector| no_value_yet(session, selector)));
     if !values.is_empty() {
-        screen.print("")?;
+        session.print("")?;
         let peer = forms::text(&ask.peer);
-        let leaving = screen.text(msg!("would-leave", peer = &*peer));
+        let leaving = session.text(msg!("would-leave", peer = &*peer));
         let who = match agent {
-            Some(agent) => goes_to(screen, &agent.runs_at),
+            Some(agent) => goes_to(session, &agent.runs_at),
             None => shown::unproven_of(session, &peer).await,
         };
-        screen.print(&format!("{leaving} {who}"))?;
-        screen.table(values_table(screen, &values))?;
+        session.print(&format!("{leaving} {who}"))?;
+        session.table(values_table(session, &values))?;
     }
     if is_ours_to_answer(&ask) {
         // An optional field needs its own yes, so the suggested command leaves it out.
@@ -183,24 +184,24 @@ async fn show(session: &Session, id: &str) -> Done {
         lent.retain(|selector| is_preselected(&ask, selector));
         let lent = only(&lent);
         let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
-        screen.print("")?;
-        screen.say(msg!(if part { "asks-next-part" } else { "asks-next" }, ask = &ask.ask, lent))?;
+        session.print("")?;
+        session.say(msg!(if part { "asks-next-part" } else { "asks-next" }, ask = &ask.ask, lent))?;
     }
     Ok(())
 }
 
 /// Offers to copy a similar value into each missing field. Returns the updated ask.
 async fn with_alike(session: &Session, detail: AskDetailJson, may_ask: bool) -> Done<AskDetailJson> {
-    let (screen, ask) = (&session.screen, &detail.ask);
+    let ask = &detail.ask;
     let mut items = Vec::new();
-    for alike in detail.alike.iter().filter(|_| !screen.is_json()) {
+    for alike in detail.alike.iter().filter(|_| !session.is_json()) {
         let (selector, value) = (forms::text(&alike.selector), forms::value(&alike.value));
         let facts = facts!(peer = &ask.peer, selector = &selector, there = &alike.path, value = &value);
         if !may_ask {
             let escaped = if value.starts_with('@') { format!("@{value}") } else { value };
             let line = format!("{selector}={}", for_shell(&escaped));
-            screen.note(&screen.text(msg!("ask-alike", line, ..facts)));
-        } else if asking::confirm(session, msg!("ask-alike-copy", ..facts)).await? {
+            session.notice(msg!("ask-alike", line, ..facts));
+        } else if session.confirm(msg!("ask-alike-copy", ..facts)).await? {
             items.push(SetItemJson::new(selector, value));
         }
     }
@@ -250,7 +251,7 @@ fn lendable<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
 
 /// Formats selectors as the options that follow `answer ASK`.
 fn only(selectors: &[&str]) -> String {
-    selectors.iter().map(|selector| format!("--only {}", for_shell(selector))).collect::<Vec<_>>().join(" ")
+    selectors.iter().map(|selector| format!("--only {}", for_shell(selector))).joined(" ")
 }
 
 /// Returns the placeholder row for a selector without a value.
@@ -260,30 +261,32 @@ fn no_value_yet(screen: &Screen, selector: &str) -> FieldJson {
 
 fn values_table(screen: &Screen, values: &[FieldJson]) -> Table {
     let row = |screen: &Screen, item: &FieldJson| {
-        vec![("column-path", forms::text(&item.path)), ("column-value", forms::leaving_value(screen, item))]
+        row! {
+            "column-path" => item.path,
+            "column-value" => screen.leaving_value(item),
+        }
     };
     screen.tabulate(values, row)
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct AnswerArgs {
-    pub ask: String,
+    ask: String,
     #[arg(long, value_name = "PATH")]
-    pub only: Vec<String>,
+    only: Vec<String>,
     #[arg(long, value_name = "TIME")]
-    pub until: Option<String>,
-    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
-    pub mode: Option<String>,
+    until: Option<String>,
+    #[arg(long, value_parser = forms::MODES)]
+    mode: Option<String>,
     #[arg(long, value_name = "REF")]
-    pub terms: Option<String>,
+    terms: Option<String>,
     #[arg(long, short)]
-    pub yes: bool,
+    yes: bool,
 }
 
-pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
+async fn answer(session: &Session, args: AnswerArgs) -> Done {
     let consent = asking::consent(args.yes);
-    let until = forms::end(session, args.until.as_deref())?;
-    let screen = &session.screen;
+    let until = session.typed_end(args.until.as_deref())?;
     let detail = session.call(ShowAsk::new(&args.ask)).await?;
     // An ask that has ended is refused before any question.
     if detail.ask.state != AskState::Open {
@@ -298,16 +301,16 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
         let known = session.call(ShowPeer::new(&peer)).await?;
         shown::can_be_lent_to(&known)?;
         consent.required()?;
-        unproven = Some(shown::unproven(screen, &known));
-        say_who_asks(screen, &detail.ask);
+        unproven = Some(shown::unproven(session, &known));
+        say_who_asks(session, &detail.ask);
     }
-    let under = detail.under.as_ref().filter(|_| args.terms.is_none() && !screen.is_json());
-    choice_lines(screen, &detail.ask.ask, &peer, under).iter().for_each(|line| screen.note(line));
+    let under = detail.under.as_ref().filter(|_| args.terms.is_none() && !session.is_json());
+    session.note_lines(choice_lines(session, &detail.ask.ask, &peer, under));
     if under.is_some_and(TermsChoiceJson::needs_answer) {
         return Err(Refusal::TermsDiffer { peer, id: detail.ask.ask }.into());
     }
-    if consent == Consent::Asked || !screen.is_json() {
-        note_flags(screen, &detail.flags);
+    if session.has_reader(consent) {
+        note_flags(session, &detail.flags);
     }
     let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent == Consent::Asked).await?;
     let unset = unset(&ask, &values);
@@ -330,11 +333,11 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
             msg!("cli-ask-no-value", ask = &ask.ask, missing = missing.join(", "), path = *first, lent = only(&lent));
         return Err(CliError::failed(Code::NotFound, message));
     }
-    if consent == Consent::Asked || !screen.is_json() {
+    if session.has_reader(consent) {
         values.retain(|value| is_chosen(leaves_as(value)));
         if !values.is_empty() {
             let unset = unset.iter().filter(|selector| is_chosen(selector));
-            values.extend(unset.map(|selector| no_value_yet(screen, selector)));
+            values.extend(unset.map(|selector| no_value_yet(session, selector)));
         }
         let end = until.timestamp().or(ask.until.timestamp());
         let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
@@ -343,27 +346,25 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> Done {
             None => shown::unproven_of(session, &peer).await,
         };
         let recipient = grants::Recipient { name: &peer, unproven: &unproven };
-        grants::show_leaving(screen, recipient, &values, &ask.purpose, end, mode, consent)?;
+        grants::show_leaving(session, recipient, &values, &ask.purpose, end, mode, consent)?;
     }
-    asking::confirm_or_end(session, consent, msg!("grant-ask", peer)).await?;
-    let answer =
-        session.json(AnswerAsk::new(args.ask).only(chosen).until(until).mode(args.mode).terms(args.terms)).await?;
-    grants::say_granted(session, &answer)
+    session.confirm_or_end(consent, msg!("grant-ask", peer)).await?;
+    let request = AnswerAsk::new(args.ask).only(chosen).until(until).mode(args.mode).terms(args.terms);
+    grants::say_granted(session, session.answer(request).await?)
 }
 
 /// Reminds the person of open asks after another command. A failure here does not fail that command.
 pub async fn say_waiting(session: &Session) {
-    if session.screen.is_json() || !asking::has_terminal() {
+    if session.is_json() || !asking::has_terminal() {
         return;
     }
     let Ok(asks) = session.call(ListAsks::new().direction(AskWay::In).limit(500)).await else { return };
     let open: Vec<&AskJson> = asks.items.iter().filter(|ask| ask.state == AskState::Open).collect();
-    let line = match open[..] {
-        [] => return,
-        [ask] => session.screen.text(msg!("asked-of-you", peer = &ask.peer, count = asked(ask).count())),
-        _ => session.screen.text(msg!("asks-wait", count = open.len())),
-    };
-    session.screen.note(&line);
+    match open[..] {
+        [] => {}
+        [ask] => session.notice(msg!("asked-of-you", peer = &ask.peer, count = asked(ask).count())),
+        _ => session.notice(msg!("asks-wait", count = open.len())),
+    }
 }
 
 /// Prints who asks, for what and why. This comes before the first prompt.
@@ -396,17 +397,17 @@ pub async fn choose(
         let selector = item.selector.as_str();
         let asking = !item.required && consent == Consent::Asked;
         if asking && is_field(selector) && unset.contains(&selector) {
-            session.screen.note(&session.screen.text(msg!("answer-left-out", selector)));
+            session.notice(msg!("answer-left-out", selector));
             continue;
         }
         let lent = match (item.delicate, consent) {
             (true, Consent::Given) => {
-                session.screen.remark(msg!("answer-delicate-left-out", selector));
+                session.remark(msg!("answer-delicate-left-out", selector));
                 false
             }
-            (true, _) => asking::confirm(session, msg!("answer-delicate-ask", selector)).await?,
+            (true, _) => session.confirm(msg!("answer-delicate-ask", selector)).await?,
             (false, Consent::Given) => true,
-            (false, _) => item.required || asking::confirm(session, msg!("answer-optional-ask", selector)).await?,
+            (false, _) => item.required || session.confirm(msg!("answer-optional-ask", selector)).await?,
         };
         if lent {
             chosen.push(selector.to_owned());
@@ -415,27 +416,27 @@ pub async fn choose(
     Ok(chosen)
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct DeclineArgs {
-    pub ask: String,
+    ask: String,
     #[arg(long, value_name = "TEXT")]
-    pub reason: Option<String>,
+    reason: Option<String>,
 }
 
-pub async fn decline(session: &Session, args: DeclineArgs) -> Done {
+async fn decline(session: &Session, args: DeclineArgs) -> Done {
     session.order(DeclineAsk::new(&args.ask).reason(args.reason), msg!("decline-done", ask = args.ask)).await
 }
 
 /// Answers an assistant's ask. Fields without a value are left out, since an assistant can only guess at paths.
 async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &AgentAskJson, args: AnswerArgs) -> Done {
-    let (screen, ask, until) = (&session.screen, &detail.ask, forms::end(session, args.until.as_deref())?);
+    let (ask, until) = (&detail.ask, session.typed_end(args.until.as_deref())?);
     let (now, consent) = (time_text::now(), asking::consent(args.yes));
     let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
     let end = until.timestamp().unwrap_or(usual);
     if end > now.after(AGENT_LOAN_MAX) {
         return Err(Refusal::AgentTerms { peer: ask.peer.clone() }.into());
     }
-    let facts = facts!(peer = &ask.peer, ask = &ask.ask, until = screen.moment(end));
+    let facts = facts!(peer = &ask.peer, ask = &ask.ask, until = session.moment(end));
     if detail.values.is_empty() {
         return Err(CliError::failed(Code::NotFound, msg!("agent-no-values", ..facts)));
     }
@@ -444,20 +445,25 @@ async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &Age
     if only.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ..facts)));
     }
-    if consent == Consent::Asked || !screen.is_json() {
+    if session.has_reader(consent) {
         let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)).cloned());
-        screen.note(&screen.text(msg!("agent-would-get", ..facts)));
-        screen.note(&screen.draw(values_table(screen, &values)));
-        screen.note(&screen.text(msg!("leaving-purpose", purpose = screen.purpose(&ask.purpose))));
-        let reason = screen.text(msg!("agent-quoted", reason = forms::text(&ask.reason)));
-        screen.note(&format!("{reason} {}\n{}", screen.text("agent-own-words"), goes_to(screen, &agent.runs_at)));
+        session.notice(msg!("agent-would-get", ..facts));
+        session.note(&session.draw(values_table(session, &values)));
+        session.notice(msg!("leaving-purpose", purpose = session.purpose(&ask.purpose)));
+        let reason = session.text(msg!("agent-quoted", reason = forms::text(&ask.reason)));
+        session.note(&format!("{reason} {}\n{}", session.text("agent-own-words"), goes_to(session, &agent.runs_at)));
     }
-    asking::confirm_or_end(session, consent, msg!("grant-ask", ..facts)).await?;
+    session.confirm_or_end(consent, msg!("grant-ask", ..facts)).await?;
     // `--yes` gives only the first confirmation. A loan of more than an hour needs a second one.
     if end > now.after(AGENT_LOAN) {
-        asking::confirm_or_end(session, Consent::Asked, msg!("agent-longer-ask", ..facts)).await?;
+        session.confirm_or_end(Consent::Asked, msg!("agent-longer-ask", ..facts)).await?;
     }
     let request = AnswerAsk::new(&ask.ask).only(only).until(until).mode(args.mode);
-    let Some(granted) = session.answer(request).await? else { return Ok(()) };
-    screen.say(msg!("agent-lent", quoted = for_shell(&ask.peer), peer = &ask.peer, until = screen.time(&granted.until)))
+    let granted = session.answer(request).await?;
+    session.say(msg!(
+        "agent-lent",
+        quoted = for_shell(&ask.peer),
+        peer = &ask.peer,
+        until = session.time(&granted.until)
+    ))
 }

@@ -6,22 +6,22 @@
 
 pub(crate) mod mcp;
 
-use allod_api::{AddAgent, AgentJson, Items, ListAgents, PASSPHRASE_NEEDED, RUNS_HERE, RemoveAgent, Request};
+use allod_api::{AddAgent, AgentJson, ListAgents, PASSPHRASE_NEEDED, RUNS_HERE, RemoveAgent};
 use allod_messages::for_shell;
 use allod_platform::{process, terminal};
 use allod_protocol::model::refusal::{Code, Refusal};
-use clap::{Args, Subcommand};
-use serde_json::json;
+use clap::Subcommand;
 
 use crate::terminal::{
     CliError, Done, Screen, Session,
+    arguments::ActionArgs,
     asking::{self, passphrase_question},
     forms,
     notes::Notes,
 };
 
 commands! {
-    Agent(AgentArgs) => agent,
+    Agent(ActionArgs<Action>) => agent,
         Notes::items::<AgentJson>()
             .or::<AgentJson>("add")
             .example("allod agent add 'My assistant' --runs-at 'this machine'");
@@ -32,14 +32,8 @@ commands! {
 const UNASKED: [&str; 11] =
     ["status", "stop", "lock", "decline", "revoke", "open", "unlock", "passphrase", "init", "restore", "mcp"];
 
-#[derive(Args, Debug)]
-pub struct AgentArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
-}
-
-#[derive(Subcommand, Debug)]
-enum Action {
+#[derive(Subcommand)]
+pub enum Action {
     Add {
         name: String,
         #[arg(long, value_name = "WHERE")]
@@ -79,32 +73,32 @@ async fn type_passphrase(session: &Session) -> Done {
     Ok(())
 }
 
-pub async fn agent(session: &Session, args: AgentArgs) -> Done {
-    let screen = &session.screen;
+async fn agent(session: &Session, args: ActionArgs<Action>) -> Done {
     match args.action.unwrap_or(Action::List) {
         Action::Add { name, runs_at } => {
-            let request = AddAgent::new(name, runs_at).to_call().untyped();
-            let added = match session.client.call(&request).await {
+            let request = AddAgent::new(name, runs_at);
+            let added = match session.try_json(&request).await {
                 Err(error) if error.wants_passphrase() => {
                     type_passphrase(session).await?;
                     session.json(request).await?
                 }
                 other => other.map_err(|error| session.explain(error))?,
             };
-            let Some(agent) = screen.json_or::<AgentJson>(&added)? else { return Ok(()) };
-            screen.say(msg!("agent-added", peer = &agent.agent))?;
-            show(screen, &agent)?;
-            screen.say("agent-added-gate")
+            let agent = session.json_or::<AgentJson>(&added)?;
+            session.say(msg!("agent-added", peer = &agent.agent))?;
+            show(session, &agent)?;
+            session.say("agent-added-gate")
         }
         Action::List => list(session).await,
         Action::Show { name } => {
             let agent = named(session, name).await?;
-            if screen.is_json() { screen.json(&json!(agent)) } else { show(screen, &agent) }
+            session.end_if_json(&agent)?;
+            show(session, &agent)
         }
         Action::Remove { name, yes } => {
             let agent = named(session, name).await?;
             let peer = &agent.agent;
-            asking::confirm_or_end(session, asking::consent(yes), msg!("agent-remove-ask", peer)).await?;
+            session.confirm_or_end(asking::consent(yes), msg!("agent-remove-ask", peer)).await?;
             session.order(RemoveAgent::new(&agent.id), msg!("agent-removed", peer)).await
         }
     }
@@ -116,14 +110,13 @@ async fn named(session: &Session, name: String) -> Done<AgentJson> {
 }
 
 async fn list(session: &Session) -> Done {
-    let screen = &session.screen;
-    let Some(Items { items: agents, .. }) = session.answer(ListAgents::new()).await? else { return Ok(()) };
-    let Some(first) = agents.first() else { return forms::say_with_try(screen, "agent-none") };
+    let agents = session.answer(ListAgents::new()).await?.items;
+    let Some(first) = agents.first() else { return session.say_with_try("agent-none") };
     for agent in &agents {
-        screen.print(&format!("{}\n  {}", forms::text(&agent.agent), goes_to(screen, &agent.runs_at)))?;
-        screen.print(&format!("  {}", screen.text(msg!("agent-see-reads", quoted = for_shell(&agent.agent)))))?;
+        session.print(&format!("{}\n  {}", forms::text(&agent.agent), goes_to(session, &agent.runs_at)))?;
+        session.print(&format!("  {}", session.text(msg!("agent-see-reads", quoted = for_shell(&agent.agent)))))?;
     }
-    first.cut_off.iter().try_for_each(|id| forms::say_with_try(screen, id))
+    first.cut_off.iter().try_for_each(|id| session.say_with_try(id))
 }
 
 fn show(screen: &Screen, agent: &AgentJson) -> Done {

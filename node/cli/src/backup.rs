@@ -3,10 +3,7 @@
 mod passphrase;
 mod restore;
 
-use std::{
-    io::Write,
-    path::{Path, PathBuf},
-};
+use std::path::{Path, PathBuf};
 
 use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup, ProtectionJson};
 use allod_formats::time_text;
@@ -15,12 +12,15 @@ use allod_messages::Argument;
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use hyper::header::CONTENT_LENGTH;
-use serde_json::json;
+use serde::Serialize;
 
-use crate::terminal::{
-    CliError, Done, Session,
-    new_file::{ExistingFile, NewFile},
-    notes::Notes,
+use crate::{
+    files,
+    terminal::{
+        CliError, Done, Session,
+        new_file::{ExistingFile, NewFile},
+        notes::Notes,
+    },
 };
 
 commands! {
@@ -31,21 +31,29 @@ commands! {
     Passphrase(passphrase::PassphraseArgs) => passphrase::passphrase, Notes::json::<ProtectionJson>();
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct BackupArgs {
-    pub file: PathBuf,
+    file: PathBuf,
     #[arg(long)]
-    pub force: bool,
+    force: bool,
 }
 
-pub async fn backup(session: &Session, args: BackupArgs) -> Done {
+#[derive(Serialize)]
+struct BackupJson<'a> {
+    file: &'a str,
+    bytes: u64,
+    records: u64,
+    at: &'a str,
+}
+
+async fn backup(session: &Session, args: BackupArgs) -> Done {
     let to = &args.file;
     if to == Path::new("-") {
         return Err(CliError::usage("cli-backup-needs-file"));
     }
-    let mut file = NewFile::begin(to, if args.force { ExistingFile::Replaced } else { ExistingFile::Kept })?;
+    let file = NewFile::begin(to, if args.force { ExistingFile::Replaced } else { ExistingFile::Kept })?;
     let answer = session.client.download(DownloadBackup::new()).await;
-    let mut download = answer.map_err(|error| session.explain(error))?;
+    let download = answer.map_err(|error| session.explain(error))?;
     let records: u64 = download.header(BACKUP_RECORDS_HEADER).and_then(|text| text.parse().ok()).unwrap_or_default();
     let at = download.header(BACKUP_TIME_HEADER).unwrap_or_default().to_owned();
     let announced = download.header(CONTENT_LENGTH.as_str()).and_then(|text| text.parse().ok()).unwrap_or_default();
@@ -53,20 +61,13 @@ pub async fn backup(session: &Session, args: BackupArgs) -> Done {
     if !Space::fits(directory, announced, &session.home) {
         return Err(CliError::failed(Code::Failed, msg!("cli-backup-no-room", file = to.display())));
     }
-    let mut size_bytes = 0;
-    while let Some(piece) = download.next().await.map_err(|error| session.explain(error))? {
-        file.write_all(&piece).map_err(|error| CliError::file(to, &error))?;
-        size_bytes += piece.len() as u64;
-    }
-    file.finish()?;
-    let (screen, shown) = (&session.screen, to.display().to_string());
-    if screen.is_json() {
-        return screen.json(&json!({ "file": shown, "bytes": size_bytes, "records": records, "at": at }));
-    }
+    let size_bytes = files::receive(session, download, file, to).await?;
+    let shown = to.display().to_string();
+    session.end_if_json(&BackupJson { file: &shown, bytes: size_bytes, records, at: &at })?;
     let at = time_text::parse_rfc3339(&at).map_or(Argument::Text(at), Argument::Time);
-    screen.say(msg!("backup-done", file = shown, records, kib = size_bytes.div_ceil(1024), at))?;
+    session.say(msg!("backup-done", file = shown, records, kib = size_bytes.div_ceil(1024), at))?;
     if let Some(shard) = allod_home::config::Settings::shard_of(&session.home) {
-        screen.say(msg!("store-backup", shard))?;
+        session.say(msg!("store-backup", shard))?;
     }
-    screen.say("backup-words")
+    session.say("backup-words")
 }

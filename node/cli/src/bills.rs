@@ -9,16 +9,16 @@ use allod_api::{
 use allod_messages::{
     bills::{Worded, as_taken, id_of},
     insights::figures::number,
-    locale::Locale,
     plain,
 };
 use allod_protocol::model::refusal::Code;
 use clap::{Args, Subcommand};
-use serde_json::json;
 
 use crate::{
     files,
-    terminal::{CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes},
+    terminal::{
+        CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, joined::Joined, notes::Notes,
+    },
 };
 
 commands! {
@@ -32,7 +32,7 @@ commands! {
 /// How much of a fingerprint a table shows as the id.
 const ID_SHOWN: usize = 8;
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 #[command(args_conflicts_with_subcommands = true)]
 pub struct DocumentsArgs {
     #[command(subcommand)]
@@ -47,7 +47,7 @@ pub struct DocumentsArgs {
     page: PagingArgs,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 enum Action {
     Show {
         document: String,
@@ -82,9 +82,9 @@ enum Action {
     },
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 struct Values {
-    #[arg(long, value_name = "AMOUNT", allow_hyphen_values = true)]
+    #[arg(long, allow_hyphen_values = true)]
     amount: Option<String>,
     #[arg(long, value_name = "AMOUNT", allow_hyphen_values = true)]
     payable: Option<String>,
@@ -102,13 +102,13 @@ struct Values {
     reference: Option<String>,
     #[arg(long, value_name = "TEXT")]
     iban: Option<String>,
-    #[arg(long, value_name = "CATEGORY", value_parser = DOCUMENT_CATEGORIES)]
+    #[arg(long, value_parser = DOCUMENT_CATEGORIES)]
     category: Option<String>,
     #[arg(long, value_name = "true|false", value_parser = ["true", "false"], hide_possible_values = true)]
     direct_debit: Option<String>,
 }
 
-pub async fn documents(session: &Session, args: DocumentsArgs) -> Done {
+async fn documents(session: &Session, args: DocumentsArgs) -> Done {
     match args.action {
         None => list(session, &args).await,
         Some(Action::Show { document }) => show(session, ShowDocument::new(id_of(&document)).to_call(), None).await,
@@ -130,19 +130,19 @@ fn short_id(one: &DocumentJson) -> &str {
 
 async fn list(session: &Session, args: &DocumentsArgs) -> Done {
     let request = ListDocuments::new().company(args.company.as_ref()).q(args.search.as_ref()).due(args.due);
-    let (screen, mut pages) = (&session.screen, Pages::whole(session, request, &args.page));
-    let Some(all) = pages.json_or().await? else { return Ok(()) };
+    let mut pages = Pages::whole(session, request, &args.page);
+    let all = pages.answer().await?;
     let Some(first) = all.first() else {
         let is_narrowed = args.company.is_some() || args.search.is_some();
         let other = if is_narrowed { "documents-none-found" } else { "documents-none" };
-        return screen.say(if args.due { "documents-none-due" } else { other });
+        return session.say(if args.due { "documents-none-due" } else { other });
     };
-    screen.table(screen.tabulate(&all, row))?;
-    screen.note_more(pages.rest());
-    let locale = Locale::new(screen.lang());
+    session.print_table(&all, row)?;
+    session.note_more(pages.rest());
+    let locale = session.locale();
     let warned = all.iter().find(|one| Worded::new(one, &locale).is_alarming());
     let id = short_id(warned.unwrap_or(first));
-    screen.print("")?;
+    session.print("")?;
     for (is_said, note) in [
         (all.iter().any(|one| !one.guessed.is_empty()), "documents-guess-sign"),
         (warned.is_some(), "documents-warning-next"),
@@ -150,14 +150,14 @@ async fn list(session: &Session, args: &DocumentsArgs) -> Done {
         (warned.is_none(), "documents-next"),
     ] {
         if is_said {
-            screen.say(msg!(note, id))?;
+            session.say(msg!(note, id))?;
         }
     }
     Ok(())
 }
 
 fn row(screen: &Screen, one: &DocumentJson) -> Row {
-    let locale = Locale::new(screen.lang());
+    let locale = screen.locale();
     let marked = |name: &str, text: String| if one.is_guessed(name) && !text.is_empty() { text + "?" } else { text };
     let day = |name: &str| marked(name, one.value(name).unwrap_or_default().to_owned());
     let money = |amount| locale.money(number(amount), one.currency.as_deref().unwrap_or_default());
@@ -168,53 +168,53 @@ fn row(screen: &Screen, one: &DocumentJson) -> Row {
     };
     let name = forms::cell(plain(if one.is_bill_or_credit() { one.name() } else { &one.title }));
     let name = if one.company.is_none() { marked("author", name) } else { name };
-    vec![
-        ("documents-label-id", plain(short_id(one))),
-        ("documents-label-date", day("date")),
-        ("documents-label-what", name),
-        ("documents-label-amount", marked("amount", plain(&one.amount.as_deref().map(money).unwrap_or_default()))),
-        ("documents-label-warning", Worded::new(one, &locale).short_warnings()),
-        ("documents-label-due", if one.state == BillState::Due { day("due") } else { String::new() }),
-        ("documents-label-paid", paid),
-    ]
+    row! {
+        "documents-label-id" => short_id(one),
+        "documents-label-date" => day("date"),
+        "documents-label-what" => name,
+        "documents-label-amount" => marked("amount", plain(&one.amount.as_deref().map(money).unwrap_or_default())),
+        "documents-label-warning" => Worded::new(one, &locale).short_warnings(),
+        "documents-label-due" => if one.state == BillState::Due { day("due") } else { String::new() },
+        "documents-label-paid" => paid,
+    }
 }
 
 /// Prints one document, after the sentence that says what was done.
 async fn show(session: &Session, call: Call<DocumentJson>, done: Option<&str>) -> Done {
-    let Some(one) = session.answer(call).await? else { return Ok(()) };
-    let (screen, locale) = (&session.screen, Locale::new(session.screen.lang()));
+    let one = session.answer(call).await?;
+    let locale = session.locale();
     let one = Worded::new(&one, &locale);
-    let sentences = |ids: Vec<&str>| Vec::from_iter(ids.into_iter().map(|id| one.text(id))).join(" ");
+    let sentences = |ids: Vec<&str>| ids.into_iter().map(|id| one.text(id)).joined(" ");
     if let Some(done) = done {
-        screen.print(&format!("{}\n", one.text(done)))?;
+        session.print(&format!("{}\n", one.text(done)))?;
     }
     let shown = |name| one.shown(name).unwrap_or_default();
     // The title of a bill's file is only its seller and its number.
     let is_repeated = one.is_bill_or_credit() && one.original.is_some() && one.reference.is_some();
     let standing = one.standing_ids().into_iter().chain(one.why_not_due_id());
-    screen.properties(&[
-        ("documents-label-what", if is_repeated { String::new() } else { one.title.clone() }),
-        ("documents-label-category", shown("category")),
-        ("documents-label-company", shown("company")),
-        ("documents-label-sender", one.sent_from().cloned().unwrap_or_default()),
-        ("documents-label-amount", shown("amount")),
-        ("documents-label-warning", sentences(one.warning_ids().collect())),
-        ("documents-label-state", sentences(standing.collect())),
-        ("documents-label-date", shown("date")),
-        ("documents-label-due", if one.state == BillState::Due { String::new() } else { shown("due") }),
-        ("documents-label-author", shown("author")),
-        ("documents-label-reference", shown("reference")),
-        ("documents-label-iban", shown("iban")),
-        ("documents-label-payment", one.paid_by.clone().unwrap_or_default()),
-        ("documents-label-id", one.document.clone()),
-    ])?;
+    session.properties(&row! {
+        "documents-label-what" => if is_repeated { String::new() } else { one.title.clone() },
+        "documents-label-category" => shown("category"),
+        "documents-label-company" => shown("company"),
+        "documents-label-sender" => one.sent_from().cloned().unwrap_or_default(),
+        "documents-label-amount" => shown("amount"),
+        "documents-label-warning" => sentences(one.warning_ids().collect()),
+        "documents-label-state" => sentences(standing.collect()),
+        "documents-label-date" => shown("date"),
+        "documents-label-due" => if one.state == BillState::Due { String::new() } else { shown("due") },
+        "documents-label-author" => shown("author"),
+        "documents-label-reference" => shown("reference"),
+        "documents-label-iban" => shown("iban"),
+        "documents-label-payment" => one.paid_by,
+        "documents-label-id" => one.document,
+    })?;
     let id = short_id(&one);
     if one.is_alarming() {
-        screen.print(&format!("\n{}", screen.text("documents-warning-advice")))?;
-        screen.say(msg!("documents-confirm-next", id))?;
+        session.print(&format!("\n{}", session.text("documents-warning-advice")))?;
+        session.say(msg!("documents-confirm-next", id))?;
     }
     if one.guessed.iter().any(|name| name != "paid_by") {
-        screen.say(msg!("documents-correct-next", id))
+        session.say(msg!("documents-correct-next", id))
     } else {
         Ok(())
     }
@@ -225,7 +225,7 @@ async fn save(session: &Session, document: &str, to: &Path) -> Done {
     let none = || CliError::failed(Code::NotFound, msg!("documents-no-file", path = &one.document));
     let bytes = files::save(session, one.original.as_ref().ok_or_else(none)?, to).await?;
     let file = to.display().to_string();
-    session.screen.json_or_say(&json!(SavedFileJson { file, bytes }), msg!("documents-saved", file = to.display()))
+    session.json_or_say(&SavedFileJson { file, bytes }, msg!("documents-saved", file = to.display()))
 }
 
 async fn correct(session: &Session, document: &str, values: Values) -> Done {
@@ -233,7 +233,7 @@ async fn correct(session: &Session, document: &str, values: Values) -> Done {
         values;
     let typed = [amount, payable, currency, date, due, company, author, reference, iban, category, direct_debit];
     let typed = DOCUMENT_FIELDS.into_iter().zip(typed);
-    let values = typed.filter_map(|((name, _), typed)| Some(as_taken(name, &typed?, session.screen.lang())));
+    let values = typed.filter_map(|((name, _), typed)| Some(as_taken(name, &typed?, session.lang())));
     let unread = || CliError::failed(Code::Invalid, "documents-bad-amount");
     let mut correction = CorrectDocument::new(id_of(document));
     correction.values = values.collect::<Option<_>>().ok_or_else(unread)?;
@@ -242,29 +242,29 @@ async fn correct(session: &Session, document: &str, values: Values) -> Done {
 }
 
 async fn confirm(session: &Session, document: &str, undo: bool, yes: bool) -> Done {
-    let (screen, consent) = (&session.screen, asking::consent(yes || undo));
+    let consent = asking::consent(yes || undo);
     let one = session.call(ShowDocument::new(id_of(document))).await?;
     if consent == Consent::Asked {
-        let locale = Locale::new(screen.lang());
+        let locale = session.locale();
         let one = Worded::new(&one, &locale);
-        one.warning_ids().chain([one.confirming_id()]).for_each(|id| screen.note(&one.text(id)));
+        one.warning_ids().chain([one.confirming_id()]).for_each(|id| session.note(&one.text(id)));
     }
-    asking::confirm_or_end(session, consent, "documents-confirm-ask").await?;
+    session.confirm_or_end(consent, "documents-confirm-ask").await?;
     let done = if undo { "documents-unconfirmed" } else { "documents-confirmed" };
     show(session, ConfirmDocument::new(one.id()).undo(undo).to_call(), Some(done)).await
 }
 
 async fn accept(session: &Session, yes: bool) -> Done {
-    let (screen, consent) = (&session.screen, asking::consent(yes));
+    let consent = asking::consent(yes);
     let current = session.call(ListDocuments::new().current(true)).await?;
     let waiting: Vec<DocumentJson> = current.items.into_iter().filter(|one| one.waiting).collect();
     if !waiting.is_empty() {
         if consent == Consent::Asked {
-            screen.note(&screen.draw(screen.tabulate(&waiting, row)));
+            session.note(&session.draw(session.tabulate(&waiting, row)));
         }
-        asking::confirm_or_end(session, consent, "documents-accept-ask").await?;
+        session.confirm_or_end(consent, "documents-accept-ask").await?;
     }
     let ids: Vec<&str> = waiting.iter().map(DocumentJson::id).collect();
-    let Some(answer) = session.answer(AcceptDocuments::new(ids)).await? else { return Ok(()) };
-    screen.say(msg!("documents-accepted", count = answer.accepted))
+    let answer = session.answer(AcceptDocuments::new(ids)).await?;
+    session.say(msg!("documents-accepted", count = answer.accepted))
 }

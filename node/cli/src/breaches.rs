@@ -7,16 +7,18 @@ use allod_messages::for_shell;
 use allod_protocol::step::command::Delivery;
 use clap::{Args, Subcommand};
 
-use crate::terminal::{Consent, Done, Pages, PagingArgs, Screen, Session, answers, asking, forms, notes::Notes};
+use crate::terminal::{
+    Consent, Done, Pages, Screen, Session, answers, arguments::ListingArgs, asking, forms, notes::Notes,
+};
 
 commands! {
     Breach(BreachArgs) => breach,
         Notes::json::<BreachToldJson>()
             .example("allod breach contact/me/email --since 7d --text 'Our mailing list was copied.'");
-    Breaches(BreachesArgs) => breaches, Notes::items::<BreachJson>();
+    Breaches(ListingArgs<Action>) => breaches, Notes::items::<BreachJson>();
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct BreachArgs {
     #[arg(value_name = "SELECTOR", required = true)]
     selectors: Vec<String>,
@@ -30,9 +32,8 @@ pub struct BreachArgs {
     yes: bool,
 }
 
-pub async fn breach(session: &Session, args: BreachArgs) -> Done {
-    let screen = &session.screen;
-    let since = forms::time(session, "--since", args.since.as_deref(), Meaning::Since)?;
+async fn breach(session: &Session, args: BreachArgs) -> Done {
+    let since = session.typed_time("--since", args.since.as_deref(), Meaning::Since)?;
     let report = |dry_run: bool| {
         let new = ReportBreach::new(&args.selectors, &args.text).since(since.clone()).dry_run(dry_run);
         // Telling many customers takes as long as a large import.
@@ -42,11 +43,13 @@ pub async fn breach(session: &Session, args: BreachArgs) -> Done {
     if consent == Consent::Asked {
         let touched = answers::read::<BreachToldJson>(&report(true).await?)?.untold.len();
         session.remark_missing();
-        asking::confirm_or_end(session, consent, msg!("watching-ask", count = touched, text = &args.text)).await?;
+        session.confirm_or_end(consent, msg!("watching-ask", count = touched, text = &args.text)).await?;
     }
     let answer = report(args.dry_run).await?;
-    if let Some(answer) = screen.json_or(&answer)? {
-        say_told(screen, answer)?;
+    if session.is_json() {
+        session.print_json(&answer)?;
+    } else {
+        say_told(session, answers::read(&answer)?)?;
     }
     if args.dry_run { Ok(()) } else { session.fail_if_missing("watching-shards-missing") }
 }
@@ -63,30 +66,20 @@ fn say_told(screen: &Screen, BreachToldJson { told, untold }: BreachToldJson) ->
     screen.say("watching-authority")
 }
 
-#[derive(Args, Debug)]
-pub struct BreachesArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
-    #[command(flatten)]
-    page: PagingArgs,
-}
-
-#[derive(Subcommand, Debug)]
-enum Action {
+#[derive(Subcommand)]
+pub enum Action {
     Done { id: String },
 }
 
-pub async fn breaches(session: &Session, args: BreachesArgs) -> Done {
-    let screen = &session.screen;
+async fn breaches(session: &Session, args: ListingArgs<Action>) -> Done {
     if let Some(Action::Done { id }) = args.action {
         return session.order(CloseBreach { id }, "watching-done").await;
     }
-    let mut pages = Pages::whole(session, ListBreaches::new(), &args.page);
-    let Some(all) = pages.json_or().await? else { return Ok(()) };
+    let all = Pages::whole(session, ListBreaches::new(), &args.page).answer().await?;
     if all.is_empty() {
-        return screen.say("watching-none");
+        return session.say("watching-none");
     }
-    all.iter().try_for_each(|breach| show(screen, breach))
+    all.iter().try_for_each(|breach| show(session, breach))
 }
 
 fn show(screen: &Screen, breach: &BreachJson) -> Done {
@@ -96,7 +89,7 @@ fn show(screen: &Screen, breach: &BreachJson) -> Done {
         text = &breach.text,
         when = breach.at,
         day = breach.since,
-        things = forms::things(screen, &breach.selectors),
+        things = screen.things(&breach.selectors),
         loans = breach.grants.join(", "),
         line = revoke_line(&breach.peer, &breach.still_lent),
         id = &breach.breach

@@ -9,10 +9,10 @@ mod offer;
 
 use allod_api::{ChoiceJson, ComparedJson, WishJson, WishSentJson};
 
-use crate::terminal::notes::Notes;
+use crate::terminal::{arguments::ActionArgs, notes::Notes};
 
 commands! {
-    Intent(intent::IntentArgs) => intent::intent,
+    Intent(ActionArgs<intent::Action>) => intent::intent,
         Notes::json::<WishJson>()
             .or::<WishSentJson>("send")
             .example("allod intent add 'Cheaper electricity' --category energy --area FR");

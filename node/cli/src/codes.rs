@@ -5,12 +5,11 @@ use std::path::PathBuf;
 use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReviewJson};
 use allod_protocol::model::{id::some_of, refusal::Refusal};
 use clap::{Args, Subcommand};
-use serde_json::json;
 
 use crate::{
     pairing::{RequestArgs, pictures::Pictures},
     review,
-    terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, notes::Notes},
+    terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, joined::Joined, notes::Notes},
 };
 
 commands! {
@@ -18,7 +17,7 @@ commands! {
         Notes::items::<CodeJson>().example("allod code add --ask contact/me/email --purpose delivery --png code.png");
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct CodeArgs {
     #[command(subcommand)]
     action: Option<Action>,
@@ -30,7 +29,7 @@ pub struct CodeArgs {
     page: PagingArgs,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 enum Action {
     Add {
         #[command(flatten)]
@@ -46,16 +45,12 @@ enum Action {
     },
 }
 
-pub async fn code(session: &Session, args: CodeArgs) -> Done {
+async fn code(session: &Session, args: CodeArgs) -> Done {
     run(session, args).await?;
-    review::say(
-        &session.screen,
-        &ReviewJson { codes: review::to_mention(session).await.codes, ..ReviewJson::default() },
-    )
+    review::say(session, &ReviewJson { codes: review::to_mention(session).await.codes, ..ReviewJson::default() })
 }
 
 async fn run(session: &Session, args: CodeArgs) -> Done {
-    let screen = &session.screen;
     let answer = match &args.action {
         Some(Action::Add { request, front }) => session.json(AddCode::new().ask(request.json()?).front(front)).await?,
         Some(Action::Show { code }) => named(session, Some(code)).await?,
@@ -66,16 +61,14 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
     let code: CodeJson = answers::read(&answer)?;
     let text = forms::text(&code.code);
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
-    if screen.is_json() {
-        return screen.json(&answer);
-    }
+    session.end_if_json(&answer)?;
     if review::to_mention(session).await.codes.iter().any(|off| off.code == code.id) {
-        return pictures.show(screen, format!("{text}\n"), "code-too-small");
+        return pictures.show(session, format!("{text}\n"), "code-too-small");
     }
     let id = forms::short(&code.id);
-    let (how, reach) = (screen.text(msg!("code-how", id)), screen.text(format!("code-reach-{}", code.reach)));
-    let risk = code.risk.as_ref().map(|risk| screen.text(format!("code-risk-{risk}")) + "\n").unwrap_or_default();
-    pictures.show(screen, format!("{text}\n\n{how}\n{reach}\n{risk}"), "code-too-small")
+    let (how, reach) = (session.text(msg!("code-how", id)), session.text(format!("code-reach-{}", code.reach)));
+    let risk = code.risk.as_ref().map(|risk| session.text(format!("code-risk-{risk}")) + "\n").unwrap_or_default();
+    pictures.show(session, format!("{text}\n\n{how}\n{reach}\n{risk}"), "code-too-small")
 }
 
 /// The code whose id begins like this, or else the only one.
@@ -84,7 +77,7 @@ async fn named(session: &Session, beginning: Option<&str>) -> Done<serde_json::V
     codes.retain(|code| code.id.starts_with(beginning.unwrap_or_default()));
     let fits = some_of(codes.iter().map(|code| code.id.clone()));
     match (&codes[..], beginning.map(str::to_owned)) {
-        ([code], _) => Ok(json!(code)),
+        ([code], _) => answers::to_json(code),
         ([], Some(id)) => Err(Refusal::NoSuchCode { id }.into()),
         (_, Some(beginning)) => Err(Refusal::Ambiguous { beginning, fits }.into()),
         ([], None) => Err(CliError::usage("code-none-to-draw")),
@@ -98,12 +91,12 @@ fn row(screen: &Screen, code: &CodeJson) -> Row {
         ask.selectors.iter().map(forms::text).chain(ask.optional.iter().map(optional))
     });
     let risk = code.risk.iter().map(|risk| screen.term("code-only", risk.as_str()));
-    let reach = Vec::from_iter([screen.term("code-from", code.reach.as_str())].into_iter().chain(risk));
-    vec![
-        ("code-column-id", forms::short(&code.id)),
-        ("column-since", forms::day(screen, &code.made)),
-        ("code-column-asks", forms::cell(Vec::from_iter(asked).join(", "))),
-        ("column-purpose", code.ask.as_ref().map(|ask| screen.purpose(&ask.purpose)).unwrap_or_default()),
-        ("code-column-reach", reach.join(", ")),
-    ]
+    let reach = [screen.term("code-from", &code.reach)].into_iter().chain(risk).joined(", ");
+    row! {
+        "code-column-id" => forms::short(&code.id),
+        "column-since" => screen.day(&code.made),
+        "code-column-asks" => forms::cell(asked.joined(", ")),
+        "column-purpose" => code.ask.as_ref().map(|ask| screen.purpose(&ask.purpose)).unwrap_or_default(),
+        "code-column-reach" => reach,
+    }
 }

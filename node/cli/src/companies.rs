@@ -15,7 +15,6 @@ use allod_client::imports::{
 use allod_formats::import::mail::Survey;
 use allod_messages::{
     corrections::{category_name, consequences, sentence},
-    locale::Locale,
     plain,
 };
 use allod_platform::file::canonical;
@@ -26,7 +25,8 @@ use crate::{
     imports::queue::FileQueue,
     peers::shown::unproven_of,
     terminal::{
-        CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, answers, asking, forms, notes::Notes,
+        CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, asking, error::AtPath, forms, joined::Joined,
+        notes::Notes,
     },
 };
 
@@ -39,7 +39,7 @@ commands! {
             .example("allod companies note 'Corner Shop' address");
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct CompaniesArgs {
     #[command(subcommand)]
     action: Option<Action>,
@@ -49,7 +49,7 @@ pub struct CompaniesArgs {
     page: PagingArgs,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 enum Action {
     Show {
         who: String,
@@ -123,8 +123,7 @@ enum Action {
     },
 }
 
-pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
-    let screen = &session.screen;
+async fn companies(session: &Session, args: CompaniesArgs) -> Done {
     let (request, done) = match args.action {
         None => {
             let empty = if args.has.is_some() { "companies-nobody-has" } else { "companies-none" };
@@ -135,10 +134,10 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
         Some(Action::Discover { file }) => return discover(session, &file).await,
         Some(Action::Unsubscribe { who, yes }) => return unsubscribe(session, &who, yes).await,
         Some(Action::Remove { who }) => {
-            let Some(removed) = session.answer(RemoveCompany::new(who)).await? else { return Ok(()) };
-            screen.say(msg!("companies-removed", name = plain(&removed.who.company)))?;
+            let removed = session.answer(RemoveCompany::new(who)).await?;
+            session.say(msg!("companies-removed", name = plain(&removed.who.company)))?;
             return say_how_to_undo(
-                screen,
+                session,
                 removed.corrections.first().filter(|one| one.what == CorrectionKind::NoCompany),
             );
         }
@@ -167,33 +166,32 @@ pub async fn companies(session: &Session, args: CompaniesArgs) -> Done {
             (NoteCompany::new(who, what).not(not).to_call(), Some("companies-noted"))
         }
     };
-    let Some(company) = session.answer(request).await? else { return Ok(()) };
+    let company = session.answer(request).await?;
     let who = &company.who;
     let facts = facts!(name = &who.company, who = &who.handle);
     if let Some(done) = done {
-        screen.say(msg!(done, ..facts))?;
+        session.say(msg!(done, ..facts))?;
     }
-    show(screen, &company)?;
+    show(session, &company)?;
     if let Some(other) = company.namesakes.first() {
-        screen.say(msg!("companies-namesake", other, ..facts))?;
+        session.say(msg!("companies-namesake", other, ..facts))?;
     }
     if who.needs_country {
-        screen.say(msg!("companies-next-country", ..facts))?;
+        session.say(msg!("companies-next-country", ..facts))?;
     }
     let next = if who.peer.is_some() || who.is_confirmed() { "companies-next-ask" } else { how_to_address(who) };
-    screen.say(msg!(next, claims = who.claimed_by(), ..facts))
+    session.say(msg!(next, claims = who.claimed_by(), ..facts))
 }
 
 /// Corrects a company, and prints its newest `count` corrections. A peer is renamed without one.
 async fn correct(session: &Session, request: impl Request<Answer = CompanyJson>, count: usize) -> Done {
-    let screen = &session.screen;
-    let Some(company) = session.answer(request).await? else { return Ok(()) };
+    let company = session.answer(request).await?;
     if !company.who.id.starts_with(ID_PREFIX) {
-        return show(screen, &company);
+        return show(session, &company);
     }
     for correction in company.corrections.iter().take(count).rev() {
-        screen.print(&correction_text(screen, correction))?;
-        say_how_to_undo(screen, Some(correction))?;
+        session.print(&correction_text(session, correction))?;
+        say_how_to_undo(session, Some(correction))?;
     }
     Ok(())
 }
@@ -203,25 +201,25 @@ fn say_how_to_undo(screen: &Screen, correction: Option<&CorrectionJson>) -> Done
 }
 
 fn correction_text(screen: &Screen, correction: &CorrectionJson) -> String {
-    let locale = Locale::new(screen.lang());
+    let locale = screen.locale();
     plain(&locale.text(sentence(&locale, correction)))
 }
 
 fn correction_row(screen: &Screen, correction: &CorrectionJson) -> Row {
-    vec![
-        ("corrections-id", plain(&correction.correction)),
-        ("corrections-day", forms::day(screen, &correction.at)),
-        ("corrections-what", correction_text(screen, correction)),
-    ]
+    row! {
+        "corrections-id" => correction.correction,
+        "corrections-day" => screen.day(&correction.at),
+        "corrections-what" => correction_text(screen, correction),
+    }
 }
 
 /// Prints how to address a letter whose recipient the person has not confirmed.
 pub fn say_how_to_address(screen: &Screen, who: &Who) {
     let facts = facts!(name = &who.company, who = who.letter_handle());
     if who.needs_country {
-        screen.note(&screen.text(msg!("companies-next-country", ..facts)));
+        screen.notice(msg!("companies-next-country", ..facts));
     }
-    screen.note(&screen.text(msg!(how_to_address(who), claims = who.claimed_by(), ..facts)));
+    screen.notice(msg!(how_to_address(who), claims = who.claimed_by(), ..facts));
 }
 
 fn how_to_address(who: &Who) -> &'static str {
@@ -235,51 +233,51 @@ fn how_to_address(who: &Who) -> &'static str {
 /// Shows the effects of a merge and asks for confirmation. The request uses ids, so it merges exactly the two that were
 /// shown.
 async fn confirm_merge(session: &Session, who: &str, into: &str, yes: bool) -> Done<MergeCompany> {
-    let (screen, consent) = (&session.screen, asking::consent(yes));
+    let consent = asking::consent(yes);
     let who = session.call(ShowCompany::new(who).all(true)).await?;
     let into = session.call(ShowCompany::new(into).all(true)).await?;
     let request = MergeCompany::new(&who.who.id, &into.who.id).dry_run(true);
     let merged = session.call(&request).await?;
-    if consent == Consent::Asked || !screen.is_json() {
+    if session.has_reader(consent) {
         for one in [&who, &into] {
-            let mut known = vec![evidence(screen, one)];
+            let mut known = vec![evidence(session, one)];
             known.extend(one.mail.iter().map(|mail| plain(&mail.sender)));
-            screen.note(&format!("  {} ({})", plain(&one.who.company), known.join(", ")));
+            session.note(&format!("  {} ({})", plain(&one.who.company), known.join(", ")));
         }
-        consequences(&merged.who).into_iter().for_each(|message| screen.note(&screen.text(message)));
+        consequences(&merged.who).into_iter().for_each(|message| session.notice(message));
         for peer in &merged.peers {
-            screen.note(&format!("{}{}{}", plain(peer), screen.text("label-colon"), unproven_of(session, peer).await));
+            session.note(&session.labelled(plain(peer), unproven_of(session, peer).await));
         }
-        screen.note(&screen.text(msg!("companies-merge-undo", who = &merged.who.handle)));
+        session.notice(msg!("companies-merge-undo", who = &merged.who.handle));
     }
-    asking::confirm_or_end(session, consent, "companies-merge-ask").await?;
+    session.confirm_or_end(consent, "companies-merge-ask").await?;
     Ok(request.dry_run(false))
 }
 
 /// Names the sites that would be called, asks, and calls exactly those.
 async fn unsubscribe(session: &Session, who: &str, yes: bool) -> Done {
-    let (screen, consent) = (&session.screen, asking::consent(yes));
+    let consent = asking::consent(yes);
     let mut answer = session.json(Unsubscribe::new(who).dry_run(true)).await?;
     let offer: UnsubscribeJson = answers::read(&answer)?;
     let facts = facts!(name = &offer.company, who);
     if offer.state == UnsubscribeState::Offered {
-        if consent == Consent::Asked || !screen.is_json() {
+        if session.has_reader(consent) {
             for list in &offer.lists {
-                screen.note(&screen.text(msg!("unsubscribe-list", sender = &list.sender, host = &list.host)));
+                session.notice(msg!("unsubscribe-list", sender = &list.sender, host = &list.host));
             }
-            screen.note(&screen.text("unsubscribe-learns"));
+            session.notice("unsubscribe-learns");
         }
-        asking::confirm_or_end(session, consent, msg!("unsubscribe-ask", ..facts)).await?;
+        session.confirm_or_end(consent, msg!("unsubscribe-ask", ..facts)).await?;
         let hosts: Vec<_> = offer.lists.iter().map(|list| &list.host).collect();
         answer = session.json(Unsubscribe::new(&offer.id).hosts(hosts)).await?;
     }
-    let Some(done) = screen.json_or::<UnsubscribeJson>(&answer)? else { return Ok(()) };
+    let done = session.json_or::<UnsubscribeJson>(&answer)?;
     match done.state {
-        UnsubscribeState::Unsubscribed => screen.say(msg!("unsubscribe-done", ..facts)),
-        UnsubscribeState::Offered => screen.say(msg!("unsubscribe-changed", ..facts)),
+        UnsubscribeState::Unsubscribed => session.say(msg!("unsubscribe-done", ..facts)),
+        UnsubscribeState::Offered => session.say(msg!("unsubscribe-changed", ..facts)),
         UnsubscribeState::NotOffered => {
-            screen.say(msg!("unsubscribe-not-offered", ..facts))?;
-            screen.say(msg!("unsubscribe-next-object", ..facts))
+            session.say(msg!("unsubscribe-not-offered", ..facts))?;
+            session.say(msg!("unsubscribe-next-object", ..facts))
         }
     }
 }
@@ -288,30 +286,30 @@ async fn unsubscribe(session: &Session, who: &str, yes: bool) -> Done {
 fn evidence(screen: &Screen, company: &CompanyJson) -> String {
     let each = company.counts().into_iter().map(|(id, count)| screen.text(msg!(id, count)));
     let others = company.known_by.iter().filter(|way| matches!(way.known(), Some(KnownBy::Typed | KnownBy::Peer)));
-    each.chain(others.map(|way| screen.text(format!("companies-by-{way}")))).collect::<Vec<_>>().join(", ")
+    each.chain(others.map(|way| screen.text(format!("companies-by-{way}")))).joined(", ")
 }
 
 fn row(screen: &Screen, company: &CompanyJson) -> Row {
     let holds = |sure| {
         let names = company.holds.iter().filter(|hold| hold.sure == sure).map(|hold| match &hold.what {
             what if things::known().any(|known| known == what) => screen.text(format!("companies-your-{what}")),
-            what => plain(&forms::thing(screen, what)),
+            what => plain(&screen.thing(what)),
         });
-        names.collect::<Vec<_>>().join(", ")
+        names.joined(", ")
     };
     let name = match &company.who {
         who if who.handle == who.company => plain(&who.company),
         who => format!("{} ({})", plain(&who.company), forms::short(&who.handle)),
     };
-    let [first, last] = [&company.first, &company.last].map(|time| forms::day(screen, time));
-    vec![
-        ("companies-company", name),
-        ("companies-has", holds(true)),
-        ("companies-may-have", holds(false)),
-        ("companies-known-by", evidence(screen, company)),
-        ("companies-first", first),
-        ("companies-last", last),
-    ]
+
+    row! {
+        "companies-company" => name,
+        "companies-has" => holds(true),
+        "companies-may-have" => holds(false),
+        "companies-known-by" => evidence(screen, company),
+        "companies-first" => screen.day(&company.first),
+        "companies-last" => screen.day(&company.last),
+    }
 }
 
 fn one_line(text: &Option<String>) -> String {
@@ -320,71 +318,71 @@ fn one_line(text: &Option<String>) -> String {
 
 fn show(screen: &Screen, company: &CompanyJson) -> Done {
     let who = &company.who;
-    let senders: Vec<_> = company.mail.iter().map(|mail| plain(&mail.sender)).collect();
+    let senders = company.mail.iter().map(|mail| plain(&mail.sender)).joined(", ");
     let mut lines = row(screen, company);
     lines.extend(company.guess.category.as_deref().map(|category| {
-        let name = category_name(&Locale::new(screen.lang()), category);
+        let name = category_name(&screen.locale(), category);
         let guess = screen.text(msg!("corrections-guess", category = &name));
         ("corrections-category", if company.guess.category_guessed { guess } else { name })
     }));
-    lines.extend([
-        ("companies-merged-from", forms::texts(&company.merged)),
-        ("companies-connected-as", forms::texts(&company.peers)),
-        ("companies-writes-from", senders.join(", ")),
-        ("companies-legal-name", one_line(&who.legal_name)),
-        ("companies-thing-email", one_line(&who.email)),
-        ("companies-thing-address", one_line(&who.address)),
-        ("companies-web", one_line(&who.web)),
-        ("companies-contract-email", one_line(&who.contract_email)),
-        ("companies-contract-address", one_line(&who.contract_address)),
-        ("companies-number", one_line(&who.number)),
-    ]);
+    lines.extend(row! {
+        "companies-merged-from" => forms::texts(&company.merged),
+        "companies-connected-as" => forms::texts(&company.peers),
+        "companies-writes-from" => senders,
+        "companies-legal-name" => one_line(&who.legal_name),
+        "companies-thing-email" => one_line(&who.email),
+        "companies-thing-address" => one_line(&who.address),
+        "companies-web" => one_line(&who.web),
+        "companies-contract-email" => one_line(&who.contract_email),
+        "companies-contract-address" => one_line(&who.contract_address),
+        "companies-number" => one_line(&who.number),
+    });
     lines.extend((company.requests > 0).then(|| ("companies-requests", company.requests.to_string())));
     screen.properties(&lines)
 }
 
 async fn find(session: &Session, text: &str) -> Done {
-    let (screen, answer) = (&session.screen, session.json(SearchDirectory::new().q(text)).await?);
-    if answers::read::<DirectoryJson>(&answer)?.companies == 0 {
+    let answer = session.json(SearchDirectory::new().q(text)).await?;
+    let list: DirectoryJson = answers::read(&answer)?;
+    if list.companies == 0 {
         return Err(CliError::failed(Code::NotFound, "companies-no-list"));
     }
-    let Some(list) = screen.json_or::<DirectoryJson>(&answer)? else { return Ok(()) };
+    session.end_if_json(&answer)?;
     let Some(first) = list.items.first() else {
-        return screen.say(msg!("companies-not-listed", name = text));
+        return session.say(msg!("companies-not-listed", name = text));
     };
     let row = |_: &Screen, listed: &ListedCompanyJson| {
-        vec![
-            ("companies-company", plain(&listed.company)),
-            ("companies-web", one_line(&listed.domain)),
-            ("companies-thing-email", one_line(&listed.email)),
-            ("companies-thing-address", one_line(&listed.address)),
-        ]
+        row! {
+            "companies-company" => listed.company,
+            "companies-web" => one_line(&listed.domain),
+            "companies-thing-email" => one_line(&listed.email),
+            "companies-thing-address" => one_line(&listed.address),
+        }
     };
-    screen.table(screen.tabulate(&list.items, row))?;
+    session.print_table(&list.items, row)?;
     if list.found > list.items.len() {
-        screen.say(msg!("import-and-more", count = list.found - list.items.len()))?;
+        session.say(msg!("import-and-more", count = list.found - list.items.len()))?;
     }
-    screen.say(msg!("companies-next-add", name = &first.company))
+    session.say(msg!("companies-next-add", name = &first.company))
 }
 
 async fn update(session: &Session, mut from: Option<String>) -> Done {
     if let Some(file) = from.as_deref().filter(|from| !from.contains("://") && *from != CNIL).map(Path::new) {
-        from = Some(canonical(file).map_err(|error| CliError::file(file, &error))?.display().to_string());
+        from = Some(canonical(file).at_path(file)?.display().to_string());
     }
-    let screen = &session.screen;
-    let Some(list) = session.answer(UpdateDirectory { from }).await? else { return Ok(()) };
-    screen.say(msg!("companies-updated", count = list.companies, day = forms::day(screen, &list.date)))
+    let list = session.answer(UpdateDirectory { from }).await?;
+    session.say(msg!("companies-updated", count = list.companies, day = session.day(&list.date)))
 }
 
 async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
-    let (screen, mut survey) = (&session.screen, Survey::default());
+    let mut survey = Survey::default();
     // Fail on a stopped or locked node before reading gigabytes of mail.
     session.json(ListImports::new().limit(1)).await?;
     for path in paths {
-        std::fs::metadata(path).map_err(|error| CliError::file(path, &error))?;
+        std::fs::metadata(path).at_path(path)?;
     }
     let mut files = FileQueue::behind(paths);
-    while let Some(file) = files.next(screen).await? {
+    while let Some(file) = files.next(session).await? {
         match file.content {
             Content::Mail(mail) => survey.add(mail),
             Content::Stopped(why) => return Err(allod_core::failure::Failure::stopped(why, &file.name).into()),
@@ -401,18 +399,16 @@ async fn discover(session: &Session, paths: &[PathBuf]) -> Done {
     let mut answer = session.json(DiscoverCompanies::new()).await?;
     let all: Vec<CompanyJson> = answers::items(&answer)?;
     let (count, new): (_, Vec<_>) = (all.len(), all.into_iter().filter(|one| one.new == Some(true)).collect());
-    if screen.is_json() {
-        (answer["mails"], answer["new"]) = (survey.mails.into(), new.len().into());
-        return screen.json(&answer);
-    }
-    screen.table(screen.tabulate(&new, row))?;
+    (answer["mails"], answer["new"]) = (survey.mails.into(), new.len().into());
+    session.end_if_json(&answer)?;
+    session.print_table(&new, row)?;
     if survey.mails > 0 {
-        screen.say(msg!("companies-mail-read", count = survey.mails))?;
+        session.say(msg!("companies-mail-read", count = survey.mails))?;
     }
     if count > 0 {
-        screen.say(msg!("companies-discovered", count, new = new.len()))?;
+        session.say(msg!("companies-discovered", count, new = new.len()))?;
     }
-    screen.say(if count == 0 { "companies-none" } else { "companies-next-list" })
+    session.say(if count == 0 { "companies-none" } else { "companies-next-list" })
 }
 
 fn no_mail(name: &str) -> CliError {

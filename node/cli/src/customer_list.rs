@@ -12,7 +12,7 @@ commands! {
         Notes::items::<ListedRowJson>().example("allod customer-list link");
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct CustomerListArgs {
     #[command(subcommand)]
     action: Option<Action>,
@@ -22,15 +22,15 @@ pub struct CustomerListArgs {
     page: PagingArgs,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 enum Action {
     Link,
 }
 
-pub async fn customer_list(session: &Session, args: CustomerListArgs) -> Done {
+async fn customer_list(session: &Session, args: CustomerListArgs) -> Done {
     if args.action.is_some() {
-        let Some(LinkedJson { linked }) = session.answer(LinkByNumber::new()).await? else { return Ok(()) };
-        return session.screen.say(msg!("customer-list-linked-now", count = linked));
+        let LinkedJson { linked } = session.answer(LinkByNumber::new()).await?;
+        return session.say(msg!("customer-list-linked-now", count = linked));
     }
     let empty = if args.linked { "customer-list-none-linked" } else { "customer-list-none-unlinked" };
     Pages::new(session, ShowCustomerList::new().linked(args.linked), &args.page).show(row, empty).await
@@ -38,10 +38,10 @@ pub async fn customer_list(session: &Session, args: CustomerListArgs) -> Done {
 
 fn row(screen: &Screen, row: &ListedRowJson) -> Row {
     let peer = forms::short(&row.link.person);
-    vec![
-        ("customer-list-column-record", forms::text(&row.record)),
-        ("customer-list-column-name", forms::text(&name_in(&row.fields))),
-        ("customer-list-number", forms::text(&text_in(&row.fields, NUMBER))),
-        ("column-state", screen.text(msg!(format!("customer-list-is-{}", row.link.state), peer))),
-    ]
+    row! {
+        "customer-list-column-record" => row.record,
+        "customer-list-column-name" => name_in(&row.fields),
+        "customer-list-number" => text_in(&row.fields, NUMBER),
+        "column-state" => screen.text(msg!(format!("customer-list-is-{}", row.link.state), peer)),
+    }
 }

@@ -9,13 +9,15 @@ use allod_api::{
     CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadJson, DownloadRequest, ForgetDownload,
     ListCustomers, ListDownloads, ListedCustomerJson, ListedLoanJson, WrittenFileJson,
 };
-use allod_messages::{customers::labels, locale::Locale, plain, things};
+use allod_messages::{customers::labels, plain, things};
 use allod_protocol::{model::market::ComputedAnswer, step::command::PeerState};
 use clap::{Args, Subcommand};
-use serde_json::json;
 
 use crate::terminal::{
-    CliError, Done, Pages, PagingArgs, Row, Screen, Session, forms,
+    CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers,
+    arguments::ListingArgs,
+    forms,
+    joined::Joined,
     new_file::{ExistingFile, NewFile},
     notes::Notes,
 };
@@ -23,15 +25,15 @@ use crate::terminal::{
 commands! {
     Customers(CustomersArgs) => customers,
         Notes::items::<ListedCustomerJson>().or::<WrittenFileJson>("--csv");
-    Downloads(DownloadsArgs) => downloads,
+    Downloads(ListingArgs<Action>) => downloads,
         Notes::items::<DownloadJson>().example("allod downloads gone d-27znhewh");
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct CustomersArgs {
     #[arg(long, value_name = "WORDS")]
     search: Option<String>,
-    #[arg(long, value_name = "PURPOSE")]
+    #[arg(long)]
     purpose: Option<String>,
     #[arg(long, value_name = "FILE", conflicts_with_all = ["limit", "after"])]
     csv: Option<PathBuf>,
@@ -39,7 +41,7 @@ pub struct CustomersArgs {
     page: PagingArgs,
 }
 
-pub async fn customers(session: &Session, args: CustomersArgs) -> Done {
+async fn customers(session: &Session, args: CustomersArgs) -> Done {
     let (search, purpose) = (args.search, args.purpose.as_deref().map(forms::purpose).transpose()?);
     if let Some(to) = &args.csv {
         return write(session, to, search, purpose).await;
@@ -53,20 +55,20 @@ pub async fn customers(session: &Session, args: CustomersArgs) -> Done {
 }
 
 async fn write(session: &Session, to: &Path, search: Option<String>, purpose: Option<String>) -> Done {
-    let (screen, failed) = (&session.screen, |error| CliError::file(to, &error));
+    let failed = |error| CliError::file(to, &error);
     // The file is begun first, so that nobody is told of a download that had nowhere to go.
     let mut file = NewFile::begin(to, ExistingFile::Kept)?;
     let name = std::path::absolute(to).map_err(failed)?.display().to_string();
     let done = if purpose.is_some() { "downloads-written-values" } else { "downloads-written-names" };
-    let body = DownloadRequest { search, purpose, file: Some(name), lang: Some(screen.lang().as_str().to_owned()) };
+    let body = DownloadRequest { search, purpose, file: Some(name), lang: Some(session.lang().as_str().to_owned()) };
     let CustomerFileJson { recorded, csv } = session.call(DownloadCustomers { body }).await?;
     file.write_all(csv.as_bytes()).map_err(failed)?;
     file.finish()?;
-    let (mut answer, missing) = (json!(recorded), session.client.missing().all());
+    let (mut answer, missing) = (answers::to_json(&recorded)?, session.client.missing().all());
     if !missing.is_empty() {
         answer["missing"] = missing.into();
     }
-    screen.json_or_say(&answer, msg!(done, count = recorded.rows, file = to.display()))
+    session.json_or_say(&answer, msg!(done, count = recorded.rows, file = to.display()))
 }
 
 fn name(screen: &Screen, who: &CustomerNameJson) -> String {
@@ -76,7 +78,7 @@ fn name(screen: &Screen, who: &CustomerNameJson) -> String {
 
 fn row(screen: &Screen, one: &ListedCustomerJson) -> Row {
     let loan = |loan: &ListedLoanJson| {
-        let locale = Locale::new(screen.lang());
+        let locale = screen.locale();
         if loan.values.is_empty() {
             let things = plain(&labels(&locale, &loan.selectors).join(", "));
             return format!("{things} ({})", screen.purpose(&loan.purpose));
@@ -88,56 +90,48 @@ fn row(screen: &Screen, one: &ListedCustomerJson) -> Row {
                 None => value,
             }
         });
-        let values = Vec::from_iter(values.map(|value| things::shortened(&value))).join(", ");
+        let values = values.map(|value| things::shortened(&value)).joined(", ");
         match &loan.as_of {
-            Some(at) => format!("{values} ({} {})", screen.text("customers-as-of"), forms::day(screen, at)),
+            Some(at) => format!("{values} ({} {})", screen.text("customers-as-of"), screen.day(at)),
             None => values,
         }
     };
     let lends = if one.state == PeerState::Closed {
         screen.text("customers-closed")
     } else {
-        Vec::from_iter(one.lent.iter().map(loan)).join("; ")
+        one.lent.iter().map(loan).joined("; ")
     };
-    vec![
-        ("customers-column-id", forms::short(&one.who.person)),
-        ("customers-column-name", name(screen, &one.who)),
-        ("customers-column-number", forms::text(&one.who.customer)),
-        ("customers-column-since", forms::day(screen, &one.since)),
-        ("customers-column-lends", lends),
-    ]
+    row! {
+        "customers-column-id" => forms::short(&one.who.person),
+        "customers-column-name" => name(screen, &one.who),
+        "customers-column-number" => one.who.customer,
+        "customers-column-since" => screen.day(&one.since),
+        "customers-column-lends" => lends,
+    }
 }
 
-#[derive(Args, Debug)]
-pub struct DownloadsArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
-    #[command(flatten)]
-    page: PagingArgs,
-}
-
-#[derive(Subcommand, Debug)]
-enum Action {
+#[derive(Subcommand)]
+pub enum Action {
     Gone { download: String },
 }
 
-pub async fn downloads(session: &Session, args: DownloadsArgs) -> Done {
+async fn downloads(session: &Session, args: ListingArgs<Action>) -> Done {
     if let Some(Action::Gone { download }) = args.action {
         let answer = session.json(ForgetDownload::new(download)).await?;
         let is_complete = session.client.missing().take().is_empty();
         let done = if is_complete { "downloads-forgotten" } else { "downloads-forgotten-partly" };
-        return session.screen.json_or_say(&answer, done);
+        return session.json_or_say(&answer, done);
     }
     let row = |screen: &Screen, one: &DownloadJson| {
         let names = one.delete_for.iter().map(|who| name(screen, who));
         let names = Vec::from_iter(names.chain(one.more.then(|| screen.text("customers-more"))));
-        vec![
-            ("customers-column-id", forms::short(&one.download)),
-            ("column-at", screen.time(&one.at)),
-            ("downloads-column-rows", one.rows.to_string()),
-            ("downloads-column-delete", names.join(", ")),
-            ("downloads-column-file", plain(&one.file)),
-        ]
+        row! {
+            "customers-column-id" => forms::short(&one.download),
+            "column-at" => screen.time(&one.at),
+            "downloads-column-rows" => one.rows.to_string(),
+            "downloads-column-delete" => names.join(", "),
+            "downloads-column-file" => one.file,
+        }
     };
     Pages::whole(session, ListDownloads::new(), &args.page).show(row, "downloads-none").await
 }

@@ -5,23 +5,17 @@ use std::path::PathBuf;
 use allod_api::{
     BACKUP_KEEP_DAYS_MAX, BackupFileJson, BackupsJson, Request, ScheduleBackups, ShowBackups, StopBackups,
 };
-use clap::{Args, Subcommand};
+use clap::Subcommand;
 
-use crate::terminal::{CliError, Done, Screen, Session, forms, notes::Notes};
+use crate::terminal::{Done, Screen, Session, arguments::ActionArgs, error::AtPath, notes::Notes};
 
 commands! {
-    Backups(BackupsArgs) => backups,
+    Backups(ActionArgs<Action>) => backups,
         Notes::json::<BackupsJson>().example("allod backups set /media/usb/allod");
 }
 
-#[derive(Args, Debug)]
-pub struct BackupsArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
-}
-
-#[derive(Subcommand, Debug)]
-enum Action {
+#[derive(Subcommand)]
+pub enum Action {
     Set {
         folder: PathBuf,
         #[arg(long, value_name = "DAYS")]
@@ -31,41 +25,38 @@ enum Action {
     Stop,
 }
 
-pub async fn backups(session: &Session, args: BackupsArgs) -> Done {
-    let screen = &session.screen;
+async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
     let call = match args.action {
         None => ShowBackups::new().to_call(),
         Some(Action::Stop) => return session.order(StopBackups::new(), "backups-stopped").await,
         Some(Action::Set { folder, keep }) => {
-            let folder = std::path::absolute(&folder).map_err(|error| CliError::file(&folder, &error))?;
+            let folder = std::path::absolute(&folder).at_path(&folder)?;
             ScheduleBackups { folder: folder.display().to_string(), keep }.to_call()
         }
     };
-    let Some(shown) = session.answer(call).await? else { return Ok(()) };
+    let shown = session.answer(call).await?;
     if let Some(folder) = &shown.before_restore {
-        screen.say(msg!("backups-restored", folder))?;
+        session.say(msg!("backups-restored", folder))?;
     }
-    let Some(folder) = &shown.folder else { return screen.say("backups-none") };
-    screen.say(msg!("backups-daily", days = shown.keep.unwrap_or_default(), folder))?;
+    let Some(folder) = &shown.folder else { return session.say("backups-none") };
+    session.say(msg!("backups-daily", days = shown.keep.unwrap_or_default(), folder))?;
     let row = |screen: &Screen, one: &BackupFileJson| {
         let name = one.file.strip_prefix(folder).unwrap_or(&one.file).trim_start_matches(['/', '\\']);
-        vec![
-            ("backups-column-file", forms::text(&name.to_owned())),
-            ("backups-column-at", screen.time(&one.at)),
-            ("backups-column-until", screen.time(&one.until)),
-        ]
+        row! {
+            "backups-column-file" => name,
+            "backups-column-at" => screen.time(&one.at),
+            "backups-column-until" => screen.time(&one.until),
+        }
     };
-    if !shown.files.is_empty() {
-        screen.table(screen.tabulate(&shown.files, row))?;
-    }
+    session.print_table(&shown.files, row)?;
     if let Some(why) = &shown.problem {
-        screen.say(msg!("node-backup-folder", why, folder))?;
+        session.say(msg!("node-backup-folder", why, folder))?;
     }
     if shown.same_disk {
-        screen.say("backups-same-disk")?;
+        session.say("backups-same-disk")?;
     }
     if shown.holds_lent {
-        screen.say("backups-lent")?;
+        session.say("backups-lent")?;
     }
-    screen.say("backup-words")
+    session.say("backup-words")
 }

@@ -15,8 +15,12 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_api::Text;
 use allod_messages::{Message, Messages};
+use allod_protocol::model::refusal::Code;
 use serde_json::Value;
+
+use crate::terminal::{CliError, Done};
 
 /// The card that Ana imports. Its phone number is one that France reserves for fiction.
 const CONTACT: &str = "BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ana Martin\r\nN:Martin;Ana;;;\r\n\
@@ -33,24 +37,17 @@ pub enum Afterwards {
     Keep,
 }
 
-/// A step that failed.
-#[derive(Debug)]
-pub struct DemoFailed {
-    /// The step's heading.
-    pub step: String,
-    /// What happened instead.
-    pub why: String,
-}
-
 /// Shows pairing, lending, reading and revoking, and then a wish with two offers and a choice.
-pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> Result<(), DemoFailed> {
+pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> Done {
     let mut show = Narrator { messages, out, step: String::new(), number: 0 };
-    on_own_nodes(&mut show, afterwards).map_err(|why| DemoFailed { step: show.step, why: why.to_string() })
+    on_own_nodes(&mut show, afterwards)
+        .map_err(|why| CliError::failed(Code::Failed, msg!("demo-failed", step = show.step, why = why.to_string())))
 }
 
 type DemoError = Box<dyn std::error::Error>;
+type DemoResult<T = ()> = Result<T, DemoError>;
 
-fn on_own_nodes(show: &mut Narrator<'_>, afterwards: Afterwards) -> Result<(), DemoError> {
+fn on_own_nodes(show: &mut Narrator<'_>, afterwards: Afterwards) -> DemoResult {
     let place = tempfile::Builder::new().prefix("allod-demo-").tempdir()?;
     let began = Instant::now();
     let mut ana = Node::new(place.path(), "ana")?;
@@ -61,7 +58,7 @@ fn on_own_nodes(show: &mut Narrator<'_>, afterwards: Afterwards) -> Result<(), D
     buying::act(show, &ana, known, &mut mover, place.path())?;
     show.end(began.elapsed());
     if afterwards == Afterwards::Keep {
-        let link = ana.json(&["open"])?["url"].as_str().unwrap_or_default().to_owned();
+        let link = ana.json(&["open"])?["url"].as_text().to_owned();
         show.plain(msg!("demo-kept-page", link));
         show.plain("demo-kept");
         for node in [&mut ana, &mut shop, &mut mover] {
@@ -76,9 +73,9 @@ fn on_own_nodes(show: &mut Narrator<'_>, afterwards: Afterwards) -> Result<(), D
 }
 
 /// Returns what Ana calls the shop, and what it calls Ana.
-fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> Result<(String, String), DemoError> {
+fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> DemoResult<(String, String)> {
     for (node, kind) in [(&mut *ana, "person"), (&mut *shop, "vendor")] {
-        show.step(msg!("demo-start", name = node.name, home = node.home.display().to_string()));
+        show.step(msg!("demo-start", name = node.name, home = node.home.display()));
         let made = node.json(&["init", "--name", node.name, "--kind", kind, "--no-passphrase"])?;
         check(made["phrase"].as_array().is_some_and(|words| words.len() == 24), "no recovery phrase")?;
         let process = node.start()?;
@@ -91,11 +88,11 @@ fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -
     let imported = ana.json(&["import", "--me", text(&file)])?;
     check(imported["new"].as_u64().is_some_and(|new| new > 0), "nothing was imported")?;
     let listed = ana.json(&["list", "contact"])?;
-    let record = listed["items"][0]["id"].as_str().unwrap_or_default().to_owned();
+    let record = listed["items"][0]["id"].as_text().to_owned();
     check(record.starts_with("contact/"), "no contact is listed")?;
     let of = |field: &str| format!("{record}/{field}");
     let (city, email, phone) = (of("city"), of("email"), of("phone"));
-    let first_city = ana.json(&["get", &city])?["items"][0]["value"].as_str().unwrap_or_default().to_owned();
+    let first_city = ana.json(&["get", &city])?["items"][0]["value"].as_text().to_owned();
     check(!first_city.is_empty(), "the contact has no city")?;
     show.note(msg!("demo-imported", record = &*record, city = &*first_city));
 
@@ -124,7 +121,7 @@ fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -
 
     show.step("demo-lend");
     let lent = ana.json(&["answer", &ask, "--only", &city, "--only", &email, "--yes"])?;
-    let grant = lent["grant"].as_str().unwrap_or_default().to_owned();
+    let grant = lent["grant"].as_text().to_owned();
     for path in [&city, &email] {
         let value = shop.eventually(&["get", path, "--from", &ana_there], value_of)?;
         show.note(msg!("demo-reads", name = shop.name, path = &**path, value));
@@ -164,7 +161,7 @@ fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -
 }
 
 /// Pairs by a QR picture. Returns what Ana calls the company, what it calls Ana, and the six words.
-fn pair(ana: &Node, company: &Node, place: &Path) -> Result<(String, String, String), DemoError> {
+fn pair(ana: &Node, company: &Node, place: &Path) -> DemoResult<(String, String, String)> {
     let picture = place.join(format!("invitation-{}.png", company.name));
     let mut waiting = ana.spawn(&["invite", "--yes", "--json", "--png", text(&picture)])?;
     let mut lines = BufReader::new(waiting.stdout.take().expect("its output is piped"));
@@ -175,7 +172,7 @@ fn pair(ana: &Node, company: &Node, place: &Path) -> Result<(String, String, Str
     let _ = waiting.wait();
     check(accepted["words"] == invited["words"] && invited["confirmed"] == true, "the words differ")?;
     let words: Vec<&str> = invited["words"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
-    let name = |side: &Value| side["peer"].as_str().unwrap_or_default().to_owned();
+    let name = |side: &Value| side["peer"].as_text().to_owned();
     Ok((name(&invited), name(&accepted), words.join(" ")))
 }
 
@@ -221,7 +218,7 @@ impl Narrator<'_> {
     }
 
     /// Checks that `node` can't read a field of `owner`, and shows the refusal.
-    fn refused(&mut self, node: &Node, path: &str, owner: &str) -> Result<(), DemoError> {
+    fn refused(&mut self, node: &Node, path: &str, owner: &str) -> DemoResult {
         let output = node.command(&["get", path, "--from", owner, "--lang", self.messages.lang().as_str()]).output()?;
         let said = String::from_utf8_lossy(&output.stderr).lines().next().unwrap_or_default().to_owned();
         check(output.status.code() == Some(5), &format!("this was not refused: get {path} --from {owner}"))?;
@@ -230,7 +227,7 @@ impl Narrator<'_> {
     }
 }
 
-fn check(holds: bool, otherwise: &str) -> Result<(), DemoError> {
+fn check(holds: bool, otherwise: &str) -> DemoResult {
     if holds { Ok(()) } else { Err(otherwise.into()) }
 }
 
@@ -258,7 +255,7 @@ impl Node {
         command
     }
 
-    fn start(&mut self) -> Result<u32, DemoError> {
+    fn start(&mut self) -> DemoResult<u32> {
         let log = File::create(self.home.join("log").join("demo.log"))?;
         let listen = ["--listen", "/ip4/127.0.0.1/tcp/0", "--listen", "/ip4/127.0.0.1/udp/0/quic-v1"];
         let mut command = self.command(&["run", "--json"]);
@@ -276,7 +273,7 @@ impl Node {
         self.command(arguments).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()
     }
 
-    fn json(&self, arguments: &[&str]) -> Result<Value, DemoError> {
+    fn json(&self, arguments: &[&str]) -> DemoResult<Value> {
         let output = self.command(arguments).arg("--json").output()?;
         check(output.status.success(), String::from_utf8_lossy(&output.stderr).trim())?;
         // A command that prints a stream ends with its result.
@@ -288,7 +285,7 @@ impl Node {
     }
 
     /// Repeats a command until `holds` finds something in its answer.
-    fn eventually<T>(&self, arguments: &[&str], holds: impl Fn(&Value) -> Option<T>) -> Result<T, DemoError> {
+    fn eventually<T>(&self, arguments: &[&str], holds: impl Fn(&Value) -> Option<T>) -> DemoResult<T> {
         let end = Instant::now() + PATIENCE;
         loop {
             let found = self.json(arguments).and_then(|answer| holds(&answer).ok_or_else(|| answer.to_string().into()));
@@ -318,7 +315,7 @@ impl Drop for Node {
     }
 }
 
-fn next_json(lines: &mut BufReader<ChildStdout>) -> Result<Value, DemoError> {
+fn next_json(lines: &mut BufReader<ChildStdout>) -> DemoResult<Value> {
     let mut line = String::new();
     lines.read_line(&mut line)?;
     serde_json::from_str(&line).map_err(|_| format!("not JSON: {}", line.trim()).into())

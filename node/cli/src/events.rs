@@ -16,38 +16,37 @@ commands! {
         Notes::keys(r#"{"event":"field_changed"|"granted"|"revoked"|"asked"|"peer_online"|…,…}, one a line"#);
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct WatchArgs {
     #[arg(long, value_name = "EVENT")]
-    pub until: Option<String>,
+    until: Option<String>,
 }
 
-pub async fn watch(session: &Session, args: WatchArgs) -> Done {
+async fn watch(session: &Session, args: WatchArgs) -> Done {
     let known = allod_messages::events();
     if let Some(name) = args.until.as_ref().filter(|name| !known.contains(name)) {
         return Err(CliError::usage(msg!("cli-unknown-event", event = name, events = known.join(", "))));
     }
-    let screen = &session.screen;
     let mut events = session.client.watch_all().await.map_err(|error| session.explain(error))?;
-    screen.remark("watch-begins");
+    session.remark("watch-begins");
     while let Some(event) = events.next().await.map_err(|error| session.explain(error))? {
         let Ok(json) = serde_json::from_str::<Value>(&event.data) else { continue };
         let event: EventJson = serde_json::from_value(json.clone()).unwrap_or_default();
-        if screen.is_json() {
-            screen.json(&json)?;
+        if session.is_json() {
+            session.print_json(&json)?;
         } else {
-            let mut words = sentence(screen, &event, json);
+            let mut words = sentence(session, &event, json);
             // Both events call for a decision, so the person is told whether the name is proven.
             if matches!(event.event.as_str(), "asked" | "paired") {
                 words = format!("{words}. {}", shown::unproven_of(session, &forms::text(&event.peer)).await);
             }
-            screen.print(&words)?;
+            session.print(&words)?;
         }
         match &args.until {
             Some(name) if event.event == *name => return Ok(()),
             // Exit code 0 means that the event came, so keep waiting even if nobody reads stdout.
             Some(_) => {}
-            None => screen.still_read()?,
+            None => session.still_read()?,
         }
     }
     Err(CliError::failed(Code::NotRunning, "cli-node-stopped"))

@@ -1,19 +1,36 @@
-//! Fetches a stored file from the node for a command.
+//! Reads the files that a command names, and saves those that it downloads.
 
-use std::{io::Write, path::Path};
+use std::{
+    fs::File,
+    io::{Read, Write},
+    path::Path,
+};
 
 use allod_api::DownloadFile;
+use allod_client::Download;
 
-use crate::terminal::{CliError, Done, Session, new_file::NewFile};
+use crate::terminal::{Done, Session, error::AtPath, new_file::NewFile};
 
 /// Writes a stored file to a new one on the disk, and returns its size.
 pub async fn save(session: &Session, fingerprint: &str, to: &Path) -> Done<u64> {
-    let (mut file, mut size_bytes) = (NewFile::begin_foreign(to)?, 0);
+    let file = NewFile::begin_foreign(to)?;
     let download = session.client.download(DownloadFile::new(fingerprint)).await;
-    let mut download = download.map_err(|error| session.explain(error))?;
+    receive(session, download.map_err(|error| session.explain(error))?, file, to).await
+}
+
+/// Writes a download to the file that was begun for `to`, and returns its size.
+pub async fn receive(session: &Session, mut download: Download, mut file: NewFile, to: &Path) -> Done<u64> {
+    let mut size_bytes = 0;
     while let Some(piece) = download.next().await.map_err(|error| session.explain(error))? {
-        file.write_all(&piece).map_err(|error| CliError::file(to, &error))?;
+        file.write_all(&piece).at_path(to)?;
         size_bytes += piece.len() as u64;
     }
     file.finish().map(|()| size_bytes)
+}
+
+/// Reads a file, or its beginning if it is larger.
+pub fn read_at_most(path: &Path, max_bytes: u64) -> Done<Vec<u8>> {
+    let mut bytes = Vec::new();
+    File::open(path).and_then(|file| file.take(max_bytes).read_to_end(&mut bytes)).at_path(path)?;
+    Ok(bytes)
 }

@@ -3,28 +3,20 @@
 use allod_api::{AcceptGift, GiftJson, ListGifts, RefuseGift, ShowGift, ShowPeer};
 use allod_messages::{Message, for_shell};
 use allod_protocol::step::command::Delivery;
-use clap::{Args, Subcommand};
+use clap::Subcommand;
 
 use crate::{
     peers::shown,
-    terminal::{Consent, Done, Pages, PagingArgs, Screen, Session, asking, notes::Notes},
+    terminal::{Consent, Done, Pages, PagingArgs, Screen, Session, arguments::ListingArgs, asking, notes::Notes},
 };
 
 commands! {
-    Gifts(GiftsArgs) => gifts,
+    Gifts(ListingArgs<Action>) => gifts,
         Notes::items::<GiftJson>().example("allod gifts accept 'Corner Shop' invoice");
 }
 
-#[derive(Args, Debug)]
-pub struct GiftsArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
-    #[command(flatten)]
-    page: PagingArgs,
-}
-
-#[derive(Subcommand, Debug)]
-enum Action {
+#[derive(Subcommand)]
+pub enum Action {
     Accept {
         peer: String,
         kind: String,
@@ -37,7 +29,7 @@ enum Action {
     },
 }
 
-pub async fn gifts(session: &Session, args: GiftsArgs) -> Done {
+async fn gifts(session: &Session, args: ListingArgs<Action>) -> Done {
     match args.action {
         None => list(session, &args.page).await,
         Some(Action::Accept { peer, kind, yes }) => accept(session, &peer, &kind, yes).await,
@@ -50,11 +42,10 @@ fn message(id: &str, gift: &GiftJson) -> Message {
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let screen = &session.screen;
     let mut pages = Pages::whole(session, ListGifts::new(), page);
-    let Some(all) = pages.json_or().await? else { return Ok(()) };
+    let all = pages.answer().await?;
     if all.is_empty() {
-        return screen.say("gifts-none");
+        return session.say("gifts-none");
     }
     let row = |screen: &Screen, gift: &GiftJson| {
         let state = match (gift.accepted, gift.waits()) {
@@ -62,38 +53,37 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
             (false, true) => "gifts-state-waiting",
             (false, false) => "gifts-state-refused",
         };
-        vec![
-            ("gifts-column-from", gift.peer.clone()),
-            ("gifts-column-kind", gift.kind.clone()),
-            ("gifts-column-records", gift.records.to_string()),
-            ("gifts-column-state", screen.text(state)),
-        ]
+        row! {
+            "gifts-column-from" => gift.peer,
+            "gifts-column-kind" => gift.kind,
+            "gifts-column-records" => gift.records.to_string(),
+            "gifts-column-state" => screen.text(state),
+        }
     };
-    screen.table(screen.tabulate(&all, row))?;
-    screen.note_more(pages.rest());
-    all.iter().find(|gift| gift.waits()).map_or(Ok(()), |gift| screen.say(message("gifts-next", gift)))
+    session.print_table(&all, row)?;
+    session.note_more(pages.rest());
+    all.iter().find(|gift| gift.waits()).map_or(Ok(()), |gift| session.say(message("gifts-next", gift)))
 }
 
 async fn accept(session: &Session, peer: &str, kind: &str, yes: bool) -> Done {
-    let (screen, consent) = (&session.screen, asking::consent(yes));
+    let consent = asking::consent(yes);
     let gift = session.call(ShowGift::new(peer, kind)).await?;
     if consent == Consent::Asked {
         let giver = session.call(ShowPeer::new(&gift.id)).await?;
-        screen.note(&format!("{} {}", screen.text(message("gifts-came", &gift)), shown::unproven(screen, &giver)));
+        session.note(&format!("{} {}", session.text(message("gifts-came", &gift)), shown::unproven(session, &giver)));
     }
-    asking::confirm_or_end(session, consent, message("gifts-ask", &gift)).await?;
+    session.confirm_or_end(consent, message("gifts-ask", &gift)).await?;
     // The request uses the id of the giver that was shown, in case names change meanwhile.
-    let Some(gift) = session.answer(AcceptGift::new(gift.id, kind)).await? else { return Ok(()) };
-    screen.say(message("gifts-accepted", &gift))
+    let gift = session.answer(AcceptGift::new(gift.id, kind)).await?;
+    session.say(message("gifts-accepted", &gift))
 }
 
 async fn refuse(session: &Session, peer: &str, kind: &str) -> Done {
-    let screen = &session.screen;
-    let Some(gift) = session.answer(RefuseGift::new(peer, kind)).await? else { return Ok(()) };
-    screen.say(message("gifts-refused", &gift))?;
+    let gift = session.answer(RefuseGift::new(peer, kind)).await?;
+    session.say(message("gifts-refused", &gift))?;
     if let Some(told) = gift.told.first() {
         let id = if told.state == Delivery::Delivered { "give-back-told" } else { "give-back-queued" };
-        screen.say(message(id, &gift))?;
+        session.say(message(id, &gift))?;
     }
-    if gift.records > 0 { screen.say(message("gifts-to-remove", &gift)) } else { Ok(()) }
+    if gift.records > 0 { session.say(message("gifts-to-remove", &gift)) } else { Ok(()) }
 }

@@ -21,14 +21,11 @@ use allod_protocol::{
     step::command::{Delivery, GrantState, Hindrance, Mode, Purge, Unconfirmed},
 };
 use clap::{Args, Subcommand};
-use serde_json::Value;
 
 use crate::{
     log,
     peers::shown,
-    terminal::{
-        CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, Table, answers, asking, forms, notes::Notes,
-    },
+    terminal::{CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, Table, asking, forms, notes::Notes},
 };
 
 commands! {
@@ -49,58 +46,54 @@ commands! {
 /// How many values a preview shows. The rest are only counted.
 const VALUES_SHOWN: usize = 50;
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct GrantArgs {
-    pub peer: String,
+    peer: String,
     #[arg(required = true, value_name = "SELECTOR")]
-    pub selectors: Vec<String>,
-    #[arg(long, value_name = "PURPOSE")]
-    pub purpose: String,
+    selectors: Vec<String>,
+    #[arg(long)]
+    purpose: String,
     #[arg(long, value_name = "TIME")]
-    pub until: Option<String>,
-    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
-    pub mode: Option<String>,
+    until: Option<String>,
+    #[arg(long, value_parser = forms::MODES)]
+    mode: Option<String>,
     #[arg(long, value_name = "DURATION")]
-    pub lease: Option<String>,
+    lease: Option<String>,
     #[arg(long, value_name = "REF")]
-    pub terms: Option<String>,
+    terms: Option<String>,
     #[arg(long, short)]
-    pub yes: bool,
+    yes: bool,
 }
 
-pub async fn grant(session: &Session, args: GrantArgs) -> Done {
+async fn grant(session: &Session, args: GrantArgs) -> Done {
     let consent = asking::consent(args.yes);
     let mode = args.mode.as_deref();
-    let (purpose, until) = (forms::purpose(&args.purpose)?, forms::end(session, args.until.as_deref())?);
+    let (purpose, until) = (forms::purpose(&args.purpose)?, session.typed_end(args.until.as_deref())?);
     let lease = forms::duration("--lease", args.lease.as_deref())?;
     if lease.is_some_and(|lease| !(LEASE_MIN..=LEASE_MAX).contains(&lease)) {
         return Err(CliError::usage(msg!("bad-lease", least_s = LEASE_MIN.as_secs(), most_s = LEASE_MAX.as_secs())));
     }
     // A wrong mode is refused before the values are shown under it.
     forms::check_answer_mode(mode, &args.selectors)?;
-    let screen = &session.screen;
-    if consent != Consent::Given || !screen.is_json() {
+    if consent != Consent::Given || !session.is_json() {
         // An unknown peer is refused before the values are shown.
         let peer = session.call(ShowPeer::new(&args.peer)).await?;
         shown::can_be_lent_to(&peer)?;
-        let recipient = Recipient { name: &args.peer, unproven: &shown::unproven(screen, &peer) };
+        let recipient = Recipient { name: &args.peer, unproven: &shown::unproven(session, &peer) };
         let preview = session.call(PreviewGrant::new(&args.selectors).peer(&args.peer)).await?;
         consent.required()?;
-        show_leaving(screen, recipient, &preview.items, &args.purpose, until.timestamp(), mode, consent)?;
+        show_leaving(session, recipient, &preview.items, &args.purpose, until.timestamp(), mode, consent)?;
     }
     let is_gift = mode == Some(Mode::Give.as_str());
     let question = if is_gift { "gift-ask" } else { "grant-ask" };
-    asking::confirm_or_end(session, consent, msg!(question, peer = &args.peer)).await?;
+    session.confirm_or_end(consent, msg!(question, peer = &args.peer)).await?;
     let request = Lend::new(&args.peer, args.selectors, purpose).until(until).mode(mode).terms(args.terms);
-    let answer = session.json(request.lease_s(lease.map(|lease| lease.as_secs()))).await?;
-    if is_gift && !screen.is_json() {
-        // A refusal arrives together with the confirmation that the gift was delivered.
-        let id = answers::read::<GrantedJson>(&answer)?.grant;
-        if session.call(ShowGrant::new(&id)).await?.grant.given_back {
-            return screen.say(msg!("gift-not-taken", peer = args.peer));
-        }
+    let answer = session.answer(request.lease_s(lease.map(|lease| lease.as_secs()))).await?;
+    // A refusal arrives together with the confirmation that the gift was delivered.
+    if is_gift && session.call(ShowGrant::new(&answer.grant)).await?.grant.given_back {
+        return session.say(msg!("gift-not-taken", peer = args.peer));
     }
-    say_granted(session, &answer)
+    say_granted(session, answer)
 }
 
 /// The recipient: its petname, and the sentence that says whether its name is proven.
@@ -121,13 +114,14 @@ pub fn show_leaving(
     mode: Option<&str>,
     consent: Consent,
 ) -> Done {
-    let mut table = Table::new(screen, &["column-path", "column-value", "column-selector", "column-about"]);
-    for item in values.iter().take(VALUES_SHOWN) {
-        let selector = forms::text(&item.selector);
-        let path = forms::text(&item.path);
-        let selector = if selector == path { String::new() } else { selector };
-        table.row([path, forms::leaving_value(screen, item), selector, forms::about(screen, &item.about)]);
-    }
+    let table = screen.tabulate(values.iter().take(VALUES_SHOWN), |screen, item| {
+        row! {
+            "column-path" => item.path,
+            "column-value" => screen.leaving_value(item),
+            "column-selector" => item.selector.clone().filter(|selector| *selector != item.path),
+            "column-about" => screen.about(&item.about),
+        }
+    });
     let leaving = screen.text(msg!("leaving", peer = recipient.name));
     let mut lines = vec![format!("{leaving} {}", recipient.unproven)];
     lines.push(if table.is_empty() { screen.text("leaving-nothing-yet") } else { screen.draw(table) });
@@ -157,9 +151,7 @@ pub fn show_leaving(
 }
 
 /// Prints what was lent, until when, and whether the peer was notified.
-pub fn say_granted(session: &Session, answer: &Value) -> Done {
-    let screen = &session.screen;
-    let Some(answer) = screen.json_or::<GrantedJson>(answer)? else { return Ok(()) };
+pub fn say_granted(screen: &Screen, answer: GrantedJson) -> Done {
     let facts =
         facts!(peer = &answer.peer, grant = forms::text(&answer.grant), selectors = forms::texts(&answer.selectors));
     let is_gift = answer.mode == Mode::Give;
@@ -168,7 +160,7 @@ pub fn say_granted(session: &Session, answer: &Value) -> Done {
         None => screen.say(msg!("grant-done", ..facts))?,
         Some(until) => screen.say(msg!("grant-done-until", until = screen.time(until), ..facts))?,
     }
-    forms::say_told(screen, &answer.told)?;
+    screen.say_told(&answer.told)?;
     if let Some(id) = &answer.signed {
         screen.say(msg!("terms-lent-under", id = forms::short(id), ..facts))?;
     }
@@ -180,22 +172,22 @@ pub fn say_granted(session: &Session, answer: &Value) -> Done {
 }
 
 pub fn row(screen: &Screen, grant: &GrantJson) -> Row {
-    vec![
-        ("column-grant", forms::short(&grant.grant)),
-        ("column-peer", forms::text(&grant.peer)),
-        ("column-direction", direction(screen, grant)),
-        ("column-selectors", forms::texts(&grant.selectors)),
-        ("column-purpose", screen.purpose(&grant.purpose)),
-        ("column-until", forms::until(screen, &grant.until)),
-        ("column-state", state(screen, grant)),
-        ("column-purge", copy(screen, grant)),
-        ("column-last-use", screen.time(&grant.last_use)),
-    ]
+    row! {
+        "column-grant" => forms::short(&grant.grant),
+        "column-peer" => grant.peer,
+        "column-direction" => direction(screen, grant),
+        "column-selectors" => forms::texts(&grant.selectors),
+        "column-purpose" => screen.purpose(&grant.purpose),
+        "column-until" => screen.until(&grant.until),
+        "column-state" => state(screen, grant),
+        "column-purge" => copy(screen, grant),
+        "column-last-use" => screen.time(&grant.last_use),
+    }
 }
 
 /// Who lends or gives.
 pub fn direction(screen: &Screen, grant: &GrantJson) -> String {
-    screen.term(if grant.is_gift() { "gift-direction" } else { "direction" }, grant.direction.as_str())
+    screen.term(if grant.is_gift() { "gift-direction" } else { "direction" }, &grant.direction)
 }
 
 /// Returns a grant's state in words, including which side ended it.
@@ -245,26 +237,26 @@ fn purge(screen: &Screen, grant: &GrantJson) -> String {
     screen.text(msg!(id, ..reading(screen, grant, &facts)))
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 #[command(args_conflicts_with_subcommands = true)]
 pub struct GrantsArgs {
     #[command(subcommand)]
-    pub action: Option<GrantsAction>,
-    pub peer: Option<String>,
+    action: Option<GrantsAction>,
+    peer: Option<String>,
     #[arg(long, conflicts_with = "held")]
-    pub given: bool,
+    given: bool,
     #[arg(long)]
-    pub held: bool,
+    held: bool,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum GrantsAction {
     Show { grant: String },
 }
 
-pub async fn grants(session: &Session, args: GrantsArgs) -> Done {
+async fn grants(session: &Session, args: GrantsArgs) -> Done {
     if let Some(GrantsAction::Show { grant }) = args.action {
         return show(session, &grant).await;
     }
@@ -273,36 +265,34 @@ pub async fn grants(session: &Session, args: GrantsArgs) -> Done {
 }
 
 async fn show(session: &Session, id: &str) -> Done {
-    let screen = &session.screen;
-    let Some(GrantDetailJson { grant, entries, used }) = session.answer(ShowGrant::new(id)).await? else {
-        return Ok(());
-    };
-    screen.properties(&[
-        ("column-grant", forms::short(&grant.grant)),
-        ("column-peer", forms::text(&grant.peer)),
-        ("column-direction", direction(screen, &grant)),
-        ("column-selectors", forms::texts(&grant.selectors)),
-        ("column-taken-back", forms::texts(&grant.taken_back)),
-        ("column-purpose", screen.purpose(&grant.purpose)),
-        ("column-mode", screen.term("mode", grant.mode.as_str())),
-        ("column-from", screen.time(&grant.from)),
-        ("column-until", forms::until(screen, &grant.until)),
-        (if grant.is_held() { "column-readable" } else { "column-lease" }, screen.time(&grant.lease_until)),
-        ("column-state", state(screen, &grant)),
-        ("column-ended", screen.time(&grant.ended_at.filter(|_| !grant.ended_early))),
-        ("column-purge", purge(screen, &grant)),
-        ("column-last-delivery", screen.time(&grant.last_delivery)),
-        ("column-last-use", screen.time(&grant.last_use)),
-        ("column-uses", uses(screen, &grant.direction, grant.uses, used.iter().any(|report| report.kept))),
-        ("column-agreement", forms::text(&grant.agreement)),
-    ])?;
+    let GrantDetailJson { grant, entries, used } = session.answer(ShowGrant::new(id)).await?;
+    let lease_label = if grant.is_held() { "column-readable" } else { "column-lease" };
+    session.properties(&row! {
+        "column-grant" => forms::short(&grant.grant),
+        "column-peer" => grant.peer,
+        "column-direction" => direction(session, &grant),
+        "column-selectors" => forms::texts(&grant.selectors),
+        "column-taken-back" => forms::texts(&grant.taken_back),
+        "column-purpose" => session.purpose(&grant.purpose),
+        "column-mode" => session.term("mode", &grant.mode),
+        "column-from" => session.time(&grant.from),
+        "column-until" => session.until(&grant.until),
+        lease_label => session.time(&grant.lease_until),
+        "column-state" => state(session, &grant),
+        "column-ended" => session.time(&grant.ended_at.filter(|_| !grant.ended_early)),
+        "column-purge" => purge(session, &grant),
+        "column-last-delivery" => session.time(&grant.last_delivery),
+        "column-last-use" => session.time(&grant.last_use),
+        "column-uses" => uses(session, &grant.direction, grant.uses, used.iter().any(|report| report.kept)),
+        "column-agreement" => grant.agreement,
+    })?;
     if !entries.is_empty() {
-        screen.print("")?;
-        screen.table(screen.tabulate(&entries, log::row))?;
+        session.print("")?;
+        session.print_table(&entries, log::row)?;
     }
     if !used.is_empty() {
-        screen.print("")?;
-        screen.table(used_table(screen, &used))?;
+        session.print("")?;
+        session.table(used_table(session, &used))?;
     }
     Ok(())
 }
@@ -322,8 +312,7 @@ fn used_table(screen: &Screen, reports: &[UsedJson]) -> Table {
             None => read.push((report, count)),
         }
     }
-    let mut table = Table::new(screen, &["column-peer", "column-path", "column-uses", "column-last-use"]);
-    for (last, count) in read {
+    screen.tabulate(&read, |screen, &(last, count)| {
         let mut times = uses(screen, &last.direction, count, last.kept);
         if last.downloaded {
             times = screen.text(msg!("used-downloaded", count));
@@ -332,9 +321,13 @@ fn used_table(screen: &Screen, reports: &[UsedJson]) -> Table {
             times = format!("{times} ({})", forms::text(&last.reason));
         }
         let last_use = if count == 0 { String::new() } else { screen.time(&last.to) };
-        table.row([forms::text(&last.peer), forms::text(&last.path), times, last_use]);
-    }
-    table
+        row! {
+            "column-peer" => last.peer,
+            "column-path" => last.path,
+            "column-uses" => times,
+            "column-last-use" => last_use,
+        }
+    })
 }
 
 /// Who read how often, and whether a system keeps it.
@@ -352,26 +345,25 @@ fn uses(screen: &Screen, direction: &Word<GrantDirection>, count: u64, is_kept: 
     }
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct UsedArgs {
-    pub peer: Option<String>,
+    peer: Option<String>,
     #[arg(long, value_name = "TIME")]
-    pub since: Option<String>,
+    since: Option<String>,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
-pub async fn used(session: &Session, args: UsedArgs) -> Done {
-    let screen = &session.screen;
-    let since = forms::time(session, "--since", args.since.as_deref(), time_text::Meaning::Since)?;
+async fn used(session: &Session, args: UsedArgs) -> Done {
+    let since = session.typed_time("--since", args.since.as_deref(), time_text::Meaning::Since)?;
     let mut pages = Pages::new(session, ListUses::new().peer(args.peer).since(since), &args.page);
-    let Some(reports) = pages.json_or().await? else { return Ok(()) };
+    let reports = pages.answer().await?;
     if reports.is_empty() {
-        return screen.say("no-use");
+        return session.say("no-use");
     }
-    screen.table(used_table(screen, &reports))?;
-    say_unusual(screen, &reports)?;
-    screen.note_more(pages.rest());
+    session.table(used_table(session, &reports))?;
+    say_unusual(session, &reports)?;
+    session.note_more(pages.rest());
     Ok(())
 }
 
@@ -385,8 +377,8 @@ pub fn say_heard(screen: &Screen, told: &[ToldJson], revoked: Option<&RevokedJso
         (Some(Delivery::Delivered), _) if is_purged => "revoke-purge-confirmed",
         (Some(Delivery::Delivered), _) => "revoke-heard",
         (Some(Delivery::Kept), _) => "revoke-kept",
-        (_, Some(Hindrance::OlderCopy)) => return forms::say_with_try(screen, msg!("revoke-untold", ..facts)),
-        (_, Some(Hindrance::Contested)) => return forms::say_with_try(screen, msg!("told-contested", ..facts)),
+        (_, Some(Hindrance::OlderCopy)) => return screen.say_with_try(msg!("revoke-untold", ..facts)),
+        (_, Some(Hindrance::Contested)) => return screen.say_with_try(msg!("told-contested", ..facts)),
         (_, Some(Hindrance::Unanswered)) => "revoke-unanswered",
         _ => "revoke-away",
     };

@@ -8,19 +8,17 @@ mod table_map;
 
 use allod_api::{
     BroughtJson, BroughtState, HeldBackJson, ImportJson, ImportedFileState, ImportedJson, ListImports,
-    SUMMED_RECORDS_MAX, SkippedJson, UndoImport, UndoneJson,
+    SUMMED_RECORDS_MAX, SkippedJson, UndoImport,
 };
 use allod_client::IMPORT_DEADLINE;
 use allod_messages::{Facts, Lang, for_shell, plain};
 use allod_protocol::model::{id::ImportId, refusal::Code};
-use clap::Args;
-use serde_json::json;
 
 use self::batch::{Batch, ImportArgs};
-use crate::terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, asking, forms, notes::Notes};
+use crate::terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes};
 
 commands! {
-    Imports(ImportsArgs) => imports, Notes::items::<ImportJson>();
+    Imports(PagingArgs) => imports, Notes::items::<ImportJson>();
     Export(export::ExportArgs) => export::export,
         Notes::keys(
             concat!(
@@ -41,21 +39,20 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
     if let Some(id) = &args.undo {
         return undo(session, id, &args).await;
     }
-    let screen = &session.screen;
     if args.how {
-        return how::show(screen, &args);
+        return how::show(session, &args);
     }
     let mut batch = Batch::new(session, &args);
     let (all, failed) = batch.bring().await?;
     // Without `--json`, each failure was printed already.
-    let failed = failed.map(|ending| Err(if screen.is_json() { ending } else { CliError::Reported(ending.exit()) }));
+    let failed = failed.map(|ending| Err(if session.is_json() { ending } else { CliError::Reported(ending.exit()) }));
     let Some(mut all) = all else {
         return failed.unwrap_or_else(|| Err(CliError::failed(Code::Invalid, "cli-import-no-file")));
     };
-    if !screen.is_json() {
-        show(screen, &args, &all)?;
+    if !session.is_json() {
+        show(session, &args, &all)?;
         if let Some(count) = all.numbered {
-            screen.say(msg!("customer-list-numbered", count))?;
+            session.say(msg!("customer-list-numbered", count))?;
         }
         if all.has_payments() && !args.dry_run && all.records <= SUMMED_RECORDS_MAX {
             after_payments.await?;
@@ -65,21 +62,21 @@ pub async fn import(session: &Session, args: ImportArgs, after_payments: impl Fu
     let about_others: Vec<HeldBackJson> = all.held_back.extract_if(.., |held| held.about_other).collect();
     let is_asked = !args.yes && !args.dry_run && asking::has_terminal() && !all.held_back.is_empty();
     if is_asked && !agrees(session, &all.held_back, all.held_back_more, "import-would-reach").await? {
-        screen.note(&screen.text("import-not-released"));
+        session.notice("import-not-released");
     } else if is_asked {
         for answer in batch.again_with_yes(all.import.as_deref()).await? {
             release(&mut all, answer.brought);
         }
-        if !screen.is_json() {
-            screen.say("import-released")?;
+        if !session.is_json() {
+            session.say("import-released")?;
         }
-    } else if !all.held_back.is_empty() && !screen.is_json() {
+    } else if !all.held_back.is_empty() && !session.is_json() {
         let id = if args.dry_run { "import-would-reach" } else { "import-held-back" };
-        screen.print(&reach(screen, &all.held_back, all.held_back_more, id, &typed_again(&args)))?;
+        session.print(&reach(session, &all.held_back, all.held_back_more, id, &typed_again(&args)))?;
     }
     all.held_back.extend(about_others);
-    if screen.is_json() {
-        screen.json(&json!(all))?;
+    if session.is_json() {
+        session.print_json(&all)?;
     }
     let skipped = all.skipped.len();
     if let Some(failed) = failed {
@@ -108,8 +105,8 @@ fn release(all: &mut ImportedJson, released: Vec<BroughtJson>) {
 
 /// Shows which peers would get other values, and asks.
 async fn agrees(session: &Session, held: &[HeldBackJson], more: u64, heading: &str) -> Done<bool> {
-    session.screen.note(&reach(&session.screen, held, more, heading, ""));
-    asking::confirm(session, msg!("import-reach-ask", ..peers(held))).await
+    session.note(&reach(session, held, more, heading, ""));
+    session.confirm(msg!("import-reach-ask", ..peers(held))).await
 }
 
 /// Rebuilds the command line, so that a hint can add an option to it.
@@ -140,14 +137,14 @@ fn peers(held: &[HeldBackJson]) -> Facts {
 
 fn reach(screen: &Screen, held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
     let row = |_: &Screen, held: &HeldBackJson| {
-        vec![
-            ("column-path", forms::text(&held.path)),
-            ("column-now", forms::value(&held.now)),
-            ("column-then", forms::value(&held.then)),
-            ("column-peer", forms::text(&held.peer)),
-        ]
+        row! {
+            "column-path" => held.path,
+            "column-now" => forms::value(&held.now),
+            "column-then" => forms::value(&held.then),
+            "column-peer" => held.peer,
+        }
     };
-    let table = screen.tabulate(&held[..held.len().min(HELD_BACK_SHOWN)], row);
+    let table = screen.tabulate(held.iter().take(HELD_BACK_SHOWN), row);
     let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + more;
     let mut lines = vec![screen.text(msg!(id, again, ..peers(held))), screen.draw(table)];
     if more > 0 {
@@ -163,10 +160,10 @@ fn skipped_row(screen: &Screen, item: &SkippedJson) -> Row {
         true => allod_messages::skipped(screen.lang(), &item.id, &Facts::of_map(&item.facts)),
         false => (item.r#where.clone(), item.why.clone()),
     };
-    vec![
-        ("column-where", item.file.as_ref().map_or(place.clone(), |file| format!("{}, {place}", plain(file)))),
-        ("column-why", forms::short(&why)),
-    ]
+    row! {
+        "column-where" => item.file.as_ref().map_or(place.clone(), |file| format!("{}, {place}", plain(file))),
+        "column-why" => forms::short(&why),
+    }
 }
 
 /// Prints what was imported and where to find it.
@@ -256,8 +253,7 @@ fn show_skipped(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Do
     }
     screen.say(msg!("import-left-out", count = skipped.len()))?;
     let shown = &skipped[..skipped.len().min(SKIPPED_SHOWN)];
-    let table = screen.tabulate(shown, skipped_row);
-    screen.table(table)?;
+    screen.print_table(shown, skipped_row)?;
     if skipped.len() > shown.len() {
         let file = args.file.iter().map(|path| path.display().to_string()).next().unwrap_or_default();
         let (is_told, kind) = (u64::from(args.kind.is_some()), args.kind.as_deref().unwrap_or_default());
@@ -266,24 +262,18 @@ fn show_skipped(screen: &Screen, args: &ImportArgs, answer: &ImportedJson) -> Do
     Ok(())
 }
 
-#[derive(Args, Debug)]
-pub struct ImportsArgs {
-    #[command(flatten)]
-    pub page: PagingArgs,
-}
-
-pub async fn imports(session: &Session, args: ImportsArgs) -> Done {
+async fn imports(session: &Session, page: PagingArgs) -> Done {
     let row = |screen: &Screen, import: &ImportJson| {
-        vec![
-            ("column-import", forms::short(&import.import)),
-            ("column-at", screen.time(&import.at)),
-            ("column-files", files_of(screen, import)),
-            ("column-new", import.new.to_string()),
-            ("column-changed", import.changed.to_string()),
-            ("column-undone", screen.time(&import.undone)),
-        ]
+        row! {
+            "column-import" => forms::short(&import.import),
+            "column-at" => screen.time(&import.at),
+            "column-files" => files_of(screen, import),
+            "column-new" => import.new.to_string(),
+            "column-changed" => import.changed.to_string(),
+            "column-undone" => screen.time(&import.undone),
+        }
     };
-    Pages::new(session, ListImports::new(), &args.page).show(row, "no-imports").await
+    Pages::new(session, ListImports::new(), &page).show(row, "no-imports").await
 }
 
 fn files_of(screen: &Screen, import: &ImportJson) -> String {
@@ -314,36 +304,34 @@ async fn mailed(session: &Session, id: &str) -> Done<Option<String>> {
 }
 
 async fn undo(session: &Session, id: &str, args: &ImportArgs) -> Done {
-    let (screen, mailed) = (&session.screen, mailed(session, id).await?);
+    let mailed = mailed(session, id).await?;
     if let Some(what) = mailed.as_ref().filter(|_| !args.yes) {
-        if !screen.is_json() {
-            screen.note(&screen.text(msg!("import-mailed-for-good", what)));
-        }
-        asking::confirm_or_end(session, asking::consent(false), msg!("import-mailed-ask", what)).await?;
+        session.remark(msg!("import-mailed-for-good", what));
+        session.confirm_or_end(asking::consent(false), msg!("import-mailed-ask", what)).await?;
     }
-    let undone = |yes: bool| session.json_within(UndoImport::new(id).yes(yes), IMPORT_DEADLINE);
-    let mut answer: UndoneJson = answers::read(&undone(args.yes).await?)?;
+    let undone = |yes: bool| session.call_within(UndoImport::new(id).yes(yes), IMPORT_DEADLINE);
+    let mut answer = undone(args.yes).await?;
     let is_held = !answer.held_back.is_empty();
     if is_held && !args.yes && asking::has_terminal() {
         if agrees(session, &answer.held_back, answer.held_back_more, "import-undo-would-reach").await? {
-            let first = std::mem::replace(&mut answer, answers::read(&undone(true).await?)?);
+            let first = std::mem::replace(&mut answer, undone(true).await?);
             answer.removed += first.removed;
             answer.restored += first.restored;
             answer.kept += first.kept;
         }
-    } else if is_held && !screen.is_json() {
+    } else if is_held && !session.is_json() {
         let again = format!("allod import --undo {}", forms::short(&answer.import.import));
-        screen.print(&reach(screen, &answer.held_back, answer.held_back_more, "import-undo-held-back", &again))?;
+        session.print(&reach(session, &answer.held_back, answer.held_back_more, "import-undo-held-back", &again))?;
     }
     let gone = if mailed.is_some() { "import-mailed-undone" } else { "import-undone" };
     let mut counts = vec![(gone, answer.removed), ("import-restored", answer.restored), ("import-kept", answer.kept)];
     counts.retain(|(_, count)| *count > 0);
-    if screen.is_json() {
-        screen.json(&json!(answer))?;
+    if session.is_json() {
+        session.print_json(&answer)?;
     } else if counts.is_empty() && answer.held_back.is_empty() {
-        screen.say("import-nothing-to-undo")?;
+        session.say("import-nothing-to-undo")?;
     } else {
-        counts.into_iter().try_for_each(|(id, count)| screen.say(msg!(id, count)))?;
+        counts.into_iter().try_for_each(|(id, count)| session.say(msg!(id, count)))?;
     }
     if args.strict && !answer.held_back.is_empty() {
         return Err(CliError::failed(Code::Failed, "cli-import-held-back"));

@@ -47,30 +47,30 @@ const FOUND_SHOWN: u32 = 50;
 /// Characters of the longest bar.
 const BAR_WIDTH: usize = 30;
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct SearchArgs {
-    #[arg(required = true, value_name = "TEXT", allow_negative_numbers = true)]
-    pub text: Vec<String>,
-    #[arg(long, value_name = "KIND")]
-    pub kind: Option<String>,
+    #[arg(required = true, allow_negative_numbers = true)]
+    text: Vec<String>,
+    #[arg(long)]
+    kind: Option<String>,
     #[arg(long, value_name = "PEER")]
-    pub from: Option<String>,
-    #[arg(long, value_name = "PURPOSE", requires = "from")]
-    pub purpose: Option<String>,
+    from: Option<String>,
+    #[arg(long, requires = "from")]
+    purpose: Option<String>,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
-pub async fn search(session: &Session, args: SearchArgs) -> Done {
-    let locale = Locale::new(session.screen.lang());
+async fn search(session: &Session, args: SearchArgs) -> Done {
+    let locale = session.locale();
     let row = |_: &Screen, found: &FoundJson| {
         let mut record = vec![forms::cell(forms::text(&found.record)), beside(&locale, &found.beside)];
         record.retain(|part| !part.is_empty());
-        vec![
-            ("column-path", found.path.clone()),
-            ("column-value", forms::cell(forms::value(&found.value))),
-            ("column-record", record.join(", ")),
-        ]
+        row! {
+            "column-path" => found.path,
+            "column-value" => forms::cell(forms::value(&found.value)),
+            "column-record" => record.join(", "),
+        }
     };
     let empty = if args.from.is_some() { "search-nothing-lent" } else { "search-nothing" };
     let page = PagingArgs { limit: args.page.limit.or(Some(FOUND_SHOWN)), ..args.page };
@@ -78,44 +78,43 @@ pub async fn search(session: &Session, args: SearchArgs) -> Done {
     Pages::new(session, request, &page).show(row, empty).await
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct QueryArgs {
-    pub sql: String,
+    sql: String,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
-pub async fn query(session: &Session, args: QueryArgs) -> Done {
+async fn query(session: &Session, args: QueryArgs) -> Done {
     let limit = args.page.limit.and_then(|limit| NonZeroUsize::new(limit as usize));
-    let (answer, screen) =
-        (session.json(RunQuery { sql: args.sql, limit, after: args.page.after }).await?, &session.screen);
+    let answer = session.json(RunQuery { sql: args.sql, limit, after: args.page.after }).await?;
     let Items::<Value> { items, next } = answers::read(&answer)?;
     let rows: Vec<_> = items.iter().filter_map(Value::as_object).collect();
-    let Some(first) = rows.first().filter(|_| !screen.is_json()) else {
-        return screen.json_or_say(&answer, "query-nothing");
+    let Some(first) = rows.first().filter(|_| !session.is_json()) else {
+        return session.json_or_say(&answer, "query-nothing");
     };
     let cell = |value: &Value| if value.is_null() { "-".to_owned() } else { forms::value(value) };
     let cells = rows.iter().map(|row| row.values().map(cell).collect()).collect();
-    screen.table(Table::of(first.keys().cloned().collect(), cells))?;
-    screen.note_more(next);
+    session.table(Table::of(first.keys().cloned().collect(), cells))?;
+    session.note_more(next);
     Ok(())
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct InsightsArgs {
-    pub what: Option<String>,
+    what: Option<String>,
     #[arg(long, value_name = "TIME")]
-    pub since: Option<String>,
+    since: Option<String>,
     #[arg(long, value_name = "TIME")]
-    pub until: Option<String>,
+    until: Option<String>,
     #[arg(long, value_name = "PERIOD")]
-    pub by: Option<SumPeriod>,
+    by: Option<SumPeriod>,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
-pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
-    let (screen, what) = (&session.screen, args.what.as_deref().unwrap_or("spend"));
+async fn insights(session: &Session, args: InsightsArgs) -> Done {
+    let what = args.what.as_deref().unwrap_or("spend");
     let is_whole = args.since.is_none() && args.until.is_none();
     if what == "renews" {
         if !is_whole || args.by.is_some() {
@@ -123,13 +122,14 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
         }
         return contracts(session, &args.page).await;
     }
+    let is_spending = what == "spend";
     let is_health = what == "steps" || AVERAGED.contains(&what);
     let is_measured = is_health || what == "energy";
     let is_monthly = is_measured || matches!(what, "spend" | INCOME | LEFT_OUT);
     let by = args.by.unwrap_or(if is_monthly { SumPeriod::Month } else { SumPeriod::Year });
     let period = typed_period(session, args.since.as_deref(), args.until.as_deref())?;
     let mut pages = Pages::whole(session, period.list_sums().by(by).of(what), &args.page);
-    let Some(sums) = pages.json_or().await? else { return Ok(()) };
+    let sums = pages.answer().await?;
     let beside = async |of: &str| match what {
         "spend" => session.call(period.list_sums().by(by).of(of)).await.map(|sums| sums.items),
         _ => Ok(Vec::new()),
@@ -137,9 +137,9 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
     let (left_out, income) = (beside(LEFT_OUT).await?, beside(INCOME).await?);
     if sums.is_empty() && left_out.is_empty() && income.is_empty() {
         let id = if is_whole && args.page.after.is_none() { what } else { "then" };
-        return screen.say(format!("insights-none-{id}"));
+        return session.say(format!("insights-none-{id}"));
     }
-    let charts = Charts { screen, locale: Locale::new(screen.lang()), by };
+    let charts = Charts { screen: session, locale: session.locale(), by };
     let overview = session.call(ShowInsights::new()).await?;
     let mut parts = Vec::new();
     if is_measured {
@@ -149,29 +149,29 @@ pub async fn insights(session: &Session, args: InsightsArgs) -> Done {
             let comparison = meter.filter(|_| is_whole).and_then(|meter| comparison(&charts.locale, meter));
             parts.extend(comparison.map(|(title, line)| format!("{title}.\n{line}")));
         }
-        parts.extend(sums.iter().any(|sum| sum.group == IN_BED).then(|| screen.text("insights-in-bed-only")));
-        parts.extend(is_health.then(|| screen.text(format!("insights-how-{what}"))));
-        parts.extend((AVERAGED.contains(&what) && by != SumPeriod::Day).then(|| screen.text("insights-health-means")));
+        parts.extend(sums.iter().any(|sum| sum.group == IN_BED).then(|| session.text("insights-in-bed-only")));
+        parts.extend(is_health.then(|| session.text(format!("insights-how-{what}"))));
+        parts.extend((AVERAGED.contains(&what) && by != SumPeriod::Day).then(|| session.text("insights-health-means")));
     } else if what == LEFT_OUT {
         parts.extend(charts.left_out(&sums, true));
     } else if what == INCOME {
         parts.extend(Series::by_unit(&sums).iter().map(|series| charts.earned(series)));
     } else {
-        let group = if what == "spend" { "insights-column-category" } else { "insights-column-company" };
+        let group = if is_spending { "insights-column-category" } else { "insights-column-company" };
         parts.extend(Series::by_unit(&sums).iter().map(|series| charts.spent(series, group)));
-        if what == "spend" {
-            parts.push(screen.text(if sums.is_empty() { "insights-nothing-spent" } else { "insights-guessed" }));
-            parts.extend(sums.iter().any(|sum| sum.group == CARD).then(|| screen.text("insights-card")));
+        if is_spending {
+            parts.push(session.text(if sums.is_empty() { "insights-nothing-spent" } else { "insights-guessed" }));
+            parts.extend(sums.iter().any(|sum| sum.group == CARD).then(|| session.text("insights-card")));
             parts.extend(Series::by_unit(&income).iter().map(|series| charts.income(series)));
             parts.extend(charts.left_out(&left_out, false));
-            parts.push(screen.text("insights-next-payments"));
+            parts.push(session.text("insights-next-payments"));
         }
     }
     if overview.skipped > 0 {
-        parts.push(screen.text(msg!("insights-skipped", count = overview.skipped)));
+        parts.push(session.text(msg!("insights-skipped", count = overview.skipped)));
     }
-    screen.print(&parts.join("\n\n"))?;
-    screen.note_more(pages.rest());
+    session.print(&parts.join("\n\n"))?;
+    session.note_more(pages.rest());
     Ok(())
 }
 
@@ -195,18 +195,30 @@ impl Charts<'_> {
     }
 
     fn spent(&self, series: &Series<'_>, group_title: &str) -> String {
-        let written = |amount| self.locale.money(amount, series.unit);
+        let amount = self.locale.money(series.total().abs(), series.unit);
         let said = if series.total() < Decimal::ZERO { "insights-total-back" } else { "insights-total" };
-        let mut title = self.locale.text(msg!(said, amount = written(series.total().abs()), count = series.count()));
+        let mut title = self.locale.text(msg!(said, amount, count = series.count()));
         if series.unit.is_empty() {
             title = format!("{title} {}", self.screen.text("insights-no-currency"));
         }
-        let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
-        let groups =
-            series.groups(Date::MIN).into_iter().map(|(group, sum)| (group_name(&self.locale, group), sum, None));
         let spent = self.screen.text("insights-column-spent");
-        let periods = self.bars(&self.period_title(), &spent, periods.collect(), &written);
-        [title, periods, self.bars(group_title, &spent, groups.collect(), &written)].join("\n\n")
+        let bars = self.money_bars(series, &spent, group_title, |group| group_name(&self.locale, group));
+        format!("{title}\n\n{bars}")
+    }
+
+    /// Renders amounts of money by period, and then by group.
+    fn money_bars(
+        &self,
+        series: &Series<'_>,
+        amounts: &str,
+        group_title: &str,
+        name: impl Fn(&str) -> String,
+    ) -> String {
+        let written = |amount| self.locale.money(amount, series.unit);
+        let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
+        let groups = series.groups(Date::MIN).into_iter().map(|(group, sum)| (name(group), sum, None));
+        let periods = self.bars(&self.period_title(), amounts, periods.collect(), &written);
+        [periods, self.bars(group_title, amounts, groups.collect(), &written)].join("\n\n")
     }
 
     fn income(&self, series: &Series<'_>) -> String {
@@ -216,14 +228,9 @@ impl Charts<'_> {
 
     /// Renders income by period and by who paid it.
     fn earned(&self, series: &Series<'_>) -> String {
-        let written = |amount| self.locale.money(amount, series.unit);
         let name = |payer: &str| if payer.is_empty() { "-".to_owned() } else { plain(payer) };
-        let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
-        let payers = series.groups(Date::MIN).into_iter().map(|(payer, sum)| (name(payer), sum, None));
         let title = self.screen.text("insights-group-income");
-        let periods = self.bars(&self.period_title(), &title, periods.collect(), &written);
-        [self.income(series), periods, self.bars("insights-column-payer", &title, payers.collect(), &written)]
-            .join("\n\n")
+        [self.income(series), self.money_bars(series, &title, "insights-column-payer", name)].join("\n\n")
     }
 
     /// Renders the payments that are not spending, by reason and optionally by period, with a note that this is a
@@ -279,7 +286,7 @@ impl Charts<'_> {
 }
 
 async fn contracts(session: &Session, page: &PagingArgs) -> Done {
-    let locale = Locale::new(session.screen.lang());
+    let locale = session.locale();
     let row = |_: &Screen, contract: &ContractJson| {
         let rise = contract.before.as_ref().zip(contract.since.as_ref()).map(|(before, since)| {
             let before = locale.money(number(before), &contract.unit);
@@ -289,12 +296,12 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
             .cancelled
             .as_ref()
             .map(|one| warning(&locale, one).unwrap_or_else(|| locale.text("insights-cancelled-short")));
-        vec![
-            ("insights-column-company", full_name(contract)),
-            ("insights-column-price", price(&locale, contract)),
-            ("insights-column-next", ended.unwrap_or_else(|| expected(&locale, contract))),
-            ("insights-column-rose", rise.unwrap_or_default()),
-        ]
+        row! {
+            "insights-column-company" => full_name(contract),
+            "insights-column-price" => price(&locale, contract),
+            "insights-column-next" => ended.unwrap_or_else(|| expected(&locale, contract)),
+            "insights-column-rose" => rise.unwrap_or_default(),
+        }
     };
     Pages::whole(session, ListContracts::new(), page).show(row, "insights-none-renews").await
 }
@@ -302,22 +309,22 @@ async fn contracts(session: &Session, page: &PagingArgs) -> Done {
 /// Reads a command's `--since` and `--until`.
 pub fn typed_period(session: &Session, since: Option<&str>, until: Option<&str>) -> Done<Period> {
     let read = |option, typed, meaning| {
-        let at = forms::time(session, option, typed, meaning)?.and_then(|at| at.parse().ok());
-        Done::Ok(at.map(|at| session.screen.zone().to_datetime(at).date()))
+        let at = session.typed_time(option, typed, meaning)?.and_then(|at| at.parse().ok());
+        Done::Ok(at.map(|at| session.zone().to_datetime(at).date()))
     };
     Ok(Period { since: read("--since", since, Meaning::Since)?, until: read("--until", until, Meaning::Until)? })
 }
 
 /// Handles `import`, which answers with the contracts. It is here because the figures stand above the imports.
-pub async fn import(session: &Session, args: ImportArgs) -> Done {
+async fn import(session: &Session, args: ImportArgs) -> Done {
     imports::import(session, args, show_contracts(session)).await
 }
 
 /// Prints the contracts that the payments show. The import is done, so it must not fail for want of them.
 async fn show_contracts(session: &Session) -> Done {
     let contracts = session.call(ListContracts::new()).await;
-    let (contracts, locale) = (contracts.map(|all| all.items).unwrap_or_default(), Locale::new(session.screen.lang()));
-    Found::of(&locale, &contracts).map_or(Ok(()), |found| session.screen.print(&found_text(&found, &session.screen)))
+    let (contracts, locale) = (contracts.map(|all| all.items).unwrap_or_default(), session.locale());
+    Found::of(&locale, &contracts).map_or(Ok(()), |found| session.print(&found_text(&found, session)))
 }
 
 /// Summarises the contracts of an import.

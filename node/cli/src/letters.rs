@@ -20,20 +20,23 @@ use allod_messages::{
     plain,
 };
 use clap::{Args, Subcommand};
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::Value;
 
 use self::notices::NoticeOptions;
 use crate::{
     companies::say_how_to_address,
     terminal::{
-        CliError, Consent, Done, Screen, Session, answers, asking, forms,
+        CliError, Done, Screen, Session, answers, asking,
+        error::AtPath,
+        forms,
         letter_files::{self, free_stem, is_folder, places, write_new},
         new_file::{ExistingFile, NewFile},
     },
 };
 
 /// The actions of `rights` that exist for letters.
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum Action {
     Send(mail::SendArgs),
     Sent {
@@ -61,14 +64,14 @@ pub enum Action {
     Moving,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct Dated {
     request: String,
     #[arg(long, value_name = "DATE")]
     on: Option<String>,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct FollowUp {
     request: String,
     #[arg(long)]
@@ -79,7 +82,7 @@ pub struct FollowUp {
     yes: bool,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct LetterOptions {
     #[arg(long, value_name = "FILE")]
     to: Option<PathBuf>,
@@ -121,7 +124,7 @@ impl LetterOptions {
     }
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct FilingOptions {
     #[arg(long)]
     file: Vec<PathBuf>,
@@ -132,7 +135,7 @@ pub struct FilingOptions {
 }
 
 pub async fn run(session: &Session, action: Action) -> Done {
-    let lang = session.screen.lang().as_str();
+    let lang = session.lang().as_str();
     let (what, Dated { request, on }, received, by) = match action {
         Action::Send(args) => return mail::send(session, args).await,
         Action::Remind(letter) => return follow_up(session, StepKind::Reminder, letter, false).await,
@@ -151,7 +154,7 @@ pub async fn run(session: &Session, action: Action) -> Done {
 
 /// Adds a step, and prints the request's new state.
 pub async fn note(session: &Session, step: AddLetterStep) -> Done {
-    tell(&session.screen, &session.json(step).await?)
+    tell(session, &session.json(step).await?)
 }
 
 /// The request with this id, if it went by letter.
@@ -171,18 +174,18 @@ pub async fn request(session: &Session, new: &RequestRight, options: &LetterOpti
             .number(&number)
             .on(&on)
             .return_address(options.return_address)
-            .lang(session.screen.lang().as_str())
+            .lang(session.lang().as_str())
             .dry_run(dry_run)
             .request(request)
     };
     if options.contract.as_ref().is_some_and(|contract| contract.by.is_some()) {
-        return tell(&session.screen, &session.json(letter(false, None)).await?);
+        return tell(session, &session.json(letter(false, None)).await?);
     }
     write(session, letter, options.to.as_deref(), yes).await
 }
 
 async fn follow_up(session: &Session, what: StepKind, args: FollowUp, named: bool) -> Done {
-    let (text, lang) = (args.text.unwrap_or_default(), session.screen.lang().as_str());
+    let (text, lang) = (args.text.unwrap_or_default(), session.lang().as_str());
     let step = || AddLetterStep::new(&args.request, what).text(&text).named(named).lang(lang);
     write(session, |dry_run, _| step().dry_run(dry_run), args.to.as_deref(), args.yes).await
 }
@@ -196,7 +199,7 @@ async fn write<R: Request<Answer = SentRequestJson>>(
     to: Option<&Path>,
     yes: bool,
 ) -> Done {
-    let (screen, lang, consent) = (&session.screen, session.screen.lang(), asking::consent(yes));
+    let (lang, consent) = (session.lang(), asking::consent(yes));
     let draft = letter_of(&session.json(request(true, None)).await?)?;
     let place = draft.proceeding.newest();
     let step = &draft.proceeding.steps[place];
@@ -205,34 +208,34 @@ async fn write<R: Request<Answer = SentRequestJson>>(
     for (_, path) in places(to.as_deref(), &stem) {
         NewFile::begin(&path, ExistingFile::Kept)?;
     }
-    if consent == Consent::Asked || !screen.is_json() {
+    if session.has_reader(consent) {
         let letter = step.letter.clone().unwrap_or_default();
-        screen.note(&letter.text());
+        session.note(&letter.text());
         for (by, to) in [("email", &letter.email), ("post", &step.address), ("form", &step.web)] {
             if !to.is_empty() {
                 let by = if standing::paper_ways(&draft.proceeding, place).is_some() { "registered" } else { by };
-                screen.note(&screen.text(msg!(format!("letter-by-{by}"), to = to.replace('\n', ", "))));
+                session.notice(msg!(format!("letter-by-{by}"), to = to.replace('\n', ", ")));
             }
         }
         if step.what != StepKind::Complaint && !step.address.is_empty() && letter.from.len() < 3 && place == 0 {
-            screen.note(&screen.text("letter-how-return"));
+            session.notice("letter-how-return");
         }
-        screen.note(&wording::law_note(&draft, lang));
-        wording::warnings(&draft, lang, step).iter().for_each(|line| screen.note(line));
+        session.note(&wording::law_note(&draft, lang));
+        session.note_lines(wording::warnings(&draft, lang, step));
         if step.what != StepKind::Complaint && (step.guessed || (letter.email.is_empty() && step.address.is_empty())) {
             let company = session.call(ShowCompany::new(draft.proceeding.addressee())).await?;
-            say_how_to_address(screen, &company.who);
+            say_how_to_address(session, &company.who);
         }
     }
-    asking::confirm_or_end(session, consent, "letter-ask").await?;
+    session.confirm_or_end(consent, "letter-ask").await?;
     let mut stored = session.json(request(false, Some(&draft.proceeding.request))).await?;
-    let files = save(screen, &letter_of(&stored)?, to.as_deref())?;
+    let files = save(session, &letter_of(&stored)?, to.as_deref())?;
     stored["files"] = files.clone().into();
-    screen.json_or_say(&stored, msg!("letter-written", files = files.join(", ")))?;
-    if screen.is_json() || draft.over_allod {
+    session.json_or_say(&stored, msg!("letter-written", files = files.join(", ")))?;
+    if session.is_json() || draft.over_allod {
         Ok(())
     } else {
-        screen.print(&wording::say(&draft, lang, &format!("letter-how-{}", how_to_send(&draft)), step.on))
+        session.print(&wording::say(&draft, lang, &format!("letter-how-{}", how_to_send(&draft)), step.on))
     }
 }
 
@@ -272,17 +275,23 @@ fn over_allod(id: &str) -> CliError {
     CliError::failed(refusal.code(), msg!(refusal.id(), ..refusal.facts().into()))
 }
 
+#[derive(Serialize)]
+struct LetterFilesJson<'a> {
+    request: &'a str,
+    files: &'a [String],
+}
+
 /// Handles `rights show R --to FILE`, which writes the newest letter again, or the deadline as an `.ics` file.
 pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
-    let (screen, view) = (&session.screen, by_letter(session, id).await?.ok_or_else(|| over_allod(id))?);
+    let view = by_letter(session, id).await?.ok_or_else(|| over_allod(id))?;
     let files = if to.extension().is_some_and(|ending| ending == "ics") {
         let none = || CliError::usage(msg!("letter-not-running", id));
-        vec![write_new(to, &wording::ics(&view, screen.lang()).ok_or_else(none)?)?]
+        vec![write_new(to, &wording::ics(&view, session.lang()).ok_or_else(none)?)?]
     } else {
-        save(screen, &view, Some(to))?
+        save(session, &view, Some(to))?
     };
-    let answer = json!({ "request": view.proceeding.request, "files": files });
-    screen.json_or_say(&answer, msg!("letter-written", files = files.join(", ")))
+    let answer = LetterFilesJson { request: &view.proceeding.request, files: &files };
+    session.json_or_say(&answer, msg!("letter-written", files = files.join(", ")))
 }
 
 /// Files what a company answered to a letter. Returns false for a request that goes over Allod.
@@ -300,7 +309,7 @@ pub async fn file_answer(session: &Session, answer: &AnswerRight, options: &Fili
     }
     let mut files = Vec::new();
     for path in &options.file {
-        let bytes = std::fs::read(path).map_err(|error| CliError::file(path, &error))?;
+        let bytes = std::fs::read(path).at_path(path)?;
         files.push((path.file_name().unwrap_or_default().to_string_lossy().into_owned(), bytes.into()));
     }
     let what = match answer.outcome {
@@ -310,14 +319,14 @@ pub async fn file_answer(session: &Session, answer: &AnswerRight, options: &Fili
         OutcomeWord::Extend => StepKind::Extended,
     };
     let [on, reply] = [&options.on, &options.reply].map(|typed| typed.clone().unwrap_or_default());
-    let step = AddLetterStep::new(id, what).on(on).reply(reply).lang(session.screen.lang().as_str());
+    let step = AddLetterStep::new(id, what).on(on).reply(reply).lang(session.lang().as_str());
     let step = step.ground(&answer.ground).text(&answer.text).told(&answer.told);
     let filed = letters::file(&session.client, &view.proceeding, step, files).await;
-    tell(&session.screen, &filed.map_err(|error| session.explain(error))?).map(|()| true)
+    tell(session, &filed.map_err(|error| session.explain(error))?).map(|()| true)
 }
 
 fn tell(screen: &Screen, answer: &Value) -> Done {
-    if screen.is_json() { screen.json(answer) } else { show(screen, &letter_of(answer)?) }
+    if screen.is_json() { screen.print_json(answer) } else { show(screen, &letter_of(answer)?) }
 }
 
 /// Prints the state of a request, what happened so far, and what to do next.

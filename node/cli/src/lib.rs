@@ -8,7 +8,7 @@ extern crate allod_messages;
 /// Declares a feature's commands, each as `Name(its options) => its function, its notes;`.
 macro_rules! commands {
     ($($verb:ident($options:ty) => $run:path, $notes:expr;)+) => {
-        #[derive(clap::Subcommand, Debug)]
+        #[derive(clap::Subcommand)]
         #[allow(clippy::large_enum_variant, reason = "a process parses one command")]
         pub enum CliCommand {
             $($verb($options),)+
@@ -29,6 +29,14 @@ macro_rules! commands {
     };
 }
 
+/// Makes a [`terminal::Row`] of `column => text`. Each text is made safe for a terminal, and a missing one is empty.
+macro_rules! row {
+    ($($column:expr => $text:expr),+ $(,)?) => {{
+        use allod_api::Text as _;
+        vec![$(($column, allod_messages::plain($text.as_text()))),+]
+    }};
+}
+
 mod answers;
 pub mod asks;
 pub mod assistants;
@@ -45,7 +53,7 @@ mod daily_backups;
 pub mod demo;
 mod domain;
 mod events;
-pub mod files;
+mod files;
 mod gateway;
 mod gifts;
 mod grants;
@@ -77,7 +85,7 @@ use self::terminal::{Session, error::Done, notes::Notes};
 /// Joins the features' commands. `allod --help` lists them in this order.
 macro_rules! features {
     ($($feature:ident,)+) => {
-        #[derive(clap::Subcommand, Debug)]
+        #[derive(clap::Subcommand)]
         #[allow(non_camel_case_types, reason = "each variant is named after its module")]
         pub enum CliCommand {
             $(#[command(flatten)] $feature($feature::CliCommand),)+
@@ -85,9 +93,10 @@ macro_rules! features {
 
         impl CliCommand {
             pub async fn run(self, session: &Session) -> Done {
-                match self {
+                let outcome = match self {
                     $(Self::$feature(verb) => verb.run(session).await,)+
-                }
+                };
+                if matches!(outcome, Err(terminal::CliError::JsonPrinted)) { Ok(()) } else { outcome }
             }
         }
 

@@ -19,24 +19,24 @@ commands! {
     Log(LogArgs) => log, Notes::items::<EntryJson>().or::<VerifiedJson>("--verify");
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct LogArgs {
-    pub peer: Option<String>,
+    peer: Option<String>,
     #[arg(long, value_name = "TIME")]
-    pub since: Option<String>,
+    since: Option<String>,
     #[arg(long, conflicts_with = "verify")]
-    pub follow: bool,
+    follow: bool,
     #[arg(long)]
-    pub verify: bool,
+    verify: bool,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
-pub async fn log(session: &Session, args: LogArgs) -> Done {
+async fn log(session: &Session, args: LogArgs) -> Done {
     if args.verify {
         return verify(session, args.peer.as_deref()).await;
     }
-    let since = forms::time(session, "--since", args.since.as_deref(), Meaning::Since)?;
+    let since = session.typed_time("--since", args.since.as_deref(), Meaning::Since)?;
     let request = ReadLog::new().peer(args.peer).since(since);
     if args.follow {
         return follow(session, &request, &args.page).await;
@@ -51,13 +51,13 @@ pub fn row(screen: &Screen, entry: &EntryJson) -> Row {
     if entry.summary_of.id == UNSAID {
         return Default::default();
     }
-    vec![
-        ("column-at", screen.time(&entry.at)),
-        ("column-peer", forms::text(&entry.peer)),
-        ("column-way", screen.term("way", &entry.direction)),
-        ("column-what", summary(screen, entry)),
-        ("column-seq", entry.seq.to_string()),
-    ]
+    row! {
+        "column-at" => screen.time(&entry.at),
+        "column-peer" => entry.peer,
+        "column-way" => screen.term("way", &entry.direction),
+        "column-what" => summary(screen, entry),
+        "column-seq" => entry.seq.to_string(),
+    }
 }
 
 /// Returns what an entry did in a few words. The node's English summary is the fallback if the catalogue has none.
@@ -74,7 +74,6 @@ fn line(screen: &Screen, line: &LineJson) -> Option<String> {
 }
 
 async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done {
-    let screen = &session.screen;
     // Subscribe before reading the first page, so that no entry is missed in between.
     let mut events = session.client.watch_all().await.map_err(|error| session.explain(error))?;
     let mut cursor = page.after.clone();
@@ -88,10 +87,10 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done
                 // Remembering only the highest sequence is not enough, since entries are sorted by time and a clock may
                 // have been set back.
                 if shown.insert((forms::text(&entry.log), entry.seq)) {
-                    if screen.is_json() { screen.json(json)? } else { show_line(screen, &entry)? }
+                    if session.is_json() { session.print_json(json)? } else { show_line(session, &entry)? }
                 }
             }
-            screen.still_read()?;
+            session.still_read()?;
             match answer.next.as_deref() {
                 Some(next) if Some(next) != cursor.as_deref() => cursor = Some(next.to_owned()),
                 _ => break,
@@ -111,18 +110,17 @@ fn show_line(screen: &Screen, entry: &EntryJson) -> Done {
 }
 
 async fn verify(session: &Session, peer: Option<&str>) -> Done {
-    let screen = &session.screen;
     let json = session.json(VerifyLogs::new().peer(peer)).await?;
     let answer: VerifiedJson = answers::read(&json)?;
     let whole = answer.ok;
-    if screen.is_json() {
-        screen.json(&json)?;
+    if session.is_json() {
+        session.print_json(&json)?;
     } else if whole {
-        screen.say(msg!("verify-ok", count = answer.entries))?;
+        session.say(msg!("verify-ok", count = answer.entries))?;
     } else {
         for (place, gap) in answer.gaps.iter().enumerate() {
-            let known = answer.gaps_of.get(place).and_then(|gap| line(screen, gap));
-            screen.print(&known.unwrap_or_else(|| forms::short(gap)))?;
+            let known = answer.gaps_of.get(place).and_then(|gap| line(session, gap));
+            session.print(&known.unwrap_or_else(|| forms::short(gap)))?;
         }
     }
     if whole { Ok(()) } else { Err(CliError::failed(Code::Damaged, "cli-log-not-whole")) }

@@ -17,31 +17,28 @@ use allod_platform::file::{others_can_read, secret_text};
 use clap::{Args, Subcommand};
 use zeroize::Zeroizing;
 
-use crate::terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, asking, forms, notes::Notes};
+use crate::terminal::{
+    CliError, Done, Pages, PagingArgs, Screen, Session, arguments::ActionArgs, asking, error::AtPath, forms,
+    notes::Notes,
+};
 
 commands! {
-    Mail(MailArgs) => mail,
+    Mail(ActionArgs<MailVerb>) => mail,
         Notes::items::<MailboxJson>()
             .or::<Items<MailSyncedJson>>("sync")
             .example("allod mail add ana@post.example");
 }
 
-#[derive(Args, Debug)]
-pub struct MailArgs {
-    #[command(subcommand)]
-    action: Option<MailVerb>,
-}
-
-#[derive(Subcommand, Debug)]
-enum MailVerb {
+#[derive(Subcommand)]
+pub enum MailVerb {
     Add(AddArgs),
     List(PagingArgs),
     Remove { address: String },
     Sync(sync::SyncArgs),
 }
 
-#[derive(Args, Debug)]
-struct AddArgs {
+#[derive(Args)]
+pub struct AddArgs {
     address: String,
     #[arg(long, value_name = "URL")]
     imap: Option<String>,
@@ -59,7 +56,7 @@ struct AddArgs {
     yes: bool,
 }
 
-pub async fn mail(session: &Session, args: MailArgs) -> Done {
+async fn mail(session: &Session, args: ActionArgs<MailVerb>) -> Done {
     match args.action.unwrap_or_else(|| MailVerb::List(PagingArgs::default())) {
         MailVerb::Add(args) => add(session, args).await,
         MailVerb::List(page) => list(session, &page).await,
@@ -71,7 +68,7 @@ pub async fn mail(session: &Session, args: MailArgs) -> Done {
 }
 
 async fn add(session: &Session, args: AddArgs) -> Done {
-    let (screen, every) = (&session.screen, forms::duration("--every", args.every.as_deref())?);
+    let every = forms::duration("--every", args.every.as_deref())?;
     let ca = args.ca.as_deref().map(read_text).transpose()?;
     let given = FindMailServers { mailbox: args.address, imap: args.imap, smtp: args.smtp, user: args.user };
     let MailServersJson { mailbox, imap, smtp, user, app_password, connected } = session.call(given).await?;
@@ -79,20 +76,20 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     // Whoever is asked sees the servers first, even with `--json`.
     let consent = asking::consent(args.yes);
     let show = |message: Message| match consent {
-        asking::Consent::Asked => screen.note(&screen.text(message)),
-        _ => screen.remark(message),
+        asking::Consent::Asked => session.notice(message),
+        _ => session.remark(message),
     };
     show(msg!("mailbox-goes-to", ..facts));
     match &smtp {
         Some(smtp) => show(msg!("mailbox-sends-through", smtp)),
-        None => screen.remark("mailbox-only-read"),
+        None => session.remark("mailbox-only-read"),
     }
-    screen.remark("mailbox-promise");
+    session.remark("mailbox-promise");
     if app_password {
-        screen.remark("mailbox-app-password");
+        session.remark("mailbox-app-password");
     }
-    asking::confirm_or_end(session, consent, "mailbox-confirm").await?;
-    let password = password(screen, args.password_file.as_deref(), &facts).await?;
+    session.confirm_or_end(consent, "mailbox-confirm").await?;
+    let password = password(session, args.password_file.as_deref(), &facts).await?;
     let request = AddMailbox::new(mailbox, Secret::new(password.trim_end_matches(['\r', '\n'])))
         .imap((!connected).then_some(imap))
         .smtp(smtp)
@@ -124,26 +121,25 @@ fn read_text(path: &Path) -> Done<Zeroizing<String>> {
     let mut bytes = Zeroizing::new(Vec::with_capacity(MAILBOX_CA_MAX_BYTES + 2));
     let read = File::open(path).and_then(|file| file.take(MAILBOX_CA_MAX_BYTES as u64 + 1).read_to_end(&mut bytes));
     let text = read.and_then(|_| secret_text(&bytes).ok_or_else(|| io::Error::other("it is not UTF-8")));
-    text.map_err(|error| CliError::file(path, &error))
+    text.at_path(path)
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let screen = &session.screen;
-    let Some(mailboxes) = Pages::whole(session, ListMailboxes::new(), page).json_or().await? else { return Ok(()) };
+    let mailboxes = Pages::whole(session, ListMailboxes::new(), page).answer().await?;
     if mailboxes.is_empty() {
-        return screen.say("mailbox-none");
+        return session.say("mailbox-none");
     }
     let row = |screen: &Screen, one: &MailboxJson| {
-        vec![
-            ("mailbox-column-address", forms::text(&one.mailbox)),
-            ("mailbox-column-state", screen.text(one.state.message())),
-            ("mailbox-column-last", screen.time(&one.last)),
-            ("mailbox-column-mails", one.mails.to_string()),
-        ]
+        row! {
+            "mailbox-column-address" => one.mailbox,
+            "mailbox-column-state" => screen.text(one.state.message()),
+            "mailbox-column-last" => screen.time(&one.last),
+            "mailbox-column-mails" => one.mails.to_string(),
+        }
     };
-    screen.table(screen.tabulate(&mailboxes, row))?;
+    session.print_table(&mailboxes, row)?;
     for one in mailboxes.iter().filter(|one| one.state.is_failing()) {
-        forms::say_with_try(screen, msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))?;
+        session.say_with_try(msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))?;
     }
     Ok(())
 }

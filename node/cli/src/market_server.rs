@@ -2,6 +2,7 @@
 
 use std::{io::ErrorKind, net::SocketAddr, sync::Arc, time::Duration};
 
+use allod_api::Items;
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_home::logging;
 use allod_market::{
@@ -19,7 +20,7 @@ use allod_protocol::model::{
     refusal::Code,
 };
 use clap::{Args, Subcommand};
-use serde_json::json;
+use serde::Serialize;
 use tokio::time::{Instant, sleep};
 
 use crate::terminal::{CliError, Done, Session, forms};
@@ -27,7 +28,7 @@ use crate::terminal::{CliError, Done, Session, forms};
 /// How long `link` waits for the running market to try a link.
 const LINK_WAIT: Duration = Duration::from_secs(5);
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum OperatorCommand {
     Serve(Serve),
     Ban {
@@ -37,18 +38,16 @@ pub enum OperatorCommand {
         undo: bool,
     },
     Link {
-        #[arg(value_name = "URL")]
         url: Option<String>,
     },
     Unlink {
-        #[arg(value_name = "URL")]
         url: String,
     },
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct Serve {
-    #[arg(long, value_name = "URL")]
+    #[arg(long)]
     url: String,
     #[arg(long, value_name = "IP:PORT")]
     listen: SocketAddr,
@@ -58,9 +57,9 @@ pub struct Serve {
     size: u32,
     #[arg(long, value_name = "MULTIADDR")]
     gossip: Option<String>,
-    #[arg(long, value_name = "COUNTRY", value_delimiter = ',')]
+    #[arg(long, value_delimiter = ',')]
     country: Vec<String>,
-    #[arg(long, value_name = "CATEGORY", value_delimiter = ',')]
+    #[arg(long, value_delimiter = ',')]
     category: Vec<String>,
 }
 
@@ -110,6 +109,13 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
     })
 }
 
+#[derive(Serialize)]
+struct ReadyJson<'a> {
+    ready: bool,
+    url: &'a str,
+    listen: &'a str,
+}
+
 async fn serve(session: &Session, config: Config) -> Done {
     logging::start();
     // From here on a panic goes to the log, with its location.
@@ -117,9 +123,9 @@ async fn serve(session: &Session, config: Config) -> Done {
     let (url, signals) = (config.url.to_string(), Signals::listen().map_err(CliError::internal)?);
     let mut market = Market::start(config, Arc::new(Internet)).await.map_err(|error| explain(session, error))?;
     let listen = market.address().to_string();
-    let ready = json!({ "ready": true, "url": url, "listen": listen });
+    let ready = ReadyJson { ready: true, url: &url, listen: &listen };
     // A closed stdout is no reason to stop.
-    let _ = session.screen.json_or_say(&ready, msg!("market-server-ready", address = listen, name = url));
+    let _ = session.json_or_say(&ready, msg!("market-server-ready", address = &listen, name = &url));
     service::report_ready();
     let farewell = tokio::select! {
         farewell = signals.farewell() => Some(farewell),
@@ -132,6 +138,18 @@ async fn serve(session: &Session, config: Config) -> Done {
         Some(Farewell::Asked | Farewell::Terminated) => Ok(()),
         None => Err(CliError::internal("a part of the market ended")),
     }
+}
+
+#[derive(Serialize)]
+struct BanJson<'a> {
+    banned: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    removed: Option<usize>,
+}
+
+#[derive(Serialize)]
+struct LiftedJson<'a> {
+    lifted: &'a str,
 }
 
 fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> Done {
@@ -153,10 +171,10 @@ fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> D
     let name = ban.to_string();
     if !undo {
         let removed = operator.ban(&ban).map_err(explained)?;
-        let answer = json!({ "banned": name, "removed": removed });
-        session.screen.json_or_say(&answer, msg!("market-server-banned", count = removed, name))
+        let answer = BanJson { banned: &name, removed: Some(removed) };
+        session.json_or_say(&answer, msg!("market-server-banned", count = removed, name = &name))
     } else if operator.lift(&ban).map_err(explained)? {
-        session.screen.json_or_say(&json!({ "lifted": name }), msg!("market-server-lifted", name))
+        session.json_or_say(&LiftedJson { lifted: &name }, msg!("market-server-lifted", name = &name))
     } else {
         Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-ban", name)))
     }
@@ -168,19 +186,19 @@ fn listed_id(hex: &str) -> Option<IntentId> {
 }
 
 fn list_bans(session: &Session, bans: &[String]) -> Done {
-    if session.screen.is_json() {
-        let items: Vec<_> = bans.iter().map(|name| json!({ "banned": name })).collect();
-        session.screen.json(&json!({ "items": items }))
-    } else if bans.is_empty() {
-        session.screen.say("market-server-no-bans")
-    } else {
-        bans.iter().try_for_each(|name| session.screen.print(name))
-    }
+    session.end_if_json(&Items::from_iter(bans.iter().map(|banned| BanJson { banned, removed: None })))?;
+    if bans.is_empty() { session.say("market-server-no-bans") } else { session.print_lines(bans) }
+}
+
+#[derive(Serialize)]
+struct LinkJson<'a> {
+    market: &'a str,
+    state: &'a str,
 }
 
 /// Prints the links, once the running market has tried each.
 async fn list_links(session: &Session, operator: &Operator) -> Done {
-    let (screen, until) = (&session.screen, Instant::now() + LINK_WAIT);
+    let until = Instant::now() + LINK_WAIT;
     let is_gossiping = Operator::is_gossiping(&session.home);
     let links = loop {
         let links = operator.links().map_err(|error| explain(session, error))?;
@@ -189,24 +207,23 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
         }
         sleep(Duration::from_millis(50)).await;
     };
-    let states = links.iter().map(|link| {
-        (link.market.as_str(), link.state.filter(|_| is_gossiping).unwrap_or(LinkState::Unreachable).as_str())
+    let states = links.iter().map(|link| LinkJson {
+        market: link.market.as_str(),
+        state: link.state.filter(|_| is_gossiping).unwrap_or(LinkState::Unreachable).as_str(),
     });
-    if screen.is_json() {
-        let items: Vec<_> = states.map(|(market, state)| json!({ "market": market, "state": state })).collect();
-        return screen.json(&json!({ "items": items }));
-    }
+    session.end_if_json(&Items::from_iter(states.clone()))?;
     if links.is_empty() {
-        return screen.say("market-server-no-links");
+        return session.say("market-server-no-links");
     }
-    for (market, state) in states {
-        screen.say(msg!("market-server-link", state = if is_gossiping { state } else { "idle" }, name = market))?;
+    for LinkJson { market, state } in states {
+        session.say(msg!("market-server-link", state = if is_gossiping { state } else { "idle" }, name = market))?;
     }
     Ok(())
 }
 
-fn address(typed: &str) -> Done<MarketUrl> {
-    MarketUrl::parse(typed).ok_or_else(|| Failure::from(NodeRefusal::BadMarket {}).into())
+/// The one spelling of a typed address, so that a question names what will be contacted.
+pub fn address(typed: &str) -> Done<MarketUrl> {
+    MarketUrl::parse(typed).ok_or_else(|| NodeRefusal::BadMarket {}.into())
 }
 
 fn explain(session: &Session, error: MarketError) -> CliError {

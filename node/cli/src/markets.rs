@@ -1,14 +1,12 @@
 //! The commands `market`, which adds and removes a market, and `markets`, which lists them.
 
 use allod_api::{AddMarket, GrantDirection, ListGrants, ListMarkets, ListPeers, MarketJson, RemoveMarket};
-use allod_core::failure::{Failure, NodeRefusal};
 use allod_messages::markets;
-use allod_protocol::model::market::MarketUrl;
 use clap::{Args, Subcommand};
 
 use crate::{
-    market_server::{self, OperatorCommand},
-    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, asking, forms, notes::Notes},
+    market_server::{self, OperatorCommand, address},
+    terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes},
 };
 
 commands! {
@@ -17,17 +15,16 @@ commands! {
     Markets(crate::terminal::PagingArgs) => markets, Notes::items::<MarketJson>();
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct MarketArgs {
     #[command(subcommand)]
     action: Action,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 enum Action {
     Add(Add),
     Remove {
-        #[arg(value_name = "URL")]
         url: String,
     },
     #[command(flatten)]
@@ -42,13 +39,12 @@ impl MarketArgs {
     }
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 struct Add {
-    #[arg(value_name = "URL")]
     url: String,
     #[arg(long, value_name = "CATEGORY", num_args = 1.., value_delimiter = ',')]
     sell: Vec<String>,
-    #[arg(long, value_name = "AREA", value_delimiter = ',')]
+    #[arg(long, value_delimiter = ',')]
     area: Vec<String>,
     #[arg(long, value_name = "URL")]
     proxy: Option<String>,
@@ -60,14 +56,13 @@ pub async fn market(session: &Session, args: MarketArgs) -> Done {
     match args.action {
         Action::Add(args) => add(session, args).await,
         Action::Operator(command) => market_server::run(session, command).await,
-        Action::Remove { url } => remove(session, &address(&url)?).await,
+        Action::Remove { url } => remove(session, &address(&url)?.to_string()).await,
     }
 }
 
 async fn remove(session: &Session, market: &str) -> Done {
-    let screen = &session.screen;
     let remove = || session.order(RemoveMarket::new(market), msg!("markets-removed", market));
-    if screen.is_json() {
+    if session.is_json() {
         return remove().await;
     }
     // Afterwards nothing tells what the market was used for.
@@ -80,10 +75,10 @@ async fn remove(session: &Session, market: &str) -> Done {
     let holders = markets::holders(&cut_off, &peers, &given);
     for (id, names) in [("markets-cut-off", cut_off), ("markets-cut-off-lent", holders)] {
         if !names.is_empty() {
-            screen.say(msg!(id, peers = some_of(&names)))?;
+            session.say(msg!(id, peers = some_of(&names)))?;
         }
     }
-    if markets::sells_at(&ours, market) { screen.say("markets-removed-selling") } else { Ok(()) }
+    if markets::sells_at(&ours, market) { session.say("markets-removed-selling") } else { Ok(()) }
 }
 
 /// Joins the first ten names, since a shop may have thousands.
@@ -96,58 +91,46 @@ fn some_of(names: &[String]) -> String {
 }
 
 async fn add(session: &Session, Add { url, sell, area, proxy, yes }: Add) -> Done {
-    let (screen, market) = (&session.screen, address(&url)?);
+    let market = address(&url)?.to_string();
     if sell.is_empty() != area.is_empty() {
         let or = |given: &[String], example: &str| if given.is_empty() { example.to_owned() } else { given.join(",") };
         let id = if area.is_empty() { "markets-needs-area" } else { "markets-needs-sell" };
         return Err(CliError::usage(msg!(id, market, sell = or(&sell, "energy"), area = or(&area, "FR"))));
     }
     let consent = asking::consent(yes).required_by_node(session).await?;
-    screen.remark(if proxy.is_some() { "markets-sees-proxy" } else { "markets-sees" });
-    asking::confirm_or_end(session, consent, msg!("markets-add-ask", market = &market)).await?;
+    session.remark(if proxy.is_some() { "markets-sees-proxy" } else { "markets-sees" });
+    session.confirm_or_end(consent, msg!("markets-add-ask", market = &market)).await?;
     let done = if sell.is_empty() { "markets-added" } else { "markets-added-selling" };
     session.order(AddMarket { market: market.clone(), sells: sell, areas: area, proxy }, msg!(done, market)).await
 }
 
-pub async fn markets(session: &Session, page: PagingArgs) -> Done {
-    let screen = &session.screen;
+async fn markets(session: &Session, page: PagingArgs) -> Done {
     let mut pages = Pages::whole(session, ListMarkets::new(), &page);
-    let Some(markets) = pages.json_or().await? else { return Ok(()) };
+    let markets = pages.answer().await?;
     // A part of the list can't tell which markets are not ours.
     let is_whole = page.after.is_none() && pages.rest().is_none();
     let peers = if is_whole { session.call(ListPeers::new()).await?.items } else { Vec::new() };
     let by_invitation = markets::by_invitation(&markets, &peers);
     if markets.is_empty() {
-        screen.say(if by_invitation.is_empty() { "markets-none" } else { "markets-none-own" })?;
+        session.say(if by_invitation.is_empty() { "markets-none" } else { "markets-none-own" })?;
         for market in markets::shipped() {
-            screen.say(msg!("markets-suggested", market = market.as_str()))?;
+            session.say(msg!("markets-suggested", market = market.as_str()))?;
         }
     } else {
-        table(screen, &markets)?;
+        session.print_table(&markets, row)?;
     }
     for (market, names) in &by_invitation {
-        screen.say(msg!("markets-by-invitation", peers = some_of(names), market = forms::text(market)))?;
+        session.say(msg!("markets-by-invitation", peers = some_of(names), market = forms::text(market)))?;
     }
     Ok(())
 }
 
-fn table(screen: &Screen, markets: &[MarketJson]) -> Done {
-    let any_sells = markets.iter().any(|market| !market.sells.is_empty());
-    let any_proxy = markets.iter().any(|market| market.proxy.is_some());
-    let row = |screen: &Screen, one: &MarketJson| {
-        let state = screen.text(if one.online { "markets-answers" } else { "markets-silent" });
-        let mut row = vec![("markets-column-market", forms::text(&one.market)), ("markets-column-state", state)];
-        if any_sells {
-            row.push(("markets-column-sells", forms::texts(&one.sells)));
-            row.push(("markets-column-areas", forms::texts(&one.areas)));
-        }
-        row.extend(any_proxy.then(|| ("markets-column-proxy", forms::text(&one.proxy))));
-        row
-    };
-    screen.table(screen.tabulate(markets, row))
-}
-
-/// The one spelling of a typed address, so that the question names what will be contacted.
-fn address(typed: &str) -> Done<String> {
-    Ok(MarketUrl::parse(typed).ok_or_else(|| Failure::from(NodeRefusal::BadMarket {}))?.to_string())
+fn row(screen: &Screen, one: &MarketJson) -> Row {
+    row! {
+        "markets-column-market" => one.market,
+        "markets-column-state" => screen.text(if one.online { "markets-answers" } else { "markets-silent" }),
+        "markets-column-sells" => forms::texts(&one.sells),
+        "markets-column-areas" => forms::texts(&one.areas),
+        "markets-column-proxy" => one.proxy,
+    }
 }

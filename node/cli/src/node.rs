@@ -18,15 +18,16 @@ use allod_home::{
 use allod_messages::{Facts, doctor::report};
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use clap::{Args, Subcommand, ValueEnum};
-use serde_json::json;
+use serde::Serialize;
 
 use crate::{
     peers::shown,
     terminal::{
         CliError, Done, Screen, Session, answers,
-        arguments::{self, NoArgs},
+        arguments::{self, ActionArgs, NoArgs, ServiceAction},
         asking::{self, Source, passphrase_question},
         forms,
+        joined::Joined,
         notes::Notes,
         service,
     },
@@ -41,7 +42,7 @@ commands! {
     Stop(NoArgs) => stop, Notes::json::<StoppedJson>();
     Lock(NoArgs) => lock, Notes::json::<VaultJson>();
     Unlock(UnlockArgs) => unlock, Notes::json::<VaultJson>().reminding();
-    Service(arguments::Service) => service::service,
+    Service(ActionArgs<ServiceAction>) => service::service,
         Notes::keys(r#"{"installed","running","file"}"#).example("allod service status");
     Demo(DemoArgs) => started_apart, Notes::keys(r#"customer {"home","name","words":[6]}"#);
     Doctor(DoctorArgs) => doctor, Notes::json::<DoctorJson>();
@@ -54,16 +55,16 @@ async fn started_apart<A>(_: &Session, _: A) -> Done {
 /// Peers shown under `status`; `peers` shows all.
 const PEERS_SHOWN: usize = 20;
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct InitArgs {
-    #[arg(long, value_name = "NAME")]
-    pub name: Option<String>,
-    #[arg(long, value_name = "KIND", default_value = "person")]
-    pub kind: Kind,
+    #[arg(long)]
+    name: Option<String>,
+    #[arg(long, default_value = "person")]
+    kind: Kind,
     #[arg(long, value_name = "FILE")]
-    pub passphrase_file: Option<PathBuf>,
+    passphrase_file: Option<PathBuf>,
     #[arg(long, conflicts_with = "passphrase_file")]
-    pub no_passphrase: bool,
+    no_passphrase: bool,
 }
 
 #[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
@@ -72,28 +73,23 @@ pub enum Kind {
     Vendor,
 }
 
-pub async fn init(session: &Session, args: InitArgs) -> Done {
-    let screen = &session.screen;
+async fn init(session: &Session, args: InitArgs) -> Done {
     let home = session.home.display().to_string();
     // This is checked before the passphrase prompt.
     allod_home::init::confirm_free(&session.home)?;
     let kind = if args.kind == Kind::Vendor { NodeKind::Vendor } else { NodeKind::Person };
     let name = match args.name {
         Some(name) => name,
-        None => own_name(screen, kind).await?,
+        None => own_name(session, kind).await?,
     };
-    let passphrase = if args.no_passphrase {
-        None
-    } else {
-        let source = Source::find_new(args.passphrase_file.as_deref(), "--passphrase-file")?;
-        Some(source.read_new(screen).await?)
-    };
+    let source = Source::find_new(args.no_passphrase, args.passphrase_file.as_deref(), "--passphrase-file")?;
+    let passphrase = asking::new_passphrase(session, source.as_ref()).await?;
     let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
     allod_home::init(options, |made| {
         // If the phrase can't be printed, no home is made.
         let unseen = || CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home));
-        show_new(screen, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
-            .and_then(|()| screen.still_read())
+        show_new(session, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
+            .and_then(|()| session.still_read())
             .map_err(|_| unseen())
     })
 }
@@ -110,22 +106,29 @@ async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
         if let Some(name) = config::own_name(&typed) {
             return Ok(name);
         }
-        screen.note(&screen.text("init-ask-name-again"));
+        screen.notice("init-ask-name-again");
     }
+}
+
+#[derive(Serialize)]
+struct NewHomeJson<'a> {
+    node: &'a str,
+    name: &'a str,
+    phrase: Vec<&'a str>,
+    home: &'a str,
 }
 
 fn show_new(screen: &Screen, made: &allod_home::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
     let words: Vec<&str> = made.phrase.split_whitespace().collect();
     if screen.is_json() {
-        return screen.json(&json!({ "node": made.node, "name": made.name, "phrase": words, "home": home }));
+        return screen.print_json(&NewHomeJson { node: &made.node, name: &made.name, phrase: words, home });
     }
     screen.say(msg!("init-done", name = &made.name, home))?;
     screen.print("")?;
     screen.say(about_words)?;
     for (row, four) in words.chunks(4).enumerate() {
-        let numbered: Vec<String> =
-            four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1)).collect();
-        screen.print(numbered.join(" ").trim_end())?;
+        let numbered = four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1));
+        screen.print(numbered.joined(" ").trim_end())?;
     }
     screen.print("")?;
     screen.say("init-backup")?;
@@ -133,7 +136,7 @@ fn show_new(screen: &Screen, made: &allod_home::Initialised, kind: Kind, home: &
     screen.say(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" })
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct RunArgs {
     #[arg(long, value_name = "MULTIADDR")]
     pub listen: Vec<String>,
@@ -158,7 +161,7 @@ pub struct RunArgs {
     pub first_visit: bool,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct DemoArgs {
     #[arg(long)]
     pub keep: bool,
@@ -166,131 +169,127 @@ pub struct DemoArgs {
     pub action: Option<DemoAction>,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum DemoAction {
     Customer { invitation: String },
 }
 
-pub async fn status(session: &Session, _: NoArgs) -> Done {
-    let screen = &session.screen;
-    let Some(status) = session.answer(ShowStatus::new()).await? else { return Ok(()) };
-    let up = time_text::show_duration(std::time::Duration::from_secs(status.uptime_s), screen.lang());
-    screen.say(msg!("status-up", name = status.name, version = status.version, up))?;
+async fn status(session: &Session, _: NoArgs) -> Done {
+    let status = session.answer(ShowStatus::new()).await?;
+    let up = time_text::show_duration(std::time::Duration::from_secs(status.uptime_s), session.lang());
+    session.say(msg!("status-up", name = status.name, version = status.version, up))?;
     let is_of_shard = status.store.engine == allod_store::postgres::PostgresStore::ENGINE;
     let shard = facts!(shard = status.shard, role = status.role.as_str());
     if let Some(since) = status.database_awaited_since {
-        screen.say(msg!("status-database-awaited", since, ..shard))?;
+        session.say(msg!("status-database-awaited", since, ..shard))?;
     } else if is_of_shard {
-        screen.say(msg!("status-shard", ..shard))?;
+        session.say(msg!("status-shard", ..shard))?;
     } else if status.vault == VaultState::Sealed {
-        screen.say("status-sealed")?;
+        session.say("status-sealed")?;
     }
     if !status.older_than.is_empty() {
-        forms::say_with_try(screen, msg!("doctor-peers-older", peers = forms::texts(&status.older_than)))?;
+        session.say_with_try(msg!("doctor-peers-older", peers = forms::texts(&status.older_than)))?;
     }
-    let problem = shown::last_problem(screen, status.last_problem.as_ref());
+    let problem = shown::last_problem(session, status.last_problem.as_ref());
     if !problem.is_empty() {
-        screen.say(msg!("status-problem", problem))?;
+        session.say(msg!("status-problem", problem))?;
     }
     // A locked node cannot count, and those lines stay empty.
     let counted = |id: &str, numbers: &[(&'static str, Option<u64>)]| {
         let facts = numbers.iter().try_fold(Facts::none(), |facts, (name, number)| Some(facts.with(*name, (*number)?)));
-        facts.map(|facts| screen.text(msg!(id, ..facts))).unwrap_or_default()
+        facts.map(|facts| session.text(msg!(id, ..facts))).unwrap_or_default()
     };
-    let size = |bytes: u64| screen.text(msg!("status-store-value", kib = bytes.div_ceil(1024)));
+    let size = |bytes: u64| session.text(msg!("status-store-value", kib = bytes.div_ceil(1024)));
     let (given, held) = status.grants.map(|grants| (grants.given, grants.held)).unzip();
     let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
     let serves = status.role != NodeRole::Standby && status.database_awaited_since.is_none();
-    screen.properties(&[
-        ("column-addresses", forms::texts(&status.listen)),
-        ("status-announced", forms::texts(&status.announce)),
-        ("status-reach", if serves { screen.term("status-reach", status.reach.as_str()) } else { String::new() }),
-        ("gateway-label", forms::text(&status.gateway)),
-        ("status-records", counted("status-records-value", &[("records", status.records), ("fields", status.fields)])),
-        ("status-grants", counted("status-grants-value", &[("given", given), ("held", held)])),
-        ("status-peers", counted("status-peers-value", &[("paired", paired), ("online", online)])),
-        ("status-due", counted("status-due-value", &[("due", status.due)])),
-        (
-            if is_of_shard { "status-store-shards" } else { "status-store" },
-            if serves { size(status.store.bytes) } else { String::new() },
-        ),
-        ("status-memory", size(status.rss_bytes)),
-        ("status-index", status.index_bytes.map(size).unwrap_or_default()),
-    ])?;
+    let store_label = if is_of_shard { "status-store-shards" } else { "status-store" };
+    session.properties(&row! {
+        "column-addresses" => forms::texts(&status.listen),
+        "status-announced" => forms::texts(&status.announce),
+        "status-reach" => if serves { session.term("status-reach", &status.reach) } else { String::new() },
+        "gateway-label" => status.gateway,
+        "status-records" => counted("status-records-value", &[("records", status.records), ("fields", status.fields)]),
+        "status-grants" => counted("status-grants-value", &[("given", given), ("held", held)]),
+        "status-peers" => counted("status-peers-value", &[("paired", paired), ("online", online)]),
+        "status-due" => counted("status-due-value", &[("due", status.due)]),
+        store_label => if serves { size(status.store.bytes) } else { String::new() },
+        "status-memory" => size(status.rss_bytes),
+        "status-index" => status.index_bytes.map(size).unwrap_or_default(),
+    })?;
     if paired.is_some_and(|paired| paired > 0) {
-        let peers = match session.client.call(ListPeers::new().to_call().untyped()).await {
+        let peers = match session.try_json(ListPeers::new()).await {
             Err(error) if error.wants_passphrase() => {
-                return screen.say("agent-status");
+                return session.say("agent-status");
             }
             other => other.map_err(|error| session.explain(error))?,
         };
         let peers = answers::items(&peers)?;
-        screen.print("")?;
-        screen.table(screen.tabulate(&peers[..peers.len().min(PEERS_SHOWN)], crate::peers::row))?;
+        session.print("")?;
+        session.print_table(peers.iter().take(PEERS_SHOWN), crate::peers::row)?;
     }
     Ok(())
 }
 
-pub async fn stop(session: &Session, _: NoArgs) -> Done {
+async fn stop(session: &Session, _: NoArgs) -> Done {
     session.order(Stop::new(), "stop-done").await
 }
 
-pub async fn lock(session: &Session, _: NoArgs) -> Done {
+async fn lock(session: &Session, _: NoArgs) -> Done {
     session.order(Lock::new(), "lock-done").await
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct UnlockArgs {
     #[arg(long, value_name = "FILE")]
-    pub passphrase_file: Option<PathBuf>,
+    passphrase_file: Option<PathBuf>,
     #[arg(long, conflicts_with = "passphrase_file")]
-    pub from_phrase: bool,
+    from_phrase: bool,
 }
 
-pub async fn unlock(session: &Session, args: UnlockArgs) -> Done {
+async fn unlock(session: &Session, args: UnlockArgs) -> Done {
     if args.from_phrase {
         let phrase = asking::phrase(session, None).await?;
         return session.order(Unlock::new().phrase(Secret::new(phrase.trim())), "unlock-done").await;
     }
     // Try without a passphrase first, since the home may not have one.
     if args.passphrase_file.is_none() {
-        match session.client.call(Unlock::new().to_call().untyped()).await {
+        match session.try_json(Unlock::new()).await {
             Err(ClientError::Answered(error)) if error.code == Code::Locked => {}
             outcome => {
                 let answer = outcome.map_err(|error| session.explain(error))?;
-                return session.screen.json_or_say(&answer, "unlock-done");
+                return session.json_or_say(&answer, "unlock-done");
             }
         }
     }
     let source = Source::find(args.passphrase_file.as_deref())?;
-    let passphrase = source.read(&session.screen, passphrase_question(session)).await?;
+    let passphrase = source.read(session, passphrase_question(session)).await?;
     let client = session.client.having_read_a_file(matches!(source, Source::File(_)));
     let answer = client.call(Unlock::new().passphrase(Secret::new(&passphrase)).to_call().untyped()).await;
-    session.screen.json_or_say(&answer.map_err(|error| session.explain(error))?, "unlock-done")
+    session.json_or_say(&answer.map_err(|error| session.explain(error))?, "unlock-done")
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct DoctorArgs {
     #[arg(long)]
-    pub strict: bool,
+    strict: bool,
 }
 
-pub async fn doctor(session: &Session, args: DoctorArgs) -> Done {
-    let screen = &session.screen;
-    let answer = match session.client.call(RunDoctor::new().to_call().untyped()).await {
+async fn doctor(session: &Session, args: DoctorArgs) -> Done {
+    let answer = match session.try_json(RunDoctor::new()).await {
         Err(ClientError::NotRunning) if session.has_home() => {
             let home = session.home.clone();
             let checks = blocking(move || Ok([examine_offline(&home), examine_defences()].concat())).await?;
-            serde_json::json!(report(checks))
+            answers::to_json(&report(checks))?
         }
         other => other.map_err(|error| session.explain(error))?,
     };
     let checks = &answers::read::<DoctorJson>(&answer)?.checks;
-    if screen.is_json() {
-        screen.json(&answer)?;
+    if session.is_json() {
+        session.print_json(&answer)?;
     } else {
         for check in checks {
-            say_check(screen, check)?;
+            say_check(session, check)?;
         }
     }
     let failed: Vec<&CheckJson> = checks.iter().filter(|check| !check.ok).collect();

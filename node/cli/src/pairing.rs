@@ -10,7 +10,8 @@ use std::{
 use allod_api::{
     AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson, Invite, InvitedJson,
     LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState,
-    PeerJson, PlannedAskJson, ReportMove, Request, ShowPairing, ShowPeer, ShowStatus, StatusJson, invitation_markets,
+    PeerJson, PlannedAskJson, ReportMove, Request, ShowPairing, ShowPeer, ShowStatus, StatusJson, Time,
+    invitation_markets,
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
@@ -21,14 +22,19 @@ use allod_protocol::{
     step::command::Delivery,
 };
 use clap::{Args, Subcommand};
-use serde_json::{Value, json};
+use serde::Serialize;
 use tokio::{fs::File, io::AsyncReadExt};
 
 use self::pictures::Pictures;
 use crate::{
     peers::shown,
     terminal::{
-        CliError, Consent, Done, Pages, PagingArgs, Screen, Session, answers, asking, error::Failure, forms,
+        CliError, Consent, Done, Pages, Screen, Session,
+        arguments::ListingArgs,
+        asking,
+        error::{AtPath, Failure},
+        forms,
+        joined::Joined,
         notes::Notes,
     },
 };
@@ -38,46 +44,46 @@ commands! {
         Notes::keys(r#"{"invitation","expires"}, {"peer","words":[6],"emoji":[7],"confirmed"}"#);
     Accept(AcceptArgs) => accept,
         Notes::keys(r#"{"peer","words":[6],"emoji":[7],"confirmed"}; --moved: {"peer","addresses"}"#);
-    Invitations(InvitationsArgs) => invitations, Notes::items::<InvitationJson>();
+    Invitations(ListingArgs<InvitationsAction>) => invitations, Notes::items::<InvitationJson>();
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct InviteArgs {
     #[arg(long, value_name = "FILE")]
-    pub png: Option<PathBuf>,
+    png: Option<PathBuf>,
     #[arg(long, value_name = "FILE")]
-    pub svg: Option<PathBuf>,
+    svg: Option<PathBuf>,
     #[arg(long, value_name = "DURATION")]
-    pub expires: Option<String>,
+    expires: Option<String>,
     #[arg(long, value_name = "LABEL")]
-    pub account: Option<String>,
+    account: Option<String>,
     #[arg(long, value_name = "NUMBER")]
-    pub customer: Option<String>,
+    customer: Option<String>,
     #[command(flatten)]
-    pub request: RequestArgs,
+    request: RequestArgs,
     #[arg(long, short)]
-    pub yes: bool,
+    yes: bool,
 }
 
 /// The ask that goes to whoever pairs.
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct RequestArgs {
     #[arg(long = "ask", value_name = "PATH", requires = "purpose")]
-    pub needed: Vec<String>,
+    needed: Vec<String>,
     #[arg(long = "optional", value_name = "PATH", requires = "purpose")]
-    pub welcome: Vec<String>,
-    #[arg(long, value_name = "PURPOSE")]
-    pub purpose: Option<String>,
+    welcome: Vec<String>,
+    #[arg(long)]
+    purpose: Option<String>,
     #[arg(long, value_name = "TEXT", requires = "purpose")]
-    pub reason: Option<String>,
+    reason: Option<String>,
     #[arg(long = "benefit", value_name = "TEXT", requires = "purpose")]
-    pub in_return: Option<String>,
+    in_return: Option<String>,
     #[arg(long = "for", value_name = "DURATION", requires = "purpose")]
-    pub lasts: Option<String>,
-    #[arg(long, value_name = "MODE", value_parser = forms::MODES, requires = "purpose")]
-    pub mode: Option<String>,
+    lasts: Option<String>,
+    #[arg(long, value_parser = forms::MODES, requires = "purpose")]
+    mode: Option<String>,
     #[arg(long = "terms", value_name = "REF", requires = "purpose")]
-    pub own_terms: Option<String>,
+    own_terms: Option<String>,
 }
 
 impl RequestArgs {
@@ -101,7 +107,7 @@ impl RequestArgs {
     }
 }
 
-pub async fn invite(session: &Session, args: InviteArgs) -> Done {
+async fn invite(session: &Session, args: InviteArgs) -> Done {
     let expires_s = forms::duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
     let request =
         Invite { expires_s, account: args.account.clone(), customer: args.customer.clone(), ask: args.request.json()? };
@@ -116,19 +122,19 @@ pub async fn invite(session: &Session, args: InviteArgs) -> Done {
         }
         for_here = !session.call(LetOthersReach::new()).await?.reachable;
     }
-    let answer = session.json(request).await?;
-    let id = forms::text(&answers::read::<InvitedJson>(&answer)?.id);
+    let answer = session.call(request).await?;
+    let id = forms::text(&answer.id);
     give_up_on_interrupt(session, &id);
     let unseen = |_| CliError::failed(Code::Failed, "invite-unseen");
     let shown = show_invitation(session, &args, &answer, for_here, reach);
-    or_give_up(session, shown.and_then(|()| session.screen.still_read().map_err(unseen))).await?;
+    or_give_up(session, shown.and_then(|()| session.still_read().map_err(unseen))).await?;
     let view = await_stage(session, &id, PairingState::Open, None).await?;
     compare(session, &id, view, consent).await
 }
 
 /// The status, which tells from where an invitation can be used. It is not fetched with `--yes --json`.
 async fn status_for_invitation(session: &Session, consent: Consent) -> Done<Option<StatusJson>> {
-    if consent == Consent::Given && session.screen.is_json() {
+    if consent == Consent::Given && session.is_json() {
         return Ok(None);
     }
     session.call(ShowStatus::new()).await.map(Some)
@@ -144,10 +150,9 @@ enum PairingRole {
 }
 
 async fn choose_role(session: &Session) -> Done<PairingRole> {
-    let screen = &session.screen;
-    screen.note(&["invite-here", "invite-reach-none", "invite-ways"].map(|id| screen.text(id)).join("\n"));
+    session.note(&["invite-here", "invite-reach-none", "invite-ways"].map(|id| session.text(id)).join("\n"));
     loop {
-        match asking::line(screen.text("ask-way")).await?.trim() {
+        match asking::line(session.text("ask-way")).await?.trim() {
             "1" => return Ok(PairingRole::Invite),
             "2" => return Ok(PairingRole::Accept),
             _ => {}
@@ -168,44 +173,49 @@ async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
     done
 }
 
+#[derive(Serialize)]
+struct ShownInvitationJson<'a> {
+    invitation: &'a str,
+    expires: Time,
+}
+
 fn show_invitation(
     session: &Session,
     args: &InviteArgs,
-    json: &Value,
+    answer: &InvitedJson,
     for_here: bool,
     reach: Option<NodeReach>,
 ) -> Done {
-    let (screen, answer) = (&session.screen, answers::read::<InvitedJson>(json)?);
     let text = forms::text(&answer.invitation);
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
-    if screen.is_json() {
-        return screen.json(&json!({ "invitation": text, "expires": json["expires"] }));
+    if session.is_json() {
+        return session.print_json(&ShownInvitationJson { invitation: &text, expires: answer.expires });
     }
-    let how = screen.text(msg!("invite-how", expires = screen.time(&answer.expires)));
+    let how = session.text(msg!("invite-how", expires = session.time(&answer.expires)));
     let mut said = format!("{text}\n\n{how}\n");
     let way = reach.filter(|reach| *reach != NodeReach::Direct).map(|reach| format!("invite-reach-{}", reach.as_str()));
     for id in for_here.then_some("invite-here").into_iter().chain(way.as_deref()) {
-        said.push_str(&screen.text(id));
+        said.push_str(&session.text(id));
         said.push('\n');
     }
-    pictures.show(screen, said, "invite-too-small")
+    pictures.show(session, said, "invite-too-small")
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct AcceptArgs {
     /// Several where a line break or a blank came into it, or a sentence stands around it.
-    pub text: Vec<String>,
+    text: Vec<String>,
     #[arg(long, value_name = "FILE", conflicts_with = "text")]
-    pub image: Option<PathBuf>,
+    image: Option<PathBuf>,
     #[arg(long, value_name = "PETNAME")]
-    pub name: Option<String>,
+    name: Option<String>,
     #[arg(long, value_name = "PEER", conflicts_with = "name")]
-    pub moved: Option<String>,
+    moved: Option<String>,
     #[arg(long, short)]
-    pub yes: bool,
+    yes: bool,
 }
 
-pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
+async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let text = match &args.image {
         Some(picture) => read_picture(picture).await?,
         None => read_text(session, args.text.join(" ")).await?,
@@ -223,12 +233,12 @@ pub async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let consent = consent.required_by_node(session).await?;
     let markets = agree_to_markets(session, &text, consent).await?;
     let request = AcceptInvitation::new(text.trim()).name(args.name).markets(markets);
-    let view: PairingJson = answers::read(&session.json_within(request, PAIRING_DEADLINE).await?)?;
-    session.screen.remark("accept-calling");
+    let view = session.call_within(request, PAIRING_DEADLINE).await?;
+    session.remark("accept-calling");
     let id = forms::text(&view.id);
     give_up_on_interrupt(session, &id);
     let view = await_stage(session, &id, PairingState::Open, Some(view)).await?;
-    if !session.screen.is_json() {
+    if !session.is_json() {
         recall_missed(session).await;
     }
     compare(session, &id, view, consent).await
@@ -241,10 +251,10 @@ async fn agree_to_markets(session: &Session, text: &str, consent: Consent) -> Do
         return Ok(markets);
     }
     let names = msg!("markets-accept-names", markets = markets.join(", "), count = markets.len());
-    if consent == Consent::Asked || !session.screen.is_json() {
-        session.screen.note(&session.screen.text(names));
+    if session.has_reader(consent) {
+        session.notice(names);
     }
-    asking::confirm_or_end(session, consent, "markets-accept-ask").await?;
+    session.confirm_or_end(consent, "markets-accept-ask").await?;
     Ok(markets)
 }
 
@@ -254,28 +264,27 @@ async fn recall_missed(session: &Session) {
     let Ok(peers) = session.call(ListPeers::new()).await else { return };
     let missed: Vec<String> = peers.items.into_iter().filter(PeerJson::is_missed).map(|peer| peer.peer).collect();
     if !missed.is_empty() {
-        session.screen.remark(msg!("accept-missed", peers = forms::cell(forms::texts(&missed))));
+        session.remark(msg!("accept-missed", peers = forms::cell(forms::texts(&missed))));
     }
 }
 
 /// Looks for a known peer at an invitation's addresses, after the person has agreed to what this reveals to the
 /// inviter.
 async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
-    let screen = &session.screen;
     let addresses = read_invitation(text)?.addresses();
     let known = session.call(ShowPeer::new(name)).await?;
     let facts = facts!(peer = &known.peer, addresses = forms::texts(&addresses));
     if consent == Consent::Asked {
-        screen.note(&screen.text(msg!("moved-how", ..facts)));
+        session.notice(msg!("moved-how", ..facts));
     }
-    asking::confirm_or_end(session, consent, msg!("moved-ask", ..facts)).await?;
+    session.confirm_or_end(consent, msg!("moved-ask", ..facts)).await?;
     let markets = agree_to_markets(session, text, consent).await?;
     let answer = session.json_within(ReportMove::new(name, text).markets(markets), PAIRING_DEADLINE).await?;
-    let Some(moved) = screen.json_or::<MovedJson>(&answer)? else { return Ok(()) };
-    screen.say(msg!("moved-done", ..facts))?;
+    let moved = session.json_or::<MovedJson>(&answer)?;
+    session.say(msg!("moved-done", ..facts))?;
     match moved.told.first().map(|told| told.state == Delivery::Delivered) {
-        Some(true) => screen.say(msg!("moved-caught-up", ..facts)),
-        Some(false) => forms::say_with_try(screen, msg!("moved-not-caught-up", ..facts)),
+        Some(true) => session.say(msg!("moved-caught-up", ..facts)),
+        Some(false) => session.say_with_try(msg!("moved-not-caught-up", ..facts)),
         None => Ok(()),
     }
 }
@@ -286,10 +295,10 @@ async fn read_text(session: &Session, typed: String) -> Done<String> {
     let mut text = if typed == "-" { String::new() } else { typed };
     if asking::has_terminal() {
         if text.is_empty() {
-            text = asking::line(session.screen.text("ask-invitation")).await?;
+            text = asking::line(session.text("ask-invitation")).await?;
         }
         while matches!(read_invitation(&text), Err(Refusal::InvitationCut {})) {
-            match asking::line(session.screen.text("ask-invitation-rest")).await? {
+            match asking::line(session.text("ask-invitation-rest")).await? {
                 rest if rest.trim().is_empty() => break,
                 rest => text.push_str(&rest),
             }
@@ -301,8 +310,8 @@ async fn read_text(session: &Session, typed: String) -> Done<String> {
     // A mail need not be in UTF-8, and the invitation in it is ASCII.
     let mut bytes = Vec::new();
     let mut stdin = io::stdin().lock().take(INVITATION_SEARCHED_MAX_BYTES as u64);
-    stdin.read_to_end(&mut bytes).map_err(|error| CliError::file(Path::new("-"), &error))?;
-    Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).collect::<Vec<_>>().join(" "))
+    stdin.read_to_end(&mut bytes).at_path(Path::new("-"))?;
+    Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).joined(" "))
 }
 
 async fn read_picture(path: &Path) -> Done<String> {
@@ -311,7 +320,7 @@ async fn read_picture(path: &Path) -> Done<String> {
     // The read is asynchronous so that Ctrl-C works, and capped because a pipe has no size.
     let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
     let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
-    reading.await.map_err(|error| CliError::file(path, &error))?;
+    reading.await.at_path(path)?;
     let scanned = tokio::task::spawn_blocking(move || qr::scan(&bytes)).await.map_err(CliError::internal)?;
     let text =
         scanned.map_err(|why| allod_core::failure::Failure::stopped(why, file))?.map_err(|error| match error {
@@ -349,17 +358,28 @@ async fn await_stage(
     }
 }
 
+#[derive(Serialize)]
+struct PairedJson<'a> {
+    peer: Option<&'a str>,
+    words: &'a [String],
+    emoji: Vec<&'a str>,
+    confirmed: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    account: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    by_code: Option<bool>,
+}
+
 /// Shows the words, asks for confirmation, and waits until the pairing completes.
 async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Consent) -> Done {
-    let screen = &session.screen;
     if view.stage == PairingState::Comparing {
         if !view.by_code {
-            or_give_up(session, show_words(screen, &view, consent)).await?;
+            or_give_up(session, show_words(session, &view, consent)).await?;
         }
         if consent == Consent::Asked {
-            screen.note(&introduced(session, "pairing-with", &view).await);
+            session.note(&introduced(session, "pairing-with", &view).await);
             if view.by_code {
-                screen.note(&screen.text("pairing-by-code"));
+                session.notice("pairing-by-code");
             }
         }
         let (question, refusal) = if view.by_code {
@@ -367,7 +387,7 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         } else {
             ("pairing-ask", Refusal::WordsDiffer {})
         };
-        let same = consent == Consent::Given || or_give_up(session, asking::confirm(session, question).await).await?;
+        let same = consent == Consent::Given || or_give_up(session, session.confirm(question).await).await?;
         let answer = session.call(ConfirmPairing::new(id, ConfirmRequest { same })).await;
         if !same {
             return Err(refusal.into());
@@ -375,36 +395,31 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         view = answer?;
     }
     if view.stage == PairingState::Waiting && !view.by_code {
-        screen.remark("pairing-waiting");
+        session.remark("pairing-waiting");
     }
     let view = await_stage(session, id, PairingState::Waiting, Some(view)).await?;
-    if screen.is_json() {
-        let emoji: Vec<&String> = view.emoji.iter().map(|each| &each.emoji).collect();
-        let mut paired = json!({
-            "peer": view.peer, "words": view.words, "emoji": emoji, "confirmed": view.confirmed,
-        });
-        if let Some(account) = view.account {
-            paired["account"] = account.into();
-        }
-        if view.by_code {
-            paired["by_code"] = true.into();
-        }
-        return screen.json(&paired);
-    }
+    session.end_if_json(&PairedJson {
+        peer: view.peer.as_deref(),
+        words: &view.words,
+        emoji: view.emoji.iter().map(|each| each.emoji.as_str()).collect(),
+        confirmed: view.confirmed,
+        account: view.account.as_deref(),
+        by_code: view.by_code.then_some(true),
+    })?;
     let peer = forms::text(&view.peer);
-    screen.print(&introduced(session, "pairing-done", &view).await)?;
-    warn_of_others(screen, &view);
+    session.print(&introduced(session, "pairing-done", &view).await)?;
+    warn_of_others(session, &view);
     if view.by_code {
-        return screen.say(msg!("pairing-by-code-next", words = numbered(view.words.iter().map(forms::text)), peer));
+        return session.say(msg!("pairing-by-code-next", words = numbered(view.words.iter().map(forms::text)), peer));
     }
-    screen.say(msg!("pairing-next", peer))
+    session.say(msg!("pairing-next", peer))
 }
 
 /// Returns a sentence that names the other side, and says whether that name is proven.
 async fn introduced(session: &Session, id: &str, view: &PairingJson) -> String {
     let peer = forms::text(&view.peer);
     let unproven = shown::unproven_of(session, &peer).await;
-    format!("{} {unproven}", session.screen.text(msg!(id, peer)))
+    format!("{} {unproven}", session.text(msg!(id, peer)))
 }
 
 fn show_words(screen: &Screen, view: &PairingJson, consent: Consent) -> Done {
@@ -419,19 +434,13 @@ fn show_words(screen: &Screen, view: &PairingJson, consent: Consent) -> Done {
     if view.account.is_some() {
         lines.push(screen.text(msg!("pairing-account", account = forms::text(&view.account))));
     }
-    let text = lines.join("\n");
-    match (screen.is_json(), consent) {
-        (false, _) => screen.print(&text)?,
-        (true, Consent::Asked) => screen.note(&text),
-        (true, _) => {}
-    }
+    screen.preview(consent, &lines)?;
     warn_of_others(screen, view);
     Ok(())
 }
 
 fn numbered(words: impl Iterator<Item = String>) -> String {
-    let numbered: Vec<String> = words.enumerate().map(|(place, word)| format!("{} {word}", place + 1)).collect();
-    numbered.join("  ")
+    words.enumerate().map(|(place, word)| format!("{} {word}", place + 1)).joined("  ")
 }
 
 fn warn_of_others(screen: &Screen, view: &PairingJson) {
@@ -440,28 +449,20 @@ fn warn_of_others(screen: &Screen, view: &PairingJson) {
     }
 }
 
-#[derive(Args, Debug)]
-pub struct InvitationsArgs {
-    #[command(subcommand)]
-    pub action: Option<InvitationsAction>,
-    #[command(flatten)]
-    pub page: PagingArgs,
-}
-
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum InvitationsAction {
     Cancel,
 }
 
-pub async fn invitations(session: &Session, args: InvitationsArgs) -> Done {
+async fn invitations(session: &Session, args: ListingArgs<InvitationsAction>) -> Done {
     if args.action.is_some() {
         return session.order(CancelInvitations::new(), "invitations-cancelled").await;
     }
     let row = |screen: &Screen, item: &InvitationJson| {
-        vec![
-            ("column-expires", screen.time(&item.expires)),
-            ("column-state", screen.term("invitation-state", &item.state)),
-        ]
+        row! {
+            "column-expires" => screen.time(&item.expires),
+            "column-state" => screen.term("invitation-state", &item.state),
+        }
     };
     Pages::whole(session, ListInvitations::new(), &args.page).show(row, "no-invitations").await
 }

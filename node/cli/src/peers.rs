@@ -9,22 +9,16 @@ use allod_api::{
 use allod_protocol::step::command::{PeerState, Via};
 use clap::{Args, Subcommand};
 
-use crate::terminal::{Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes};
+use crate::terminal::{
+    Done, Pages, PagingArgs, Row, Screen, Session, arguments::ListingArgs, asking, forms, notes::Notes,
+};
 
 commands! {
-    Peers(PeersArgs) => peers, Notes::items::<PeerJson>().example("allod peers").reminding();
+    Peers(ListingArgs<PeersAction>) => peers, Notes::items::<PeerJson>().example("allod peers").reminding();
     Sync(SyncArgs) => sync, Notes::items::<PeerJson>().reminding();
 }
 
-#[derive(Args, Debug)]
-pub struct PeersArgs {
-    #[command(subcommand)]
-    pub action: Option<PeersAction>,
-    #[command(flatten)]
-    pub page: PagingArgs,
-}
-
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum PeersAction {
     Show {
         peer: String,
@@ -51,7 +45,7 @@ pub enum PeersAction {
     },
 }
 
-pub async fn peers(session: &Session, args: PeersArgs) -> Done {
+async fn peers(session: &Session, args: ListingArgs<PeersAction>) -> Done {
     match args.action {
         None => list(session, &args.page).await,
         Some(PeersAction::Show { peer }) => show(session, &peer).await,
@@ -59,19 +53,17 @@ pub async fn peers(session: &Session, args: PeersArgs) -> Done {
             session.order(RenamePeer::new(&old, &new), msg!("peer-renamed", old, new)).await
         }
         Some(PeersAction::Account { peer, account, .. }) => {
-            let Some(now) = session.answer(SetPeerAccount::new(peer).account(account)).await? else { return Ok(()) };
-            session.screen.say(msg!("peer-account-set", peer = now.peer, account = now.account.unwrap_or_default()))
+            let now = session.answer(SetPeerAccount::new(peer).account(account)).await?;
+            session.say(msg!("peer-account-set", peer = now.peer, account = now.account.unwrap_or_default()))
         }
         Some(PeersAction::Customer { peer, number, yes, .. }) => {
             let known = session.call(ShowPeer::new(&peer)).await?;
             if known.by_code && number.is_some() {
                 let question = msg!("peer-customer-words", peer = &known.peer, words = known.words.join(" "));
-                asking::confirm_or_end(session, asking::consent(yes), question).await?;
+                session.confirm_or_end(asking::consent(yes), question).await?;
             }
-            let Some(now) = session.answer(SetPeerCustomer::new(known.id).customer(number)).await? else {
-                return Ok(());
-            };
-            session.screen.say(msg!("peer-customer-set", peer = now.peer, number = now.customer.unwrap_or_default()))
+            let now = session.answer(SetPeerCustomer::new(known.id).customer(number)).await?;
+            session.say(msg!("peer-customer-set", peer = now.peer, number = now.customer.unwrap_or_default()))
         }
     }
 }
@@ -99,74 +91,73 @@ fn state(screen: &Screen, peer: &PeerJson) -> String {
 
 pub fn row(screen: &Screen, peer: &PeerJson) -> Row {
     let queued = peer.queued + peer.due;
-    vec![
-        ("column-peer", forms::text(&peer.peer)),
-        ("peer-column-account", forms::text(&peer.account)),
-        ("column-kind", screen.term("kind", &forms::text(&peer.kind))),
-        ("column-calls-itself", shown::calls_itself(screen, peer)),
-        ("column-state", state(screen, peer)),
-        ("column-seen", online(screen, peer)),
-        ("column-queued", if queued == 0 { String::new() } else { queued.to_string() }),
-        ("column-readable", screen.time(&peer.lease_until)),
-    ]
+    row! {
+        "column-peer" => peer.peer,
+        "peer-column-account" => peer.account,
+        "column-kind" => screen.term("kind", &peer.kind),
+        "column-calls-itself" => shown::calls_itself(screen, peer),
+        "column-state" => state(screen, peer),
+        "column-seen" => online(screen, peer),
+        "column-queued" => if queued == 0 { String::new() } else { queued.to_string() },
+        "column-readable" => screen.time(&peer.lease_until),
+    }
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
     Pages::whole(session, ListPeers::new(), page).show(row, "no-peers").await?;
-    if session.screen.is_json() {
+    if session.is_json() {
         return Ok(());
     }
     let all = session.call(ListUntold::new()).await?.items;
-    all.iter().try_for_each(|one| shown::say_untold(&session.screen, &one.peer, Some(&one.untold)))
+    all.iter().try_for_each(|one| shown::say_untold(session, &one.peer, Some(&one.untold)))
 }
 
 async fn show(session: &Session, name: &str) -> Done {
-    let screen = &session.screen;
-    let Some(peer) = session.answer(ShowPeer::new(name)).await? else { return Ok(()) };
-    screen.properties(&[
-        ("column-peer", forms::text(&peer.peer)),
-        ("peer-column-id", forms::short(&peer.id)),
-        ("peer-column-account", forms::text(&peer.account)),
-        ("peer-column-customer", forms::text(&peer.customer)),
-        ("column-calls-itself", shown::calls_itself(screen, &peer)),
-        ("column-kind", screen.term("kind", &forms::text(&peer.kind))),
-        ("column-state", state(screen, &peer)),
-        ("column-since", screen.time(&peer.since)),
-        ("column-seen", online(screen, &peer)),
-        ("peer-column-next-visit", screen.time(&peer.next_visit)),
-        ("column-readable", screen.time(&peer.lease_until)),
-        ("column-queued", (peer.queued + peer.due).to_string()),
-        ("column-log-mine", peer.mine.seq.to_string()),
-        ("column-log-theirs", peer.theirs.seq.to_string()),
-        ("column-addresses", forms::texts(&peer.addresses)),
-        ("markets-column-shared", forms::texts(&peer.markets)),
-        ("column-last-problem", shown::last_problem(screen, peer.last_problem.as_ref())),
-    ])?;
+    let peer = session.answer(ShowPeer::new(name)).await?;
+    session.properties(&row! {
+        "column-peer" => peer.peer,
+        "peer-column-id" => forms::short(&peer.id),
+        "peer-column-account" => peer.account,
+        "peer-column-customer" => peer.customer,
+        "column-calls-itself" => shown::calls_itself(session, &peer),
+        "column-kind" => session.term("kind", &peer.kind),
+        "column-state" => state(session, &peer),
+        "column-since" => session.time(&peer.since),
+        "column-seen" => online(session, &peer),
+        "peer-column-next-visit" => session.time(&peer.next_visit),
+        "column-readable" => session.time(&peer.lease_until),
+        "column-queued" => (peer.queued + peer.due).to_string(),
+        "column-log-mine" => peer.mine.seq.to_string(),
+        "column-log-theirs" => peer.theirs.seq.to_string(),
+        "column-addresses" => forms::texts(&peer.addresses),
+        "markets-column-shared" => forms::texts(&peer.markets),
+        "column-last-problem" => shown::last_problem(session, peer.last_problem.as_ref()),
+    })?;
     if peer.needs_market {
         let theirs = peer.other_markets.first().cloned();
         let id = if theirs.is_some() { "doctor-market-theirs" } else { "doctor-market-needed" };
-        forms::say_with_try(screen, msg!(id, peer = &peer.peer, market = theirs.unwrap_or_default()))?;
+        session.say_with_try(msg!(id, peer = &peer.peer, market = theirs.unwrap_or_default()))?;
     }
     if peer.by_code {
-        screen.say(msg!("peer-by-code", words = peer.words.join(" ")))?;
+        session.say(msg!("peer-by-code", words = peer.words.join(" ")))?;
     }
     if peer.self_named && peer.account.is_none() && peer.customer.is_none() {
-        forms::say_with_try(screen, msg!("peer-self-named", peer = &peer.peer, id = forms::short(&peer.id)))?;
+        session.say_with_try(msg!("peer-self-named", peer = &peer.peer, id = forms::short(&peer.id)))?;
     }
-    shown::say_untold(screen, &peer.peer, peer.untold.as_ref())?;
-    doubts::say(screen, name, &peer.doubts)?;
+    shown::say_untold(session, &peer.peer, peer.untold.as_ref())?;
+    doubts::say(session, name, &peer.doubts)?;
     for concern in &peer.concerns {
-        forms::say_with_try(screen, msg!(forms::text(&concern.id), count = concern.count, peer = &peer.peer))?;
+        session.say_with_try(msg!(forms::text(&concern.id), count = concern.count, peer = &peer.peer))?;
     }
     Ok(())
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct SyncArgs {
-    pub peer: Option<String>,
+    peer: Option<String>,
 }
 
-pub async fn sync(session: &Session, args: SyncArgs) -> Done {
+async fn sync(session: &Session, args: SyncArgs) -> Done {
     session
         .order(SyncPeers::new().peer(args.peer.as_ref()), msg!("sync-started", peer = args.peer.unwrap_or_default()))
         .await

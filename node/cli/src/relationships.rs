@@ -27,27 +27,26 @@ commands! {
 
 /// Shows the exact values that resuming would send, and whom they are about.
 async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done<bool> {
-    let screen = &session.screen;
     let suspended = open_grants(session, peer, |grant| grant.state == GrantState::Suspended).await?;
     let unproven = shown::unproven_of(session, peer).await;
     let recipient = grants::Recipient { name: peer, unproven: &unproven };
     // The values are shown only if the person will be prompted.
     for grant in suspended.iter().filter(|_| consent == Consent::Asked) {
-        screen.note(&screen.draw(screen.tabulate(std::slice::from_ref(grant), grants::row)));
+        session.note(&session.draw(session.tabulate(std::slice::from_ref(grant), grants::row)));
         let values = session.call(PreviewGrant::new(&grant.selectors).peer(peer).skip_missing(true)).await?.items;
         let (until, mode) = (grant.until.timestamp(), Some(grant.mode.as_str()));
-        grants::show_leaving(screen, recipient, &values, &grant.purpose, until, mode, Consent::Asked)?;
+        grants::show_leaving(session, recipient, &values, &grant.purpose, until, mode, Consent::Asked)?;
     }
     Ok(!suspended.is_empty())
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct ResumeArgs {
-    pub peer: String,
+    peer: String,
     #[arg(long, short)]
-    pub yes: bool,
+    yes: bool,
     #[arg(long)]
-    pub backup: bool,
+    backup: bool,
 }
 
 /// Shows what resuming would send, and asks. If nothing is suspended or paused, there is no question.
@@ -59,18 +58,18 @@ async fn confirm_resume(session: &Session, consent: Consent, args: &ResumeArgs) 
     match known.doubts.iter().find(|doubt| doubt.id == wanted) {
         Some(doubt) => {
             if consent == Consent::Asked {
-                session.screen.note(&session.screen.text(doubts::message(peer, doubt)));
+                session.notice(doubts::message(peer, doubt));
             }
-            asking::confirm_or_end(session, consent, msg!("resume-ask-sure", peer)).await
+            session.confirm_or_end(consent, msg!("resume-ask-sure", peer)).await
         }
         // Refuse now, so that a backup that arrives in this very moment is not accepted without confirmation.
         None if args.backup => Err(Refusal::NoBackupWaits { peer: args.peer.clone() }.into()),
-        None if is_suspended => asking::confirm_or_end(session, consent, msg!("resume-ask", peer)).await,
+        None if is_suspended => session.confirm_or_end(consent, msg!("resume-ask", peer)).await,
         None => Ok(()),
     }
 }
 
-pub async fn resume(session: &Session, args: ResumeArgs) -> Done {
+async fn resume(session: &Session, args: ResumeArgs) -> Done {
     let consent = asking::consent(args.yes);
     let peer = &args.peer;
     if consent != Consent::Given {
@@ -79,40 +78,39 @@ pub async fn resume(session: &Session, args: ResumeArgs) -> Done {
     if args.backup {
         return session.order(AcceptBackup::new(peer), msg!("resume-backup-done", peer)).await;
     }
-    let Some(answer) = session.answer(ResumePeer::new(peer)).await? else { return Ok(()) };
-    session.screen.say(msg!("resume-done", count = answer.resumed.len(), peer))
+    let answer = session.answer(ResumePeer::new(peer)).await?;
+    session.say(msg!("resume-done", count = answer.resumed.len(), peer))
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct ForgetArgs {
-    pub peer: String,
+    peer: String,
     #[arg(long, short)]
-    pub yes: bool,
+    yes: bool,
 }
 
-pub async fn forget(session: &Session, args: ForgetArgs) -> Done {
+async fn forget(session: &Session, args: ForgetArgs) -> Done {
     let consent = asking::consent(args.yes);
     let peer = &args.peer;
     if consent != Consent::Given
         && !preview_grants(session, consent, &args.peer, |_| true).await?
         && consent == Consent::Asked
     {
-        session.screen.note(&session.screen.text(msg!("no-grants-with", peer)));
+        session.notice(msg!("no-grants-with", peer));
     }
-    asking::confirm_or_end(session, consent, msg!("forget-ask", peer)).await?;
-    let screen = &session.screen;
-    let Some(answer) = session.answer(ForgetPeer::new(peer)).await? else { return Ok(()) };
+    session.confirm_or_end(consent, msg!("forget-ask", peer)).await?;
+    let answer = session.answer(ForgetPeer::new(peer)).await?;
     let revoked = answer.revoked.len();
-    screen.say(msg!("forget-done", count = revoked, peer))?;
+    session.say(msg!("forget-done", count = revoked, peer))?;
     if revoked == 0 && answer.told.first().is_some_and(|told| told.state == Delivery::Delivered) {
-        return screen.say(msg!("forget-told", peer));
+        return session.say(msg!("forget-told", peer));
     }
-    grants::say_heard(screen, &answer.told, None)?;
+    grants::say_heard(session, &answer.told, None)?;
     if let Some(told) = answer.told.first().filter(|told| revoked > 0 && told.state == Delivery::Kept) {
         // The connection has ended, so a failure to learn the day must not fail the command.
         let known = session.call(ShowPeer::new(&told.peer)).await.ok();
-        let until = known.and_then(|peer| peer.untold).map(|untold| screen.time(&untold.readable_until));
-        screen.say(msg!("forget-readable", until = until.unwrap_or_default(), peer))?;
+        let until = known.and_then(|peer| peer.untold).map(|untold| session.time(&untold.readable_until));
+        session.say(msg!("forget-readable", until = until.unwrap_or_default(), peer))?;
     }
-    if revoked == 0 { Ok(()) } else { screen.say(msg!("revoke-limits", peer)) }
+    if revoked == 0 { Ok(()) } else { session.say(msg!("revoke-limits", peer)) }
 }

@@ -11,40 +11,37 @@ commands! {
         Notes::json::<ReviewJson>().example("allod review --approve systems");
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct ReviewArgs {
     #[arg(long, value_name = "ID")]
     approve: Option<String>,
 }
 
-pub async fn review(session: &Session, args: ReviewArgs) -> Done {
+async fn review(session: &Session, args: ReviewArgs) -> Done {
     let request = args.approve.map_or(ShowReview::new().to_call(), |id| ApproveReview::new(id).to_call());
-    let Some(waiting) = session.answer(request).await? else { return Ok(()) };
-    if waiting.is_empty() { session.screen.say("review-none") } else { say(&session.screen, &waiting) }
+    let waiting = session.answer(request).await?;
+    if waiting.is_empty() { session.say("review-none") } else { say(session, &waiting) }
 }
 
 /// Prints what waits, each with the command that approves it.
 pub fn say(screen: &Screen, waiting: &ReviewJson) -> Done {
     if let Some(systems) = &waiting.systems {
         let (count, systems) = (systems.len(), forms::texts(systems));
-        forms::say_with_try(screen, msg!("review-systems", id = SYSTEMS, count, systems))?;
+        screen.say_with_try(msg!("review-systems", id = SYSTEMS, count, systems))?;
     }
     for key in &waiting.keys {
         let (name, scopes) = (forms::text(&key.name), forms::texts(&key.scopes));
-        forms::say_with_try(screen, msg!("review-key", id = forms::short(&key.key), name, scopes))?;
+        screen.say_with_try(msg!("review-key", id = forms::short(&key.key), name, scopes))?;
     }
     for code in &waiting.codes {
-        forms::say_with_try(
-            screen,
-            msg!("review-code", made = screen.time(&code.made), id = forms::short(&code.code)),
-        )?;
+        screen.say_with_try(msg!("review-code", made = screen.time(&code.made), id = forms::short(&code.code)))?;
     }
     Ok(())
 }
 
 /// What waits, for a command that mentions it below its own output. It is empty with `--json`.
 pub async fn to_mention(session: &Session) -> ReviewJson {
-    if session.screen.is_json() {
+    if session.is_json() {
         return ReviewJson::default();
     }
     // A node that has not been restarted since an update lacks this route.

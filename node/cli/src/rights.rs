@@ -8,17 +8,15 @@ use allod_api::{
     WithdrawRight, Word,
 };
 use allod_messages::Facts;
-use allod_protocol::{
-    model::refusal::Code,
-    step::command::{Hindrance, PeerState},
-};
+use allod_protocol::step::command::{Hindrance, PeerState};
 use clap::{Args, Subcommand};
+use serde_json::Value;
 
 use self::outcome::{CompanyOptions, LendArgs};
 use crate::{
     letters,
     peers::shown,
-    terminal::{CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes},
+    terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, asking, forms, notes::Notes},
 };
 
 commands! {
@@ -26,7 +24,7 @@ commands! {
         Notes::items::<RequestJson>().example("allod rights request 'Corner Shop' access");
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct RightsArgs {
     #[command(subcommand)]
     action: Option<Action>,
@@ -38,7 +36,7 @@ pub struct RightsArgs {
     page: PagingArgs,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 enum Action {
     Request(Box<RequestArgs>),
     Show {
@@ -55,7 +53,7 @@ enum Action {
     Letter(letters::Action),
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 struct RequestArgs {
     who: String,
     right: RightWord,
@@ -69,7 +67,7 @@ struct RequestArgs {
     yes: bool,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 struct AnswerArgs {
     request: String,
     outcome: OutcomeWord,
@@ -87,7 +85,7 @@ struct AnswerArgs {
     yes: bool,
 }
 
-pub async fn rights(session: &Session, args: RightsArgs) -> Done {
+async fn rights(session: &Session, args: RightsArgs) -> Done {
     let (call, done) = match args.action {
         None => return list(session, &args).await,
         Some(Action::Lend(args)) => return outcome::lend(session, args).await,
@@ -107,7 +105,7 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
                 text: text.unwrap_or_default(),
                 told,
                 keep: company.keep,
-                until: forms::end(session, company.until.as_deref())?,
+                until: session.typed_end(company.until.as_deref())?,
                 by_hand: company.by_hand,
                 include: company.include,
             };
@@ -121,11 +119,15 @@ pub async fn rights(session: &Session, args: RightsArgs) -> Done {
             (answer.to_call(), done)
         }
     };
-    say_sent(&session.screen, session.answer(call).await?, done)
+    say_sent(session, &session.json(call).await?, done)
 }
 
-fn say_sent(screen: &Screen, sent: Option<SentRequestJson>, done: &str) -> Done {
-    let Some(sent) = sent else { return Ok(()) };
+/// It does not end the command with `--json`, since the number of a contract is noted afterwards.
+fn say_sent(screen: &Screen, answer: &Value, done: &str) -> Done {
+    if screen.is_json() {
+        return screen.print_json(answer);
+    }
+    let sent: SentRequestJson = answers::read(answer)?;
     let facts = facts(screen, &sent.request);
     screen.say(msg!(done, ..facts))?;
     outcome::say(screen, &sent.request, &facts)?;
@@ -134,13 +136,12 @@ fn say_sent(screen: &Screen, sent: Option<SentRequestJson>, done: &str) -> Done 
         None if sent.told.is_empty() => screen.say(msg!("rights-not-told", ..facts)),
         None => screen.say(msg!("rights-delivered", ..facts)),
         Some(Some(Hindrance::Offline | Hindrance::Unanswered)) => screen.say(msg!("rights-queued", ..facts)),
-        Some(_) => forms::say_with_try(screen, msg!("rights-stuck", ..facts)),
+        Some(_) => screen.say_with_try(msg!("rights-stuck", ..facts)),
     }
 }
 
 /// Sends the request over Allod if the company's node can read it, and otherwise writes a letter.
 async fn request(session: &Session, mut args: RequestArgs) -> Done {
-    let screen = &session.screen;
     let mut new =
         RequestRight { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
     let company = session.call(ShowCompany::new(&new.who)).await?;
@@ -155,15 +156,15 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
         }
         confirm(session, &new, is_by_id, args.yes).await?;
         new.who.clone_from(relationship);
-        match session.answer(&new).await {
-            Err(CliError::Failed(failure)) if failure.id() == "peer-too-old" => {}
+        match session.json(&new).await {
+            Err(CliError::Failed(failure)) if failure.id == "peer-too-old" => {}
             answer => {
-                say_sent(screen, answer?, "rights-requested")?;
+                say_sent(session, &answer?, "rights-requested")?;
                 return args.letter.remember(session, &company.who.id).await;
             }
         }
         new.text = own_words;
-        screen.remark(msg!("letter-too-old", peer));
+        session.remark(msg!("letter-too-old", peer));
     }
     letters::request(session, &new, &args.letter, args.yes).await?;
     args.letter.remember(session, &company.who.id).await
@@ -171,29 +172,29 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
 
 /// Shows the text and its recipient, and asks.
 async fn confirm(session: &Session, new: &RequestRight, is_by_id: bool, yes: bool) -> Done {
-    let (screen, consent) = (&session.screen, asking::consent(yes));
+    let consent = asking::consent(yes);
     let peer = session.call(ShowPeer::new(&new.who)).await?;
     let facts = facts!(peer = &new.who, paths = new.paths.join(", "));
     // A correction carries values, and a forgotten peer may share its name with the company that the person means.
     if new.right == RightWord::Rectify && peer.state == PeerState::Closed && !is_by_id {
-        return Err(CliError::failed(Code::Usage, msg!("rights-forgotten", id = &peer.id, ..facts)));
+        return Err(CliError::usage(msg!("rights-forgotten", id = &peer.id, ..facts)));
     }
-    if consent.required()? == Consent::Asked || !screen.is_json() {
-        screen.note(&format!("{} {}", screen.text(msg!("leaving", ..facts)), shown::unproven(screen, &peer)));
-        let only = if new.paths.is_empty() { String::new() } else { screen.text(msg!("rights-only", ..facts)) };
-        for line in [screen.text(new.right.message("right")), only, forms::text(&new.text)]
+    if session.has_reader(consent.required()?) {
+        session.note(&format!("{} {}", session.text(msg!("leaving", ..facts)), shown::unproven(session, &peer)));
+        let only = if new.paths.is_empty() { String::new() } else { session.text(msg!("rights-only", ..facts)) };
+        for line in [session.text(new.right.message("right")), only, forms::text(&new.text)]
             .iter()
             .filter(|line| !line.is_empty())
         {
-            screen.note(&format!("  {line}"));
+            session.note(&format!("  {line}"));
         }
         outcome::note_corrections(session, new).await?;
         let warning = format!("letter-{}", new.right.message("warn"));
-        if screen.has(&warning) {
-            screen.note(&screen.text(msg!(warning, ..facts)));
+        if session.has(&warning) {
+            session.notice(msg!(warning, ..facts));
         }
     }
-    asking::confirm_or_end(session, consent, msg!("rights-ask", ..facts)).await
+    session.confirm_or_end(consent, msg!("rights-ask", ..facts)).await
 }
 
 fn row(screen: &Screen, request: &RequestJson) -> Row {
@@ -204,14 +205,14 @@ fn row(screen: &Screen, request: &RequestJson) -> Row {
     };
     let is_stopped =
         matches!(request.state.known(), Some(RequestState::Draft | RequestState::Paused | RequestState::Cancelled));
-    vec![
-        ("rights-column-request", forms::short(&request.request)),
-        ("column-peer", forms::text(&request.who)),
-        ("column-direction", screen.term("rights-direction", request.direction.as_str())),
-        ("column-what", allod_messages::rights::subject(request, screen.lang())),
-        ("rights-column-due", if is_stopped { String::new() } else { forms::day(screen, &request.due) }),
-        ("column-state", screen.term("rights-state", state)),
-    ]
+    row! {
+        "rights-column-request" => forms::short(&request.request),
+        "column-peer" => request.who,
+        "column-direction" => screen.term("rights-direction", &request.direction),
+        "column-what" => allod_messages::rights::subject(request, screen.lang()),
+        "rights-column-due" => if is_stopped { String::new() } else { screen.day(&request.due) },
+        "column-state" => screen.term("rights-state", state),
+    }
 }
 
 async fn list(session: &Session, args: &RightsArgs) -> Done {
@@ -220,30 +221,29 @@ async fn list(session: &Session, args: &RightsArgs) -> Done {
 }
 
 async fn show(session: &Session, id: &str) -> Done {
-    let screen = &session.screen;
-    let Some(request) = session.answer(ShowRight::new(id)).await? else { return Ok(()) };
+    let request = session.answer(ShowRight::new(id)).await?;
     if let Some(letter) = &request.letter {
-        return letters::show(screen, letter);
+        return letters::show(session, letter);
     }
     let explained = |at, one: &ExplanationJson| {
-        [
-            (at, screen.time(&one.at)),
-            ("rights-column-ground", forms::text(&one.ground)),
-            ("rights-column-text", forms::text(&one.text)),
-            ("rights-column-passed", forms::text(&one.passed_to.join(", "))),
-        ]
+        row! {
+            at => session.time(&one.at),
+            "rights-column-ground" => one.ground,
+            "rights-column-text" => one.text,
+            "rights-column-passed" => one.passed_to.join(", "),
+        }
     };
-    let mut lines = row(screen, &request);
-    lines.extend([
-        ("rights-column-asked", screen.time(&request.asked)),
-        ("rights-column-paths", forms::text(&request.paths.join(", "))),
-        ("rights-column-text", forms::text(&request.text)),
-        ("rights-column-received", screen.time(&request.received)),
-    ]);
+    let mut lines = row(session, &request);
+    lines.extend(row! {
+        "rights-column-asked" => session.time(&request.asked),
+        "rights-column-paths" => request.paths.join(", "),
+        "rights-column-text" => request.text,
+        "rights-column-received" => session.time(&request.received),
+    });
     lines.extend(request.extension.iter().flat_map(|one| explained("rights-column-extended", one)));
     lines.extend(request.answer.iter().flat_map(|one| explained("column-ended", one)));
-    screen.properties(&lines)?;
-    outcome::show(session, &request, &facts(screen, &request)).await?;
+    session.properties(&lines)?;
+    outcome::show(session, &request, &facts(session, &request)).await?;
     let is_ours = request.is_ours();
     let notes = [
         (request.received.is_none(), "rights-no-receipt"),
@@ -252,9 +252,9 @@ async fn show(session: &Session, id: &str) -> Done {
         (!is_ours, &request.right.message("rights-how")),
     ];
     let mut notes = notes.into_iter().filter(|(applies, _)| *applies && request.next.is_some());
-    notes.try_for_each(|(_, id)| screen.say(msg!(id, ..facts(screen, &request))))
+    notes.try_for_each(|(_, id)| session.say(msg!(id, ..facts(session, &request))))
 }
 
 fn facts(screen: &Screen, request: &RequestJson) -> Facts {
-    facts!(peer = &request.who, id = forms::short(&request.request), day = forms::day(screen, &request.due))
+    facts!(peer = &request.who, id = forms::short(&request.request), day = screen.day(&request.due))
 }

@@ -6,31 +6,25 @@ use clap::{Args, Subcommand};
 use crate::{
     breaches::revoke_line,
     peers::shown,
-    terminal::{Done, Pages, PagingArgs, Row, Screen, Session, forms, notes::Notes},
+    terminal::{
+        Done, Pages, PagingArgs, Row, Screen, Session, arguments::ListingArgs, forms, joined::Joined, notes::Notes,
+    },
 };
 
 commands! {
-    Rules(RulesArgs) => rules,
+    Rules(ListingArgs<Action>) => rules,
         Notes::items::<RuleJson>().example("allod rules add refuse --purpose marketing");
 }
 
-#[derive(Args, Debug)]
-pub struct RulesArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
-    #[command(flatten)]
-    page: PagingArgs,
-}
-
-#[derive(Subcommand, Debug)]
-enum Action {
+#[derive(Subcommand)]
+pub enum Action {
     Add(AddArgs),
     Remove { rule: String },
     Keep { grant: String },
 }
 
-#[derive(Args, Debug)]
-struct AddArgs {
+#[derive(Args)]
+pub struct AddArgs {
     action: RuleAction,
     who: Option<String>,
     #[arg(long)]
@@ -39,7 +33,7 @@ struct AddArgs {
     what: Vec<String>,
 }
 
-pub async fn rules(session: &Session, args: RulesArgs) -> Done {
+async fn rules(session: &Session, args: ListingArgs<Action>) -> Done {
     match args.action {
         None => list(session, &args.page).await,
         Some(Action::Add(args)) => add(session, args).await,
@@ -49,16 +43,15 @@ pub async fn rules(session: &Session, args: RulesArgs) -> Done {
 }
 
 async fn add(session: &Session, AddArgs { action, who, purpose, what }: AddArgs) -> Done {
-    let screen = &session.screen;
-    let Some(rule) = session.answer(AddRule { action, who, purposes: purpose, what }).await? else { return Ok(()) };
-    screen.properties(&row(screen, &rule)[..5])?;
+    let rule = session.answer(AddRule { action, who, purposes: purpose, what }).await?;
+    session.properties(&row(session, &rule)[..5])?;
     if let Some(who) = rule.who.filter(|_| rule.action == RuleAction::Lend) {
-        screen.print(&shown::unproven_of(session, &who).await)?;
-        screen.say("rules-limits")?;
+        session.print(&shown::unproven_of(session, &who).await)?;
+        session.say("rules-limits")?;
     }
-    screen.say(msg!("rules-added", id = rule.rule))?;
+    session.say(msg!("rules-added", id = rule.rule))?;
     for waiting in &rule.waiting {
-        screen.say(msg!("rules-waiting", peer = &waiting.peer, id = forms::short(&waiting.ask)))?;
+        session.say(msg!("rules-waiting", peer = &waiting.peer, id = forms::short(&waiting.ask)))?;
     }
     Ok(())
 }
@@ -69,37 +62,31 @@ fn row(screen: &Screen, rule: &RuleJson) -> Row {
         RuleAction::Refuse => ("rules-refuses", &rule.what, "rules-anything", "rules-any-purpose"),
         RuleAction::Lend => ("rules-lends", &rule.selectors, "rules-nothing", "rules-same-purpose"),
     };
-    vec![
-        ("rules-column-rule", forms::text(&rule.rule)),
-        ("rules-column-does", screen.text(does)),
-        (
-            "column-peer",
-            or(forms::text(&rule.who), if rule.relationship.is_some() { "rules-stranger" } else { "rules-anybody" }),
-        ),
-        ("column-what", or(forms::things(screen, things), no_things)),
-        (
-            "column-purpose",
-            or(rule.purposes.iter().map(|purpose| screen.purpose(purpose)).collect::<Vec<_>>().join(", "), no_purpose),
-        ),
-        ("rules-column-answered", rule.answered.to_string()),
-    ]
+    let nobody = if rule.relationship.is_some() { "rules-stranger" } else { "rules-anybody" };
+    row! {
+        "rules-column-rule" => rule.rule,
+        "rules-column-does" => screen.text(does),
+        "column-peer" => or(forms::text(&rule.who), nobody),
+        "column-what" => or(screen.things(things), no_things),
+        "column-purpose" => or(rule.purposes.iter().map(|purpose| screen.purpose(purpose)).joined(", "), no_purpose),
+        "rules-column-answered" => rule.answered.to_string(),
+    }
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let screen = &session.screen;
-    if !screen.is_json() {
+    if !session.is_json() {
         for loan in session.call(ListRuleLoans::new()).await?.items {
             let facts = facts!(
                 peer = &loan.peer,
-                things = forms::things(screen, &loan.selectors),
+                things = session.things(&loan.selectors),
                 when = loan.at,
                 line = revoke_line(&loan.peer, &loan.selectors),
                 id = forms::short(&loan.grant)
             );
-            screen.say(msg!("rules-lent", ..facts))?;
-            screen.say(msg!(if loan.active { "watching-take-back" } else { "rules-loan-over" }, ..facts))?;
-            screen.say(msg!("rules-keep", ..facts))?;
-            screen.print("")?;
+            session.say(msg!("rules-lent", ..facts))?;
+            session.say(msg!(if loan.active { "watching-take-back" } else { "rules-loan-over" }, ..facts))?;
+            session.say(msg!("rules-keep", ..facts))?;
+            session.print("")?;
         }
     }
     Pages::whole(session, ListRules::new(), page).show(row, "rules-none").await
@@ -108,7 +95,7 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
 /// Prints a warning for each unusual part of an ask.
 pub fn note_flags(screen: &Screen, flags: &[AskFlagJson]) {
     for flag in flags {
-        let things = forms::things(screen, &flag.selectors);
-        screen.note(&screen.text(msg!(format!("rules-beyond-{}", flag.beyond), things)));
+        let things = screen.things(&flag.selectors);
+        screen.notice(msg!(format!("rules-beyond-{}", flag.beyond), things));
     }
 }

@@ -1,10 +1,6 @@
 //! The commands `intents` and `offers`, and the actions of `offer` that are a company's.
 
-use std::{
-    fs::File,
-    io::Read as _,
-    path::{Path, PathBuf},
-};
+use std::path::{Path, PathBuf};
 
 use allod_api::{
     IntentJson, IntentsJson, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson, PublishOffer, QuoteRequest, Request,
@@ -14,22 +10,25 @@ use allod_core::failure::Failure;
 use allod_formats::offer::{self, FILE_MAX_BYTES};
 use allod_messages::selling;
 use clap::{Args, Subcommand};
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use crate::terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, notes::Notes};
+use crate::{
+    files::read_at_most,
+    terminal::{Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, joined::Joined, notes::Notes},
+};
 
 commands! {
     Intents(IntentsArgs) => intents, Notes::items::<IntentJson>();
     Offers(crate::terminal::PagingArgs) => offers, Notes::items::<OwnOfferJson>();
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct IntentsArgs {
     #[arg(value_name = "WISH", conflicts_with_all = ["category", "area", "from", "offline", "limit", "after"])]
     intent: Option<String>,
-    #[arg(long, value_name = "CATEGORY")]
+    #[arg(long)]
     category: Option<String>,
-    #[arg(long, value_name = "AREA")]
+    #[arg(long)]
     area: Option<String>,
     #[arg(long, value_name = "SOURCE", value_parser = ["customers", "markets"])]
     from: Option<String>,
@@ -39,27 +38,22 @@ pub struct IntentsArgs {
     page: PagingArgs,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum SellerCommand {
-    Publish {
-        #[arg(value_name = "FILE")]
-        file: PathBuf,
-    },
-    Withdraw {
-        offer: String,
-    },
+    Publish { file: PathBuf },
+    Withdraw { offer: String },
     Make(MakeArgs),
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct MakeArgs {
     #[arg(value_name = "WISH")]
     intent: String,
     #[arg(long, value_name = "AMOUNT", required = true, conflicts_with = "file")]
     price: Option<String>,
-    #[arg(long, value_name = "FILE")]
+    #[arg(long)]
     file: Option<PathBuf>,
-    #[arg(long, value_name = "NAME")]
+    #[arg(long)]
     name: Option<String>,
     #[arg(long, value_name = "PATH")]
     ask: Vec<String>,
@@ -69,27 +63,26 @@ pub struct MakeArgs {
     take_terms: bool,
 }
 
-pub async fn intents(session: &Session, args: IntentsArgs) -> Done {
-    let screen = &session.screen;
+async fn intents(session: &Session, args: IntentsArgs) -> Done {
     if let Some(intent) = &args.intent {
-        return session.answer(ShowIntent::new(intent)).await?.map_or(Ok(()), |wish| one_wish(screen, &wish));
+        return one_wish(session, &session.answer(ShowIntent::new(intent)).await?);
     }
     let request = ListIntents::new().category(args.category).area(args.area).from(args.from).offline(args.offline);
     let mut pages = Pages::new(session, request, &args.page);
-    let Some(wishes) = pages.json_or().await? else { return Ok(()) };
-    screen.table(screen.tabulate(&wishes, wish_row))?;
+    let wishes = pages.answer().await?;
+    session.print_table(&wishes, wish_row)?;
     match wishes.first() {
-        None => screen.say("offers-no-wishes")?,
-        Some(first) => screen.remark(msg!("offers-wishes-how", id = forms::short(&first.intent))),
+        None => session.say("offers-no-wishes")?,
+        Some(first) => session.remark(msg!("offers-wishes-how", id = forms::short(&first.intent))),
     }
     let IntentsJson { behind, cut, .. } = answers::read(pages.about())?;
     for market in behind {
-        screen.remark(msg!("offers-behind", market));
+        session.remark(msg!("offers-behind", market));
     }
     if cut {
-        screen.remark("offers-cut");
+        session.remark("offers-cut");
     }
-    screen.note_more(pages.rest());
+    session.note_more(pages.rest());
     Ok(())
 }
 
@@ -98,20 +91,20 @@ fn sender(screen: &Screen, wish: &IntentJson) -> String {
 }
 
 fn told(screen: &Screen, wish: &IntentJson) -> String {
-    Vec::from_iter(selling::tells(screen.lang(), wish).into_iter().map(|(_, value)| value)).join("; ")
+    selling::tells(screen.lang(), wish).into_iter().map(|(_, value)| value).joined("; ")
 }
 
 fn wish_row(screen: &Screen, wish: &IntentJson) -> Row {
     let category = selling::category(screen.lang(), &wish.category);
-    vec![
-        ("offers-column-wish", forms::short(&wish.intent)),
-        ("offers-column-from", sender(screen, wish)),
-        ("column-what", format!("{category}, {}", forms::text(&wish.area))),
-        ("offers-column-says", forms::cell(forms::text(&wish.says))),
-        ("offers-column-tells", told(screen, wish)),
-        ("column-until", screen.time(&wish.until)),
-        ("offers-column-quotes", wish.quotes.len().to_string()),
-    ]
+    row! {
+        "offers-column-wish" => forms::short(&wish.intent),
+        "offers-column-from" => sender(screen, wish),
+        "column-what" => format!("{category}, {}", forms::text(&wish.area)),
+        "offers-column-says" => forms::cell(forms::text(&wish.says)),
+        "offers-column-tells" => told(screen, wish),
+        "column-until" => screen.time(&wish.until),
+        "offers-column-quotes" => wish.quotes.len().to_string(),
+    }
 }
 
 fn one_wish(screen: &Screen, wish: &IntentJson) -> Done {
@@ -124,52 +117,49 @@ fn one_wish(screen: &Screen, wish: &IntentJson) -> Done {
     clauses.try_for_each(|(clause, number)| screen.print(&format!("{number:>3}. {}", clause.said(screen.lang()))))
 }
 
-pub async fn offers(session: &Session, page: PagingArgs) -> Done {
+async fn offers(session: &Session, page: PagingArgs) -> Done {
     let row = |screen: &Screen, one: &OwnOfferJson| {
         let audience = match (&one.peer, &one.intent) {
             (Some(peer), _) => forms::text(peer),
             (None, Some(intent)) => forms::short(intent),
             (None, None) => screen.text("offers-everybody"),
         };
-        vec![
-            ("offers-column-offer", forms::short(&one.offer)),
-            ("offers-column-name", forms::text(&one.name)),
-            ("offers-column-for", audience),
-            ("offers-column-price", forms::cell(selling::price(screen.lang(), &one.file))),
-            ("column-state", selling::state(screen.lang(), one)),
-            ("column-until", screen.time(&one.until)),
-            ("offers-column-chosen", forms::cell(forms::texts(&one.chosen_by))),
-        ]
+        row! {
+            "offers-column-offer" => forms::short(&one.offer),
+            "offers-column-name" => one.name,
+            "offers-column-for" => audience,
+            "offers-column-price" => forms::cell(selling::price(screen.lang(), &one.file)),
+            "column-state" => selling::state(screen.lang(), one),
+            "column-until" => screen.time(&one.until),
+            "offers-column-chosen" => forms::cell(forms::texts(&one.chosen_by)),
+        }
     };
     Pages::new(session, ListOwnOffers::new(), &page).show(row, "offers-none").await
 }
 
 pub async fn run(session: &Session, command: SellerCommand) -> Done {
-    let screen = &session.screen;
     let (request, done) = match command {
         SellerCommand::Publish { file } => (PublishOffer::new(read_file(&file)?).to_call(), "offers-published"),
         SellerCommand::Withdraw { offer } => (WithdrawOffer::new(offer).to_call(), "offers-withdrawn"),
         SellerCommand::Make(MakeArgs { intent, price, file, name, ask, valid, take_terms }) => {
-            let name = name.or_else(|| price.as_ref().map(|_| screen.text("offers-plain-name")));
+            let name = name.or_else(|| price.as_ref().map(|_| session.text("offers-plain-name")));
             let (file, asks) = (file.as_deref().map(read_file).transpose()?, Some(ask).filter(|asks| !asks.is_empty()));
             let quote = QuoteRequest { price, file, name, asks, valid, takes_terms: take_terms };
             (MakeQuote::new(intent, quote).to_call(), "offers-made")
         }
     };
-    let Some(offer) = session.answer(request).await? else { return Ok(()) };
-    let price = selling::price(screen.lang(), &offer.file);
-    screen.say(msg!(done, name = &offer.name, id = forms::short(&offer.offer), price))?;
-    selling::places(screen.lang(), &offer).iter().try_for_each(|line| screen.print(line))?;
-    if offer.ended.is_none() && offer.file["terms"] == json!([]) && offer.peer.is_none() {
-        screen.remark("offers-no-terms");
+    let offer = session.answer(request).await?;
+    let price = selling::price(session.lang(), &offer.file);
+    session.say(msg!(done, name = &offer.name, id = forms::short(&offer.offer), price))?;
+    session.print_lines(selling::places(session.lang(), &offer))?;
+    if offer.ended.is_none() && offer.file["terms"].as_array().is_some_and(Vec::is_empty) && offer.peer.is_none() {
+        session.remark("offers-no-terms");
     }
     Ok(())
 }
 
 /// Reads an offer's file as JSON. It is the route that checks its members.
 fn read_file(path: &Path) -> Done<Value> {
-    let mut bytes = Vec::new();
-    let read = File::open(path).and_then(|file| file.take(FILE_MAX_BYTES as u64 + 1).read_to_end(&mut bytes));
-    read.map_err(|error| CliError::file(path, &error))?;
+    let bytes = read_at_most(path, FILE_MAX_BYTES as u64 + 1)?;
     Ok(offer::parse(&bytes).map_err(Failure::from)?)
 }

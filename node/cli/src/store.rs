@@ -2,22 +2,19 @@
 
 use std::path::PathBuf;
 
-use allod_core::{
-    computer::blocking,
-    failure::{Failure, NodeRefusal},
-};
+use allod_core::{computer::blocking, failure::NodeRefusal};
 use allod_home::{
     config::PostgresSettings,
-    database,
-    database::{joining, moving::Move, restoring::Unserved},
+    database::{self, joining, moving::Move, restoring::Unserved},
     vault_file::Key,
 };
 use clap::{Args, Subcommand};
-use serde_json::json;
+use serde::Serialize;
 
 use crate::terminal::{
     Consent, Done, Session,
     asking::{self, Source, passphrase_question},
+    joined::Joined,
     notes::Notes,
 };
 
@@ -27,13 +24,13 @@ commands! {
             .example("allod store move --url-file db.url --secret-file store.secret");
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct StoreArgs {
     #[command(subcommand)]
     action: Action,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 enum Action {
     Move {
         #[command(flatten)]
@@ -53,7 +50,7 @@ enum Action {
     },
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 struct Files {
     #[arg(long, value_name = "FILE")]
     url_file: PathBuf,
@@ -69,7 +66,7 @@ fn wanted(text: &str) -> Result<ShardChoice, std::num::ParseIntError> {
     (text != "new").then(|| text.parse()).transpose().map(ShardChoice)
 }
 
-pub async fn store(session: &Session, args: StoreArgs) -> Done {
+async fn store(session: &Session, args: StoreArgs) -> Done {
     match args.action {
         Action::Move { files, passphrase_file } => move_in(session, files, passphrase_file).await,
         Action::Join { files, shard } => join(session, files, shard).await,
@@ -82,63 +79,73 @@ async fn checked(session: &Session, Files { url_file, secret_file }: Files) -> D
     let home = session.home.clone();
     let files = blocking(move || database::lasting(&home, &url_file, &secret_file)).await?;
     for path in database::open_to_others(&files.url_file, &files.secret_file) {
-        session.screen.remark(msg!("store-file-open", path = path.display()));
+        session.remark(msg!("store-file-open", path = path.display()));
     }
     Ok(files)
 }
 
+#[derive(Serialize)]
+struct MovedJson {
+    shard: u8,
+    rows: u64,
+}
+
 async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBuf>) -> Done {
-    let (screen, home, to) = (&session.screen, session.home.clone(), checked(session, files).await?);
+    let (home, to) = (session.home.clone(), checked(session, files).await?);
     let secret = to.secret_file.display().to_string();
     let prepared = blocking(move || Move::prepare(&home, to)).await?;
     let has_passphrase = prepared.needs_passphrase()?;
     let key = if has_passphrase {
-        Key::Passphrase(Source::find(passphrase_file.as_deref())?.read(screen, passphrase_question(session)).await?)
+        Key::Passphrase(Source::find(passphrase_file.as_deref())?.read(session, passphrase_question(session)).await?)
     } else {
         Key::None
     };
     let rows = blocking(move || prepared.finish(&key)).await?;
-    if screen.is_json() {
-        return screen.json(&json!({ "shard": 0, "rows": rows }));
-    }
-    screen.say(msg!("store-moved", rows))?;
+    session.end_if_json(&MovedJson { shard: 0, rows })?;
+    session.say(msg!("store-moved", rows))?;
     if has_passphrase {
-        screen.say("store-moved-passphrase")?;
+        session.say("store-moved-passphrase")?;
     }
-    screen.say(msg!("store-moved-secret", secret))?;
-    screen.say("store-moved-next")
+    session.say(msg!("store-moved-secret", secret))?;
+    session.say("store-moved-next")
+}
+
+#[derive(Serialize)]
+struct JoinedJson {
+    shard: u8,
 }
 
 async fn join(session: &Session, files: Files, ShardChoice(wanted): ShardChoice) -> Done {
-    let (screen, home, files) = (&session.screen, session.home.clone(), checked(session, files).await?);
+    let (home, files) = (session.home.clone(), checked(session, files).await?);
     let (shard, name) = blocking(move || joining::join(&home, &files, wanted)).await?;
-    if screen.is_json() {
-        return screen.json(&json!({ "shard": shard }));
-    }
-    screen.say(msg!("store-joined", shard, home = session.home.display(), name))?;
-    screen.say(if wanted.is_some() { "store-joined-standby" } else { "store-joined-new" })
+    session.end_if_json(&JoinedJson { shard })?;
+    session.say(msg!("store-joined", shard, home = session.home.display(), name))?;
+    session.say(if wanted.is_some() { "store-joined-standby" } else { "store-joined-new" })
+}
+
+#[derive(Serialize)]
+struct RestoredJson<'a> {
+    shard: u64,
+    other_shards: &'a [u8],
 }
 
 async fn restored(session: &Session, consent: Consent) -> Done {
-    let (screen, home) = (&session.screen, session.home.clone());
+    let home = session.home.clone();
     let unserved = blocking(move || Unserved::find(&home)).await?;
     let shard = u64::from(unserved.number());
     if !unserved.is_noticed() {
         if consent == Consent::Missing {
-            return Err(Failure::from(NodeRefusal::ShardNotBehind { shard }).into());
+            return Err(NodeRefusal::ShardNotBehind { shard }.into());
         }
-        asking::confirm_or_end(session, consent, msg!("store-restored-ask", shard)).await?;
+        session.confirm_or_end(consent, msg!("store-restored-ask", shard)).await?;
     }
     let others = blocking(move || unserved.restore()).await?;
-    if screen.is_json() {
-        return screen.json(&json!({ "shard": shard, "other_shards": others }));
-    }
+    session.end_if_json(&RestoredJson { shard, other_shards: &others })?;
     for line in ["store-restored", "store-restored-pause", "store-restored-lost", "store-restored-systems"] {
-        screen.say(msg!(line, shard))?;
+        session.say(msg!(line, shard))?;
     }
     if !others.is_empty() {
-        let numbers = Vec::from_iter(others.iter().map(u8::to_string));
-        screen.say(msg!("store-restored-others", shards = numbers.join(", ")))?;
+        session.say(msg!("store-restored-others", shards = others.iter().map(u8::to_string).joined(", ")))?;
     }
-    screen.say("store-restored-next")
+    session.say("store-restored-next")
 }

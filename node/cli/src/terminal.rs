@@ -10,6 +10,7 @@ pub(crate) mod arguments;
 pub mod asking;
 pub mod error;
 pub(crate) mod forms;
+pub mod joined;
 pub(crate) mod letter_files;
 mod listing;
 pub(crate) mod new_file;
@@ -18,10 +19,10 @@ pub(crate) mod progress;
 pub mod screen;
 pub(crate) mod service;
 
-use std::{cell::RefCell, path::PathBuf, time::Duration};
+use std::{cell::RefCell, ops::Deref, path::PathBuf, time::Duration};
 
 use allod_api::{Call, Request};
-use allod_client::{ANSWER_DEADLINE, Client, ClientError, shards::listed};
+use allod_client::{ANSWER_DEADLINE, Client, ClientError, Pending, shards::listed};
 use allod_messages::{Facts, Message};
 use allod_protocol::model::refusal::Code;
 use futures::future::LocalBoxFuture;
@@ -39,7 +40,7 @@ pub use self::{
 /// How long a cancelled command may take to tell the node so.
 const CLEANUP_DEADLINE: Duration = Duration::from_secs(1);
 
-/// The context of a running command.
+/// The context of a running command. It also has the methods of its [`Screen`].
 pub struct Session {
     pub home: PathBuf,
     pub screen: Screen,
@@ -48,14 +49,27 @@ pub struct Session {
     pub on_interrupt: RefCell<Option<Call<Value>>>,
 }
 
+impl Deref for Session {
+    type Target = Screen;
+
+    fn deref(&self) -> &Screen {
+        &self.screen
+    }
+}
+
 impl Session {
     /// Sends a request whose answer is not printed as JSON.
     pub async fn call<R: Request<Answer: Answer>>(&self, request: R) -> Done<R::Answer> {
         answers::read(&self.json(request).await?)
     }
 
-    /// Sends a request. For a program it prints the answer, and for a person it returns it, to be put into words.
-    pub async fn answer<R: Request<Answer: Answer>>(&self, request: R) -> Done<Option<R::Answer>> {
+    /// The same with another timeout.
+    pub async fn call_within<R: Request<Answer: Answer>>(&self, request: R, deadline: Duration) -> Done<R::Answer> {
+        answers::read(&self.json_within(request, deadline).await?)
+    }
+
+    /// Sends a request and returns its answer. With `--json` it prints the answer instead, and ends the command.
+    pub async fn answer<R: Request<Answer: Answer>>(&self, request: R) -> Done<R::Answer> {
         self.screen.json_or(&self.json(request).await?)
     }
 
@@ -73,6 +87,11 @@ impl Session {
     pub fn json_within(&self, request: impl Request, deadline: Duration) -> LocalBoxFuture<'_, Done<Value>> {
         let answer = self.client.call_within(request.to_call().untyped(), deadline);
         Box::pin(async { answer.await.map_err(|error| self.explain(error)) })
+    }
+
+    /// Like [`Self::json`], for a caller that handles some of the client's errors itself.
+    pub fn try_json(&self, request: impl Request) -> Pending<'_, Value> {
+        self.client.call(request.to_call().untyped())
     }
 
     /// Says which shards the answers so far have left out, if any.
@@ -98,24 +117,19 @@ impl Session {
 
     /// Converts a client error into the error that the user sees.
     pub fn explain(&self, error: ClientError) -> CliError {
-        let home = facts!(home = self.home.display().to_string());
-        match error {
-            ClientError::Answered(error) => Failure::from(*error).into(),
-            ClientError::NotRunning if self.has_home() => {
-                CliError::failed(Code::NotRunning, msg!("cli-not-running", ..home))
-            }
-            ClientError::NotRunning => CliError::failed(Code::NotRunning, msg!("cli-no-node-here", ..home)),
+        let home = self.home.display();
+        let (code, message) = match error {
+            ClientError::Answered(error) => return Failure::from(*error).into(),
+            ClientError::NotRunning if self.has_home() => (Code::NotRunning, msg!("cli-not-running", home)),
+            ClientError::NotRunning => (Code::NotRunning, msg!("cli-no-node-here", home)),
             ClientError::Refused(error) if error.kind() == std::io::ErrorKind::PermissionDenied => {
-                CliError::failed(Code::Declined, msg!("cli-not-yours", ..home))
+                (Code::Declined, msg!("cli-not-yours", home))
             }
-            ClientError::Refused(error) => {
-                CliError::failed(Code::NotRunning, msg!("cli-socket-failed", why = error.to_string(), ..home))
-            }
-            ClientError::Silent(waited) => {
-                CliError::failed(Code::Failed, msg!("cli-node-silent", seconds = waited.as_secs(), ..home))
-            }
-            ClientError::Broken(why) => CliError::failed(Code::Failed, msg!("cli-node-broke-off", why, ..home)),
-        }
+            ClientError::Refused(error) => (Code::NotRunning, msg!("cli-socket-failed", why = error.to_string(), home)),
+            ClientError::Silent(waited) => (Code::Failed, msg!("cli-node-silent", seconds = waited.as_secs(), home)),
+            ClientError::Broken(why) => (Code::Failed, msg!("cli-node-broke-off", why, home)),
+        };
+        CliError::failed(code, message)
     }
 }
 

@@ -3,10 +3,10 @@
 use std::path::PathBuf;
 
 use allod_api::{
-    AcceptTerms, AddTerms, AgreementJson, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, ListAgreements,
-    ListProposals, ListTerms, ProposalJson, ProposeTerms, Request, SetDefaultTerms, ShowAsk, ShowCompany, ShowProposal,
-    ShowReceipt, ShowTerms, TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState, Word,
-    WriteTermsLetter, company_letter_stem, needs_letter,
+    AcceptTerms, AddTerms, AgreementJson, AnswerProposal, AskDetailJson, AskJson, AskWay, ClauseJson, Items,
+    ListAgreements, ListProposals, ListTerms, ProposalJson, ProposeTerms, SetDefaultTerms, ShowAsk, ShowCompany,
+    ShowProposal, ShowReceipt, ShowTerms, TermsAnswerWord, TermsChangeJson, TermsChoiceJson, TermsJson, TermsState,
+    Word, WriteTermsLetter, company_letter_stem, needs_letter,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -19,16 +19,19 @@ use allod_protocol::{
     step::command::Delivery,
 };
 use clap::{Args, Subcommand, ValueEnum};
-use serde_json::json;
+use serde::Serialize;
 
 use crate::{
     companies::say_how_to_address,
     peers::shown,
-    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, forms, letter_files, notes::Notes},
+    terminal::{
+        CliError, Done, Pages, PagingArgs, Screen, Session, arguments::ListingArgs, forms, joined::Joined,
+        letter_files, notes::Notes,
+    },
 };
 
 commands! {
-    Terms(TermsArgs) => terms,
+    Terms(ListingArgs<Action>) => terms,
         Notes::items::<TermsJson>().example("allod terms new mine SD-BASE-DP no-ads");
     Agreements(AgreementsArgs) => agreements, Notes::items::<AgreementJson>();
     Receipt(ReceiptArgs) => receipt,
@@ -36,16 +39,8 @@ commands! {
             .example("allod receipt g-7f1k --format iso27560");
 }
 
-#[derive(Args, Debug)]
-pub struct TermsArgs {
-    #[command(subcommand)]
-    action: Option<Action>,
-    #[command(flatten)]
-    page: PagingArgs,
-}
-
-#[derive(Subcommand, Debug)]
-enum Action {
+#[derive(Subcommand)]
+pub enum Action {
     Show {
         #[arg(value_name = "REF")]
         set: String,
@@ -80,8 +75,8 @@ enum Action {
     },
 }
 
-#[derive(Args, Debug)]
-struct ProposeArgs {
+#[derive(Args)]
+pub struct ProposeArgs {
     who: String,
     #[arg(value_name = "REF")]
     set: String,
@@ -91,31 +86,28 @@ struct ProposeArgs {
     to: Option<PathBuf>,
 }
 
-pub async fn terms(session: &Session, args: TermsArgs) -> Done {
-    let screen = &session.screen;
+async fn terms(session: &Session, args: ListingArgs<Action>) -> Done {
     match args.action {
         None => list(session, &args.page).await,
-        Some(Action::Clauses) => ready_clauses(screen),
+        Some(Action::Clauses) => ready_clauses(session),
         Some(Action::Show { set }) if set.starts_with(ProposalId::PREFIX) || set.starts_with(AgreementId::PREFIX) => {
-            let Some(one) = session.answer(ShowProposal::new(set)).await? else { return Ok(()) };
-            show_proposal(screen, &one, Detail::MachineLines)?;
+            let one = session.answer(ShowProposal::new(set)).await?;
+            show_proposal(session, &one, Detail::MachineLines)?;
             if one.direction == AskWay::Out {
-                screen.print(&shown::unproven_of(session, &forms::text(&one.who)).await)?;
+                session.print(&shown::unproven_of(session, &forms::text(&one.who)).await)?;
             }
             Ok(())
         }
         Some(Action::Show { set }) if set.starts_with(AskId::PREFIX) => show_ask(session, set).await,
-        Some(Action::Show { set }) => {
-            session.answer(ShowTerms::new(set)).await?.map_or(Ok(()), |set| show_set(screen, &set, None))
-        }
+        Some(Action::Show { set }) => show_set(session, &session.answer(ShowTerms::new(set)).await?, None),
         Some(Action::New { name, clauses, replace }) => {
-            let Some(set) = session.answer(AddTerms { name, clauses, replace }).await? else { return Ok(()) };
-            show_set(screen, &set, Some("terms-written"))
+            let set = session.answer(AddTerms { name, clauses, replace }).await?;
+            show_set(session, &set, Some("terms-written"))
         }
         Some(Action::Default { set, scope }) => {
-            let Some(set) = session.answer(SetDefaultTerms { name: set, scope }).await? else { return Ok(()) };
+            let set = session.answer(SetDefaultTerms { name: set, scope }).await?;
             let is_built_in = set.terms == sets::BUILT_IN;
-            show_set(screen, &set, Some(if is_built_in { "terms-chosen-built-in" } else { "terms-chosen" }))
+            show_set(session, &set, Some(if is_built_in { "terms-chosen-built-in" } else { "terms-chosen" }))
         }
         Some(Action::Propose(args)) => propose(session, args).await,
         Some(Action::Proposals(args)) => proposals(session, args).await,
@@ -124,7 +116,7 @@ pub async fn terms(session: &Session, args: TermsArgs) -> Done {
                 return Err(CliError::usage(msg!("terms-counter-with-what", id = proposal)));
             }
             let answered = session.answer(AnswerProposal { id: proposal, answer, terms: set }).await?;
-            answered.map_or(Ok(()), |one| show_proposal(screen, &one, Detail::Sentences))
+            show_proposal(session, &answered, Detail::Sentences)
         }
         Some(Action::Accept { sets, none }) => {
             let id = if none { "terms-accepting-none" } else { "terms-accepting" };
@@ -139,35 +131,33 @@ fn used_for(screen: &Screen, set: &TermsJson) -> String {
         if screen.has(&id) { screen.text(&id) } else { screen.purpose(scope) }
     };
     let accepted = set.accepted.then(|| screen.text("terms-scope-accepted"));
-    set.default_for.iter().map(scope).chain(accepted).collect::<Vec<_>>().join(", ")
+    set.default_for.iter().map(scope).chain(accepted).joined(", ")
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
     let row = |screen: &Screen, set: &TermsJson| {
-        vec![
-            ("column-agreement", forms::text(&set.terms)),
-            ("terms-column-name", title(&set.terms, screen.lang())),
-            ("terms-column-clauses", set.clauses.len().to_string()),
-            ("terms-column-used", used_for(screen, set)),
-        ]
+        row! {
+            "column-agreement" => set.terms,
+            "terms-column-name" => title(&set.terms, screen.lang()),
+            "terms-column-clauses" => set.clauses.len().to_string(),
+            "terms-column-used" => used_for(screen, set),
+        }
     };
     Pages::whole(session, ListTerms::new(), page).show(row, "terms-none").await?;
-    if session.screen.is_json() { Ok(()) } else { session.screen.say("terms-more") }
+    if session.is_json() { Ok(()) } else { session.say("terms-more") }
 }
 
 fn ready_clauses(screen: &Screen) -> Done {
     let all: Vec<ClauseJson> = READY.iter().map(|ready| (&ready.clause()).into()).collect();
-    if screen.is_json() {
-        return screen.json(&json!({ "items": all }));
-    }
+    screen.end_if_json(&Items::from_iter(&all))?;
     let row = |screen: &Screen, one: &ClauseJson| {
-        vec![
-            ("terms-column-word", one.clause.clone()),
-            ("terms-column-kept", screen.term("terms-kept", one.kept_by.as_str())),
-            ("terms-column-sentence", one.said(screen.lang())),
-        ]
+        row! {
+            "terms-column-word" => one.clause,
+            "terms-column-kept" => screen.term("terms-kept", &one.kept_by),
+            "terms-column-sentence" => one.said(screen.lang()),
+        }
     };
-    screen.table(screen.tabulate(&all, row))
+    screen.print_table(&all, row)
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -179,11 +169,7 @@ enum Detail {
 fn clause_lines(screen: &Screen, clauses: &[ClauseJson], detail: Detail) -> Vec<String> {
     let mut lines = Vec::new();
     for (one, number) in clauses.iter().zip(1..) {
-        lines.push(format!(
-            "{number:>3}. {} ({})",
-            one.said(screen.lang()),
-            screen.term("terms-kept", one.kept_by.as_str())
-        ));
+        lines.push(format!("{number:>3}. {} ({})", one.said(screen.lang()), screen.term("terms-kept", &one.kept_by)));
         lines.extend((detail == Detail::MachineLines).then(|| format!("     {}", forms::text(&one.machine))));
     }
     lines
@@ -201,16 +187,12 @@ fn change_lines(screen: &Screen, changes: &[TermsChangeJson]) -> Vec<String> {
     pairs.flat_map(|[ours, theirs]| [format!("  - {ours}"), format!("    {theirs}")]).collect()
 }
 
-fn print(screen: &Screen, lines: &[String]) -> Done {
-    lines.iter().try_for_each(|line| screen.print(line))
-}
-
 fn show_set(screen: &Screen, set: &TermsJson, done: Option<&str>) -> Done {
-    screen.properties(&[
-        ("column-agreement", title(&set.terms, screen.lang())),
-        ("terms-column-used", used_for(screen, set)),
-    ])?;
-    print(screen, &clause_lines(screen, &set.clauses, done.map_or(Detail::MachineLines, |_| Detail::Sentences)))?;
+    screen.properties(&row! {
+        "column-agreement" => title(&set.terms, screen.lang()),
+        "terms-column-used" => used_for(screen, set),
+    })?;
+    screen.print_lines(clause_lines(screen, &set.clauses, done.map_or(Detail::MachineLines, |_| Detail::Sentences)))?;
     if done.is_some() && !sets::covers_basics(&set.clauses.iter().map(|one| one.machine.as_str()).collect::<Vec<_>>()) {
         screen.say("terms-weaker")?;
     }
@@ -222,13 +204,13 @@ fn show_proposal(screen: &Screen, one: &ProposalJson, detail: Detail) -> Done {
     let id = forms::short(one.agreement.as_ref().unwrap_or(&one.proposal));
     let facts = facts!(peer = &one.who, id = &id);
     screen.print(&format!("{} ({id})", screen.text(msg!(one.standing(), ..facts))))?;
-    print(screen, &clause_lines(screen, &one.clauses, detail))?;
+    screen.print_lines(clause_lines(screen, &one.clauses, detail))?;
     if one.until.is_some() {
         screen.say(msg!("terms-until", day = one.until))?;
     }
     if !one.changes.is_empty() && one.direction == AskWay::Out {
         screen.say(msg!("terms-changes", ..facts))?;
-        print(screen, &change_lines(screen, &one.changes))?;
+        screen.print_lines(change_lines(screen, &one.changes))?;
     }
     if one.told.iter().any(|told| told.state != Delivery::Delivered) {
         screen.say(msg!("terms-queued", ..facts))?;
@@ -243,22 +225,19 @@ fn show_proposal(screen: &Screen, one: &ProposalJson, detail: Detail) -> Done {
 }
 
 async fn show_ask(session: &Session, id: String) -> Done {
-    let screen = &session.screen;
     let AskDetailJson { ask: AskJson { ask, peer, .. }, under, .. } = session.call(ShowAsk::new(&id)).await?;
     let Some(choice) = under else { return Err(Refusal::TermsAnswered { id }.into()) };
-    if screen.is_json() {
-        return screen.json(&json!(choice));
-    }
-    print(screen, &choice_lines(screen, &ask, &peer, Some(&choice)))?;
-    screen.print(&shown::unproven_of(session, &peer).await)?;
+    session.end_if_json(&choice)?;
+    session.print_lines(choice_lines(session, &ask, &peer, Some(&choice)))?;
+    session.print(&shown::unproven_of(session, &peer).await)?;
     if choice.state == TermsState::BuiltIn {
-        print(screen, &clause_lines(screen, &choice.clauses, Detail::Sentences))?;
+        session.print_lines(clause_lines(session, &choice.clauses, Detail::Sentences))?;
     }
     let theirs: Vec<ClauseJson> = choice.changes.into_iter().filter_map(|change| change.company).collect();
     if !theirs.is_empty() {
-        screen.say("terms-page-machine")?;
+        session.say("terms-page-machine")?;
     }
-    print(screen, &clause_lines(screen, &theirs, Detail::MachineLines))
+    session.print_lines(clause_lines(session, &theirs, Detail::MachineLines))
 }
 
 /// Returns the lines about the terms that a person reads before answering an ask. The built-in terms have none.
@@ -276,13 +255,21 @@ pub fn choice_lines(screen: &Screen, ask: &str, peer: &str, choice: Option<&Term
     lines
 }
 
+#[derive(Serialize)]
+struct ProposedByLetterJson<'a> {
+    proposal: Option<String>,
+    state: &'a str,
+    via: &'a str,
+    files: &'a [String],
+}
+
 /// Sends terms through Allod, or writes a letter to a company that cannot sign there.
 async fn propose(session: &Session, args: ProposeArgs) -> Done {
-    let (screen, until) = (&session.screen, forms::end(session, args.until.as_deref())?);
+    let until = session.typed_end(args.until.as_deref())?;
     let request = ProposeTerms::new(&args.who, &args.set).until(until.clone());
-    match session.client.call(request.to_call().untyped()).await {
+    match session.try_json(request).await {
         Ok(answer) => {
-            return screen.json_or(&answer)?.map_or(Ok(()), |one| show_proposal(screen, &one, Detail::Sentences));
+            return show_proposal(session, &session.json_or(&answer)?, Detail::Sentences);
         }
         Err(ClientError::Answered(error)) if needs_letter(&error.id) => {}
         Err(error) => return Err(session.explain(error)),
@@ -290,21 +277,20 @@ async fn propose(session: &Session, args: ProposeArgs) -> Done {
     if until.is_some() {
         return Err(CliError::usage(msg!("terms-letter-has-no-end", peer = args.who)));
     }
-    let letter = session.call(WriteTermsLetter::new(&args.set, &args.who).lang(screen.lang().as_str())).await?;
-    let files = letter_files::save(&letter, screen, args.to.as_deref(), &company_letter_stem("terms", &args.who), &[])?;
-    if screen.is_json() {
-        return screen.json(&json!({ "proposal": null, "state": "proposed", "via": "letter", "files": files }));
-    }
-    screen.write(allod_messages::plain_lines(&letter.text()).as_bytes())?;
-    screen.print("")?;
+    let letter = session.call(WriteTermsLetter::new(&args.set, &args.who).lang(session.lang().as_str())).await?;
+    let files =
+        letter_files::save(&letter, session, args.to.as_deref(), &company_letter_stem("terms", &args.who), &[])?;
+    session.end_if_json(&ProposedByLetterJson { proposal: None, state: "proposed", via: "letter", files: &files })?;
+    session.write(allod_messages::plain_lines(&letter.text()).as_bytes())?;
+    session.print("")?;
     let company = session.call(ShowCompany::new(&args.who)).await?;
     if !company.who.is_confirmed() {
-        say_how_to_address(screen, &company.who);
+        say_how_to_address(session, &company.who);
     }
-    screen.say(msg!("terms-letter-written", peer = company.who.company, files = files.join(", ")))
+    session.say(msg!("terms-letter-written", peer = company.who.company, files = files.join(", ")))
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct AgreementsArgs {
     #[arg(value_name = "WHO")]
     peer: Option<String>,
@@ -314,31 +300,25 @@ pub struct AgreementsArgs {
 
 async fn proposals(session: &Session, args: AgreementsArgs) -> Done {
     let row = |screen: &Screen, one: &ProposalJson| {
-        vec![
-            ("terms-column-proposal", forms::short(&one.proposal)),
-            ("column-at", screen.time(&one.at)),
-            ("column-state", screen.text(msg!(one.standing(), peer = &one.who))),
-        ]
+        row! {
+            "terms-column-proposal" => forms::short(&one.proposal),
+            "column-at" => screen.time(&one.at),
+            "column-state" => screen.text(msg!(one.standing(), peer = &one.who)),
+        }
     };
     Pages::new(session, ListProposals::new().who(args.peer), &args.page).show(row, "terms-none").await
 }
 
-pub async fn agreements(session: &Session, args: AgreementsArgs) -> Done {
+async fn agreements(session: &Session, args: AgreementsArgs) -> Done {
     let row = |screen: &Screen, one: &AgreementJson| {
-        vec![
-            ("terms-column-agreement", forms::short(&one.agreement)),
-            ("column-peer", forms::text(&one.who)),
-            (
-                "column-agreement",
-                if one.terms.starts_with(ProposalId::PREFIX) {
-                    forms::short(&one.terms)
-                } else {
-                    forms::text(&one.terms)
-                },
-            ),
-            ("terms-column-signed", screen.time(&one.since)),
-            ("column-until", if one.ended { screen.text("terms-ended") } else { screen.time(&one.until) }),
-        ]
+        let is_proposal = one.terms.starts_with(ProposalId::PREFIX);
+        row! {
+            "terms-column-agreement" => forms::short(&one.agreement),
+            "column-peer" => one.who,
+            "column-agreement" => if is_proposal { forms::short(&one.terms) } else { forms::text(&one.terms) },
+            "terms-column-signed" => screen.time(&one.since),
+            "column-until" => if one.ended { screen.text("terms-ended") } else { screen.time(&one.until) },
+        }
     };
     Pages::new(session, ListAgreements::new().who(args.peer), &args.page).show(row, "terms-no-agreements").await
 }
@@ -349,17 +329,17 @@ enum Format {
     Iso27560,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct ReceiptArgs {
     grant: String,
     #[arg(long)]
     format: Option<Format>,
 }
 
-pub async fn receipt(session: &Session, args: ReceiptArgs) -> Done {
-    let (screen, receipt) = (&session.screen, session.json(ShowReceipt::new(&args.grant)).await?);
-    if screen.is_json() || args.format == Some(Format::Iso27560) {
-        return screen.json(&receipt);
+async fn receipt(session: &Session, args: ReceiptArgs) -> Done {
+    let receipt = session.json(ShowReceipt::new(&args.grant)).await?;
+    if session.is_json() || args.format == Some(Format::Iso27560) {
+        return session.print_json(&receipt);
     }
-    screen.write(receipt_text(&receipt, screen.lang()).as_bytes())
+    session.write(receipt_text(&receipt, session.lang()).as_bytes())
 }

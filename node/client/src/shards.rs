@@ -2,9 +2,10 @@
 
 use std::{
     collections::BTreeSet,
-    sync::{Arc, Mutex, MutexGuard, OnceLock, PoisonError},
+    sync::{Arc, Mutex, OnceLock},
 };
 
+use allod_core::system::locked;
 use axum::http::{HeaderMap, request::Builder};
 
 use crate::Client;
@@ -20,23 +21,19 @@ pub struct Missing(Arc<Mutex<BTreeSet<u8>>>);
 
 impl Missing {
     pub fn add(&self, shard: u8) {
-        self.shards().insert(shard);
+        locked(&self.0).insert(shard);
     }
 
     /// Their numbers, in order.
     #[must_use]
     pub fn all(&self) -> Vec<u8> {
-        self.shards().iter().copied().collect()
+        locked(&self.0).iter().copied().collect()
     }
 
     /// The same, for a caller that reports them itself. They are then forgotten.
     #[must_use]
     pub fn take(&self) -> Vec<u8> {
-        std::mem::take(&mut *self.shards()).into_iter().collect()
-    }
-
-    fn shards(&self) -> MutexGuard<'_, BTreeSet<u8>> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        std::mem::take(&mut *locked(&self.0)).into_iter().collect()
     }
 }
 

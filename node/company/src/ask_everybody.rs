@@ -1,12 +1,9 @@
 //! Routes under `/v1/ask-everybody`, with which a company asks all its customers at once.
 
-use allod_api::{AskEverybody, RoundJson, RoundState, ShowAskRound};
+use allod_api::{AskEverybody, PlannedAskJson, RoundJson, RoundState, ShowAskRound};
 use allod_app::{
-    server::{
-        Api, Reply, Routes,
-        input::{read_mode_for, read_purpose, selectors},
-        read_time,
-    },
+    pairing::routes::read_planned_ask,
+    server::{Api, Reply, Routes},
     shards::Others,
 };
 use allod_core::failure::Failure;
@@ -32,25 +29,15 @@ async fn ask_everybody(api: Api, others: Others, request: AskEverybody) -> Reply
 }
 
 async fn own_round(api: &Api, request: AskEverybody) -> Result<RoundJson, Failure> {
-    let (required, optional) = (selectors(&request.selectors)?, selectors(&request.optional)?);
-    let mode = read_mode_for(request.mode.as_deref(), [&required, &optional])?;
-    let question = Asking {
-        lasts: None,
-        required,
-        optional,
-        purpose: read_purpose(&request.purpose)?,
-        until: request.until.as_deref().map(read_time).transpose()?,
-        mode,
-        terms: request.terms,
-        reason: request.reason,
-        benefit: request.benefit,
-    };
-    if !request.dry_run {
-        return Ok(api.run(Begin(question)).await?.0.into());
+    let AskEverybody { selectors, optional, purpose, reason, benefit, until, mode, terms, dry_run } = request;
+    let planned = PlannedAskJson { selectors, optional, purpose, reason, benefit, until, mode, terms, lasts_s: None };
+    let question = *read_planned_ask(planned)?;
+    if !dry_run {
+        return Ok(api.output(Begin(question)).await?.into());
     }
     let mut page = Count { question, tally: Tally::default(), after: None };
     loop {
-        (page.tally, page.after) = api.run(page.clone()).await?.0;
+        (page.tally, page.after) = api.output(page.clone()).await?;
         if page.after.is_none() {
             let Asking { required, optional, purpose, .. } = page.question;
             return Ok(RoundJson::of(RoundState::Counted, [required, optional], &purpose, page.tally));
@@ -60,7 +47,7 @@ async fn own_round(api: &Api, request: AskEverybody) -> Result<RoundJson, Failur
 
 async fn asked_everybody(api: Api, others: Others, _: ShowAskRound) -> Reply<RoundJson> {
     let none = || RoundJson { state: RoundState::None.into(), ..RoundJson::default() };
-    let mut rounds = vec![(others.own(), api.run(Last).await?.0.map_or_else(none, RoundJson::from))];
+    let mut rounds = vec![(others.own(), api.output(Last).await?.map_or_else(none, RoundJson::from))];
     rounds.extend(others.repeat().await);
     Ok(RoundJson::of_all(rounds))
 }

@@ -1,6 +1,8 @@
 //! Routes under `/v1/codes`, which make, list and withdraw counter codes.
 
-use allod_api::{AddCode, CodeJson, CodeReach, CodeRisk, Items, ListCodes, RemoveCode, Time, WithdrawnCodeJson};
+use allod_api::{
+    AddCode, CodeJson, CodeReach, CodeRisk, Items, ListCodes, RemoveCode, Time, WithdrawnCodeJson, to_texts,
+};
 use allod_app::{
     pairing::routes::read_planned_ask,
     server::{Api, Reply, Routes},
@@ -52,7 +54,7 @@ fn described(code: CodeView, members: &[Member]) -> CodeJson {
         code: code.text,
         made: Time(code.made),
         addresses: code.addresses,
-        markets: code.markets.iter().map(ToString::to_string).collect(),
+        markets: to_texts(&code.markets),
         reach: reach.into(),
         ask: code.ask.map(Into::into),
     }
@@ -62,7 +64,7 @@ pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
     let ask = request.ask.map(read_planned_ask).transpose()?;
     let members = api.node().shards_with_addresses()?;
     let at = code_at(&request.front, members.clone())?;
-    Ok(described(api.run(command::AddCode { ask, at }).await?.0, &members))
+    Ok(described(api.output(command::AddCode { ask, at }).await?, &members))
 }
 
 fn code_at(front: &[String], mut members: Vec<Member>) -> Result<CodeAt, Failure> {
@@ -76,10 +78,10 @@ fn code_at(front: &[String], mut members: Vec<Member>) -> Result<CodeAt, Failure
 }
 
 pub async fn codes(api: Api, _: ListCodes) -> Reply<Items<CodeJson>> {
-    let (members, (codes, _)) = (api.node().shards_with_addresses()?, api.run(command::Codes {}).await?);
-    Ok(Items::all(Vec::from_iter(codes.into_iter().map(|code| described(code, &members)))))
+    let (members, codes) = (api.node().shards_with_addresses()?, api.output(command::Codes {}).await?);
+    Ok(codes.into_iter().map(|code| described(code, &members)).collect())
 }
 
 pub async fn remove_code(api: Api, RemoveCode { id: code }: RemoveCode) -> Reply<WithdrawnCodeJson> {
-    Ok(WithdrawnCodeJson { id: api.run(code::RemoveCode { code }).await?.0.long() })
+    Ok(WithdrawnCodeJson { id: api.output(code::RemoveCode { code }).await?.long() })
 }

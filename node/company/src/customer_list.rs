@@ -32,7 +32,7 @@ async fn customer_list(api: Api, request: ShowCustomerList) -> Reply<CustomerLis
     })
     .await?;
     let paths = rows.iter().map(|(record, _)| record_path(record)).collect::<Result<_, _>>()?;
-    let standings = api.run(Standings(paths)).await?.0;
+    let standings = api.output(Standings(paths)).await?;
     let row = |((record, fields), standing): (_, Standing)| ListedRowJson { record, fields, link: standing.into() };
     let end = u64::from(skip) + u64::from(limit);
     let next = (end < if are_linked { linked } else { unlinked }).then(|| end.to_string());
@@ -42,7 +42,7 @@ async fn customer_list(api: Api, request: ShowCustomerList) -> Reply<CustomerLis
 
 async fn record_link(api: Api, request: ShowRecordLink) -> Reply<RecordLinkJson> {
     let record = record_path(&request.record)?;
-    Ok(api.run(Standings(vec![record])).await?.0.remove(0).into())
+    Ok(api.output(Standings(vec![record])).await?.remove(0).into())
 }
 
 async fn link_record(api: Api, request: LinkRecord) -> Reply<LinkedJson> {
@@ -57,7 +57,7 @@ async fn link_by_number(api: Api, _: LinkByNumber) -> Reply<LinkedJson> {
     let records = known.map(|(record, _)| record_path(record)).collect::<Result<Vec<_>, _>>()?;
     let mut linked = 0;
     for some in records.chunks(LINKS_PER_STEP) {
-        linked += api.run(customer_list::LinkByNumber(some.to_vec())).await?.0;
+        linked += api.output(customer_list::LinkByNumber(some.to_vec())).await?;
     }
     Ok(LinkedJson { linked })
 }

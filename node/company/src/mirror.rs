@@ -16,6 +16,7 @@ mod worker;
 
 use std::{sync::Arc, time::Duration};
 
+use allod_api::{MirrorJson, MirrorState};
 use allod_app::server::Api;
 use allod_core::{
     failure::{Failure, NodeRefusal},
@@ -49,48 +50,11 @@ pub struct Mirror {
     health: Arc<Health>,
 }
 
-/// How the mirror is doing.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum State {
-    /// It has not yet reached the end of the feed since it was set, or since either side was restored.
-    Filling,
-    Current,
-    Behind,
-    Down(Fault),
-}
-
-impl State {
-    /// `filling`, `current`, `behind` or `down`.
-    #[must_use]
-    pub const fn as_str(&self) -> &'static str {
-        match self {
-            Self::Filling => "filling",
-            Self::Current => "current",
-            Self::Behind => "behind",
-            Self::Down(_) => "down",
-        }
-    }
-}
-
-/// The mirror's state and figures.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Status {
-    pub state: State,
-    /// The people whose rows may be out of date. Counting stops at 100,000.
-    pub due: u64,
-    /// How many people were passed over because the database would not change their rows. They are tried again.
-    pub locked: u64,
-    /// How long ago the person changed who has waited longest.
-    pub lag: Duration,
-    /// Hosts, ports and name of the database, without user or password.
-    pub database: String,
-}
-
 impl Mirror {
     /// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror is set and
     /// no other shard could set one.
     pub async fn start(&self, node: &Arc<Node>) {
-        if node.settings().kind == KindWord::Vendor {
+        if node.settings.kind == KindWord::Vendor {
             self.worker.lock().await.get_or_insert_with(|| self.spawn(node));
         }
     }
@@ -105,7 +69,7 @@ impl Mirror {
     pub async fn set(&self, api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
         let node = api.node();
         let mut worker = self.worker.lock().await;
-        let (before, _) = api.run(ReadMirror).await?;
+        let before = api.output(ReadMirror).await?;
         let target =
             Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() })?;
         let mut database = Database::connect(&target, &before.node, node).await?;
@@ -132,7 +96,7 @@ impl Mirror {
     pub async fn remove(&self, api: &Api, are_gone: bool) -> Result<bool, Failure> {
         let node = api.node();
         let mut worker = self.worker.lock().await;
-        let (before, _) = api.run(ReadMirror).await?;
+        let before = api.output(ReadMirror).await?;
         let url = before.url.ok_or(Refusal::NoMirror {})?;
         let removing = async {
             let may_be_left = leave(&url, &before.node, node, are_gone).await.map_err(|fault| not_emptied(&fault))?;
@@ -146,29 +110,43 @@ impl Mirror {
     ///
     /// # Errors
     /// If the node is locked or belongs to a person.
-    pub async fn status(&self, node: &Node) -> Result<Option<Status>, Failure> {
-        let (mirror, _) = node.engine().run(ReadMirror).await?;
+    pub async fn status(&self, node: &Node) -> Result<Option<MirrorJson>, Failure> {
+        let (mirror, _) = node.engine.run(ReadMirror).await?;
         let Some(url) = &mirror.url else { return Ok(None) };
-        let (systems, _) = node.engine().run(ListSystems).await?;
+        let (systems, _) = node.engine.run(ListSystems).await?;
         let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else { return Ok(None) };
         let (due, locked) = (system.behind, system.system.except.len() as u64);
-        let state = match self.health.fault.borrow().clone() {
-            Some(fault) => State::Down(fault),
-            None if node.shard.is_some() && mirror.next.is_some() => State::Filling,
-            None if !mirror.progress.is_some_and(|progress| progress.is_filled) => State::Filling,
-            None if due + locked > 0 => State::Behind,
-            None => State::Current,
+        let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
+        let state = if !is_filled || node.shard.is_some() && mirror.next.is_some() {
+            MirrorState::Filling
+        } else if due + locked > 0 {
+            MirrorState::Behind
+        } else {
+            MirrorState::Current
         };
-        let lag = system.oldest.map_or(Duration::ZERO, |oldest| node.clock().now().wall.since(oldest));
+        let lag = system.oldest.map_or(Duration::ZERO, |oldest| node.clock.now().wall.since(oldest));
         let database = Target::parse(url).map(|target| target.place()).unwrap_or_default();
-        Ok(Some(Status { state, due: due.max(locked), locked, lag, database }))
+        let mut status = MirrorJson {
+            state: state.into(),
+            due: due.max(locked),
+            locked,
+            lag_s: lag.as_secs(),
+            database,
+            fault: None,
+            sqlstate: None,
+            left_copies: None,
+        };
+        if let Some(fault) = &*self.health.fault.borrow() {
+            mark_down(&mut status, fault);
+        }
+        Ok(Some(status))
     }
 
     /// Like [`Mirror::status`], but has the worker look at the database first, and waits up to five seconds for that.
     ///
     /// # Errors
     /// If the node is locked or belongs to a person.
-    pub async fn check(&self, node: &Node) -> Result<Option<Status>, Failure> {
+    pub async fn check(&self, node: &Node) -> Result<Option<MirrorJson>, Failure> {
         let Some(before) = self.status(node).await? else { return Ok(None) };
         let mut looked = self.health.fault.subscribe();
         self.health.asked.notify_one();
@@ -176,10 +154,10 @@ impl Mirror {
         let mut status = self.status(node).await?;
         // A worker that has work may only be busy with it.
         if is_silent
-            && before.state == State::Current
+            && before.state == MirrorState::Current
             && let Some(status) = &mut status
         {
-            status.state = State::Down(Fault::Silent);
+            mark_down(status, &Fault::Silent);
         }
         Ok(status)
     }
@@ -210,4 +188,10 @@ impl Mirror {
 
 fn not_emptied(fault: &Fault) -> Failure {
     NodeRefusal::MirrorNotEmptied { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }.into()
+}
+
+fn mark_down(status: &mut MirrorJson, fault: &Fault) {
+    status.state = MirrorState::Down.into();
+    status.fault = Some(fault.word().to_owned());
+    status.sqlstate = Some(fault.sqlstate().to_owned()).filter(|code| !code.is_empty());
 }

@@ -15,8 +15,8 @@ pub fn routes() -> Routes {
 }
 
 async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
-    let claim = api.run(task).await?.0.ok_or(Refusal::NoDomain {})?;
-    let (status, _) = api.run(command::Status {}).await?;
+    let claim = api.output(task).await?.ok_or(Refusal::NoDomain {})?;
+    let status = api.output(command::Status {}).await?;
     let (found, listed) =
         if fetches { domain_file::fetch(COMPUTER, &claim).await } else { (Found::NoAnswer, Listed::default()) };
     let (file, wanted) = domain_file::write(&claim.key, to_list(api, &status.addresses)?);
@@ -50,7 +50,7 @@ async fn show_domain(api: Api, request: ShowDomain) -> Reply<OwnDomainJson> {
 }
 
 async fn remove_domain(api: Api, _: RemoveDomain) -> Reply<DoneJson> {
-    api.run(Ours::Show).await?.0.ok_or(Refusal::NoDomain {})?;
+    api.output(Ours::Show).await?.ok_or(Refusal::NoDomain {})?;
     api.run(Ours::Remove).await?;
     Ok(DoneJson::done())
 }

@@ -16,20 +16,20 @@ pub fn routes() -> Routes {
 }
 
 async fn review_show(api: Api, others: Others, _: ShowReview) -> Reply<ReviewJson> {
-    Ok(ReviewJson::from(api.run(List).await?.0).with(others.repeat().await))
+    Ok(ReviewJson::from(api.output(List).await?).with(others.repeat().await))
 }
 
 async fn review_approve(api: Api, others: Others, ApproveReview { id }: ApproveReview) -> Reply<ReviewJson> {
-    let (ours, theirs) = (api.run(Approve(id)).await, others.repeat().await);
+    let (ours, theirs) = (api.output(Approve(id)).await, others.repeat().await);
     let ours = match ours {
         // Only another shard was restored.
-        Err(failure) if failure.code == Code::NotFound && !theirs.is_empty() => api.run(List).await?,
+        Err(failure) if failure.code == Code::NotFound && !theirs.is_empty() => api.output(List).await?,
         ours => ours?,
     };
-    Ok(ReviewJson::from(ours.0).with(theirs))
+    Ok(ReviewJson::from(ours).with(theirs))
 }
 
 pub async fn examine(api: &Api) -> Option<Check> {
-    let waiting = ReviewJson::from(api.run(List).await.ok()?.0);
+    let waiting = ReviewJson::from(api.output(List).await.ok()?);
     (!waiting.is_empty()).then(|| Check { name: "review", ok: false, id: "review-waits", facts: Vec::new() })
 }

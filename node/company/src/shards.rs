@@ -9,20 +9,21 @@ pub mod router;
 
 use std::{
     collections::BTreeMap,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex},
     time::{Duration, Instant},
 };
 
-use allod_app::server::Api;
+use allod_app::server::{Api, input::Whole};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
+    system::locked,
 };
 use allod_crypto::{SecretKey, ct_eq, hmac32};
 use allod_store::postgres::{Member, Notice, Shard, State};
 use axum::{
-    body::Body,
-    http::{HeaderMap, HeaderValue, Request, Response, header},
+    body::{Body, Bytes},
+    http::{HeaderMap, HeaderValue, Request, Response, header, request::Parts},
 };
 use data_encoding::HEXLOWER;
 use hyper::body::Incoming;
@@ -140,12 +141,18 @@ impl Shards {
     /// The shards that may have customers. It is empty if they are not known, since the database is away.
     #[must_use]
     pub fn members(&self) -> Vec<Member> {
-        let (mut members, mut last) = (self.shard.members(), lock(&self.last_list));
+        let (mut members, mut last) = (self.shard.members(), locked(&self.last_list));
         members.retain(|member| member.row.state != State::Filling);
         if !members.is_empty() || last.0.elapsed() >= LIST_KEPT {
             *last = (Instant::now(), members);
         }
         last.1.clone()
+    }
+
+    /// The numbers of the members. It fails if they are not known.
+    pub fn numbers(&self) -> Result<Vec<u8>, Failure> {
+        let all = Vec::from_iter(self.members().iter().map(|member| member.row.shard));
+        if all.is_empty() { Err(self.unknown()) } else { Ok(all) }
     }
 
     /// Like [`Self::members`], but asks the database now, for a shard that may have been added within a second.
@@ -263,7 +270,7 @@ impl Shards {
     }
 
     fn take_idle(&self, shard: u8, endpoint: &Endpoint) -> Option<Sender> {
-        let mut idle = lock(&self.idle);
+        let mut idle = locked(&self.idle);
         let idle = idle.get_mut(&shard)?;
         idle.retain(|(since, to, sender)| since.elapsed() < IDLE_KEPT && to == endpoint && sender.is_ready());
         idle.pop().map(|(.., sender)| sender)
@@ -272,7 +279,7 @@ impl Shards {
     /// Keeps a connection for another call, once its answer has been read.
     async fn keep_idle(self: Arc<Self>, shard: u8, endpoint: Endpoint, mut sender: Sender) {
         if sender.ready().await.is_ok() {
-            let mut idle = lock(&self.idle);
+            let mut idle = locked(&self.idle);
             let idle = idle.entry(shard).or_default();
             if idle.len() < IDLE_MAX {
                 idle.push((Instant::now(), endpoint, sender));
@@ -300,13 +307,17 @@ impl HasShards for Api {
     }
 }
 
+/// A request for another shard with the method, address and body of this one, and none of its headers.
+pub(crate) fn passed_on(head: &Parts) -> Request<Body> {
+    let body = head.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
+    let mut request = Request::new(Body::from(body));
+    (*request.method_mut(), *request.uri_mut()) = (head.method.clone(), head.uri.clone());
+    request
+}
+
 /// Removes the headers that concern only one connection.
 fn end_to_end(headers: &mut HeaderMap) {
     for name in [header::CONNECTION, header::TRANSFER_ENCODING, header::EXPECT, header::UPGRADE] {
         headers.remove(name);
     }
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

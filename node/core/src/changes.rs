@@ -2,7 +2,7 @@
 
 use std::{
     collections::{BTreeSet, VecDeque},
-    sync::{Mutex, PoisonError},
+    sync::Mutex,
 };
 
 use allod_protocol::{
@@ -10,6 +10,8 @@ use allod_protocol::{
     step::{store::Batch, table::Table, tx::RecordChange},
 };
 use tokio::sync::watch;
+
+use crate::system::locked;
 
 /// How many changed relationships are remembered. Reading more of them one by one takes longer than reading all at
 /// once.
@@ -85,7 +87,7 @@ impl Changes {
                 _ => continue,
             };
             let Some(id) = key[1..].first_chunk().copied().map(RelationshipId::from_bytes) else { continue };
-            let kept = &mut *self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+            let kept = &mut *locked(&self.kept);
             kept.touched.add(id);
             if counts {
                 kept.changed.add(id);
@@ -113,7 +115,7 @@ impl Changes {
 
     /// Notes what a commit has changed of our records. This must happen before anybody is told of it.
     pub fn note_records(&self, changed: Vec<RecordChange>) {
-        let records = &mut self.kept.lock().unwrap_or_else(PoisonError::into_inner).records;
+        let records = &mut locked(&self.kept).records;
         if let Some(known) = records {
             known.extend(changed);
         }
@@ -122,28 +124,28 @@ impl Changes {
 
     /// Drops the changes of records, since they hold paths in the clear.
     pub fn forget_records(&self) {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner).records = None;
+        locked(&self.kept).records = None;
     }
 
     /// Takes the changes of records since the last call. `None` means that any record may have changed.
     pub fn take_records(&self) -> Option<BTreeSet<RecordChange>> {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner).records.replace(BTreeSet::new())
+        locked(&self.kept).records.replace(BTreeSet::new())
     }
 
     /// A number that changes whenever the list of open asks may have changed.
     pub fn asks(&self) -> u64 {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner).asks
+        locked(&self.kept).asks
     }
 
     /// Returns the current revision, and the relationships that changed after `revision`. If that list is `None`, the
     /// caller must reload everything.
     pub fn after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner).changed.after(revision)
+        locked(&self.kept).changed.after(revision)
     }
 
     /// As [`Changes::after`], with revisions of its own, but it also names those that were only seen.
     pub fn touched_after(&self, revision: Option<u64>) -> (u64, Option<Vec<RelationshipId>>) {
-        self.kept.lock().unwrap_or_else(PoisonError::into_inner).touched.after(revision)
+        locked(&self.kept).touched.after(revision)
     }
 }
 

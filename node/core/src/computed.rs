@@ -11,6 +11,7 @@ use std::{
     ops::Range,
 };
 
+use allod_formats::time_text::{from_jiff, to_jiff};
 use allod_protocol::model::{
     answer::Month,
     market::{Area, ComputedAnswer},
@@ -41,28 +42,16 @@ const HOUR_S: i64 = 3_600;
 /// which the clocks go forward. A day with a gap would tilt the share.
 const WHOLE_DAY_S: i64 = 23 * HOUR_S;
 
-/// What an answer lacks.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lack {
-    Birthday,
-    /// A postcode, or a country that Allod knows.
-    Address,
-    Readings,
-    HourlyReadings,
-    Statements,
-}
-
-impl Lack {
-    /// Its word in JSON and in messages.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Birthday => "birthday",
-            Self::Address => "address",
-            Self::Readings => "readings",
-            Self::HourlyReadings => "hourly_readings",
-            Self::Statements => "statements",
-        }
+allod_protocol::words! {
+    /// What an answer lacks.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Lack {
+        Birthday = "birthday",
+        /// A postcode, or a country that Allod knows.
+        Address = "address",
+        Readings = "readings",
+        HourlyReadings = "hourly_readings",
+        Statements = "statements",
     }
 }
 
@@ -77,8 +66,7 @@ impl AsOf {
     /// The month that this moment lies in, in this time zone.
     #[must_use]
     pub fn at(now: Timestamp, zone: TimeZone) -> Self {
-        let now = i64::try_from(now.as_millis()).ok().and_then(|ms| jiff::Timestamp::from_millisecond(ms).ok());
-        Self { first: zone.to_datetime(now.unwrap_or_default()).date().first_of_month(), zone }
+        Self { first: zone.to_datetime(to_jiff(now).unwrap_or_default()).date().first_of_month(), zone }
     }
 
     /// The month as the engine keeps it.
@@ -91,8 +79,7 @@ impl AsOf {
     /// The first moment of a day.
     #[must_use]
     pub fn start_of(&self, day: Date) -> Timestamp {
-        let start = self.zone.to_timestamp(day.into()).unwrap_or_default();
-        Timestamp::from_millis(start.as_millisecond().try_into().unwrap_or_default())
+        self.zone.to_timestamp(day.into()).ok().and_then(from_jiff).unwrap_or_default()
     }
 
     fn year_before(&self) -> Range<Date> {
@@ -159,7 +146,7 @@ fn rounded(value: Decimal, step: i64, most: i64) -> i64 {
 
 /// The mean of the days that have a reading, times 365.
 fn yearly(books: &Books, as_of: &AsOf) -> Result<i64, Lack> {
-    let electricity = books.usage.iter().filter(|usage| usage.group == "electricity" && usage.unit == "kWh");
+    let electricity = books.usage.iter().filter(|usage| usage.is_electricity());
     let days: Vec<Decimal> =
         electricity.flat_map(|usage| usage.days.range(as_of.year_before())).map(|day| *day.1).collect();
     if days.len() < READING_DAYS_MIN {

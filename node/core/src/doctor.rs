@@ -2,6 +2,8 @@
 
 use allod_protocol::model::refusal::Fact;
 
+use crate::failure::Failure;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
     pub name: &'static str,
@@ -28,5 +30,9 @@ impl Check {
     pub fn number(mut self, name: &'static str, number: u64) -> Self {
         self.facts.push((name, Fact::Number(number)));
         self
+    }
+
+    pub fn failed(name: &'static str, Failure { id, facts, .. }: Failure) -> Self {
+        Self { name, ok: false, id, facts }
     }
 }

@@ -7,7 +7,8 @@ use allod_protocol::{
     peer::domain::{Claim, Found, Listed, usable},
     sharing::grant::hex,
 };
-use serde_json::{Value, json};
+use serde::Serialize;
+use serde_json::Value;
 
 use crate::{
     http_client::{Reach, WebError},
@@ -16,6 +17,15 @@ use crate::{
 
 const FILE_MAX_BYTES: usize = 16 * 1_024;
 const ANSWER_WITHIN: Duration = Duration::from_secs(10);
+
+#[derive(Serialize)]
+struct DomainFile<'l> {
+    format: u8,
+    keys: [String; 1],
+    addresses: &'l [String],
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    shards: &'l [Vec<String>],
+}
 
 /// Formats a key as it appears in a domain's file.
 #[must_use]
@@ -48,11 +58,9 @@ pub async fn fetch(environment: &dyn Environment, claim: &Claim) -> (Found, List
 pub fn write(key: &[u8; 32], mut listed: Listed) -> (String, Listed) {
     let mut most = ADDRESSES_MAX;
     loop {
-        let mut file = json!({ "format": 1, "keys": [key_text(key)], "addresses": listed.addresses });
-        if !listed.shards.is_empty() {
-            file["shards"] = json!(listed.shards);
-        }
-        let text = file.to_string();
+        let file =
+            DomainFile { format: 1, keys: [key_text(key)], addresses: &listed.addresses, shards: &listed.shards };
+        let text = serde_json::to_string(&file).expect("it is plain data");
         // An editor may add a line's end.
         if text.len() + 2 <= FILE_MAX_BYTES || most == 1 && listed.shards.pop().is_none() {
             return (text, listed);

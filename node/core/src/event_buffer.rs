@@ -6,7 +6,7 @@
 
 use std::{
     collections::VecDeque,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex},
 };
 
 use allod_formats::time_text::known_time;
@@ -16,6 +16,7 @@ use serde_json::json;
 use tokio::sync::{OwnedSemaphorePermit, watch};
 
 use super::limits::RING_MAX;
+use crate::system::locked;
 
 /// A ring buffer of recent events.
 pub struct EventBuffer {
@@ -52,8 +53,11 @@ pub struct EventJson {
 /// Serialises an event. This happens only on demand, since an import causes many events that nobody reads.
 fn json_of(happening: &WatchEvent) -> serde_json::Value {
     let WatchEvent { at, event, peer, id, grant, ask, selectors, path } = happening.clone();
-    let mut json = json!(EventJson { event: event.into(), at: known_time(at), peer, grant, ask, id, path, selectors });
-    json.as_object_mut().expect("a struct is an object").retain(|_, value| !value.is_null() && *value != json!([]));
+    let event = EventJson { event: event.into(), at: known_time(at), peer, grant, ask, id, path, selectors };
+    let mut json = serde_json::to_value(event).expect("it is plain data");
+    json.as_object_mut()
+        .expect("a struct is an object")
+        .retain(|_, value| !value.is_null() && !value.as_array().is_some_and(Vec::is_empty));
     json
 }
 
@@ -71,7 +75,7 @@ impl EventBuffer {
 
     /// Appends events, and wakes the watchers once.
     pub fn push(&self, happenings: impl IntoIterator<Item = WatchEvent>) {
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut kept = locked(&self.kept);
         for happening in happenings {
             if kept.happenings.len() == RING_MAX {
                 kept.happenings.pop_front();
@@ -86,7 +90,7 @@ impl EventBuffer {
 
     /// Drops all events. A watcher that had not seen them gets `missed`.
     pub fn clear(&self) {
-        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut kept = locked(&self.kept);
         kept.first += kept.happenings.len() as u64;
         kept.happenings.clear();
     }
@@ -98,14 +102,12 @@ impl EventBuffer {
     }
 
     /// Waits for the first event with this name after number `after`, and returns it with its number.
-    pub async fn next_of(&self, event: &str, mut after: u64) -> (u64, serde_json::Value) {
+    pub async fn next_of(&self, event: &str, mut after: u64) -> (u64, Arc<WatchEvent>) {
         let mut newest = self.newest.subscribe();
         loop {
             newest.mark_unchanged();
             match self.next(after) {
-                Ok(Some((number, told))) if told.event == event => {
-                    return (number, json_of(&told));
-                }
+                Ok(Some((number, told))) if told.event == event => return (number, told),
                 Ok(Some((number, _))) => after = number,
                 Err(gone) => after = gone.resume_after,
                 // This can't fail, since the buffer owns the sender.
@@ -129,7 +131,7 @@ impl EventBuffer {
 
     /// The event after this number, with its own number. Fails if that event is no longer kept.
     fn next(&self, after: u64) -> Result<Option<(u64, Arc<WatchEvent>)>, Gone> {
-        let kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        let kept = locked(&self.kept);
         let newest = kept.first + kept.happenings.len() as u64 - 1;
         if after > newest {
             return Err(Gone { resume_after: kept.first - 1, count: None });

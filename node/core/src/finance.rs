@@ -63,6 +63,13 @@ pub(crate) const REPAID: &str = "repaid";
 pub const FUTURE: &str = "future";
 /// A company and a bank may date the same payment this many days apart.
 const BOOKED_WITHIN: i64 = 10;
+const DAY_SECONDS: i64 = 86_400;
+
+// The rules for contracts and refunds single out these categories.
+const GROCERIES: &str = "groceries";
+const INSURANCE: &str = "insurance";
+const SERVICES: &str = "services";
+const SHOPPING: &str = "shopping";
 
 /// A payment or a refund.
 pub struct Payment {
@@ -82,6 +89,18 @@ pub struct Payment {
     pub is_foreign: bool,
     /// How it was paid. A credit has none, unless it is a salary.
     pub means: Option<Means>,
+}
+
+impl Payment {
+    /// The path of its record.
+    pub fn path(&self) -> String {
+        format!("transaction/{}", self.record)
+    }
+
+    /// The payee's name, which is empty if there is no payee.
+    pub fn payee_name(&self) -> &str {
+        self.payee.as_ref().map_or("", |payee| &payee.name)
+    }
 }
 
 /// The person's spending and consumption.
@@ -257,9 +276,7 @@ fn drop_booked(all: &mut Vec<Movement>) {
     }
     let is_booked = |one: &Movement| {
         let Some(company) = &one.company else { return false };
-        let on = |days, at| {
-            (one.is_credit, one.payment.amount, one.payment.day.saturating_add(jiff::Span::new().days(days)), at)
-        };
+        let on = |days, at| (one.is_credit, one.payment.amount, shifted(one.payment.day, days), at);
         let mut near = booked.range(on(-BOOKED_WITHIN, 0)..=on(BOOKED_WITHIN, usize::MAX)).take(COMPARED_MAX);
         let twin = near.find(|(.., at)| {
             let bank = &all[*at];
@@ -290,4 +307,15 @@ pub fn days_between(earlier: Date, later: Date) -> i64 {
 /// Returns the name of each group that a payment can be counted in. A name may be repeated.
 pub fn groups() -> impl Iterator<Item = &'static str> {
     category::ALL.into_iter().chain([CARD, OWN, REPAID, FUTURE])
+}
+
+/// The day so many days later.
+pub fn shifted(day: Date, days: i64) -> Date {
+    day.saturating_add(jiff::Span::new().days(days))
+}
+
+/// When the first day begins and the last one ends, in seconds since 1970.
+fn seconds_of(first: Date, last: Date, zone: &TimeZone) -> Option<(i64, i64)> {
+    let midnight = |day: Date| Some(day.to_zoned_datetime(zone.clone()).ok()?.timestamp().as_second());
+    midnight(first).zip(midnight(last.tomorrow().ok()?))
 }

@@ -149,7 +149,7 @@ impl Index {
     /// A record's fields, in the form of [`Index::records`].
     #[must_use]
     pub fn fields(&self, record: &str) -> Json {
-        self.record(record).map_or_else(|| serde_json::json!({}), |record| record.json(|_| true))
+        self.record(record).map_or(Json::Object(Default::default()), |record| record.json(|_| true))
     }
 
     /// Each kind with how many records it has.

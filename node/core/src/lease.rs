@@ -9,7 +9,7 @@
 //! with a local store always holds its lease, and none of these calls costs it anything.
 
 use std::{
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex},
     time::Duration,
 };
 
@@ -18,7 +18,7 @@ use tokio::sync::{RwLock, RwLockReadGuard, watch};
 
 use crate::{
     failure::{Failure, NodeRefusal},
-    system::{Environment, Instant},
+    system::{Environment, Instant, locked},
 };
 
 /// The ids of the refusals that [`Lease::confirm`] gives.
@@ -62,7 +62,7 @@ impl Lease {
     /// Notes that the database has answered this standby.
     pub fn note_watched(&self) {
         if let Some(shared) = &self.0 {
-            *shared.watched.lock().unwrap_or_else(PoisonError::into_inner) = Instant::now();
+            *locked(&shared.watched) = Instant::now();
         }
     }
 
@@ -158,7 +158,7 @@ impl Lease {
     #[must_use]
     pub fn silent_for(&self) -> Option<Duration> {
         let shared = self.0.as_ref()?;
-        let watched = || shared.watched.lock().unwrap_or_else(PoisonError::into_inner).elapsed();
+        let watched = || locked(&shared.watched).elapsed();
         shared.shard.unconfirmed_for().or_else(|| self.is_standby().then(watched))
     }
 

@@ -3,7 +3,11 @@
 //! A [`System`] is a running engine in an [`Environment`]. What exists before the engine or without one, such as the
 //! client of a market, holds only the environment.
 
-use std::{ops::Deref, time::Duration};
+use std::{
+    ops::Deref,
+    sync::{Mutex, MutexGuard, PoisonError},
+    time::Duration,
+};
 
 use allod_protocol::{
     model::time::Now,
@@ -127,4 +131,17 @@ pub fn typed<T: Output>(answer: Answer<AnyOutput>) -> Result<Answer<T>, Failure>
 
 pub(crate) fn task_failed() -> Failure {
     NodeRefusal::Internal { what: "a task of the node failed".to_owned() }.into()
+}
+
+/// Runs `work` until it ends or the stage is reached.
+pub async fn until_reached(stage: watch::Receiver<bool>, work: impl Future) {
+    tokio::select! {
+        _ = work => {}
+        () = reached(stage) => {}
+    }
+}
+
+/// Locks state that stays valid even if its holder panicked.
+pub fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
+    state.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -13,7 +13,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
-    system::reached,
+    system::until_reached,
 };
 use allod_protocol::{
     peer::petname::EVERYBODY,
@@ -62,10 +62,7 @@ impl Company {
     /// Publishes and adopts until the node stops.
     pub async fn keep_agreeing(self: Arc<Self>, node: Arc<Node>) {
         let Some(shard) = &node.shard else { return };
-        tokio::select! {
-            () = rounds::run(&self, &node, shard) => {}
-            () = reached(node.stopping()) => {}
-        }
+        until_reached(node.stopping(), rounds::run(&self, &node, shard)).await;
     }
 
     /// Runs a command, once this shard has what the company shares. If the command changes some of that, this returns
@@ -75,7 +72,7 @@ impl Company {
     /// Those of the command. Also if another shard changed the same item first, which undoes our change of it, or if
     /// the database does not confirm the change, which is then published later.
     pub(crate) async fn run(&self, node: &Node, command: AnyCommand) -> Result<Answer<AnyOutput>, Failure> {
-        let Some(shard) = &node.shard else { return node.engine().run_erased(command).await };
+        let Some(shard) = &node.shard else { return node.engine.run_erased(command).await };
         let is_price = matches!(&command, AnyCommand::Give { peer, .. } if peer == EVERYBODY);
         let is_bulk = is_price || matches!(command, AnyCommand::Import { .. } | AnyCommand::UndoImport { .. });
         if !matches!(command, AnyCommand::Status { .. }) {
@@ -86,7 +83,7 @@ impl Company {
             self.round().await.ok_or(NodeRefusal::CompanyUnread {})?;
         }
         let (changed, losses) = (ChangedNames::default(), self.progress.borrow().losses);
-        let answer = node.engine().run_erased(command.noting(Arc::clone(&changed))).await?;
+        let answer = node.engine.run_erased(command.noting(Arc::clone(&changed))).await?;
         let Some(names) = changed.get().filter(|names| !names.is_empty()) else { return Ok(answer) };
         let version = self.round().await.ok_or(NodeRefusal::CompanyUnconfirmed {})?;
         let is_lost = |name: &&String| self.progress.borrow().lost.get(*name).is_some_and(|at| *at > losses);

@@ -1,5 +1,6 @@
 //! The checks of `doctor` on a running node. Each covers a common problem and says how to fix it.
 
+use allod_api::NodeReach;
 use allod_core::{computer::blocking, doctor::Check, kind::KindWord};
 use allod_home::{
     config::port_of,
@@ -20,7 +21,7 @@ use allod_protocol::{
     },
 };
 
-use super::{node::Node, reach::Reach};
+use super::node::Node;
 
 /// A shard with more customers has only so many examined. Reading all rows and logs takes minutes, in which the engine
 /// would serve nobody.
@@ -29,14 +30,14 @@ const SAMPLE: usize = 500;
 /// Runs all checks.
 pub async fn examine(node: &Node) -> Vec<Check> {
     if node.shard.is_none() {
-        let disk = disk(Space::under(node.home()), Reserve::of(node.home()).held_bytes());
-        return examine_serving(node, vec![vault(node.vault_file()), store(node).await, disk], None).await;
+        let disk = disk(Space::under(&node.home), Reserve::of(&node.home).held_bytes());
+        return examine_serving(node, vec![vault(&node.vault_file), store(node).await, disk], None).await;
     }
-    let (dir, settings) = (node.home().to_owned(), node.settings().clone());
+    let (dir, settings) = (node.home.to_owned(), node.settings.clone());
     let kept = blocking(move || Ok(shard::examine(&dir, &settings))).await.unwrap_or_default();
     // A standby has no engine, and a writer's engine waits while the database is away.
     let serving = async {
-        let sample = node.engine().run(command::SomePeers { after: None, limit: SAMPLE + 1 }).await;
+        let sample = node.engine.run(command::SomePeers { after: None, limit: SAMPLE + 1 }).await;
         let sample = sample.ok().map(|(peers, _)| peers).filter(|peers| peers.len() > SAMPLE);
         let store = match sample {
             Some(_) => Check::ok("store", "doctor-shard-sampled").number("count", SAMPLE as u64),
@@ -53,7 +54,7 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         true => Check::ok("node", "doctor-standby"),
         false => Check::bad("node", "doctor-writer-waits"),
     };
-    [vec![home(node.home())], kept, vec![clock(node.home()), memory(), role]].concat()
+    [vec![home(&node.home)], kept, vec![clock(&node.home), memory(), role]].concat()
 }
 
 /// Runs the checks that ask the engine. `kept` are those about where its rows and keys are kept.
@@ -61,18 +62,18 @@ pub async fn examine(node: &Node) -> Vec<Check> {
 async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerView]>) -> Vec<Check> {
     let peers = match sample {
         Some(sample) => Some(sample.to_vec()),
-        None => node.engine().run(command::Peers {}).await.ok().map(|(peers, _)| peers),
+        None => node.engine.run(command::Peers {}).await.ok().map(|(peers, _)| peers),
     };
     let known = peers.as_deref().unwrap_or_default();
-    let (bound, kind) = (node.listening(), node.settings().kind);
+    let (bound, kind) = (node.listening(), node.settings.kind);
     // A company is never advised to take a port other than the one that it has, or had.
     let told = known.iter().flat_map(|peer| &peer.told_addresses);
-    let port = port_of(&bound).or_else(|| port_of(&node.settings().listen)).or_else(|| port_of(told));
+    let port = port_of(&bound).or_else(|| port_of(&node.settings.listen)).or_else(|| port_of(told));
     let port = port.unwrap_or_else(|| ports::free(&mut rng()));
     let (reach, silent) = node.reach().await;
     let reachability = match reach {
-        Reach::Market => Check::ok("reachability", "doctor-listen-market"),
-        Reach::Direct | Reach::None => listening(&bound, node.announced(), kind, port),
+        NodeReach::Market => Check::ok("reachability", "doctor-listen-market"),
+        NodeReach::Direct | NodeReach::None => listening(&bound, node.announced(), kind, port),
     };
     // These two findings mean that no market of ours answers, so any other was named by an invitation.
     let has_named = known.iter().flat_map(|peer| &peer.markets).any(|market| !silent.contains(market));
@@ -82,10 +83,10 @@ async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerVie
     };
     let left = left_behind(known, &[&bound, node.announced()].concat()).filter(|_| kind == KindWord::Vendor);
     let reachability = (!reachability.ok || left.is_none()).then_some(reachability).into_iter().chain(left);
-    let checks = [home(node.home())]
+    let checks = [home(&node.home)]
         .into_iter()
         .chain(kept)
-        .chain([logs(node, sample).await, clock(node.home())])
+        .chain([logs(node, sample).await, clock(&node.home)])
         .chain(reachability)
         .chain(markets(&silent, known, reach))
         .chain([reached(peers.as_deref()), memory()]);
@@ -117,8 +118,8 @@ fn with_concerns(check: Check, peers: &[PeerView]) -> Vec<Check> {
 
 async fn store(node: &Node) -> Check {
     const NAME: &str = "store";
-    let state = node.engine().store().await;
-    match (node.engine().check_store().await, state) {
+    let state = node.engine.store().await;
+    match (node.engine.check_store().await, state) {
         (Some(Ok(())), Some(state)) => {
             Check::ok(NAME, "doctor-store-ok").text("engine", state.engine).number("bytes", state.size_bytes)
         }
@@ -137,7 +138,7 @@ async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     const NAME: &str = "logs";
     let (mut entries, mut gaps) = (0, 0);
     for peer in sample.map_or(vec![None], |sample| sample.iter().map(|peer| Some(peer.id.long())).collect()) {
-        match node.engine().run(command::Verify { peer }).await {
+        match node.engine.run(command::Verify { peer }).await {
             Ok((verified, _)) => (entries, gaps) = (entries + verified.entries, gaps + verified.gaps.len() as u64),
             Err(failure) if failure.code == Code::Locked => return Check::bad(NAME, "doctor-logs-locked"),
             Err(failure) => return Check::bad(NAME, "doctor-logs-failed").text("detail", failure.id),
@@ -187,13 +188,13 @@ fn left_behind(peers: &[PeerView], present: &[String]) -> Option<Check> {
 
 /// Reports our markets that do not answer, the first peer that only a market could reach, and up to ten in all
 /// whose market we know.
-fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: Reach) -> Vec<Check> {
+fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Check> {
     const NAME: &str = "markets";
     let silent = silent.iter().map(|market| Check::bad(NAME, "doctor-market-silent").text("market", market.as_str()));
     // With a public address of ours, the peer calls us.
     let lacking = peers
         .iter()
-        .filter(|peer| reach != Reach::Direct && allod_app::peers::needs_market(peer, only_here(&peer.addresses)))
+        .filter(|peer| reach != NodeReach::Direct && allod_app::peers::needs_market(peer, only_here(&peer.addresses)))
         .enumerate();
     let lacking = lacking.filter(|(index, peer)| *index == 0 || !peer.other_markets.is_empty());
     let lacking = lacking.take(10).map(|(_, peer)| {

@@ -1,7 +1,7 @@
 //! The running node as its callers see it: the engine's handle, the vault file, the network and the settings.
 
 use std::{
-    path::{Path, PathBuf},
+    path::PathBuf,
     sync::{
         Arc,
         atomic::{AtomicBool, Ordering},
@@ -75,24 +75,6 @@ pub struct Stages {
 }
 
 impl Node {
-    /// The home directory.
-    #[must_use]
-    pub fn home(&self) -> &Path {
-        &self.home
-    }
-
-    /// The settings that the node was started with.
-    #[must_use]
-    pub fn settings(&self) -> &Settings {
-        &self.settings
-    }
-
-    /// The node's clocks.
-    #[must_use]
-    pub fn clock(&self) -> Clock {
-        self.clock
-    }
-
     /// The addresses that it listens on.
     #[must_use]
     pub fn listening(&self) -> Vec<String> {
@@ -103,30 +85,6 @@ impl Node {
     #[must_use]
     pub fn announced(&self) -> &[String] {
         self.listening.announced()
-    }
-
-    /// The handle of the engine's thread.
-    #[must_use]
-    pub fn engine(&self) -> &EngineHandle {
-        &self.engine
-    }
-
-    /// Whether callers must give the passphrase.
-    #[must_use]
-    pub fn gate(&self) -> &Gate {
-        &self.gate
-    }
-
-    /// The vault's file.
-    #[must_use]
-    pub fn vault_file(&self) -> &VaultFile {
-        &self.vault_file
-    }
-
-    /// The buffer of recent events.
-    #[must_use]
-    pub fn event_buffer(&self) -> Arc<EventBuffer> {
-        Arc::clone(&self.event_buffer)
     }
 
     /// Becomes true when the control socket closes.
@@ -215,15 +173,10 @@ impl Node {
                 let own = port_of(&self.listening.get()).filter(|_| self.settings.kind == KindWord::Vendor);
                 Settings::let_others_reach(&self.home, own.unwrap_or_else(|| ports::free(&mut rng())))?;
             }
-            let (done, listens) = oneshot::channel();
+
             let addresses = allod_network::ports::servable(Settings::load(&self.home)?.listens());
             let has_quic = addresses.iter().any(|address| address.contains("/quic-v1"));
-            let command = NetworkCommand::Listen { addresses, done };
-            self.network.send(command).await.map_err(|_| NodeRefusal::Stopping {})?;
-            listens
-                .await
-                .map_err(|_| NodeRefusal::Stopping {})?
-                .map_err(|error| not_listening(error, self.settings.kind))?;
+            self.listen(addresses).await?.map_err(|error| not_listening(error, self.settings.kind))?;
             // An invitation names one address of each kind.
             let reaches = |addresses: &[String], kind: &str| {
                 addresses.iter().any(|address| address.contains(kind) && !only_here(std::slice::from_ref(address)))
@@ -233,6 +186,13 @@ impl Node {
             self.listening.until(both, LISTENING_WITHIN).await;
         }
         Ok(self.listening.get())
+    }
+
+    /// Tells the network to listen at these addresses, and returns its answer.
+    pub async fn listen(&self, addresses: Vec<String>) -> Result<Result<(), StartError>, NodeRefusal> {
+        let (done, listens) = oneshot::channel();
+        self.network.send(NetworkCommand::Listen { addresses, done }).await.map_err(|_| NodeRefusal::Stopping {})?;
+        listens.await.map_err(|_| NodeRefusal::Stopping {})
     }
 
     /// Allows dialling these addresses even if they are on this machine, because the user typed them.

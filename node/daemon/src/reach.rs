@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use allod_api::NodeReach;
 use allod_protocol::{
     model::{
         address::{any_is_open_to_all, any_is_public},
@@ -21,42 +22,10 @@ const ASKED_FOR: Duration = Duration::from_secs(3);
 /// A market's limit is reported for this long after it last refused us.
 const LIMIT_KNOWN_FOR: Duration = Duration::from_secs(3_600);
 
-/// The way by which somebody in another network can call this node.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Reach {
-    /// It gives out a public address. Nobody has tried whether a firewall lets calls in.
-    Direct,
-    /// One of its markets answers, and takes its posts.
-    Market,
-    None,
-}
-
-impl Reach {
-    /// Most homes have a public IPv6 address behind a router that lets nothing in, so a market comes before that.
-    fn of(addresses: &[String], has_market: bool) -> Self {
-        if any_is_open_to_all(addresses) || !has_market && any_is_public(addresses) {
-            Self::Direct
-        } else if has_market {
-            Self::Market
-        } else {
-            Self::None
-        }
-    }
-
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Direct => "direct",
-            Self::Market => "market",
-            Self::None => "none",
-        }
-    }
-}
-
 impl Node {
     /// How this node can be reached, and which of its markets do not answer. A locked node can't be reached.
-    pub async fn reach(&self) -> (Reach, Vec<MarketUrl>) {
-        let Ok((ours, _)) = self.engine.run(Markets::List).await else { return (Reach::None, Vec::new()) };
+    pub async fn reach(&self) -> (NodeReach, Vec<MarketUrl>) {
+        let Ok((ours, _)) = self.engine.run(Markets::List).await else { return (NodeReach::None, Vec::new()) };
         let mut asked = JoinSet::new();
         for client in ours.iter().map(|market| self.markets.get(&market.access())) {
             asked.spawn(async move {
@@ -71,7 +40,7 @@ impl Node {
         silent.sort();
         let limited = self.limited_markets().await;
         let works = |url: &MarketUrl| !silent.contains(url) && !limited.contains(url);
-        (Reach::of(&self.listening.told(), ours.iter().any(|market| works(&market.url))), silent)
+        (reach_of(&self.listening.told(), ours.iter().any(|market| works(&market.url))), silent)
     }
 
     /// Our markets that have refused us lately, for one of their limits.
@@ -82,15 +51,26 @@ impl Node {
     }
 }
 
+/// Most homes have a public IPv6 address behind a router that lets nothing in, so a market comes before that.
+fn reach_of(addresses: &[String], has_market: bool) -> NodeReach {
+    if any_is_open_to_all(addresses) || !has_market && any_is_public(addresses) {
+        NodeReach::Direct
+    } else if has_market {
+        NodeReach::Market
+    } else {
+        NodeReach::None
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn only_a_public_address_is_direct_and_a_market_comes_before_one_of_ipv6() {
-        let of = |host: &str| [false, true].map(|has_market| Reach::of(&[format!("{host}/tcp/1")], has_market));
-        assert_eq!(of("/ip4/192.168.1.2"), [Reach::None, Reach::Market]);
-        assert_eq!(of("/ip6/2a01:e0c::1"), [Reach::Direct, Reach::Market]);
-        assert_eq!(of("/dns/shop.example"), [Reach::Direct, Reach::Direct]);
+        let of = |host: &str| [false, true].map(|has_market| reach_of(&[format!("{host}/tcp/1")], has_market));
+        assert_eq!(of("/ip4/192.168.1.2"), [NodeReach::None, NodeReach::Market]);
+        assert_eq!(of("/ip6/2a01:e0c::1"), [NodeReach::Direct, NodeReach::Market]);
+        assert_eq!(of("/dns/shop.example"), [NodeReach::Direct, NodeReach::Direct]);
     }
 }

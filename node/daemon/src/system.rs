@@ -27,7 +27,7 @@ pub fn api(node: Arc<Node>, hooks: Hooks, mut extensions: Extensions) -> Api {
         name: node.settings.name.clone(),
         home: node.home.clone(),
         shard: node.shard.as_ref().map(|shard| shard.number()),
-        event_buffer: node.event_buffer(),
+        event_buffer: Arc::clone(&node.event_buffer),
         markets: node.markets.clone(),
         stopping: node.stopping(),
         hooks,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use allod_core::{
     failure::{Failure, NodeRefusal},
-    system::reached,
+    system::until_reached,
 };
 use allod_network::NetworkCommand;
 use allod_protocol::model::{
@@ -37,10 +37,7 @@ pub async fn keep_announcing(node: Arc<Node>) {
             let _ = node.network.send(NetworkCommand::Admit { is_open: false }).await;
         }
     };
-    tokio::select! {
-        _ = async { tokio::join!(announce, admit) } => {}
-        () = reached(node.stopping()) => {}
-    }
+    until_reached(node.stopping(), async { tokio::join!(announce, admit) }).await;
 }
 
 impl Node {

@@ -40,6 +40,7 @@ mod qif;
 mod reasons;
 mod records;
 mod references;
+mod signature;
 mod text;
 mod vcard;
 mod words;

@@ -24,7 +24,10 @@ use allod_protocol::model::{
     limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, PETNAME_MAX_BYTES},
 };
 use allod_store::EngineName;
-use serde::{Deserialize, Deserializer, de::Error};
+use serde::{
+    Deserialize, Deserializer,
+    de::{DeserializeOwned, Error},
+};
 use unicode_normalization::UnicodeNormalization;
 
 pub use self::{ports::Ports, postgres::PostgresSettings};
@@ -219,17 +222,12 @@ impl Settings {
         struct Spans {
             listen: Option<toml::Spanned<Vec<String>>>,
         }
-        let path = home.join(FILE);
-        let failed = |error: io::Error| Failure::io(&path, &error);
-        let mut text = read_small(&path).map_err(failed)?;
         let listen = listen_everywhere(port);
-        let spans: Spans = toml::from_str(&text).map_err(|error| failed(io::Error::other(error.message())))?;
-        match spans.listen {
+        edit(home, |text, spans: Spans| match spans.listen {
             Some(former) => text.replace_range(former.span(), &list(&listen)),
             // It goes at the top, since below a heading it would belong to that table.
             None => text.insert_str(0, &format!("listen = {}\n", list(&listen))),
-        }
-        replace_file(&path, text.as_bytes()).map_err(failed)?;
+        })?;
         Ok(listen)
     }
 
@@ -239,12 +237,7 @@ impl Settings {
         if self.format == FORMAT {
             return Ok(());
         }
-        let path = home.join(FILE);
-        let failed = |error: io::Error| Failure::io(&path, &error);
-        let mut text = read_small(&path).map_err(failed)?;
-        let AnyFormat { format } = toml::from_str(&text).map_err(|error| failed(io::Error::other(error.message())))?;
-        text.replace_range(format.span(), &FORMAT.to_string());
-        replace_file(&path, text.as_bytes()).map_err(failed)
+        edit(home, |text, AnyFormat { format }| text.replace_range(format.span(), &FORMAT.to_string()))
     }
 
     /// The listen addresses, without the IPv6 wildcards if this system has no IPv6.
@@ -362,6 +355,16 @@ fn read_small(path: &Path) -> io::Result<String> {
     let mut text = String::new();
     file.read_to_string(&mut text)?;
     Ok(text)
+}
+
+/// Changes the text of the settings in place, so that comments stay. `Spans` says where its values stand.
+fn edit<Spans: DeserializeOwned>(home: &Path, change: impl FnOnce(&mut String, Spans)) -> Result<(), Failure> {
+    let path = home.join(FILE);
+    let failed = |error: io::Error| Failure::io(&path, &error);
+    let mut text = read_small(&path).map_err(failed)?;
+    let spans = toml::from_str(&text).map_err(|error| Failure::io(&path, &error.message()))?;
+    change(&mut text, spans);
+    replace_file(&path, text.as_bytes()).map_err(failed)
 }
 
 #[cfg(test)]

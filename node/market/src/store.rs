@@ -13,6 +13,7 @@ mod origins;
 mod sellers;
 #[cfg(test)]
 mod tests;
+mod watchers;
 mod wishes;
 
 use std::{io, thread::JoinHandle};
@@ -25,8 +26,8 @@ pub use self::{
     links::{Link, LinkState},
 };
 pub(crate) use self::{
-    boxes::Watchers,
     ledger::{FILE, Ledger, registered},
+    watchers::Watchers,
 };
 use crate::{
     limits::JOBS_MAX,

@@ -15,8 +15,7 @@ pub fn name(locale: &Locale, who: &CustomerNameJson) -> Markup {
 
 /// What these selectors are called, with an address as one thing.
 pub fn labels(locale: &Locale, selectors: &[String]) -> Vec<String> {
-    let selectors = selectors.iter().map(|selector| (selector.as_str(), None)).collect();
-    things::gather(locale, selectors).into_iter().map(|thing| thing.label).collect()
+    things::of_selectors(locale, selectors).into_iter().map(|thing| thing.label).collect()
 }
 
 pub fn purpose_name(locale: &Locale, purpose: &str) -> String {
@@ -31,10 +30,7 @@ pub fn deed(locale: &Locale, did: &DeedJson) -> Markup {
     if did.deed == CustomerDeed::Changed && did.selectors.iter().all(is_place) {
         return locale.say("customers-did-moved");
     }
-    let lower = |label: &String| {
-        let mut letters = label.chars();
-        bdi(&String::from_iter(letters.next().into_iter().flat_map(char::to_lowercase).chain(letters)))
-    };
+    let lower = |label: &String| bdi(&things::in_sentence(label));
     let things = locale.some_of(&Vec::from_iter(labels(locale, &did.selectors).iter().map(lower)));
     locale.say(msg!(format!("customers-did-{}", did.deed.as_str().replace('_', "-")), things))
 }

@@ -16,6 +16,18 @@ const NONE: &str = "0";
 /// The length of a column's example cell, in characters.
 const EXAMPLE_MAX: usize = 24;
 
+allod_protocol::words! {
+    /// What the cells of a column hold.
+    #[derive(Clone, Copy, PartialEq)]
+    pub enum Holds {
+        Days = "days",
+        Numbers = "numbers",
+        Currencies = "currencies",
+        Text = "text",
+        Nothing = "nothing",
+    }
+}
+
 /// One question, in the reader's language.
 pub struct Question {
     pub topic: Topic,
@@ -88,22 +100,22 @@ type Answers = (Vec<(String, String)>, Vec<String>);
 /// The columns that could answer a topic, if there is a choice.
 fn columns(table: &Understood, map: &TableMap, topic: Topic, lang: Lang) -> Option<Answers> {
     let (chosen, amount) = (column_of(table, map, topic), column_of(table, map, Topic::Amount));
-    let any = |holds: &str| table.columns.iter().any(|column| column.holds == holds);
-    let fits = |index: usize, column: &ColumnSample| match (topic, column.holds.as_str()) {
+    let any = |holds: Holds| table.columns.iter().any(|column| column.holds == holds.as_str());
+    let fits = |index: usize, column: &ColumnSample| match (topic, Holds::parse(&column.holds)) {
         _ if chosen == Some(index) => true,
         (Topic::Credit | Topic::Direction, _) if amount == Some(index) => false,
-        (Topic::Date, holds) => holds == "days" || !any("days") && holds != "nothing",
-        (Topic::Amount, "nothing") => false,
-        (Topic::Amount | Topic::Credit, holds) => holds == "numbers" || !any("numbers"),
+        (Topic::Date, holds) => holds == Some(Holds::Days) || !any(Holds::Days) && holds != Some(Holds::Nothing),
+        (Topic::Amount, Some(Holds::Nothing)) => false,
+        (Topic::Amount | Topic::Credit, holds) => holds == Some(Holds::Numbers) || !any(Holds::Numbers),
         (Topic::Direction, holds) => {
             !column.values.is_empty()
-                && holds != "days"
-                && holds != "currencies"
-                && (holds != "numbers" || column.values.len() <= 2)
+                && holds != Some(Holds::Days)
+                && holds != Some(Holds::Currencies)
+                && (holds != Some(Holds::Numbers) || column.values.len() <= 2)
                 && !map.has_column("credit")
         }
-        (Topic::Currency, holds) => holds == "currencies",
-        (_, holds) => holds == "text",
+        (Topic::Currency, holds) => holds == Some(Holds::Currencies),
+        (_, holds) => holds == Some(Holds::Text),
     };
     let label = |index: usize, column: &ColumnSample| {
         let example =

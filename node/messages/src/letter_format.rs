@@ -78,7 +78,7 @@ fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[&Letter]) -> V
         mail = mail.to(plain(&letter.email).replace([' ', ',', ';', '<', '>'], ""));
     }
     if !enclosed.is_empty() {
-        let name = if letter.lang == "fr" { "copies.pdf" } else { "enclosures.pdf" };
+        let name = if letter.lang == Lang::French.as_str() { "copies.pdf" } else { "enclosures.pdf" };
         mail = mail.attachment("application/pdf", name, pdf::write(enclosed));
     }
     mail.write_to_vec().expect("writing to memory does not fail")

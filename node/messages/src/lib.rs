@@ -145,6 +145,11 @@ impl Messages {
         self.bundle.has_message(id)
     }
 
+    /// The sentence with this id, if the catalogue has one.
+    pub fn find(&self, id: &str) -> Option<String> {
+        self.has(id).then(|| self.text(id))
+    }
+
     /// Formats a message. A missing one is shown as its id, which a test prevents.
     #[must_use]
     pub fn text(&self, message: impl Into<Message>) -> String {

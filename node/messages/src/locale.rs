@@ -3,7 +3,7 @@
 //! A message may contain `<b>` and `<mark>`, since it is built in. Its arguments are escaped first. Names from
 //! elsewhere are also isolated, so that a right-to-left name cannot reorder the text around it.
 
-mod parts;
+mod current;
 
 use allod_api::MaybeTime;
 use allod_formats::time_text;
@@ -12,6 +12,7 @@ use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
 use maud::{Markup, PreEscaped, Render, html};
 use rust_decimal::Decimal;
 
+pub use self::current::locale;
 use crate::{
     Argument, Lang, Message, Messages,
     letter_format::{long_date, month_name},
@@ -89,11 +90,6 @@ impl Locale {
         self.messages().text(Message { id, facts })
     }
 
-    /// A sentence about one company.
-    pub fn about(&self, id: &str, peer: &str) -> Markup {
-        self.say(msg!(id, peer))
-    }
-
     /// A sentence about several companies.
     pub fn about_all(&self, id: &str, peers: &[&str]) -> Markup {
         let names = self.some_of(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
@@ -107,11 +103,11 @@ impl Locale {
         self.has(&message.id).then(|| allod_protocol::model::id::abridged(&self.messages().two_lines(message).0))
     }
 
-    /// Why a file was given up, and what to try, as plain text.
+    /// Why a file was given up, as plain text.
     #[must_use]
-    pub fn stopped(&self, file: &str, why: allod_platform::sandbox::Stopped) -> (String, String) {
+    pub fn stopped(&self, file: &str, why: allod_platform::sandbox::Stopped) -> String {
         let failure = allod_core::failure::Failure::stopped(why, file);
-        self.messages().two_lines(msg!(failure.id, ..failure.facts.into()))
+        self.messages().text(msg!(failure.id, ..failure.facts.into()))
     }
 
     /// Joins parts as in "a, b and c".

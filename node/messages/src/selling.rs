@@ -9,8 +9,7 @@ use crate::{Facts, Lang, Messages, answers, plain};
 /// The name of a category, such as "Energy".
 #[must_use]
 pub fn category(lang: Lang, word: &str) -> String {
-    let (messages, id) = (Messages::of(lang), format!("wishes-category-{word}"));
-    if messages.has(&id) { messages.text(&id) } else { plain(word) }
+    Messages::of(lang).find(&format!("wishes-category-{word}")).unwrap_or_else(|| plain(word))
 }
 
 /// What a wish tells, each answer as its label and its value.

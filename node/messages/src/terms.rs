@@ -7,8 +7,7 @@ use crate::{Lang, Messages, plain};
 
 /// The title of a ready set, or the name of an own one.
 pub fn title(name: &str, lang: Lang) -> String {
-    let (messages, id) = (Messages::of(lang), format!("terms-set-{}", name.to_lowercase()));
-    if messages.has(&id) { messages.text(&id) } else { plain(name) }
+    Messages::of(lang).find(&format!("terms-set-{}", name.to_lowercase())).unwrap_or_else(|| plain(name))
 }
 
 /// The id of a receipt's grant.

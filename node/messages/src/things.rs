@@ -173,7 +173,7 @@ pub fn theirs(locale: &Locale, label: &str) -> String {
     locale.text(msg!("page-their", thing = in_sentence(label)))
 }
 
-fn in_sentence(label: &str) -> String {
+pub(crate) fn in_sentence(label: &str) -> String {
     let mut letters = label.chars();
     letters.next().map_or_else(String::new, |first| first.to_lowercase().chain(letters).collect())
 }

@@ -1,22 +1,43 @@
 //! Tests each message that the code writes out against both catalogues.
 
-use std::{fs, path::Path};
+use std::{collections::BTreeMap, fs, path::Path};
 
 use crate::{Lang, tests::facts_used};
 
 /// What stands before a message's id, without white space. Other types have methods of these names too.
-const OPENINGS: [&str; 8] =
-    ["msg!(", "locale.say(", "locale.text(", "screen.say(", "screen.text(", "messages.text(", ").say(", ").text("];
-/// The parts of the page that take several messages.
-const PARTS: [&str; 6] = ["heading", "note", "link", "hinted", "submit", "submit_or"];
+const OPENINGS: [&str; 16] = [
+    "msg!(",
+    "locale.say(",
+    "locale.text(",
+    "screen.say(",
+    "screen.text(",
+    "messages.text(",
+    ").say(",
+    ").text(",
+    "session.say(",
+    "session.text(",
+    "session.notice(",
+    "screen.notice(",
+    "self.notice(",
+    ".remark(",
+    ".say_with_try(",
+    "CliError::usage(",
+];
+/// The types of the parameters through which the page's functions take an id.
+const PHRASES: [&str; 3] = [":impl Phrase", ":impl Title", ":impl Into<Message>"];
+
+/// A literal id, with the names of its arguments.
+type Use<'c> = (&'c str, Vec<&'c str>);
 
 #[test]
 fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
-    let node = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    let code = ["", "app", "cli", "client", "company", "daemon", "messages", "page", "person"]
-        .map(|name| product_code(&node.join(name).join("src")))
-        .concat();
-    let (uses, mut faults) = (uses(&code), Vec::new());
+    let code = ["", "app", "client", "company", "daemon", "messages", "page", "person"].map(code_of).concat();
+    // In the command line, `self.text` is always that of the screen.
+    let code = code + &code_of("cli").replace("self.text(", "screen.text(");
+    let page = code_of("page");
+    let (in_parts, mut faults) = (uses_in_parts(&page), Vec::new());
+    assert!(in_parts.len() > 1_000, "only {} messages were found in the page's parts", in_parts.len());
+    let uses = [uses(&code), in_parts].concat();
     assert!(uses.len() > 2_000, "only {} messages were found", uses.len());
     for lang in Lang::ALL {
         let needed = facts_used(lang);
@@ -29,12 +50,25 @@ fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
                 continue;
             }
             for key in ["", ".try", "-shop", "-person"].map(|ending| format!("{id}{ending}")) {
-                let missing = needed.get(&key).into_iter().flatten().filter(|name| !given.contains(name));
+                let missing = needed.get(&key).into_iter().flatten().filter(|name| !given.contains(&name.as_str()));
                 faults.extend(missing.map(|name| format!("{lang:?} {key} needs `{name}`, and gets {given:?}")));
             }
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn each_text_that_is_named_like_a_message_of_the_page_is_one() {
+    let code = code_of("page");
+    let literals = code.match_indices("\"page-").filter_map(|(at, _)| code[at + 1..].split('"').next());
+    let ids = Vec::from_iter(literals.filter(|id| !id.contains('{')));
+    assert!(ids.len() > 500, "only {} ids were found", ids.len());
+    for lang in Lang::ALL {
+        let known = facts_used(lang);
+        let missing = Vec::from_iter(ids.iter().filter(|id| !known.contains_key(**id)));
+        assert!(missing.is_empty(), "{lang:?} lacks {missing:?}");
+    }
 }
 
 #[test]
@@ -45,14 +79,21 @@ fn commas_and_brackets_inside_a_value_name_no_argument() {
 
 #[test]
 fn each_message_of_a_page_part_is_found() {
-    let found = uses(r#"(locale.submit_or("a-b",path("c-d"),"e-f"))(locale.link("/g-h","i-j"))"k-l""#);
-    assert_eq!(format!("{found:?}"), r#"[("a-b", []), ("e-f", []), ("i-j", [])]"#);
+    let found = uses_in_parts(concat!(
+        "fn submit_or(yes:impl Phrase,path:&str,no:impl Phrase,){}fn tell(&self,path:&str,said:impl Phrase){}",
+        r#"(submit_or("a-b",path("c-d"),"e-f"))(context.tell("g-h",if is("x-y"){"i-j"}else{other}))"k-l""#,
+        r#"retell("/","m-n");say_about("o-p","q-r")"#,
+    ));
+    assert_eq!(format!("{found:?}"), r#"[("a-b", []), ("e-f", []), ("i-j", []), ("o-p", ["peer"])]"#);
 }
 
-/// All code below this path, without tests, comments and white space.
+fn code_of(folder: &str) -> String {
+    product_code(&Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(folder).join("src"))
+}
+
+/// All code below this path, without tests and comments. White space stays only between two words.
 fn product_code(path: &Path) -> String {
-    // In the doctor, `text` names a fact and not a message.
-    let skipped = ["tests", "tests.rs", "fixtures.rs", "messages/src/uses.rs", "daemon/src/doctor.rs"];
+    let skipped = ["tests", "tests.rs", "fixtures.rs", "messages/src/uses.rs"];
     if skipped.iter().any(|name| path.ends_with(name)) {
         return String::new();
     }
@@ -66,53 +107,97 @@ fn product_code(path: &Path) -> String {
         if line == "#[cfg(test)]" {
             lines.find(|line| !line.starts_with(' ') && line.ends_with([';', '}']));
         } else if !line.trim_start().starts_with("//") {
-            code.extend(line.split_whitespace());
+            for piece in line.split_whitespace() {
+                if code.ends_with(is_of_word) && piece.starts_with(is_of_word) {
+                    code.push(' ');
+                }
+                code.push_str(piece);
+            }
         }
     }
     code
 }
 
-/// Each literal id, with the names of its arguments.
-fn uses(code: &str) -> Vec<(&str, Vec<String>)> {
-    let openings = OPENINGS.iter().flat_map(|opening| code.match_indices(opening));
-    let literals = openings.filter_map(|(at, opening)| code[at + opening.len()..].strip_prefix('"')?.split_once('"'));
-    let parts = code.split("locale.").filter_map(|call| call.split_once('(')).filter(|(name, _)| PARTS.contains(name));
-    let of_parts = parts.flat_map(|(_, rest)| bare_ids(rest)).map(|id| (id, Vec::new()));
-    literals.map(|(id, rest)| (id, argument_names(rest))).chain(of_parts).collect()
+fn is_of_word(letter: char) -> bool {
+    letter.is_alphanumeric() || letter == '_'
 }
 
-/// The texts among a call's own arguments that are not addresses.
-fn bare_ids(rest: &str) -> Vec<&str> {
-    let (mut pieces, mut ids, mut depth) = (rest.split('"'), Vec::new(), 0);
-    while let Some(code) = pieces.next() {
-        for letter in code.chars() {
-            match letter {
-                '(' => depth += 1,
-                ')' if depth == 0 => return ids,
-                ')' => depth -= 1,
-                _ => {}
+/// Each literal id that follows one of the openings.
+fn uses(code: &str) -> Vec<Use<'_>> {
+    let openings = OPENINGS.iter().flat_map(|opening| code.match_indices(opening));
+    let read = |(at, opening): (usize, &str)| {
+        let (id, rest) = code[at + opening.len()..].strip_prefix('"')?.split_once('"')?;
+        let names = Vec::from_iter(arguments(rest).iter().skip(1).filter_map(|argument| argument.split('=').next()));
+        // With a second argument, `text` adds a fact to one of the doctor's checks.
+        let is_fact = !names.is_empty() && opening.ends_with(".text(");
+        // Records and letters read their own fields with `text`.
+        let is_field = opening == "self.text(" && !id.contains('-');
+        (!is_fact && !is_field).then_some((id, names))
+    };
+    openings.filter_map(read).collect()
+}
+
+/// Each literal id that is given as a phrase. A function is known by its name, by whether it is a
+/// method, and by its number of parameters.
+fn uses_in_parts(code: &str) -> Vec<Use<'_>> {
+    // For each function, the places of its phrases, with the arguments that it gives them.
+    let mut parts = BTreeMap::from([(("say_about", false, 2), BTreeMap::from([(0, vec!["peer"])]))]);
+    for (name, rest) in code.split("fn ").filter_map(|function| function.split_once('(')) {
+        let mut parameters = arguments(rest);
+        let is_method = parameters.first().is_some_and(|first| first.ends_with("self"));
+        parameters.retain(|parameter| parameter.contains(':'));
+        let function = (name.split('<').next().unwrap(), is_method, parameters.len());
+        for (place, parameter) in parameters.iter().enumerate() {
+            if PHRASES.iter().any(|phrase| parameter.ends_with(phrase)) {
+                parts.entry(function).or_default().entry(place).or_default();
             }
         }
+    }
+    let mut found = Vec::new();
+    for (at, _) in code.match_indices('(') {
+        let before = code[..at].trim_end_matches(is_of_word);
+        let given = arguments(&code[at + 1..]);
+        let function = (&code[before.len()..at], before.ends_with('.') && !before.ends_with(".."), given.len());
+        for (place, names) in parts.get(&function).into_iter().flatten() {
+            found.extend(bare_ids(given[*place]).into_iter().map(|id| (id, names.clone())));
+        }
+    }
+    found
+}
+
+/// The texts in an argument that look like ids, except those that it passes to another call.
+fn bare_ids(argument: &str) -> Vec<&str> {
+    let (mut pieces, mut ids, mut depth) = (argument.split('"'), Vec::new(), 0);
+    while let Some(code) = pieces.next() {
+        depth += code.matches('(').count();
+        depth = depth.saturating_sub(code.matches(')').count());
         ids.extend(pieces.next().filter(|text| depth == 0 && text.contains('-') && !text.contains(['/', '#'])));
     }
     ids
 }
 
-/// Reads `,name=value,name` up to the bracket that closes the call.
-fn argument_names(rest: &str) -> Vec<String> {
-    let (mut letters, mut outside, mut depth, mut is_quoted) = (rest.chars(), String::new(), 0, false);
-    while let Some(letter) = letters.next() {
+/// Splits a call's arguments, up to the bracket that closes it.
+fn arguments(rest: &str) -> Vec<&str> {
+    let (mut letters, mut found) = (rest.char_indices(), Vec::new());
+    let (mut start, mut depth, mut is_quoted) = (0, 0, false);
+    while let Some((at, letter)) = letters.next() {
         match letter {
             '\\' => _ = letters.next(),
             '"' => is_quoted = !is_quoted,
             _ if is_quoted => {}
-            '\'' if letters.clone().nth(1) == Some('\'') => _ = letters.nth(1),
+            '\'' if matches!(letters.clone().nth(1), Some((_, '\''))) => _ = letters.nth(1),
             '(' | '[' | '{' => depth += 1,
-            ')' if depth == 0 => break,
+            ',' if depth == 0 => {
+                found.push(&rest[start..at]);
+                start = at + 1;
+            }
+            ')' if depth == 0 => {
+                found.extend((start < at).then(|| &rest[start..at]));
+                break;
+            }
             ')' | ']' | '}' => depth -= 1,
-            _ if depth == 0 => outside.push(letter),
             _ => {}
         }
     }
-    outside.split(',').skip(1).filter_map(|argument| argument.split('=').next()).map(str::to_owned).collect()
+    found
 }

@@ -22,6 +22,7 @@ mod limits;
 mod mail;
 mod mailboxes;
 mod moving;
+mod offer_file;
 mod payments;
 mod places;
 mod restart;
@@ -44,6 +45,7 @@ use crate::{
         features::{Added, CompanySections, OtherCompanies},
         frame::TabLink,
         news::Source,
+        parts::*,
         time,
     },
     screens, terms,
@@ -86,7 +88,7 @@ impl Features for Computer {
     }
 
     fn news<'c>(&self, reader: &'c Reader) -> Vec<Source<'c>> {
-        if reader.locale.for_company {
+        if locale().for_company {
             // The other sources are about a person, and read all relationships.
             return vec![
                 customers::news::news(reader).boxed(),
@@ -117,7 +119,7 @@ impl Features for Computer {
     }
 
     fn addressees<'c>(&self, context: &'c PageContext) -> Added<'c, Vec<(String, String)>> {
-        let named = |one: CompanyJson| (one.who.handle.clone(), companies::told_apart(&context.locale, &one.who));
+        let named = |one: CompanyJson| (one.who.handle.clone(), companies::told_apart(&one.who));
         Box::pin(async move { Ok(context.items(ListCompanies::new()).await?.into_iter().map(named).collect()) })
     }
 

@@ -7,25 +7,27 @@ use allod_protocol::peer::petname::unadorned;
 use axum::Router;
 use maud::{Markup, html};
 
-use crate::framework::{Item, Locale, Page, PageContext, PageError, PageResult, Rank, Reader, company_path, go, post};
+use crate::framework::{
+    Item, Page, PageContext, PageError, PageResult, Rank, Reader, company_path, go, parts::*, post,
+};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/companies/{peer}/check", post(check))
 }
 
 /// Renders what a peer calls itself, and what was checked. Every screen with a decision about that peer must show it.
-pub fn identity(locale: &Locale, peer: &PeerJson) -> Markup {
+pub fn identity(peer: &PeerJson) -> Markup {
     let name = unadorned(&peer.calls_itself);
-    match peer.domain.as_ref().and_then(|domain| sentence(locale, domain)) {
-        Some(checked) => html! { (locale.say(msg!("page-domain-name", name = &name))) " " (checked) },
-        None => locale.say(msg!("page-calls-itself", name = &name)),
+    match peer.domain.as_ref().and_then(sentence) {
+        Some(checked) => html! { (msg!("page-domain-name", name = &name)) " " (checked) },
+        None => say(msg!("page-calls-itself", name = &name)),
     }
 }
 
-fn sentence(locale: &Locale, domain: &DomainJson) -> Option<Markup> {
-    let day = domain.checked.map(|at| locale.date(at.0)).unwrap_or_default();
-    let id = domain.message(day == locale.date(time_text::now()))?;
-    let said = locale.say(msg!(id, site = html! { b { (domain.site()) } }, day));
+fn sentence(domain: &DomainJson) -> Option<Markup> {
+    let day = domain.checked.map(|at| locale().date(at.0)).unwrap_or_default();
+    let id = domain.message(day == locale().date(time_text::now()))?;
+    let said = msg!(id, site = html! { b { (domain.site()) } }, day);
     Some(html! { span.late[matches!(domain.state.known(), Some(DomainState::Denied | DomainState::Gone))] { (said) } })
 }
 
@@ -38,23 +40,23 @@ pub async fn checked(context: &PageContext, name: &str) -> Result<PeerJson, Page
 
 async fn check(context: PageContext, name: String) -> PageResult {
     context.call(CheckDomain::new(&name)).await?;
-    Ok(go(&company_path(&name)))
+    Ok(go(company_path(&name)))
 }
 
 /// Returns a news item for each company whose proof is gone.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (lost, locale) = (reader.items(ListLostDomains::new()).await?, &reader.locale);
+    let lost = reader.items(ListLostDomains::new()).await?;
     let item = |LostDomainJson { peer, domain }| {
         let path = company_path(&peer);
         let again = html! {
-            form method="post" action=(reader.to(&format!("{path}/check"))) {
-                button.second { (locale.say("page-domain-again")) }
+            form method="post" action=(reader.to(format!("{path}/check"))) {
+                (second_button("page-domain-again"))
             }
         };
-        let title = locale.about("page-domain-lost", &peer);
-        Item::new(Rank::Waits, title, path, sentence(locale, &domain).unwrap_or_default())
+        let title = msg!("page-domain-lost", peer = &peer);
+        Item::new(Rank::Waits, title.clone(), path, sentence(&domain).unwrap_or_default())
             .actions(again)
-            .notice(locale.text(msg!("page-domain-lost", peer = &peer)), locale.text("page-domain-notice"))
+            .notice(title, "page-domain-notice")
     };
     Ok(lost.into_iter().map(item).collect())
 }

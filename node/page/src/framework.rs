@@ -20,6 +20,7 @@ pub mod live;
 pub mod news;
 mod overview;
 mod paging;
+pub mod parts;
 mod places;
 mod records;
 mod route;
@@ -28,27 +29,34 @@ pub mod shards;
 pub mod usual;
 
 use std::sync::{
-    Arc, Mutex, MutexGuard, PoisonError,
+    Arc, Mutex,
     atomic::{AtomicBool, Ordering},
 };
 
 use allod_client::Client;
+pub use allod_core::system::locked;
 use allod_messages::Lang;
 pub use allod_messages::{
     locale::{Locale, bdi, late, marked, time},
     record_text::beside,
     things::texts,
 };
-use axum::{Router, http::Extensions};
+use axum::{
+    Router,
+    extract::{Request, State},
+    http::Extensions,
+    middleware::{Next, from_fn_with_state},
+    response::Response,
+};
 use rand_core::Rng;
 
 pub use self::{
     context::PageContext,
     features::{Features, Handover, Section},
-    form::{Choice, Field, search_form},
+    form::{Choice, Field, Select, TextArea, search_form},
     form_data::{FormData, chosen},
     frame::{
-        PageError, PageResult, Tab, back, charges_path, company, company_path, go, is_refusal, lent_row, nothing_there,
+        PageError, PageResult, Tab, back_to_company, bad_request_if, company, go, is_refusal, lent_row, nothing_there,
         tally,
     },
     happened::{mention, mention_own, mention_theirs},
@@ -56,8 +64,8 @@ pub use self::{
     lent::{Holding, Lent, covers},
     news::{Item, NEAR, Rank, Reader},
     paging::LINES,
-    places::{company_places, customer_path, record_path, take_back_path},
-    records::{indexed, own_details},
+    places::{charges_path, company_path, company_places, customer_path, local, record_path, take_back_path},
+    records::{indexed, own_detail, own_details, set_own_detail},
     route::{get, get_post, post},
     shards::on_shard,
 };
@@ -85,7 +93,9 @@ impl Page {
 
     /// Routes all screens. Whoever serves them must refuse requests from other sites, and add the security headers.
     pub fn router(&self) -> Router {
-        self.features().routes().fallback(nothing_there).with_state(self.clone())
+        let screens: Router = self.features().routes().fallback(nothing_there).with_state(self.clone());
+        // As one service, the screens share a single layer.
+        Router::new().fallback_service(screens).layer(from_fn_with_state(self.clone(), localised))
     }
 
     /// Drops all personal data that the page keeps in memory. The node calls it when it is locked.
@@ -135,9 +145,8 @@ impl Page {
     }
 }
 
-/// Locks state that stays valid even if a screen panicked while holding it.
-pub fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
-    Mutex::lock(state).unwrap_or_else(PoisonError::into_inner)
+async fn localised(State(page): State<Page>, request: Request, next: Next) -> Response {
+    page.locale().scope(next.run(request)).await
 }
 
 /// Returns 160 random bits in lowercase Base32.

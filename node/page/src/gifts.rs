@@ -11,8 +11,8 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, Locale, Page, PageContext, PageResult, Rank, Reader, Tab, back, bdi, company_path, get_post,
-        indexed, record_path,
+        FormData, Item, Page, PageContext, PageResult, Rank, Reader, Tab, bdi, company_path, get_post, indexed,
+        parts::*, record_path,
     },
 };
 
@@ -26,25 +26,24 @@ pub fn routes() -> Router<Page> {
 }
 
 /// Returns the path of a gift's screen. It uses the giver's id, which survives a rename.
-fn path(gift: &GiftJson) -> String {
-    Url::new("/gifts").part(&gift.id).part(&gift.kind).as_str().to_owned()
+fn path(gift: &GiftJson) -> Url {
+    Url::new("/gifts").part(&gift.id).part(&gift.kind)
 }
 
-fn say(locale: &Locale, id: &str, gift: &GiftJson) -> Markup {
-    let kind = bdi(&kind_label(locale, &gift.kind));
-    locale.say(msg!(id, peer = &gift.peer, kind, count = gift.records))
+fn about_gift(id: &str, gift: &GiftJson) -> Markup {
+    let kind = bdi(&kind_label(&locale(), &gift.kind));
+    say(msg!(id, peer = &gift.peer, kind, count = gift.records))
 }
 
 /// The gifts that wait for a yes or a no, the largest of each giver first.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mut waiting, locale) = (reader.items(ListGifts::new()).await?, &reader.locale);
+    let mut waiting = reader.items(ListGifts::new()).await?;
     waiting.retain(GiftJson::waits);
     waiting.sort_by_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
     let item = |gift: &GiftJson| {
-        let notice = locale.text(msg!("page-gifts-notice", peer = &gift.peer));
-        Item::new(Rank::Waits, say(locale, "page-gifts-gave", gift), path(gift), locale.say("page-gifts-apart"))
-            .actions(html! { a.button href=(path(gift)) { (locale.say("page-gifts-look")) } })
-            .notice(notice, locale.text("page-gifts-apart"))
+        Item::new(Rank::Waits, about_gift("page-gifts-gave", gift), path(gift), "page-gifts-apart")
+            .actions(button_to(path(gift), "page-gifts-look"))
+            .notice(msg!("page-gifts-notice", peer = &gift.peer), "page-gifts-apart")
     };
     let by_giver = waiting.chunk_by(|one, other| one.id == other.id);
     Ok(by_giver.flat_map(|gifts| gifts.iter().take(ASKED_AT_ONCE)).map(item).collect())
@@ -56,9 +55,8 @@ async fn question(context: PageContext, named: String) -> PageResult {
     let giver = context.peer(&gift.id).await?;
     let mut examples = Vec::new();
     for record in &gift.newest {
-        examples.push(example(&context.locale, record, &context.fields_or_none(record).await?));
+        examples.push(example(record, &context.fields_or_none(record).await?));
     }
-    let locale = &context.locale;
     let title = match (gift.accepted, gift.waits()) {
         (true, _) => "page-gifts-is-accepted",
         (false, true) => "page-gifts-question",
@@ -66,45 +64,39 @@ async fn question(context: PageContext, named: String) -> PageResult {
     };
     let (may_accept, may_refuse) = (!gift.accepted && !gift.is_reserved(), !gift.refused);
     let content = html! {
-        (back("/", locale.say("page-place-today")))
+        (back("/", "page-place-today"))
         div.top {
-            h1 { (say(locale, title, &gift)) }
-            p.lead { (say(locale, "page-gifts-came", &gift)) }
-            p.soft { (identity(locale, &giver)) }
+            h1 { (about_gift(title, &gift)) }
+            p.lead { (about_gift("page-gifts-came", &gift)) }
+            (aside(identity(&giver)))
         }
         @if !examples.is_empty() {
             section.part {
-                h2 {
-                    (locale.say(if gift.records > examples.len() as u64 {
-                        "page-gifts-some"
-                    } else {
-                        "page-gifts-all"
-                    }))
-                }
+                (subheading(if gift.records > examples.len() as u64 { "page-gifts-some" } else { "page-gifts-all" }))
                 ul.ledger { @for example in &examples { (example) } }
             }
         }
-        @if may_accept { p { (say(locale, "page-gifts-if-yes", &gift)) } }
-        @if may_refuse { p { (say(locale, "page-gifts-if-no", &gift)) } }
-        form.actions method="post" action=(context.to(&path(&gift))) {
-            @if may_accept { button.second name="answer" value="yes" { (locale.say("page-gifts-yes")) } }
-            @if may_refuse { button.second name="answer" value="no" { (locale.say("page-gifts-no")) } }
+        @if may_accept { p { (about_gift("page-gifts-if-yes", &gift)) } }
+        @if may_refuse { p { (about_gift("page-gifts-if-no", &gift)) } }
+        form.actions method="post" action=(context.to(path(&gift))) {
+            @if may_accept { (value_button("answer", "yes", "page-gifts-yes")) }
+            @if may_refuse { (value_button("answer", "no", "page-gifts-no")) }
         }
-        @if gift.records > 0 { p { (locale.link(company_path(&gift.peer), "page-gifts-to-remove")) } }
+        @if gift.records > 0 { (link_line(company_path(&gift.peer), "page-gifts-to-remove")) }
     };
-    Ok(context.question(Tab::Today, &locale.text(msg!("page-gifts-notice", peer = &gift.peer)), &content))
+    Ok(context.question(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer), &content))
 }
 
 /// A record's first values in one line.
-fn example(locale: &Locale, record: &str, fields: &[FieldJson]) -> Markup {
+fn example(record: &str, fields: &[FieldJson]) -> Markup {
     html! {
         li {
             a.yours href=(record_path(record)) {
                 @for (place, field) in things::in_order(fields).iter().take(VALUES_SHOWN).enumerate() {
                     @let (kind, _, name) = parts(&field.path);
                     @if place > 0 { " · " }
-                    @let value = &things::shortened(&things::value(locale, field));
-                    (locale.say(msg!("page-gifts-value", label = &field_label(locale, kind, name), value)))
+                    @let value = &things::shortened(&things::value(&locale(), field));
+                    (msg!("page-gifts-value", label = &field_label(&locale(), kind, name), value))
                 }
             }
         }
@@ -117,5 +109,5 @@ async fn decide(context: PageContext, named: String, sent: FormData) -> PageResu
         "yes" => (context.call(AcceptGift::new(peer, kind)).await?, "page-gifts-accepted"),
         _ => (context.call(RefuseGift::new(peer, kind)).await?, "page-gifts-refused"),
     };
-    Ok(context.done("/", say(&context.locale, done, &gift)))
+    Ok(context.done("/", about_gift(done, &gift)))
 }

@@ -2,6 +2,8 @@
 
 pub(crate) mod gift;
 
+use std::collections::BTreeSet;
+
 use allod_api::{
     FieldJson, GrantDirection, GrantJson, ListUses, ReadHistory, RevokePeer, ShowGrant, Text, Url, UsedJson,
 };
@@ -11,48 +13,43 @@ use axum::Router;
 use maud::{Markup, html};
 
 use crate::framework::{
-    FormData, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company_path, covers, get,
-    get_post, go, mention, mention_own, texts, time,
+    FormData, LINES, Lent, Page, PageContext, PageError, PageResult, Tab, back_to_company, company_path,
+    concerns::unconfirmed, covers, get, get_post, go, mention, mention_own, parts::*, texts, time,
 };
 
 pub fn routes() -> Router<Page> {
-    gift::routes().route("/take-back", get_post(first, take_back)).route("/taken-back", get(taken_back))
+    gift::routes().route("/take-back", get_post(confirm, take_back)).route("/taken-back", get(taken_back))
 }
 
 /// Says what a company downloaded, if it did, and that the file may remain.
-pub fn downloads<'u>(locale: &Locale, peer: &str, used: impl IntoIterator<Item = &'u UsedJson>) -> Markup {
+pub fn downloads<'u>(peer: &str, used: impl IntoIterator<Item = &'u UsedJson>) -> Markup {
     let lines =
         Vec::from_iter(used.into_iter().filter(|used| used.downloaded && used.direction == GrantDirection::Given));
     let Some(last) = lines.last() else { return Markup::default() };
-    let paths = Vec::from_iter(std::collections::BTreeSet::from_iter(lines.iter().map(|used| used.path.as_str())));
-    let downloaded = msg!("page-downloaded", peer, things = mention_own(locale, &paths), day = locale.day(&last.to));
+    let paths = Vec::from_iter(BTreeSet::from_iter(lines.iter().map(|used| used.path.as_str())));
+    let downloaded = msg!("page-downloaded", peer, things = mention_own(&paths), day = locale().day(&last.to));
     html! {
         div.note #downloaded {
-            p { b { (locale.say(downloaded)) } }
-            p { (locale.say("page-downloaded-remains")) }
+            p { b { (downloaded) } }
+            (paragraph("page-downloaded-remains"))
         }
     }
 }
 
-async fn used_by(context: &PageContext, peer: &str) -> Result<Vec<UsedJson>, PageError> {
-    context.all(ListUses::new().peer(peer)).await
-}
-
-async fn first(context: PageContext, asked: FormData) -> PageResult {
+async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     let (peer, what) = (asked.one("from"), asked.all("what"));
     let lent = Lent::to(&context, peer).await?;
     let values = values(&context, &lent).await?;
     let context = context.about(peer).await;
-    let locale = &context.locale;
     let is_taken = |selector: &str| what.is_empty() || what.iter().any(|path| covers(selector, path));
     let values = values.iter().map(|(selector, value)| (selector.as_str(), value.as_ref()));
     let (taken, kept) = values.partition(|(selector, _)| is_taken(selector));
-    let (taken, kept) = (gather(locale, taken), gather(locale, kept));
+    let (taken, kept) = (gather(&locale(), taken), gather(&locale(), kept));
     if taken.is_empty() {
-        return Ok(go(&company_path(peer)));
+        return Ok(go(company_path(peer)));
     }
-    let (selectors, used) = (selectors_of(&taken), used_by(&context, peer).await?);
-    let title = locale.say(msg!("page-take-back-title", things = mention_own(locale, &selectors), peer));
+    let (selectors, used) = (selectors_of(&taken), context.all(ListUses::new().peer(peer)).await?);
+    let title = msg!("page-take-back-title", things = mention_own(&selectors), peer);
     let mut hidden = vec![("from", peer)];
     hidden.extend(selectors.iter().filter(|_| !what.is_empty()).map(|selector| ("what", *selector)));
     let ends = |is_gift: bool| {
@@ -60,7 +57,7 @@ async fn first(context: PageContext, asked: FormData) -> PageResult {
         grants.any(|grant| texts(&grant.selectors).into_iter().any(is_taken))
     };
     let content = html! {
-        (back(&company_path(peer), bdi(peer)))
+        (back_to_company(peer))
         div.top {
             h1 { (title) }
             @for thing in taken.iter().filter(|thing| !thing.value.is_empty()).take(12) {
@@ -68,24 +65,18 @@ async fn first(context: PageContext, asked: FormData) -> PageResult {
             }
         }
         ul.terms {
-            li { span { (locale.say("page-take-back-nothing-new")) } }
-            @if ends(false) { li { span { (locale.say("page-take-back-drop")) } } }
-            @if ends(true) { li { span { (locale.about("page-gift-stays", peer)) } } }
-            li { span { (locale.say("page-may-remember")) } }
+            (term_item("page-take-back-nothing-new"))
+            @if ends(false) { (term_item("page-take-back-drop")) }
+            @if ends(true) { (term_item(say_about("page-gift-stays", peer))) }
+            (term_item("page-may-remember"))
         }
-        (downloads(locale, peer, used.iter().filter(|used| selectors.contains(&used.path.as_str()))))
+        (downloads(peer, used.iter().filter(|used| selectors.contains(&used.path.as_str()))))
         @if !kept.is_empty() {
-            p { (locale.say(msg!("page-take-back-keeps", peer, things = mention(locale, &selectors_of(&kept))))) }
+            p { (msg!("page-take-back-keeps", peer, things = mention(&selectors_of(&kept)))) }
         }
-        (context.confirm(
-            "/take-back",
-            &hidden,
-            locale.say("page-take-back-do"),
-            &company_path(peer),
-            "page-take-back-leave",
-        ))
+        (context.confirm("/take-back", &hidden, "page-take-back-do", company_path(peer), "page-take-back-leave"))
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-take-back"), &content))
+    Ok(context.question(Tab::Companies, "page-take-back", &content))
 }
 
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
@@ -98,7 +89,7 @@ async fn take_back(context: PageContext, sent: FormData) -> PageResult {
         url = url.with("grant", &revoked.grant).with("at", &revoked.at.to_string());
         url = revoked.selectors.iter().fold(url, |url, selector| url.with("what", selector));
     }
-    Ok(go(url.as_str()))
+    Ok(go(url))
 }
 
 /// Shows the three steps of a revocation: revoked here, received by the peer, and dropped by the peer.
@@ -108,47 +99,46 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     for id in asked.all("grant") {
         grants.push(context.call(ShowGrant::new(id)).await?.grant);
     }
-    let (view, used) = (context.peer(peer).await?, used_by(&context, peer).await?);
+    let (view, used) = (context.peer(peer).await?, context.all(ListUses::new().peer(peer)).await?);
     let context = context.about(peer).await;
-    let locale = &context.locale;
     let dropped = grants.iter().all(|grant| grant.purge != Purge::Awaited);
     let heard = dropped && grants.iter().all(|grant| !grant.is_gift()) || view.queued == 0;
-    let at = time(asked.one("at")).map(|at| locale.moment(at)).unwrap_or_default();
-    let until = time(asked.one("until")).map(|until| locale.date(until));
-    let say = |id| locale.about(id, peer);
-    let until = until.filter(|_| !dropped).map(|until| locale.say(msg!("page-taken-until", day = until)));
-    let why = crate::framework::concerns::unconfirmed(locale, &grants).or(until).unwrap_or_default();
-    let mut steps = [
-        (true, locale.say("page-taken-you"), locale.say(msg!("page-taken-you-at", at))),
+    let at = time(asked.one("at")).map(|at| locale().moment(at)).unwrap_or_default();
+    let until = time(asked.one("until")).filter(|_| !dropped).map(|day| say(msg!("page-taken-until", day)));
+    let why = unconfirmed(&grants).or(until).unwrap_or_default();
+    let steps = [
+        (true, "page-taken-you", say(msg!("page-taken-you-at", at))),
         match heard {
-            true => (true, say("page-taken-heard"), html! {}),
-            false if asked.some("kept").is_some() => (false, say("page-markets-taken"), say("page-markets-taken-how")),
-            false => (false, say("page-taken-unheard"), say("page-taken-away")),
+            true => (true, "page-taken-heard", html! {}),
+            false if asked.some("kept").is_some() => {
+                (false, "page-markets-taken", say_about("page-markets-taken-how", peer))
+            }
+            false => (false, "page-taken-unheard", say_about("page-taken-away", peer)),
         },
-        (dropped, say(if dropped { "page-taken-dropped" } else { "page-taken-waiting" }), why),
+        if grants.iter().all(GrantJson::is_gift) && !grants.is_empty() {
+            (true, "page-gift-stays", html! {})
+        } else {
+            (dropped, if dropped { "page-taken-dropped" } else { "page-taken-waiting" }, why)
+        },
     ];
-    if grants.iter().all(GrantJson::is_gift) && !grants.is_empty() {
-        steps[2] = (true, locale.about("page-gift-stays", peer), html! {});
-    }
     let done = steps.iter().take_while(|(done, ..)| *done).count();
     let title = if what.is_empty() { "page-taken-title-all" } else { "page-taken-title" };
-    let title = locale.say(msg!(title, things = mention_own(locale, &what)));
     let content = html! {
-        div.top { h1 { (title) } }
+        (headline(msg!(title, things = mention_own(&what))))
         ol.way aria-live="polite" {
-            @for (place, (_, said, more)) in steps.iter().enumerate() {
+            @for (place, (_, id, more)) in steps.iter().enumerate() {
                 li.now[place + 1 == done && done < steps.len()].ahead[place >= done] {
-                    b { (said) } span.soft { (more) }
+                    b { (msg!(id, peer)) } span.soft { (more) }
                 }
             }
         }
-        (downloads(locale, peer, used.iter().filter(|used| what.is_empty() || what.contains(&used.path.as_str()))))
+        (downloads(peer, used.iter().filter(|used| what.is_empty() || what.contains(&used.path.as_str()))))
         div.actions {
-            a.button href=(company_path(peer)) { span { (locale.about("page-back-company", peer)) } }
-            @if !dropped { (locale.link(context.here.to_string(), "page-look-again")) }
+            a.button href=(company_path(peer)) { span { (say_about("page-back-company", peer)) } }
+            @if !dropped { (link_to(context.here.to_string(), "page-look-again")) }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-take-back"), &content))
+    Ok(context.question(Tab::Companies, "page-take-back", &content))
 }
 
 /// The values that a company has, with the selector under which it has them.
@@ -161,14 +151,13 @@ pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, O
         fields.extend(context.preview(&lent.grants[0].peer, some).await?);
     }
     let following = lent.following();
-    let said = |id| Some(text_field(context.locale.text(id)));
     let mut values = Vec::new();
     for selector in selectors {
         let field = fields.iter().find(|field| field.selector.as_text() == selector);
         let grants = lent.grants.iter().filter(|grant| grant.selectors.contains(&selector));
         let lent_at = grants.map(|grant| grant.from).max();
         let value = match field {
-            _ if is_column(&selector) => said("page-column-all"),
+            _ if is_column(&selector) => Some(text_field(say_text("page-column-all"))),
             // A value that was lent once stays as it was then, even if it has changed here.
             Some(field) if Some(field.at) > lent_at && following.holders(&selector).is_empty() => {
                 let history = context.all(ReadHistory::new(&selector)).await?;

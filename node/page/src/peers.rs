@@ -6,42 +6,37 @@ use allod_api::{AcceptBackup, DoubtJson, PeerJson};
 use axum::Router;
 use maud::{Markup, html};
 
-use crate::framework::{Field, Locale, Page, PageContext, PageError, PageResult, company_path, post};
+use crate::framework::{Field, Page, PageContext, PageError, PageResult, company_path, parts::*, post};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/companies/{peer}/accept-backup", post(accept_backup))
 }
 
 /// The sentence of a company's first doubt, for lists.
-pub fn first(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
-    peer.doubts.first().map(|doubt| sentence(locale, &peer.peer, doubt))
+pub fn first(peer: &PeerJson) -> Option<Markup> {
+    peer.doubts.first().map(|doubt| sentence(&peer.peer, doubt))
 }
 
-fn sentence(locale: &Locale, name: &str, doubt: &DoubtJson) -> Markup {
-    let at = locale.day(&doubt.at);
-    locale.say(msg!(format!("page-{}", doubt.id), peer = name, at))
+fn sentence(name: &str, doubt: &DoubtJson) -> Markup {
+    say(msg!(format!("page-{}", doubt.id), peer = name, at = locale().day(&doubt.at)))
 }
 
 /// A note for each doubt, with what the person can do about it.
 pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
-    let (locale, name) = (&context.locale, &peer.peer);
+    let name = &peer.peer;
     let path = |action: &str| format!("{}/{action}", company_path(name));
-    let yes = |action: &str| {
-        html! {
-            form.actions method="post" action=(context.to(&path(action))) {
-                button.second { span { (locale.about("page-doubt-yes", name)) } }
-            }
-        }
+    let yes = |action| {
+        context.post_button("actions", "second", path(action), html! { span { (say_about("page-doubt-yes", name)) } })
     };
     html! {
         @for doubt in &peer.doubts {
             div.note {
-                p { (sentence(locale, name, doubt)) }
+                p { (sentence(name, doubt)) }
                 @match doubt.id.as_str() {
                     DoubtJson::PAUSED => { (yes("resume")) }
                     DoubtJson::BACKUP_WAITS => { (yes("accept-backup")) }
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
-                    _ => { p { (locale.link(path("end"), "page-doubt-end")) } }
+                    _ => { (link_line(path("end"), "page-doubt-end")) }
                 }
             }
         }
@@ -60,7 +55,7 @@ pub async fn of_all(context: &PageContext) -> Result<Markup, PageError> {
 
 async fn accept_backup(context: PageContext, name: String) -> PageResult {
     context.call(AcceptBackup::new(&name)).await?;
-    Ok(context.done(&company_path(&name), context.locale.about("page-doubt-accepted", &name)))
+    Ok(context.done(company_path(&name), say_about("page-doubt-accepted", &name)))
 }
 
 /// Fetches the current state of these peers.
@@ -75,16 +70,15 @@ pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<PeerJson
 }
 
 /// The field for a peer's name. On a company's node it never starts with a name that the peer chose.
-pub fn name_field(locale: &Locale, peer: &PeerJson) -> Markup {
-    let label = locale.say("page-company-call");
+pub fn name_field(peer: &PeerJson) -> Markup {
     html! {
         @if let Some(account) = &peer.account {
-            p { (locale.say(msg!("page-company-account", account))) }
+            p { (msg!("page-company-account", account)) }
         }
         @if peer.self_named {
-            (Field::text("chosen", html! { (label) " " span.hint { (locale.say("page-company-self-named")) } }, ""))
+            (Field::text("chosen", hinted("page-company-call", "page-company-self-named"), ""))
         } @else {
-            (Field::text("name", label, &peer.peer))
+            (Field::text("name", "page-company-call", &peer.peer))
         }
     }
 }

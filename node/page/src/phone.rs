@@ -52,7 +52,7 @@ async fn new_request(context: PageContext, sent: FormData) -> PageResult {
 async fn send_request(mut context: PageContext, sent: FormData) -> PageResult {
     let right: RightWord = chosen(sent.one("right")).map_err(|error| context.trouble(&error))?;
     match context.try_call(RequestRight::new(sent.one("who"), right).text(sent.one("text"))).await {
-        Ok(made) => Ok(go(&path(&made.request.request))),
+        Ok(made) => Ok(go(path(&made.request.request))),
         Err(error) => {
             context.said = Some(late(context.refusal(&error)?));
             new_request(context, sent).await

@@ -14,8 +14,7 @@ use axum::Router;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Handover, Locale, Page, PageContext, PageResult, Section, Tab, back, bdi, company_places, get, go, mention_own,
-    post,
+    Handover, Page, PageContext, PageResult, Section, Tab, bdi, company_places, get, go, mention_own, parts::*, post,
 };
 
 /// The most requests that the list loads.
@@ -42,33 +41,30 @@ async fn all(context: PageContext) -> PageResult {
     });
     // Open requests come first, the most urgent on top.
     requests.sort_by_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on)));
-    let (locale, open) = (
-        &context.locale,
-        requests.iter().filter(|request| request.next.is_some() && request.state != RequestState::Draft).count(),
-    );
+    let open = requests.iter().filter(|request| request.next.is_some() && request.state != RequestState::Draft).count();
     let content = html! {
         div.top {
-            h1 { (locale.say(msg!("page-requests-title", count = open))) } (company_places(locale, "/requests"))
+            h1 { (msg!("page-requests-title", count = open)) } (company_places("/requests"))
         }
-        @if requests.is_empty() { p { (locale.say("page-requests-none")) } }
+        @if requests.is_empty() { (paragraph("page-requests-none")) }
         @for group in context.paged(&requests).chunk_by(|one, other| one.next.is_some() == other.next.is_some()) {
             section.part {
-                @if group[0].next.is_none() { h2 { (locale.say("letter-list-closed")) } }
+                @if group[0].next.is_none() { (subheading("letter-list-closed")) }
                 ul.ledger {
                     @for request in group {
-                        @let link = html! { a href=(path(&request.request)) { (subject(request, locale.lang())) } };
+                        @let link = html! { a href=(path(&request.request)) { (subject(request, locale().lang())) } };
                         li {
                             @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
-                            p.late[request.state == RequestState::Overdue] { (standing(locale, request)) }
+                            p.late[request.state == RequestState::Overdue] { (standing(&locale(), request)) }
                         }
                     }
                 }
             }
         }
         (context.pager(requests.len()))
-        div.actions { a.button href="/requests/new" { (locale.say("page-request-new")) } }
+        (action_to("/requests/new", "page-request-new"))
     };
-    Ok(context.screen(Tab::Companies, &locale.text("page-requests"), &content))
+    Ok(context.screen(Tab::Companies, "page-requests", &content))
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
@@ -79,72 +75,70 @@ async fn one(context: PageContext, id: String) -> PageResult {
     if let Some(letter) = &request.letter {
         context.hand_over(Handover::Request(letter)).await?;
     }
-    let (locale, is_open) = (&context.locale, request.next.is_some());
-    let say = |id: &str| locale.say(msg!(id, peer = &request.who, day = last_day(locale, &request)));
-    let day = |at: &Time| html! { span.soft { (locale.day(at)) } };
+    let about = |id: &str| msg!(id, peer = &request.who, day = last_day(&locale(), &request));
+    let day = |at: &Time| html! { span.soft { (locale().day(at)) } };
     let quoted = |words: &str| html! { @if !words.is_empty() { p { q { (bdi(words)) } } } };
     let explained = |one: &ExplanationJson| {
         html! {
             (day(&one.at)) (quoted(&one.ground)) (quoted(&one.text))
             @if !one.passed_to.is_empty() {
-                p { (locale.say("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) }
+                p { (say("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) }
             }
         }
     };
     let content = html! {
-        (back("/requests", locale.say("page-requests")))
+        (back("/requests", "page-requests"))
         div.top {
-            h1 { (standing(locale, &request)) }
-            p.lead { (locale.say(request.right.message("right"))) }
+            h1 { (standing(&locale(), &request)) }
+            (lead_line(say(request.right.message("right"))))
             @if !request.paths.is_empty() {
-                p { (locale.say(msg!("rights-only", paths = in_words(locale, &request.paths)))) }
+                p { (msg!("rights-only", paths = in_words(&request.paths))) }
             }
         }
         ol.way {
-            li { b { (say("page-request-sent")) } (day(&request.asked)) (quoted(&request.text)) }
-            @if let Some(at) = &request.received { li { b { (say("page-request-received")) } (day(at)) } }
+            li { b { (about("page-request-sent")) } (day(&request.asked)) (quoted(&request.text)) }
+            @if let Some(at) = &request.received { li { b { (about("page-request-received")) } (day(at)) } }
             @if let Some(extension) = &request.extension {
-                li { b { (say("page-request-longer")) } (explained(extension)) }
+                li { b { (about("page-request-longer")) } (explained(extension)) }
             }
             @if let Some(answer) = &request.answer {
-                li { b { (standing(locale, &request)) } (explained(answer)) }
+                li { b { (standing(&locale(), &request)) } (explained(answer)) }
             } @else {
                 li.now {
-                    b { (say("page-request-today")) }
-                    @if request.received.is_none() { span.soft { (say("rights-no-receipt")) } }
+                    b { (about("page-request-today")) }
+                    @if request.received.is_none() { span.soft { (about("rights-no-receipt")) } }
                 }
                 @let is_late = request.state == RequestState::Overdue;
-                li.ahead { b { (say(if is_late { "rights-late" } else { "page-request-last-day" })) } }
+                li.ahead { b { (about(if is_late { "rights-late" } else { "page-request-last-day" })) } }
             }
         }
         (outcome::outcome(&context, &request).await?)
         @if request.state.is_unsatisfied() {
             (context.section(Section::FollowUps(&request.request)).await?)
         }
-        @if is_open {
-            @let what = html! { p { (say("page-request-withdraw-what")) } };
+        @if request.next.is_some() {
             (context.drawer(
-                say("page-request-withdraw"),
-                &format!("{}/withdraw", path(&request.request)),
+                about("page-request-withdraw"),
+                path(&request.request) + "/withdraw",
                 "page-request-withdraw-do",
-                what,
+                paragraph(about("page-request-withdraw-what")),
             ))
         }
     };
-    Ok(context.screen(Tab::Companies, &locale.text(request.right.message("right")), &content))
+    Ok(context.screen(Tab::Companies, &say_text(request.right.message("right")), &content))
 }
 
 /// Names the paths of the person's request in words.
-fn in_words(locale: &Locale, paths: &[String]) -> Markup {
+fn in_words(paths: &[String]) -> Markup {
     let named = paths.iter().map(|path| match parts(path) {
-        (kind, "" | "*" | "me", "") => bdi(&kind_label(locale, kind)),
-        (kind, id, "") => bdi(&format!("{} ({id})", kind_label(locale, kind))),
-        _ => mention_own(locale, &[path.as_str()]),
+        (kind, "" | "*" | "me", "") => bdi(&kind_label(&locale(), kind)),
+        (kind, id, "") => bdi(&format!("{} ({id})", kind_label(&locale(), kind))),
+        _ => mention_own(&[path.as_str()]),
     });
-    locale.list(&named.collect::<Vec<_>>())
+    locale().list(&named.collect::<Vec<_>>())
 }
 
 async fn withdraw(context: PageContext, id: String) -> PageResult {
     context.call(WithdrawRight::new(&id)).await?;
-    Ok(go(&path(&id)))
+    Ok(go(path(&id)))
 }

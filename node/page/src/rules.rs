@@ -13,8 +13,8 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Item, Locale, Page, PageContext, PageResult, Rank, Reader, Tab, bdi, company_path,
-        company_places, get_post, mention, mention_own, post, take_back_path, texts, time,
+        Choice, FormData, Item, Page, PageContext, PageResult, Rank, Reader, Tab, bdi, company_path, company_places,
+        get_post, mention, mention_own, parts::*, post, take_back_path, texts, time,
     },
 };
 
@@ -32,7 +32,7 @@ pub fn routes() -> Router<Page> {
 }
 
 async fn all(context: PageContext) -> PageResult {
-    let (rules, locale) = (context.items(ListRules::new()).await?, &context.locale);
+    let rules = context.items(ListRules::new()).await?;
     let (lending, refusing): (Vec<_>, Vec<_>) = rules.iter().partition(|rule| rule.action == RuleAction::Lend);
     let peers = context.items(ListPeers::new()).await?;
     let candidates = context.items(ListRuleCandidates::new()).await?;
@@ -40,150 +40,136 @@ async fn all(context: PageContext) -> PageResult {
     let peer_of = |one: &RuleCandidateJson| peers.iter().find(|peer| peer.peer == one.who);
     let offered: Vec<_> = without_rule.filter_map(|one| Some((peer_of(one)?, &one.selectors[..]))).collect();
     let title = match (refusing.len(), lending.len()) {
-        (0, 0) => locale.say("rules-none"),
-        (no, yes) => locale.say(msg!("page-rules-title", no, yes)),
+        (0, 0) => say("rules-none"),
+        (no, yes) => say(msg!("page-rules-title", no, yes)),
     };
     let content = html! {
-        div.top { h1 { (title) } (company_places(locale, "/rules")) p.lead { (locale.say("page-rules-lead")) } }
+        div.top { h1 { (title) } (company_places("/rules")) (lead_line("page-rules-lead")) }
         section.part {
-            h2 { (locale.say("rules-refuses")) } (ledger(&context, &refusing)) (refuse_form(&context, &peers))
+            (subheading("rules-refuses")) (listed(&context, &refusing)) (refuse_form(&context, &peers))
         }
         section.part {
-            h2 { (locale.say("rules-lends")) }
-            (ledger(&context, &lending))
-            p.soft {
-                (locale.say(if lending.is_empty() && offered.is_empty() {
-                    "page-rules-lend-first"
-                } else {
-                    "page-rules-today"
-                }))
-            }
+            (subheading("rules-lends"))
+            (listed(&context, &lending))
+            (aside(if lending.is_empty() && offered.is_empty() { "page-rules-lend-first" } else { "page-rules-today" }))
             @if !offered.is_empty() { (lend_form(&context, &offered)) }
         }
     };
-    Ok(context.screen(Tab::Companies, &locale.text("page-rules"), &content))
+    Ok(context.screen(Tab::Companies, "page-rules", &content))
 }
 
-fn thing(locale: &Locale, what: &str) -> Markup {
+fn thing(what: &str) -> Markup {
     match what.matches('/').count() {
-        _ if what == "contact/*" => locale.say("page-rules-what-contacts"),
-        0 if THINGS.contains(&what) => locale.say(format!("page-rules-what-{what}")),
-        0 => bdi(&kind_label(locale, what)),
+        _ if what == "contact/*" => say("page-rules-what-contacts"),
+        0 if THINGS.contains(&what) => say(format!("page-rules-what-{what}")),
+        0 => bdi(&kind_label(&locale(), what)),
         1 => bdi(what),
-        _ => mention_own(locale, &[what]),
+        _ => mention_own(&[what]),
     }
 }
 
-fn purposes(locale: &Locale, terms: &[&str]) -> Markup {
+fn purposes(terms: &[&str]) -> Markup {
     if terms == ADS {
-        return locale.say("page-rules-ads");
+        return say("page-rules-ads");
     }
-    either(locale, terms.iter().map(|term| purpose(locale, term)).collect())
+    either(terms.iter().map(|term| purpose(&locale(), term)))
 }
 
-fn either(locale: &Locale, parts: Vec<Markup>) -> Markup {
+fn either(parts: impl Iterator<Item = Markup>) -> Markup {
     html! {
-        @for (place, part) in parts.iter().enumerate() {
-            @if place > 0 { " " (locale.say("page-rules-or")) " " } (part)
+        @for (place, part) in parts.enumerate() {
+            @if place > 0 { " " (say("page-rules-or")) " " } (part)
         }
     }
 }
 
 /// Names a rule, such as "Toits d’Avril" or "Whoever asks for your phone".
-fn name(locale: &Locale, rule: &RuleJson) -> Markup {
+fn name(rule: &RuleJson) -> Markup {
     let (what, terms) = (texts(&rule.what), texts(&rule.purposes));
-    let things = if what.is_empty() {
-        locale.say("page-rules-something")
-    } else {
-        either(locale, what.iter().map(|what| thing(locale, what)).collect())
-    };
-    let wish = html! { (things) " " (purposes(locale, &terms)) };
+    let things =
+        if what.is_empty() { say("page-rules-something") } else { either(what.iter().map(|what| thing(what))) };
+    let wish = html! { (things) " " (purposes(&terms)) };
     match rule.who.as_deref() {
         Some(who) if what.is_empty() && terms.is_empty() => bdi(who),
-        Some(who) => locale.say(msg!("page-rules-when", peer = who, wish)),
-        None if rule.relationship.is_some() => locale.say("rules-stranger"),
-        None => locale.say(msg!("page-rules-whoever", wish)),
+        Some(who) => say(msg!("page-rules-when", peer = who, wish)),
+        None if rule.relationship.is_some() => say("rules-stranger"),
+        None => say(msg!("page-rules-whoever", wish)),
     }
 }
 
-fn ledger(context: &PageContext, rules: &[&RuleJson]) -> Markup {
-    let locale = &context.locale;
-    let line = |rule: &RuleJson| {
-        let (name, lends) = (name(locale, rule), texts(&rule.selectors));
+fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
+    let line = |rule: &&RuleJson| {
+        let (name, lends) = (name(rule), texts(&rule.selectors));
         let day = rule.last;
         html! {
             div.row {
                 h3.name { (name) }
-                form.end method="post" action=(context.to(Url::new("/rules").part(&rule.rule).word("end").as_str())) {
-                    button.second { (locale.say("page-rules-end")) span.unseen { " " (name) } }
+                form.end method="post" action=(context.to(Url::new("/rules").part(&rule.rule).word("end"))) {
+                    button.second { (with_unseen("page-rules-end", name)) }
                 }
             }
             p {
                 @if !lends.is_empty() {
-                    (locale.say(msg!("page-rules-gets", things = mention(locale, &lends)))) " "
+                    (msg!("page-rules-gets", things = mention(&lends))) " "
                 } @else if rule.action == RuleAction::Lend {
-                    (locale.say("page-rules-idle")) " "
+                    (say("page-rules-idle")) " "
                 }
-                (locale.say(msg!("page-rules-answered", count = rule.answered, peer = rule.last_peer.as_text(), day)))
+                (msg!("page-rules-answered", count = rule.answered, peer = rule.last_peer.as_text(), day))
             }
             @for waiting in &rule.waiting {
                 @let ask = Url::new("/asks").part(&waiting.ask);
-                p { b { (locale.about("page-rules-waiting", &waiting.peer)) } }
-                form.actions method="post" action=(context.to(ask.clone().word("why").as_str())) {
-                    button { (locale.about("page-rules-waiting-no", &waiting.peer)) }
-                    (locale.link(ask.as_str(), "page-ask-see"))
-                }
+                p { b { (say_about("page-rules-waiting", &waiting.peer)) } }
+                @let decline = say_about("page-rules-waiting-no", &waiting.peer);
+                (context.confirm(ask.clone().word("why"), &[], decline, ask, "page-ask-see"))
             }
         }
     };
-    html! { @if !rules.is_empty() { ul.ledger { @for rule in rules { li { (line(rule)) } } } } }
+    html! { @if !rules.is_empty() { (ledger(rules, line)) } }
 }
 
 fn refuse_form(context: &PageContext, peers: &[PeerJson]) -> Markup {
     let peers = peers.iter().filter(|peer| peer.state != PeerState::Closed && !peer.kind.is(NodeKind::Agent));
-    let locale = &context.locale;
     let fields = html! {
         div.field {
-            label for="no" { (locale.hinted("page-rules-who", "page-rules-who-hint")) }
+            label for="no" { (hinted("page-rules-who", "page-rules-who-hint")) }
             select #no name="no" required {
-                option value="" { (locale.say("page-rules-choose")) }
+                option value="" { (say("page-rules-choose")) }
                 @for peer in peers {
                     option value={ "who " (peer.id) } { (peer.peer) }
                 }
-                optgroup label=(locale.text("page-rules-by-thing")) {
-                    @for what in THINGS { option value={ "what " (what) } { (thing(locale, what)) } }
+                optgroup label=(say_text("page-rules-by-thing")) {
+                    @for what in THINGS { option value={ "what " (what) } { (thing(what)) } }
                 }
-                optgroup label=(locale.text("page-rules-by-purpose")) {
-                    option value={ "for " (ADS.join(" ")) } { (purposes(locale, &ADS)) }
+                optgroup label=(say_text("page-rules-by-purpose")) {
+                    option value={ "for " (ADS.join(" ")) } { (purposes(&ADS)) }
                     @for term in Purpose::all().filter(|term| !ADS.contains(term)) {
-                        option value={ "for " (term) } { (purposes(locale, &[term])) }
+                        option value={ "for " (term) } { (purposes(&[term])) }
                     }
                 }
             }
         }
     };
-    context.drawer(locale.say("page-rules-refuse"), "/rules", "page-rules-refuse-do", fields)
+    context.drawer("page-rules-refuse", "/rules", "page-rules-refuse-do", fields)
 }
 
 fn lend_form(context: &PageContext, offered: &[(&PeerJson, &[String])]) -> Markup {
-    let locale = &context.locale;
     let fields = html! {
         fieldset.part {
-            legend { (locale.say("page-rules-which")) }
-            p { (locale.say("rules-limits")) }
+            (legend("page-rules-which"))
+            (paragraph("rules-limits"))
             div.choices {
                 @for (peer, selectors) in offered {
                     @let id = &peer.id;
                     @let hint = html! {
-                        (locale.say(msg!("page-rules-gets", things = mention(locale, &texts(selectors))))) " "
-                        (identity(locale, peer))
+                        (msg!("page-rules-gets", things = mention(&texts(selectors)))) " "
+                        (identity(peer))
                     };
-                    (Choice::new("radio", "again", id, id).required(true).titled(bdi(&peer.peer), hint))
+                    (Choice::radio("again", id, id).required(true).titled(bdi(&peer.peer), hint))
                 }
             }
         }
     };
-    context.drawer(locale.say("page-rules-lend"), "/rules", "page-rules-lend-do", fields)
+    context.drawer("page-rules-lend", "/rules", "page-rules-lend-do", fields)
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
@@ -195,54 +181,54 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
         None => AddRule::new(RuleAction::Lend).who(sent.all("again").first()),
     };
     context.call(rule).await?;
-    Ok(context.done("/rules", context.locale.say("page-rules-added")))
+    Ok(context.done("/rules", "page-rules-added"))
 }
 
 async fn end(context: PageContext, id: String) -> PageResult {
     context.call(RemoveRule { id }).await?;
-    Ok(context.done("/rules", context.locale.say("rules-ended")))
+    Ok(context.done("/rules", "rules-ended"))
 }
 
 async fn keep(context: PageContext, id: String) -> PageResult {
     context.call(KeepRuleLoan { id }).await?;
-    Ok(context.done("/", context.locale.say("rules-kept")))
+    Ok(context.done("/", "rules-kept"))
 }
 
 /// Returns a news item for each loan by a rule, until the person keeps or revokes it.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (loans, locale) = (reader.items(ListRuleLoans::new()).await?, &reader.locale);
+    let loans = reader.items(ListRuleLoans::new()).await?;
     let item = |loan: &RuleLoanJson| {
         let (peer, selectors, grant) = (&loan.peer, texts(&loan.selectors), &loan.grant);
-        let (things, day) = (mention(locale, &selectors), loan.at);
-        let line = locale.say(msg!("page-rules-lent-what", things, purpose = purpose(locale, &loan.purpose), day));
+        let (things, day) = (mention(&selectors), loan.at);
+        let line = msg!("page-rules-lent-what", things, purpose = purpose(&locale(), &loan.purpose), day);
         let actions = html! {
             @if loan.active {
-                a.button href=(take_back_path(peer, &loan.selectors)) { (locale.say("page-rules-take-back")) }
+                (button_to(take_back_path(peer, &loan.selectors), "page-rules-take-back"))
             }
-            form method="post" action=(reader.to(&format!("/rules/keep/{grant}"))) {
-                button.second { (locale.say("page-rules-keep")) }
+            form method="post" action=(reader.to(format!("/rules/keep/{grant}"))) {
+                (second_button("page-rules-keep"))
             }
-            (locale.link("/rules", "page-rules"))
+            (link_to("/rules", "page-rules"))
         };
-        let end = if loan.active { locale.until(time(&loan.until)) } else { locale.say("rules-loan-over") };
+        let end = if loan.active { locale().until(time(&loan.until)) } else { say("rules-loan-over") };
         // Each loan has a link of its own, so that each is notified.
-        Item::new(Rank::ByRule, locale.about("page-rules-lent", peer), format!("{}#{grant}", company_path(peer)), line)
+        Item::new(Rank::ByRule, say_about("page-rules-lent", peer), format!("{}#{grant}", company_path(peer)), line)
             .end(end)
             .actions(actions)
-            .notice(locale.text(msg!("page-rules-lent", peer)), locale.text("page-rules-notice"))
+            .notice(msg!("page-rules-lent", peer), "page-rules-notice")
     };
     Ok(loans.iter().map(item).collect())
 }
 
 /// Renders the warnings about an ask, which go above the question.
-pub fn flags(locale: &Locale, flags: &[AskFlagJson]) -> Markup {
+pub fn flags(flags: &[AskFlagJson]) -> Markup {
     html! {
         @if !flags.is_empty() {
             section.note {
-                h2 { (locale.say("page-rules-flags")) }
+                (subheading("page-rules-flags"))
                 @for flag in flags {
-                    @let things = html! { b { (mention_own(locale, &texts(&flag.selectors))) } };
-                    p { (locale.say(msg!(format!("rules-beyond-{}", flag.beyond), things))) }
+                    @let things = html! { b { (mention_own(&texts(&flag.selectors))) } };
+                    p { (msg!(format!("rules-beyond-{}", flag.beyond), things)) }
                 }
             }
         }

@@ -235,7 +235,7 @@ impl Page {
 
     /// Listens on its former port, if the page was ever opened. The node runs even if that fails.
     pub async fn resume(&self) {
-        if self.server().home.join(FILE).exists()
+        if self.home().join(FILE).exists()
             && let Err(error) = self.listen().await
         {
             tracing::warn!(why = %error, "the page can't be opened");
@@ -253,7 +253,7 @@ impl Page {
         self.listen()
             .await
             .map_err(|error| NodeRefusal::Internal { what: format!("the page can't listen: {error}") })?;
-        Ok(format!("http://{}/in/{}", self.place().host(), self.server().auth.ticket()))
+        Ok(format!("http://{}/in/{}", self.place().host(), self.auth().ticket()))
     }
 
     /// Returns when the requests that are under way have their answers.
@@ -291,7 +291,7 @@ impl Page {
     /// Stores the passphrase in the keyring, or removes it if given `None`. Returns whether that succeeded. After a
     /// failure the keyring is not used.
     pub async fn set_keyring(&self, passphrase: Option<Zeroizing<String>>) -> bool {
-        let (home, wanted) = (self.server().home.clone(), passphrase.is_some());
+        let (home, wanted) = (self.home().to_owned(), passphrase.is_some());
         let done = spawn_blocking(move || keyring::set(&home, passphrase.as_deref().map(String::as_str)))
             .await
             .unwrap_or(false);
@@ -302,7 +302,7 @@ impl Page {
 
     /// Unlocks the node with the keyring's passphrase, if the person chose that. Returns whether it succeeded.
     pub(crate) async fn open_by_keyring(&self) -> bool {
-        let (home, chosen) = (self.server().home.clone(), self.uses_keyring());
+        let (home, chosen) = (self.home().to_owned(), self.uses_keyring());
         let Ok(Some(passphrase)) = spawn_blocking(move || chosen.then(|| keyring::get(&home))?).await else {
             return false;
         };
@@ -311,7 +311,7 @@ impl Page {
 
     /// Makes Allod start at login. If that fails, it still starts when it is opened.
     pub(crate) async fn start_at_login(&self) {
-        let home = self.server().home.clone();
+        let home = self.home().to_owned();
         let _ = spawn_blocking(move || Autostart::on_desktop(&home).map(|entry| entry.install(None))).await;
     }
 
@@ -336,7 +336,7 @@ impl Page {
             // Whoever has the old port learns the old name from a bookmark, and could use it to get the next cookie.
             self.place().name = Place::new(Lang::English).name;
         }
-        if moved && !self.server().first.is_under_way() {
+        if moved && !self.first().is_under_way() {
             self.settle();
         }
         let room = Arc::new(Semaphore::new(CONNECTIONS_MAX));
@@ -410,5 +410,6 @@ fn router(page: Page) -> Router {
 
 async fn under_way(State(page): State<Page>, request: Request, next: Next) -> Response {
     let _answering = page.server().answering.read().await;
-    next.run(request).await
+    // The guard has screens of its own.
+    page.locale().scope(next.run(request)).await
 }

@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{
-    letter_format,
+    Message, letter_format,
     terms::{receipt_id, receipt_text, title},
     things::purpose,
 };
@@ -21,8 +21,8 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Item, Locale, Page, PageContext, PageResult, Rank, Reader, Tab, back, bdi, company_places,
-        get, get_post, go, marked, mention_own, post, texts,
+        Choice, FormData, Item, Page, PageContext, PageResult, Rank, Reader, Select, Tab, bdi, company_places, get,
+        get_post, go, marked, mention_own, parts::*, post, texts,
     },
 };
 
@@ -48,22 +48,18 @@ pub fn path(id: &str) -> String {
 }
 
 /// Renders a clause. A custom clause is quoted, since a company may have written it.
-fn sentence(locale: &Locale, clause: &ClauseJson) -> Markup {
-    let said = clause.said(locale.lang());
+fn sentence(clause: &ClauseJson) -> Markup {
+    let said = clause.said(locale().lang());
     html! { @if clause.is_own() { q { (bdi(&said)) } } @else { (said) } }
 }
 
 /// Renders clauses as a numbered list.
-pub fn numbered(locale: &Locale, clauses: &[ClauseJson]) -> Markup {
-    html! { ol.terms { @for clause in clauses { li { span { (sentence(locale, clause)) } } } } }
+pub fn numbered(clauses: &[ClauseJson]) -> Markup {
+    html! { ol.terms { @for clause in clauses { li { span { (sentence(clause)) } } } } }
 }
 
-fn standing(locale: &Locale, one: &ProposalJson) -> Markup {
-    locale.about(&one.standing(), &one.who)
-}
-
-fn choice(kind: &str, name: &str, value: &str, is_checked: bool, label: Markup, hint: Markup) -> Markup {
-    Choice::new(kind, name, value, value).checked(is_checked).required(kind == "radio").titled(label, hint)
+fn standing(one: &ProposalJson) -> Message {
+    msg!(one.standing(), peer = &one.who)
 }
 
 /// The person's default. A company has none.
@@ -72,7 +68,7 @@ fn default_of(sets: &[TermsJson]) -> Option<&TermsJson> {
 }
 
 async fn mine(context: PageContext) -> PageResult {
-    let (locale, sets) = (&context.locale, context.items(ListTerms::new()).await?);
+    let sets = context.items(ListTerms::new()).await?;
     let mut proposals = context.at_least(LISTED_MAX, ListProposals::new()).await?;
     proposals.reverse();
     proposals.sort_by_key(|one| (one.answers.is_empty(), one.ended));
@@ -80,17 +76,17 @@ async fn mine(context: PageContext) -> PageResult {
     let companies = if default.is_some() { context.page.features().addressees(&context).await? } else { Vec::new() };
     let content = html! {
         div.top {
-            h1 { (locale.say(msg!("terms-page-title", count = default.map_or(0, |set| set.clauses.len())))) }
-            (company_places(locale, "/terms"))
-            @if default.is_some() { p.lead { (locale.say("terms-page-lead")) } }
+            h1 { (msg!("terms-page-title", count = default.map_or(0, |set| set.clauses.len()))) }
+            (company_places("/terms"))
+            @if default.is_some() { (lead_line("terms-page-lead")) }
         }
         @if let Some(set) = default {
             ul.ledger {
                 @for clause in &set.clauses {
-                    @let kept = locale.say(format!("terms-kept-{}", clause.kept_by));
+                    @let kept = say(format!("terms-kept-{}", clause.kept_by));
                     li {
                         div.row {
-                            h2.name { (sentence(locale, clause)) }
+                            h2.name { (sentence(clause)) }
                             p.end {
                                 @match clause.kept_by.known() {
                                     Some(Enforcement::Software) => span.best { (kept) },
@@ -99,31 +95,31 @@ async fn mine(context: PageContext) -> PageResult {
                                 }
                             }
                         }
-                        p { (locale.say(format!("terms-behind-{}", clause.clause))) }
+                        p { (say(format!("terms-behind-{}", clause.clause))) }
                     }
                 }
             }
             @for other in sets.iter().filter(|other| other.terms != set.terms && !other.default_for.is_empty()) {
                 details {
                     summary {
-                        span { (locale.say(msg!("terms-page-other", name = title(&other.terms, locale.lang())))) }
+                        span { (msg!("terms-page-other", name = title(&other.terms, locale().lang()))) }
                     }
-                    div.opened { (numbered(locale, &other.clauses)) }
+                    div.opened { (numbered(&other.clauses)) }
                 }
             }
-            div.actions { a.button href="/terms/choose" { (locale.say("terms-page-choose")) } }
+            (action_to("/terms/choose", "terms-page-choose"))
         }
         section.part {
-            h2 { (locale.say("terms-page-who")) }
+            (subheading("terms-page-who"))
             @if proposals.is_empty() {
-                p { (locale.say("terms-no-agreements")) }
+                (paragraph("terms-no-agreements"))
             } @else {
                 ul.ledger {
                     @for one in context.paged(&proposals) {
                         li {
                             div.row {
-                                a href=(path(&one.proposal)) { (standing(locale, one)) }
-                                span.end.until { b { (locale.day(&one.at)) } }
+                                (link_to(path(&one.proposal), standing(one)))
+                                span.end.until { b { (locale().day(&one.at)) } }
                             }
                         }
                     }
@@ -131,32 +127,23 @@ async fn mine(context: PageContext) -> PageResult {
                 (context.pager(proposals.len()))
             }
             @if let Some(set) = default.filter(|_| !companies.is_empty()) {
-                details {
-                    summary { (locale.say("terms-page-propose")) }
-                    form.opened method="post" action=(context.to("/terms/propose")) {
-                        input type="hidden" name="terms" value=(set.terms);
-                        div.field {
-                            label for="who" { (locale.hinted("terms-page-which", "terms-page-which-hint")) }
-                            select #who name="who" {
-                                @for (handle, name) in &companies { option value=(handle) { (name) } }
-                            }
-                        }
-                        (locale.submit("terms-page-propose-do"))
-                    }
-                }
+                @let who = Select::new("who", hinted("terms-page-which", "terms-page-which-hint"))
+                    .options(companies.iter().map(|(handle, name)| (handle, html! { (name) })));
+                @let fields = html! { (hidden_field("terms", &set.terms)) (who) };
+                (context.folded_form("terms-page-propose", "/terms/propose", "terms-page-propose-do", fields))
             }
         }
         @if default.is_some() {
             section.part {
-                h2 { (locale.say("terms-page-rules")) } p { (locale.link("/rules", "terms-page-rules-see")) }
+                (subheading("terms-page-rules")) (link_line("/rules", "terms-page-rules-see"))
             }
         }
     };
-    Ok(context.screen(Tab::Companies, &locale.text("terms-page"), &content))
+    Ok(context.screen(Tab::Companies, "terms-page", &content))
 }
 
 async fn choose(context: PageContext) -> PageResult {
-    let (locale, sets) = (&context.locale, context.items(ListTerms::new()).await?);
+    let sets = context.items(ListTerms::new()).await?;
     let now = default_of(&sets).map_or(&[][..], |set| &set.clauses);
     let has = |word: &str| now.iter().any(|clause| clause.clause == word);
     let ready = &sets[..sets::READY.len().min(sets.len())];
@@ -169,57 +156,55 @@ async fn choose(context: PageContext) -> PageResult {
     let own = now.iter().filter(|clause| clause.is_own());
     let own: Vec<String> = own.map(|one| one.sentences.values().cloned().collect::<Vec<_>>().join(" | ")).collect();
     let content = html! {
-        (back("/terms", locale.say("terms-page")))
+        (back("/terms", "terms-page"))
         form.stack method="post" action=(context.to("/terms/choose")) {
             fieldset.part {
-                legend { h1 { (locale.say("terms-page-what")) } }
-                p { (locale.say("terms-page-what-lead")) }
+                legend { h1 { (say("terms-page-what")) } }
+                (paragraph("terms-page-what-lead"))
                 div.choices {
                     @for set in ready {
-                        @let hint = locale.say(format!("terms-hint-{}", set.terms.to_lowercase()));
-                        (choice(
-                            "radio",
-                            "set",
-                            &set.terms,
-                            base.is_some_and(|base| base.terms == set.terms),
-                            bdi(&title(&set.terms, locale.lang())),
-                            hint,
-                        ))
+                        @let hint = say(format!("terms-hint-{}", set.terms.to_lowercase()));
+                        (Choice::radio("set", &set.terms, &set.terms)
+                            .checked(base.is_some_and(|base| base.terms == set.terms))
+                            .required(true)
+                            .titled(bdi(&title(&set.terms, locale().lang())), hint))
                     }
                 }
             }
             fieldset.part {
-                legend { (locale.say("terms-page-more")) }
+                (legend("terms-page-more"))
                 div.choices {
                     @for ready in EXTRAS.into_iter().chain(added).filter_map(Ready::named) {
                         @let clause = ClauseJson::from(&ready.clause());
                         @let hint = html! {
-                            (locale.say(format!("terms-hint-{}", clause.kept_by))) " "
-                            (locale.say(format!("terms-behind-{}", ready.word)))
+                            (say(format!("terms-hint-{}", clause.kept_by))) " "
+                            (say(format!("terms-behind-{}", ready.word)))
                         };
-                        (choice("checkbox", "clause", ready.word, has(ready.word), sentence(locale, &clause), hint))
+                        (Choice::checkbox("clause", ready.word, ready.word)
+                            .checked(has(ready.word))
+                            .titled(sentence(&clause), hint))
                     }
                 }
                 details open[!own.is_empty()] {
-                    summary { (locale.say("terms-page-own")) }
+                    (summary_line("terms-page-own"))
                     div.opened {
                         @for (place, words) in own.iter().map(String::as_str).chain([""]).enumerate() {
                             div.field {
                                 label for={ "own" (place) } {
-                                    (locale.hinted("terms-page-own-label", "terms-behind-own"))
+                                    (hinted("terms-page-own-label", "terms-behind-own"))
                                 }
                                 input id={ "own" (place) } name="clause" value=(words) maxlength="500"
                                     pattern=r".*\S +\S.*";
                             }
                         }
-                        p.soft { (locale.say("terms-own-words")) }
+                        (aside("terms-own-words"))
                     }
                 }
             }
-            (locale.submit_or("terms-page-use", "/terms", "terms-page-leave"))
+            (submit_or("terms-page-use", "/terms", "terms-page-leave"))
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("terms-page-what"), &content))
+    Ok(context.question(Tab::Companies, "terms-page-what", &content))
 }
 
 async fn keep(context: PageContext, sent: FormData) -> PageResult {
@@ -233,15 +218,15 @@ async fn keep(context: PageContext, sent: FormData) -> PageResult {
     };
     context.call(SetDefaultTerms::new(name)).await?;
     let said = if name == sets::BUILT_IN { "terms-chosen-built-in" } else { "terms-chosen" };
-    Ok(context.tell("/terms", context.locale.say(said)))
+    Ok(context.tell("/terms", said))
 }
 
 async fn propose(context: PageContext, sent: FormData) -> PageResult {
     let (who, terms) = (sent.one("who"), sent.one("terms"));
     match context.try_call(ProposeTerms::new(who, terms)).await {
-        Ok(answer) => Ok(go(&path(&answer.proposal))),
+        Ok(answer) => Ok(go(path(&answer.proposal))),
         Err(ClientError::Answered(error)) if needs_letter(&error.id) => {
-            Ok(go(Url::new("/terms/letter").with("who", who).with("terms", terms).as_str()))
+            Ok(go(Url::new("/terms/letter").with("who", who).with("terms", terms)))
         }
         Err(error) => Err(context.trouble(&error)),
     }
@@ -252,7 +237,7 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
         let AskDetailJson { ask, under, .. } = context.call(ShowAsk::new(&id)).await?;
         return Ok(match under.filter(|choice| choice.state == TermsState::Differs) {
             Some(choice) => question(&context, &id, &ask.peer, &choice.changes, Some(&ask)).await?,
-            None => go(Url::new("/asks").part(&id).as_str()),
+            None => go(Url::new("/asks").part(&id)),
         });
     }
     let one = context.call(ShowProposal::new(&id)).await?;
@@ -265,31 +250,30 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
     }
     let mut loans = context.at_least(LISTED_MAX, ListGrants::new().peer(&one.who)).await?;
     loans.retain(|loan| one.hash.as_ref() == Some(&loan.agreement));
-    let locale = &context.locale;
     let content = html! {
-        (back("/terms", locale.say("terms-page")))
-        div.top { h1 { (standing(locale, &one)) } p.lead { (locale.day(&one.at)) } }
-        (numbered(locale, &one.clauses))
-        @if let Some(day) = one.until { p { (locale.say(msg!("terms-until", day))) } }
-        (machine_lines(locale, one.clauses.iter().collect()))
+        (back("/terms", "terms-page"))
+        div.top { h1 { (standing(&one)) } p.lead { (locale().day(&one.at)) } }
+        (numbered(&one.clauses))
+        @if let Some(day) = one.until { p { (msg!("terms-until", day)) } }
+        (machine_lines(one.clauses.iter().collect()))
         @if !one.answers.is_empty() {
-            form.actions method="post" action=(context.to(&path(&id))) {
-                button name="answer" value="accept" { (locale.say("terms-page-sign")) }
-                button.second name="answer" value="decline" { (locale.say("page-ask-no")) }
+            form.actions method="post" action=(context.to(path(&id))) {
+                button name="answer" value="accept" { (say("terms-page-sign")) }
+                (value_button("answer", "decline", "page-ask-no"))
             }
         }
         @if !loans.is_empty() {
             section.part {
-                h2 { (locale.say("terms-page-receipts")) }
-                p { (locale.say("terms-page-receipts-lead")) }
+                (subheading("terms-page-receipts"))
+                (paragraph("terms-page-receipts-lead"))
                 ul.ledger {
                     @for loan in context.paged(&loans) {
                         @let file = format!("/receipts/{}", loan.grant);
                         li {
                             div.row {
-                                @let things = mention_own(locale, &texts(&loan.selectors));
-                                (locale.link(&file, msg!("terms-page-receipt", day = loan.from, things)))
-                                a.end href={ (file) "?format=iso27560" } { (locale.say("terms-page-receipt-data")) }
+                                @let things = mention_own(&texts(&loan.selectors));
+                                (link_to(&file, msg!("terms-page-receipt", day = loan.from, things)))
+                                a.end href={ (file) "?format=iso27560" } { (say("terms-page-receipt-data")) }
                             }
                         }
                     }
@@ -298,21 +282,21 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
             }
         }
     };
-    Ok(context.screen(Tab::Companies, &locale.text("terms-page"), &content))
+    Ok(context.screen(Tab::Companies, "terms-page", &content))
 }
 
-fn machine_lines(locale: &Locale, clauses: Vec<&ClauseJson>) -> Markup {
+fn machine_lines(clauses: Vec<&ClauseJson>) -> Markup {
     html! {
         @if !clauses.is_empty() {
             details {
-                summary { (locale.say("terms-page-machine")) }
+                (summary_line("terms-page-machine"))
                 div.opened { @for clause in clauses { p.soft { (bdi(&clause.machine)) } } }
             }
         }
     }
 }
 
-/// Shows how a company's terms differ, and asks what the person answers. `ask` is null if no ask waits for it.
+/// Shows how a company's terms differ, and asks what the person answers. An `ask` may be waiting for it.
 async fn question(
     context: &PageContext,
     id: &str,
@@ -321,81 +305,75 @@ async fn question(
     ask: Option<&AskJson>,
 ) -> PageResult {
     let known = context.peer(peer).await?;
-    let locale = &context.locale;
-    let say = |id: &str| locale.say(msg!(id, peer, count = changes.len()));
-    let side = |clause: &Option<ClauseJson>| match clause {
-        Some(clause) => sentence(locale, clause),
-        None => html! { span.soft { (locale.say("terms-says-nothing")) } },
-    };
-    let heading = |change: &TermsChangeJson| match (&change.person, &change.company) {
-        (_, Some(new)) if locale.has(&format!("terms-wants-{}", new.clause)) => format!("terms-wants-{}", new.clause),
-        (Some(_), Some(_)) => "terms-page-changed".to_owned(),
-        (None, _) => "terms-page-added".to_owned(),
-        (_, None) => "terms-page-dropped".to_owned(),
+    let about = |id: &str| msg!(id, peer, count = changes.len());
+    let side = |clause: &Option<ClauseJson>| clause.as_ref().map_or_else(|| soft("terms-says-nothing"), sentence);
+    let topic = |change: &TermsChangeJson| match (&change.person, &change.company) {
+        (_, Some(new)) if locale().has(&format!("terms-wants-{}", new.clause)) => {
+            say(format!("terms-wants-{}", new.clause))
+        }
+        (Some(_), Some(_)) => say("terms-page-changed"),
+        (None, _) => say("terms-page-added"),
+        (_, None) => say("terms-page-dropped"),
     };
     let asked: Vec<&str> = ask.iter().flat_map(|ask| &ask.selectors).map(|one| one.selector.as_str()).collect();
     let content = html! {
-        (back("/terms", locale.say("terms-page")))
+        (back("/terms", "terms-page"))
         div.top {
-            h1 { (say("terms-page-differs")) }
+            h1 { (about("terms-page-differs")) }
             @if let Some(ask) = ask {
                 p.lead {
-                    (locale.say(msg!("terms-page-asks", things = marked(mention_own(locale, &asked))))) " "
-                    (locale.say(msg!("page-ask-purpose", purpose = purpose(locale, &ask.purpose))))
+                    (msg!("terms-page-asks", things = marked(mention_own(&asked)))) " "
+                    (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose)))
                 }
             }
-            p.soft { (identity(locale, &known)) }
+            (aside(identity(&known)))
         }
         @for change in changes {
             section.part {
-                h2 { (locale.say(heading(change))) }
+                h2 { (topic(change)) }
                 dl.record {
-                    div { dt { (locale.say("terms-page-you-say")) } dd { (side(&change.person)) } }
-                    div { dt { (locale.say("terms-page-it-says")) } dd { (side(&change.company)) } }
+                    (detail("terms-page-you-say", side(&change.person)))
+                    (detail("terms-page-it-says", side(&change.company)))
                 }
             }
         }
-        (machine_lines(locale, changes.iter().filter_map(|change| change.company.as_ref()).collect()))
-        form.stack method="post" action=(context.to(&path(id))) {
-            input type="hidden" name="ask" value=(ask.map_or("", |ask| &ask.ask));
+        (machine_lines(changes.iter().filter_map(|change| change.company.as_ref()).collect()))
+        form.stack method="post" action=(context.to(path(id))) {
+            (hidden_field("ask", ask.map_or("", |ask| &ask.ask)))
             fieldset.part {
-                legend { (locale.say("terms-page-answer")) }
+                (legend("terms-page-answer"))
                 div.choices {
                     @for answer in ["accept", "decline"].into_iter().chain(ask.map(|_| "no")) {
-                        (choice(
-                            "radio",
-                            "answer",
-                            answer,
-                            false,
-                            say(&format!("terms-page-{answer}")),
-                            say(&format!("terms-page-{answer}-hint")),
-                        ))
+                        @let id = format!("terms-page-{answer}");
+                        (Choice::radio("answer", answer, answer)
+                            .required(true)
+                            .titled(about(&id), about(&format!("{id}-hint"))))
                     }
                 }
             }
             div.actions {
-                button { span { (say("terms-page-answer-do")) } } (locale.link("/", "page-ask-later"))
+                button { span { (about("terms-page-answer-do")) } } (link_to("/", "page-ask-later"))
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text(msg!("terms-is-countered-out", peer)), &content))
+    Ok(context.question(Tab::Companies, msg!("terms-is-countered-out", peer), &content))
 }
 
 async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {
     let ask = Url::new("/asks").part(sent.one("ask"));
     if sent.one("answer") == "no" {
-        return Ok(go(ask.word("no").as_str()));
+        return Ok(go(ask.word("no")));
     }
     let Some(answer) = TermsAnswerWord::parse(sent.one("answer")) else { return one(context, id, sent).await };
     let proposal = context.call(AnswerProposal::new(id, answer)).await?;
-    Ok(if sent.one("ask").is_empty() { go(&path(&proposal.proposal)) } else { go(ask.as_str()) })
+    Ok(if sent.one("ask").is_empty() { go(path(&proposal.proposal)) } else { go(ask) })
 }
 
 async fn download_receipt(context: PageContext, id: String, wanted: FormData) -> PageResult {
     let data = context.call(ShowReceipt::new(&id)).await?;
     let (kind, extension, body) = match wanted.one("format") {
         "iso27560" => ("application/ld+json", "jsonld", format!("{data:#}\n")),
-        _ => ("text/plain; charset=utf-8", "txt", receipt_text(&data, context.locale.lang())),
+        _ => ("text/plain; charset=utf-8", "txt", receipt_text(&data, locale().lang())),
     };
     Ok(letter_format::attachment(&format!("{}.{extension}", receipt_id(&data)), kind, body))
 }
@@ -404,7 +382,7 @@ async fn download_receipt(context: PageContext, id: String, wanted: FormData) ->
 pub fn before_ask(detail: &AskDetailJson) -> Option<Response> {
     let choice = detail.under.as_ref().filter(|choice| choice.needs_answer())?;
     let id = &detail.ask.ask;
-    Some(go(Url::new("/terms").part(choice.proposal.as_deref().unwrap_or(id)).with("ask", id).as_str()))
+    Some(go(Url::new("/terms").part(choice.proposal.as_deref().unwrap_or(id)).with("ask", id)))
 }
 
 /// Whether an ask cannot be answered because its terms are not signed.
@@ -417,45 +395,31 @@ fn is_unsigned(under: &TermsChoiceJson) -> bool {
         || matches!(under.state.known(), Some(TermsState::Proposed | TermsState::Declined | TermsState::CannotSign))
 }
 
-/// The part of an ask's form that shows the terms.
-pub fn in_ask(locale: &Locale, detail: &AskDetailJson) -> Markup {
-    detail.under.as_ref().map(|under| going_with(locale, under, &detail.ask.peer)).unwrap_or_default()
-}
-
 /// The part of a form that shows the terms of a loan. Where they are not signed, its input `terms` offers the basic
 /// ones.
-pub fn going_with(locale: &Locale, under: &TermsChoiceJson, peer: &str) -> Markup {
-    let say = |id: &str| locale.about(id, peer);
+pub fn going_with(under: &TermsChoiceJson, peer: &str) -> Markup {
     html! {
         section.part {
-            h2 { (locale.say("terms-page-go-with")) }
-            (numbered(locale, &under.clauses))
-            p { b { (say(&under.standing())) } }
+            (subheading("terms-page-go-with"))
+            (numbered(&under.clauses))
+            p { b { (msg!(under.standing(), peer)) } }
             @if is_unsigned(under) {
-                (choice(
-                    "checkbox",
-                    "terms",
-                    sets::BUILT_IN,
-                    false,
-                    say("terms-page-anyway"),
-                    say("terms-hint-built-in"),
-                ))
+                (Choice::checkbox("terms", sets::BUILT_IN, sets::BUILT_IN)
+                    .titled(msg!("terms-page-anyway", peer), msg!("terms-hint-built-in", peer)))
             }
-            details { summary { (say("terms-page-broken")) } div.opened { p { (say("terms-page-broken-then")) } } }
+            (folded(msg!("terms-page-broken", peer), paragraph(msg!("terms-page-broken-then", peer))))
         }
     }
 }
 
 /// Returns a news item for each proposal that waits for an answer.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (locale, mut news) = (&reader.locale, Vec::new());
+    let mut news = Vec::new();
     for state in [OpenProposalState::Countered, OpenProposalState::Proposed] {
         let listed = reader.all(ListProposals::new().state(state)).await?;
         for one in listed.into_iter().filter(|one| !one.answers.is_empty()) {
-            let item =
-                Item::new(Rank::Waits, standing(locale, &one), path(&one.proposal), locale.say("terms-page-waits"));
-            let title = locale.text(msg!(one.standing(), peer = &one.who));
-            news.push(item.notice(title, locale.text("terms-page-waits")));
+            let item = Item::new(Rank::Waits, standing(&one), path(&one.proposal), "terms-page-waits");
+            news.push(item.notice(standing(&one), "terms-page-waits"));
         }
     }
     Ok(news)

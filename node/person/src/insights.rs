@@ -1,6 +1,6 @@
 //! SQL queries, and sums of what the user spent and used.
 
-mod contracts;
+pub(crate) mod contracts;
 mod health;
 pub mod routes;
 #[cfg(not(target_arch = "wasm32"))]

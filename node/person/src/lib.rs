@@ -54,3 +54,7 @@ pub fn with_hooks(hooks: Hooks) -> Hooks {
         ..hooks
     }
 }
+
+fn non_empty(text: &str) -> Option<String> {
+    (!text.is_empty()).then(|| text.to_owned())
+}

@@ -9,7 +9,7 @@ pub mod routes;
 use std::time::Duration;
 
 use allod_api::MailboxState;
-use allod_app::server::{Api, rows::Row};
+use allod_app::server::{Api, Reply, rows::Row};
 use allod_core::failure::{Failure, NodeRefusal};
 pub use allod_mail::Service;
 use allod_mail::{Account, Error};
@@ -59,30 +59,29 @@ pub const fn state_after(error: &Error) -> MailboxState {
     }
 }
 
-pub async fn all(api: &Api) -> Result<Vec<Mailbox>, Failure> {
+pub async fn all(api: &Api) -> Reply<Vec<Mailbox>> {
     Ok(api.row::<Mailboxes>().await?.all)
 }
 
-async fn find(api: &Api, address: &str) -> Result<Option<Mailbox>, Failure> {
+async fn find(api: &Api, address: &str) -> Reply<Option<Mailbox>> {
     Ok(all(api).await?.into_iter().find(|one| one.account.address.eq_ignore_ascii_case(address.trim())))
 }
 
-pub async fn get(api: &Api, address: &str) -> Result<Mailbox, Failure> {
+pub async fn get(api: &Api, address: &str) -> Reply<Mailbox> {
     find(api, address).await?.ok_or_else(|| NodeRefusal::NoMailbox { mailbox: address.to_owned() }.into())
 }
 
-pub async fn account(api: &Api, address: &str) -> Result<Account, Failure> {
-    Ok(get(api, address).await?.account)
+pub async fn named_or_all(api: &Api, address: Option<&str>) -> Reply<Vec<Mailbox>> {
+    match address {
+        Some(address) => Ok(vec![get(api, address).await?]),
+        None => all(api).await,
+    }
 }
 
 /// The account to send through: the one that is named, or else the only one that can send.
-pub async fn sender(api: &Api, from: Option<&str>) -> Result<Account, Failure> {
-    let mailboxes = match from {
-        Some(address) => vec![get(api, address).await?],
-        None => all(api).await?,
-    };
+pub async fn sender(api: &Api, from: Option<&str>) -> Reply<Account> {
     let (able, unable): (Vec<_>, Vec<_>) =
-        mailboxes.into_iter().map(|one| one.account).partition(|account| account.smtp.is_some());
+        named_or_all(api, from).await?.into_iter().map(|one| one.account).partition(|account| account.smtp.is_some());
     match (&able[..], unable.first()) {
         ([only], _) => Ok(only.clone()),
         ([first, ..], _) => Err(NodeRefusal::SeveralMailboxes { first: first.address.clone() }.into()),
@@ -93,7 +92,7 @@ pub async fn sender(api: &Api, from: Option<&str>) -> Result<Account, Failure> {
 
 /// Notes how a check went, and how many mails were read in all. A check with settings that were replaced meanwhile
 /// says nothing about the new ones, and is ignored.
-pub async fn report(api: &Api, mailbox: &Mailbox, state: MailboxState, mails: Option<u64>) -> Result<(), Failure> {
+pub async fn report(api: &Api, mailbox: &Mailbox, state: MailboxState, mails: Option<u64>) -> Reply<()> {
     let (revision, now) = (mailbox.revision, api.now());
     let change = move |row: &mut Mailboxes| {
         let Some(one) = row.all.iter_mut().find(|one| one.revision == revision) else { return };

@@ -9,7 +9,7 @@ use allod_app::{
     server::{Api, Reply, Routes, bad_parameter, page},
 };
 use allod_core::{
-    failure::{Failure, NodeRefusal},
+    failure::NodeRefusal,
     finance::{
         Books,
         sums::{Filter, Flow, Group, INCOME, Line, REFUNDS, Step, Total, categories},
@@ -17,10 +17,13 @@ use allod_core::{
     index::Index,
 };
 use allod_formats::import::mail;
-use allod_messages::insights::{figures::label, written};
+use allod_messages::insights::written;
 use allod_protocol::model::refusal::Code;
 
-use crate::{companies::register::Register, insights::routes::days};
+use crate::{
+    companies::register::Register,
+    insights::{contracts::label_of, routes::days},
+};
 
 pub fn routes() -> Routes {
     routes!("insights", [list_payments])
@@ -47,10 +50,10 @@ async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJso
             payees: filter.payees.into_iter().flatten().collect(),
         }
     };
-    Ok(with_index(&api, list).await?)
+    with_index(&api, list).await
 }
 
-async fn filter(api: &Api, books: &Books, request: ListPayments) -> Result<Filter, Failure> {
+async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter> {
     let category = request.category;
     if let Some(name) = category.as_ref().filter(|name| categories().all(|known| known != *name)) {
         let (name, known) = (name.chars().take(64).collect(), Vec::from_iter(categories()).join(", "));
@@ -79,12 +82,12 @@ async fn filter(api: &Api, books: &Books, request: ListPayments) -> Result<Filte
     })
 }
 
-fn some(payees: BTreeSet<String>, name: String) -> Result<BTreeSet<String>, Failure> {
+fn some(payees: BTreeSet<String>, name: String) -> Reply<BTreeSet<String>> {
     if payees.is_empty() { Err(NodeRefusal::NeverPaid { name }.into()) } else { Ok(payees) }
 }
 
 /// The payees that the register joins under this company. A name that it does not know may still be a payee's.
-async fn of_company(api: &Api, books: &Books, who: &str) -> Result<BTreeSet<String>, Failure> {
+async fn of_company(api: &Api, books: &Books, who: &str) -> Reply<BTreeSet<String>> {
     match Register::find(api, who).await {
         Ok(entry) => Ok(books.payees().filter(|name| entry.keys.contains(&mail::key(name))).map(Into::into).collect()),
         Err(failure) if failure.code == Code::NotFound => Ok(books.payees_named(who)),
@@ -93,10 +96,9 @@ async fn of_company(api: &Api, books: &Books, who: &str) -> Result<BTreeSet<Stri
 }
 
 fn payment_json(Line { payment, category, amount }: &Line<'_>, index: &Index) -> PaymentJson {
-    let record = format!("{PAYMENT_PREFIX}{}", payment.record);
-    let texts = ["counterparty", "description"].map(|field| index.text(&record, field).unwrap_or_default());
+    let record = payment.path();
     PaymentJson {
-        label: label(texts),
+        label: label_of(index, &record),
         record,
         date: payment.day.to_string(),
         amount: written(*amount),

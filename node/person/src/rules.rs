@@ -52,17 +52,17 @@ async fn add_rule(api: Api, new: AddRule) -> Reply<RuleJson> {
         None => None,
     };
     let rule = Rule { lends: new.action == RuleAction::Lend, peer, purposes, things: new.what };
-    let (view, _) = api.run(rules::Add(rule)).await?;
+    let view = api.output(rules::Add(rule)).await?;
     Ok(shown(view, &[]))
 }
 
 async fn list_rules(api: Api, _: ListRules) -> Reply<Items<RuleJson>> {
-    let (views, deeds) = api.run(rules::List).await?.0;
-    Ok(Items::all(views.into_iter().map(|view| shown(view, &deeds)).collect()))
+    let (views, deeds) = api.output(rules::List).await?;
+    Ok(views.into_iter().map(|view| shown(view, &deeds)).collect())
 }
 
 async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson> {
-    let (views, _) = api.run(rules::List).await?.0;
+    let (views, _) = api.output(rules::List).await?;
     if views.iter().all(|view| view.id != id) {
         return Err(Refusal::NoSuchCase { id, verb: "rules".to_owned() }.into());
     }
@@ -72,12 +72,12 @@ async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson>
 }
 
 async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCandidateJson>> {
-    let companies = api.run(rules::Lendable).await?.0.into_iter();
-    Ok(Items::all(companies.map(|(who, lends)| RuleCandidateJson { who, selectors: texts(&lends) }).collect()))
+    let companies = api.output(rules::Lendable).await?.into_iter();
+    Ok(companies.map(|(who, lends)| RuleCandidateJson { who, selectors: texts(&lends) }).collect())
 }
 
 async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
-    let ((_, deeds), now) = (api.run(rules::List).await?.0, api.now());
+    let ((_, deeds), now) = (api.output(rules::List).await?, api.now());
     let loan = |Deed { at, peer, unseen, .. }| {
         unseen.map(|grant| RuleLoanJson {
             grant: grant.shown.long(),
@@ -89,7 +89,7 @@ async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
             active: grant.is_active(now),
         })
     };
-    Ok(Items::all(deeds.into_iter().filter_map(loan).collect()))
+    Ok(deeds.into_iter().filter_map(loan).collect())
 }
 
 async fn keep_rule_loan(api: Api, KeepRuleLoan { id }: KeepRuleLoan) -> Reply<DoneJson> {

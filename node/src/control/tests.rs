@@ -121,6 +121,8 @@ async fn what_is_not_well_formed_is_refused_with_its_reason() {
         ),
         ("POST", "/v1/backups", json!({ "folder": "" }), "usage", "node-bad-parameter"),
         ("POST", "/v1/backups", json!({ "folder": " " }), "usage", "node-bad-parameter"),
+        ("POST", "/v1/backups", json!({ "folder": "." }), "usage", "node-backup-folder"),
+        ("POST", "/v1/backups", json!({ "folder": "/no/such/folder" }), "usage", "node-backup-folder"),
         ("POST", "/v1/sync", json!([null]), "usage", "node-bad-body"),
         ("GET", "/v1/records?limit=", Value::Null, "usage", "node-bad-parameter"),
         ("GET", "/v1/fields", Value::Null, "usage", "node-bad-parameter"),

@@ -11,7 +11,7 @@ use std::{
 
 use allod_cli::terminal::{
     Session,
-    error::{CliError, Done},
+    error::{AtPath, CliError, Done},
 };
 use allod_messages::{Lang, Messages};
 use clap::{
@@ -165,14 +165,14 @@ fn with_exit_codes(command: Command, messages: &Messages) -> Command {
 
 pub(super) fn completions(session: &Session, args: Completions) -> Done {
     let mut script = Vec::new();
-    clap_complete::generate(args.shell, &mut command(session.screen.lang()), "allod", &mut script);
-    session.screen.write(&script)
+    clap_complete::generate(args.shell, &mut command(session.lang()), "allod", &mut script);
+    session.write(&script)
 }
 
 /// Runs `man`, which prints one page or writes all of them into a directory.
 pub(super) fn man(session: &Session, args: Man) -> Done {
-    let messages = Messages::of(session.screen.lang());
-    let mut all = long(session.screen.lang());
+    let messages = Messages::of(session.lang());
+    let mut all = long(session.lang());
     all.build();
     if let Some(directory) = args.to {
         return pages(&all, &directory, "allod", messages);
@@ -187,7 +187,7 @@ pub(super) fn man(session: &Session, args: Man) -> Done {
     };
     let mut text = Vec::new();
     clap_mangen::Man::new(with_exit_codes(page, messages)).render(&mut text)?;
-    session.screen.write(&text)
+    session.write(&text)
 }
 
 fn pages(command: &Command, directory: &Path, name: &str, messages: &Messages) -> Done {
@@ -195,7 +195,7 @@ fn pages(command: &Command, directory: &Path, name: &str, messages: &Messages) -
     let mut text = Vec::new();
     let page = with_exit_codes(command.clone().display_name(name.to_owned()), messages);
     clap_mangen::Man::new(page).render(&mut text)?;
-    fs::write(&path, text).map_err(|error| CliError::file(&path, &error))?;
+    fs::write(&path, text).at_path(&path)?;
     if name == "allod" {
         for verb in command.get_subcommands() {
             pages(verb, directory, &format!("{name}-{}", verb.get_name()), messages)?;
@@ -204,18 +204,16 @@ fn pages(command: &Command, directory: &Path, name: &str, messages: &Messages) -
     Ok(())
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct Completions {
-    #[arg(value_name = "SHELL")]
-    pub shell: clap_complete::Shell,
+    shell: clap_complete::Shell,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct Man {
-    #[arg(value_name = "VERB")]
-    pub verb: Option<String>,
+    verb: Option<String>,
     #[arg(long, value_name = "DIR", conflicts_with = "verb")]
-    pub to: Option<PathBuf>,
+    to: Option<PathBuf>,
 }
 
 #[cfg(test)]

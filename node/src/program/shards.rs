@@ -55,13 +55,13 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
         if let Some(shard) = found.map_err(|error| session.explain(error))?.shard {
             session.client.keep_to(shard);
             if verb == "rights" {
-                session.screen.remark(msg!("shards-records-of-one", shard, count = shards.len()));
+                session.remark(msg!("shards-records-of-one", shard, count = shards.len()));
             }
         }
         return Ok(false);
     }
     if OF_ONE_SHARD.contains(&verb) {
-        session.screen.remark(msg!("shards-only-this", shard, count = shards.len()));
+        session.remark(msg!("shards-only-this", shard, count = shards.len()));
         return Ok(false);
     }
     Ok(named.iter().any(|name| name.get(1..2) != Some("-")))
@@ -70,7 +70,7 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
 /// Says which shards an answer has left out, or why a name may not have been found.
 pub fn after(session: &Session, outcome: &Done, is_by_name: bool) {
     session.remark_missing();
-    if is_by_name && matches!(outcome, Err(CliError::Failed(failure)) if failure.code() == Code::NotFound) {
-        session.screen.remark("shards-names");
+    if is_by_name && matches!(outcome, Err(CliError::Failed(failure)) if failure.code == Code::NotFound) {
+        session.remark("shards-names");
     }
 }

@@ -4,9 +4,10 @@ use std::ffi::OsString;
 
 use allod_cli::terminal::{
     error::{CliError, Done},
+    joined::Joined,
     screen::{Form, Screen},
 };
-use allod_messages::{Facts, Lang};
+use allod_messages::{Facts, Lang, Message};
 use clap::{
     Command,
     error::{ContextKind, ContextValue, ErrorKind},
@@ -56,81 +57,78 @@ pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command, form: 
             let screen = Screen::of_environment(form, lang);
             let text = error.render();
             let text = if screen.has_colour() { text.ansi().to_string() } else { text.to_string() };
-            screen.write(text.as_bytes())?;
-            Ok(())
+            screen.write(text.as_bytes())
         }
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if form == Form::Text => {
             let screen = Screen::of_environment(form, lang);
             screen.note(error.render().to_string().trim_end());
             Err(CliError::usage("cli-no-verb"))
         }
-        _ => Err(explain(error, &help_of(typed, command))),
+        _ => Err(CliError::usage(explain(error, &help_of(typed, command)))),
     }
 }
 
-fn explain(error: &clap::Error, help: &str) -> CliError {
+fn explain(error: &clap::Error, help: &str) -> Message {
     let of = |kind: ContextKind| error.get(kind).map(words).unwrap_or_default();
     // Clap writes `<PATH>...` for what may be repeated.
     let option = of(ContextKind::InvalidArg).replace("...", "");
     let facts = facts!(help, option = option.clone());
     match error.kind() {
-        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => {
-            CliError::usage("cli-no-verb")
-        }
+        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => "cli-no-verb".into(),
         ErrorKind::UnknownArgument => match of(ContextKind::SuggestedArg) {
-            nearest if nearest.is_empty() => CliError::usage(msg!("cli-unknown-option", ..facts)),
-            nearest => CliError::usage(msg!("cli-unknown-option-near", nearest, ..facts)),
+            nearest if nearest.is_empty() => msg!("cli-unknown-option", ..facts),
+            nearest => msg!("cli-unknown-option-near", nearest, ..facts),
         },
         ErrorKind::InvalidSubcommand => {
             let facts = facts.with("verb", of(ContextKind::InvalidSubcommand));
             match of(ContextKind::SuggestedSubcommand) {
-                nearest if nearest.is_empty() => CliError::usage(msg!("cli-unknown-verb", ..facts)),
-                nearest => CliError::usage(msg!("cli-unknown-verb-near", nearest, ..facts)),
+                nearest if nearest.is_empty() => msg!("cli-unknown-verb", ..facts),
+                nearest => msg!("cli-unknown-verb-near", nearest, ..facts),
             }
         }
         ErrorKind::MissingRequiredArgument if option.starts_with("--price") => {
-            CliError::usage(msg!("wishes-price-missing", ..facts))
+            msg!("wishes-price-missing", ..facts)
         }
         ErrorKind::MissingRequiredArgument if option.starts_with("--category <C|own>") => {
-            CliError::usage(msg!("companies-set-missing", ..facts))
+            msg!("companies-set-missing", ..facts)
         }
         ErrorKind::MissingRequiredArgument => missing(&option, facts, help),
         ErrorKind::InvalidValue | ErrorKind::ValueValidation => match of(ContextKind::InvalidValue) {
             value if value.is_empty() && option.starts_with('<') => missing(&option, facts, help),
-            value if value.is_empty() => CliError::usage(msg!("cli-option-needs-value", ..facts)),
+            value if value.is_empty() => msg!("cli-option-needs-value", ..facts),
             value => {
                 let facts = facts.with("value", value);
                 match of(ContextKind::ValidValue) {
-                    valid if valid.is_empty() => CliError::usage(msg!("cli-bad-option-value", ..facts)),
-                    valid => CliError::usage(msg!("cli-bad-option-word", valid, ..facts)),
+                    valid if valid.is_empty() => msg!("cli-bad-option-value", ..facts),
+                    valid => msg!("cli-bad-option-word", valid, ..facts),
                 }
             }
         },
         ErrorKind::ArgumentConflict => {
             let other = of(ContextKind::PriorArg);
             if other == option || other.is_empty() {
-                CliError::usage(msg!("cli-option-twice", ..facts))
+                msg!("cli-option-twice", ..facts)
             } else {
-                CliError::usage(msg!("cli-options-conflict", other, ..facts))
+                msg!("cli-options-conflict", other, ..facts)
             }
         }
         ErrorKind::TooFewValues | ErrorKind::WrongNumberOfValues | ErrorKind::NoEquals => {
-            CliError::usage(msg!("cli-option-needs-value", ..facts))
+            msg!("cli-option-needs-value", ..facts)
         }
-        ErrorKind::TooManyValues => CliError::usage(msg!("cli-too-many-values", ..facts)),
-        ErrorKind::InvalidUtf8 => CliError::usage(msg!("cli-not-utf8", ..facts)),
-        _ => CliError::usage(msg!("cli-wrong-usage", ..facts)),
+        ErrorKind::TooManyValues => msg!("cli-too-many-values", ..facts),
+        ErrorKind::InvalidUtf8 => msg!("cli-not-utf8", ..facts),
+        _ => msg!("cli-wrong-usage", ..facts),
     }
 }
 
 /// The error for a missing argument, with an example that includes it.
-fn missing(option: &str, facts: Facts, help: &str) -> CliError {
+fn missing(option: &str, facts: Facts, help: &str) -> Message {
     // Clap names it as `<PATH[:TYPE][=VALUE]>`, `--purpose <PURPOSE>` or `<GRANT|PEER>`.
     let named = option.split_once('<').map_or(option, |(_, value)| value);
     let what = named.split(['>', '[']).next().unwrap_or_default().to_lowercase().replace('|', "-");
     let verb = help.split(' ').nth(1).unwrap_or_default();
     let example = allod_cli::notes(verb).example.unwrap_or(help);
-    CliError::usage(msg!("cli-missing", what, example, command = format!("allod {verb}"), ..facts))
+    msg!("cli-missing", what, example, command = format!("allod {verb}"), ..facts)
 }
 
 /// `allod COMMAND --help` for the command that was typed.
@@ -151,7 +149,7 @@ fn words(value: &ContextValue) -> String {
         ContextValue::String(text) => text.clone(),
         ContextValue::Strings(texts) => texts.join(", "),
         ContextValue::StyledStr(text) => text.to_string(),
-        ContextValue::StyledStrs(texts) => texts.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "),
+        ContextValue::StyledStrs(texts) => texts.iter().map(ToString::to_string).joined(", "),
         ContextValue::Number(number) => number.to_string(),
         _ => String::new(),
     }

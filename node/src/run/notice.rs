@@ -6,7 +6,7 @@ use std::{
 };
 
 use allod_api::Text;
-use allod_core::event_buffer::{EventBuffer, EventJson};
+use allod_core::event_buffer::EventBuffer;
 use allod_messages::{Messages, plain};
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.
@@ -20,8 +20,8 @@ pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, l
     loop {
         let (number, asked) = event_buffer.next_of("asked", after).await;
         after = number;
-        let Ok(asked) = serde_json::from_value::<EventJson>(asked) else { continue };
-        let (count, peer) = (asked.selectors.len() as u64, plain(asked.peer.as_text()));
+
+        let (count, peer) = (asked.selectors.len(), plain(asked.peer.as_text()));
         let line = messages.text(msg!("asked-of-you", peer, count));
         let _ = show(line).await;
     }

@@ -12,10 +12,7 @@ use allod_daemon::{LISTENING_WITHIN, Node, node::with_keys, not_listening};
 use allod_home::{config::PostgresSettings, database, vault_file::Key};
 use allod_network::{NetworkCommand, StartError};
 use allod_store::postgres::{DatabaseError, Pace, Shard, Watched};
-use tokio::{
-    sync::oneshot,
-    time::{Instant, sleep},
-};
+use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;
 
 /// The pause between two looks at the shard. A standby takes over this soon after a clean stop.
@@ -151,10 +148,7 @@ impl Takeover {
     async fn listen(&self) -> Result<(), Failure> {
         let began = Instant::now();
         loop {
-            let (done, listens) = oneshot::channel();
-            let command = NetworkCommand::Listen { addresses: self.listen.clone(), done };
-            self.node.network.send(command).await.map_err(|_| NodeRefusal::Stopping {})?;
-            match listens.await.map_err(|_| NodeRefusal::Stopping {})? {
+            match self.node.listen(self.listen.clone()).await? {
                 Err(StartError::PortTaken { .. }) if began.elapsed() < GOODBYE => sleep(WATCH_EVERY / 2).await,
                 listens => return listens.map_err(|error| not_listening(error, self.node.settings.kind)),
             }

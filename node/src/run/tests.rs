@@ -170,7 +170,7 @@ async fn a_node_that_nobody_opens_waits_locked_and_goes_on_when_somebody_does() 
     // This also holds at the first start, when there is no store yet.
     for _ in 0..2 {
         let daemon = Daemon::start(locked()).await.unwrap();
-        let is_locked = async || daemon.node().engine().store().await.unwrap().locked;
+        let is_locked = async || daemon.node().engine.store().await.unwrap().locked;
         assert!(is_locked().await);
         daemon.node().unlock(key()).await.unwrap();
         assert!(!is_locked().await);
@@ -207,7 +207,7 @@ async fn a_first_start_that_could_make_no_store_costs_nothing() {
 async fn whoever_hears_that_a_node_has_stopped_finds_its_store_closed() {
     let home = TestHome::new(None);
     let daemon = home.start(&script(), None).await;
-    daemon.node().engine().stop().await;
+    daemon.node().engine.stop().await;
     assert!(allod_store::ended_cleanly(&home.dir().join(init::STORE)));
 }
 
@@ -284,8 +284,8 @@ async fn a_backup_that_finds_no_room_is_refused_and_the_node_goes_on() {
     let home = TestHome::new(None);
     let daemon = home.start(&script(), None).await;
     let full = fs::File::options().write(true).open("/dev/full").unwrap();
-    let settings = daemon.node().settings().clone();
-    let failure = daemon.node().engine().backup(full, settings).await.unwrap_err();
+    let settings = daemon.node().settings.clone();
+    let failure = daemon.node().engine.backup(full, settings).await.unwrap_err();
     assert_eq!((failure.id, failure.code), ("node-backup-no-room", Code::Failed));
     let made = daemon.node().backup().await.unwrap();
     assert_eq!(made.file.metadata().unwrap().len(), made.size_bytes);
@@ -366,11 +366,11 @@ async fn an_old_passphrase_does_not_come_back_when_a_node_is_unlocked_while_it_i
     changed.unwrap();
     node.unlock(typed("the second one")).await.unwrap();
     let path = "contact/me/city".parse().map(allod_protocol::model::path::Path::Field).unwrap();
-    node.engine().run(command::Remove { path }).await.unwrap();
+    node.engine.run(command::Remove { path }).await.unwrap();
     // The vault is replaced by now.
-    node.engine().run(command::Status {}).await.unwrap();
-    assert_eq!(node.vault_file().open(&typed("the first one")).err().unwrap().id, "node-wrong-passphrase");
-    node.vault_file().open(&typed("the second one")).unwrap();
+    node.engine.run(command::Status {}).await.unwrap();
+    assert_eq!(node.vault_file.open(&typed("the first one")).err().unwrap().id, "node-wrong-passphrase");
+    node.vault_file.open(&typed("the second one")).unwrap();
     stopped(daemon).await;
 }
 
@@ -384,7 +384,7 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
     let changing = node.to_its_end(|node| async move { node.change_passphrase(Key::None, new).await });
     assert!(timeout(Duration::ZERO, changing).await.is_err(), "it takes a while");
     let changed = async {
-        while node.vault_file().read().unwrap().protection() == ProtectionKind::None {
+        while node.vault_file.read().unwrap().protection() == ProtectionKind::None {
             sleep(Duration::from_millis(10)).await;
         }
     };

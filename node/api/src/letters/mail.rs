@@ -4,8 +4,6 @@
 //! server gets the letter, so that is what a crash leaves behind.
 
 use allod_formats::time_text::parse_rfc3339;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{Day, LetterStep, Medium, Proceeding, StepKind};
 
@@ -40,31 +38,34 @@ fn day(at: &str) -> Day {
     parse_rfc3339(at).map(Day::of).unwrap_or_default()
 }
 
-/// What became of a mailing.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum MailingOutcome {
-    #[default]
-    Unknown,
-    Sent,
-    /// It surely did not leave.
-    Refused,
-    Bounced,
+json_enums! {
+    /// What became of a mailing.
+    #[derive(Default)]
+    pub enum MailingOutcome {
+        #[default]
+        Unknown,
+        Sent,
+        /// It surely did not leave.
+        Refused,
+        Bounced,
+    }
 }
 
-/// One attempt to send a letter through the person's mailbox.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-pub struct Mailing {
-    /// With its angle brackets.
-    pub message_id: String,
-    pub from: String,
-    pub to: String,
-    pub at: String,
-    /// The index of the letter among the steps.
-    #[serde(deserialize_with = "allod_formats::json::integer")]
-    pub letter: u64,
-    pub outcome: MailingOutcome,
+json_structs! {
+    /// One attempt to send a letter through the person's mailbox.
+    #[derive(Clone, Debug, Default)]
+    #[serde(default)]
+    pub struct Mailing {
+        /// With its angle brackets.
+        message_id: String,
+        from: String,
+        to: String,
+        at: String,
+        /// The index of the letter among the steps.
+        #[serde(deserialize_with = "allod_formats::json::integer")]
+        letter: u64,
+        outcome: MailingOutcome,
+    }
 }
 
 impl Mailing {
@@ -73,52 +74,53 @@ impl Mailing {
     }
 }
 
-/// Who wrote a reply: a person, a program, or a mail server that gave up.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum ReplyKind {
-    #[default]
-    Reply,
-    Automatic,
-    Bounce,
+json_enums! {
+    /// Who wrote a reply: a person, a program, or a mail server that gave up.
+    #[derive(Default)]
+    pub enum ReplyKind {
+        #[default]
+        Reply,
+        Automatic,
+        Bounce,
+    }
+
+    /// What a reply names: the Message-ID of a letter, or the reference of its request.
+    #[derive(Default)]
+    pub enum ReplyMatch {
+        Thread,
+        #[default]
+        Reference,
+    }
 }
 
-/// What a reply names: the Message-ID of a letter, or the reference of its request.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum ReplyMatch {
-    Thread,
-    #[default]
-    Reference,
-}
-
-/// A mail about a request. Its sender chose `from`, `subject`, `text` and `files`.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-pub struct LetterReply {
-    pub reply: String,
-    /// When it arrived in the mailbox.
-    pub at: String,
-    pub from: String,
-    pub kind: ReplyKind,
-    pub matched_by: ReplyMatch,
-    /// The person's provider confirmed that it comes from the recipient's domain.
-    pub sure: bool,
-    /// It is a mail server's notice that the letter is still on its way.
-    pub delayed: bool,
-    /// For a bounce, the address that the letter did not reach.
-    #[serde(skip_serializing_if = "String::is_empty")]
-    pub undelivered_to: String,
-    pub subject: String,
-    pub text: String,
-    /// The names of the files that are kept.
-    pub files: Vec<String>,
-    /// The record of each of these files.
-    pub kept: Vec<String>,
-    /// Some of it is only in the mailbox.
-    pub cut: bool,
-    /// The person said that it is not an answer.
-    pub aside: bool,
+json_structs! {
+    /// A mail about a request. Its sender chose `from`, `subject`, `text` and `files`.
+    #[derive(Clone, Debug, Default)]
+    #[serde(default)]
+    pub struct LetterReply {
+        reply: String,
+        /// When it arrived in the mailbox.
+        at: String,
+        from: String,
+        kind: ReplyKind,
+        matched_by: ReplyMatch,
+        /// The person's provider confirmed that it comes from the recipient's domain.
+        sure: bool,
+        /// It is a mail server's notice that the letter is still on its way.
+        delayed: bool,
+        /// For a bounce, the address that the letter did not reach.
+        undelivered_to?: String,
+        subject: String,
+        text: String,
+        /// The names of the files that are kept.
+        files: Vec<String>,
+        /// The record of each of these files.
+        kept: Vec<String>,
+        /// Some of it is only in the mailbox.
+        cut: bool,
+        /// The person said that it is not an answer.
+        aside: bool,
+    }
 }
 
 impl LetterReply {

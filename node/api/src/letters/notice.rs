@@ -1,78 +1,78 @@
 //! The two notices about a contract: its cancellation, and a move.
 
 use allod_formats::payee::means::Means;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{CompanyJson, Day, Who};
 
-/// What a cancellation needs to know about a company.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct CancellingJson {
-    /// With the addresses that serve for a contract.
-    pub company: Who,
-    /// The kind that the category of its payments suggests.
-    pub guess: Option<ContractKind>,
-    /// The code of the person's country; empty if it is not known.
-    pub country: String,
-    /// The contracts that its payments show.
-    pub contracts: Vec<RunningJson>,
-    pub today: Day,
+json_structs! {
+    /// What a cancellation needs to know about a company.
+    #[derive(Default)]
+    pub struct CancellingJson {
+        /// With the addresses that serve for a contract.
+        company: Who,
+        /// The kind that the category of its payments suggests.
+        guess: Option<ContractKind>,
+        /// The code of the person's country; empty if it is not known.
+        country: String,
+        /// The contracts that its payments show.
+        contracts: Vec<RunningJson>,
+        today: Day,
+    }
+
+    /// A contract that the payments show.
+    pub struct RunningJson {
+        price: String,
+        currency: String,
+        /// The next payment, if it is paid once a year.
+        renews: Option<Day>,
+    }
+
+    /// What the person says about the contract that they cancel.
+    #[derive(Clone, Debug, Default)]
+    #[serde(default, deny_unknown_fields)]
+    pub struct NoticeRequest {
+        kind: ContractKind,
+        /// Why a shorter period applies, where the rule has one.
+        reason: String,
+        /// What one payment is. It is needed if the company has several contracts.
+        price: String,
+        /// `button` or `insurer`: it was cancelled that way, and no letter is written.
+        by: Option<Medium>,
+    }
+
+    /// The contract that a cancellation ends. Members that are not known are empty.
+    #[derive(Clone, Debug, Default)]
+    #[serde(default)]
+    pub struct ContractNotice {
+        kind: ContractKind,
+        /// The code of the country whose rule applies.
+        country: String,
+        /// The contract's or the customer's number. For a tenancy, the address of the home.
+        number: String,
+        /// Why a shorter period applies.
+        reason: String,
+        /// Its price, if the company is paid for other things too.
+        price: String,
+        /// The next payment, if it is paid once a year.
+        renews: Option<Day>,
+    }
 }
 
-/// A contract that the payments show.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RunningJson {
-    pub price: String,
-    pub currency: String,
-    /// The next payment, if it is paid once a year.
-    pub renews: Option<Day>,
-}
-
-/// What the person says about the contract that they cancel.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(default, deny_unknown_fields)]
-pub struct NoticeRequest {
-    pub kind: ContractKind,
-    /// Why a shorter period applies, where the rule has one.
-    pub reason: String,
-    /// What one payment is. It is needed if the company has several contracts.
-    pub price: String,
-    /// `button` or `insurer`: it was cancelled that way, and no letter is written.
-    pub by: Option<Medium>,
-}
-
-/// The contract that a cancellation ends. Members that are not known are empty.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-pub struct ContractNotice {
-    pub kind: ContractKind,
-    /// The code of the country whose rule applies.
-    pub country: String,
-    /// The contract's or the customer's number. For a tenancy, the address of the home.
-    pub number: String,
-    /// Why a shorter period applies.
-    pub reason: String,
-    /// Its price, if the company is paid for other things too.
-    pub price: String,
-    /// The next payment, if it is paid once a year.
-    pub renews: Option<Day>,
-}
-
-/// The kind of a contract, which decides how it is ended.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
-pub enum ContractKind {
-    Subscription,
-    Phone,
-    Energy,
-    Insurance,
-    Health,
-    Tenancy,
-    Furnished,
-    #[default]
-    Other,
+json_enums! {
+    /// The kind of a contract, which decides how it is ended.
+    #[derive(Default)]
+    #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+    pub enum ContractKind {
+        Subscription,
+        Phone,
+        Energy,
+        Insurance,
+        Health,
+        Tenancy,
+        Furnished,
+        #[default]
+        Other,
+    }
 }
 
 impl ContractKind {
@@ -98,17 +98,17 @@ impl ContractKind {
     }
 }
 
-/// How a letter went out, or how a contract was cancelled without one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-#[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
-pub enum Medium {
-    Email,
-    Post,
-    Form,
-    Hand,
-    Button,
-    Insurer,
+json_enums! {
+    /// How a letter went out, or how a contract was cancelled without one.
+    #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
+    pub enum Medium {
+        Email,
+        Post,
+        Form,
+        Hand,
+        Button,
+        Insurer,
+    }
 }
 
 impl Medium {
@@ -122,31 +122,34 @@ impl Medium {
     }
 }
 
-/// The move that a letter tells of.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-pub struct LetterMove {
-    pub day: Day,
-    pub role: MoveRole,
-    /// The customer's number; empty if it is not known.
-    pub number: String,
+json_structs! {
+    /// The move that a letter tells of.
+    #[derive(Clone, Debug, Default)]
+    #[serde(default)]
+    pub struct LetterMove {
+        day: Day,
+        role: MoveRole,
+        /// The customer's number; empty if it is not known.
+        number: String,
+    }
 }
 
-/// What a company is to somebody who moves, guessed from the payments. The most urgent comes first.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum MoveRole {
-    Bank,
-    Employer,
-    Insurer,
-    Energy,
-    Public,
-    Landlord,
-    Phone,
-    Supplier,
-    /// It has the address and no contract, so it gets a correction and not a notice.
-    #[default]
-    Other,
+json_enums! {
+    /// What a company is to somebody who moves, guessed from the payments. The most urgent comes first.
+    #[derive(Default, PartialOrd, Ord)]
+    pub enum MoveRole {
+        Bank,
+        Employer,
+        Insurer,
+        Energy,
+        Public,
+        Landlord,
+        Phone,
+        Supplier,
+        /// It has the address and no contract, so it gets a correction and not a notice.
+        #[default]
+        Other,
+    }
 }
 
 impl MoveRole {

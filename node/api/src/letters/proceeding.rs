@@ -9,39 +9,41 @@ use crate::{
     field::Optional,
 };
 
-/// A request by letter, as it is stored.
-#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
-pub struct Proceeding {
-    pub request: String,
-    pub who: String,
-    /// The id of that company in the register. Older letters have none.
-    #[serde(default)]
-    pub company: String,
-    pub right: RightWord,
-    pub law: Law,
-    /// The language of its letters.
-    pub lang: String,
-    /// Who hears a complaint.
-    pub authority: String,
-    /// When the first letter was written.
-    pub written: String,
-    #[serde(default)]
-    pub paths: Vec<String>,
-    #[serde(default)]
-    pub text: String,
-    /// The contract that a cancellation ends. Older letters have none.
-    #[serde(default)]
-    pub notice: Option<ContractNotice>,
-    /// The move that a rectification tells of.
-    #[serde(default)]
-    pub moving: Option<LetterMove>,
-    pub steps: Vec<LetterStep>,
-    /// The attempts to send its letters through the person's mailbox.
-    #[serde(default)]
-    pub mailings: Vec<Mailing>,
-    /// The mails that came about it, in the order in which Allod found them.
-    #[serde(default)]
-    pub replies: Vec<LetterReply>,
+json_structs! {
+    /// A request by letter, as it is stored.
+    #[derive(Clone, Debug)]
+    pub struct Proceeding {
+        request: String,
+        who: String,
+        /// The id of that company in the register. Older letters have none.
+        #[serde(default)]
+        company: String,
+        right: RightWord,
+        law: Law,
+        /// The language of its letters.
+        lang: String,
+        /// Who hears a complaint.
+        authority: String,
+        /// When the first letter was written.
+        written: String,
+        #[serde(default)]
+        paths: Vec<String>,
+        #[serde(default)]
+        text: String,
+        /// The contract that a cancellation ends. Older letters have none.
+        #[serde(default)]
+        notice: Option<ContractNotice>,
+        /// The move that a rectification tells of.
+        #[serde(default)]
+        moving: Option<LetterMove>,
+        steps: Vec<LetterStep>,
+        /// The attempts to send its letters through the person's mailbox.
+        #[serde(default)]
+        mailings: Vec<Mailing>,
+        /// The mails that came about it, in the order in which Allod found them.
+        #[serde(default)]
+        replies: Vec<LetterReply>,
+    }
 }
 
 impl Proceeding {
@@ -68,6 +70,10 @@ impl Proceeding {
     /// Whether it is about `data` or about a `contract`.
     pub fn family(&self) -> &'static str {
         self.governed_by().family()
+    }
+
+    pub fn is_about_contract(&self) -> bool {
+        self.governed_by().is_about_contract()
     }
 
     /// The table of its texts.
@@ -147,27 +153,29 @@ pub struct PostedLetter<'p> {
     pub sent: &'p LetterStep,
 }
 
-/// What happened. The first four are letters that were written; an `escalation` is a complaint to the company itself.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "lowercase")]
-pub enum StepKind {
-    #[default]
-    Request,
-    Reminder,
-    Escalation,
-    Complaint,
-    Sent,
-    Paused,
-    Resumed,
-    Extended,
-    Answered,
-    Partly,
-    Refused,
-    /// The person said which questions the answers cover, or when a cancelled contract ends.
-    Checked,
-    Withdrawn,
-    /// The mail with the newest letter came back, so that letter is not sent after all.
-    Bounced,
+json_enums! {
+    /// What happened. The first four are letters that were written; an `escalation` is a complaint to the company
+    /// itself.
+    #[derive(Default)]
+    pub enum StepKind {
+        #[default]
+        Request,
+        Reminder,
+        Escalation,
+        Complaint,
+        Sent,
+        Paused,
+        Resumed,
+        Extended,
+        Answered,
+        Partly,
+        Refused,
+        /// The person said which questions the answers cover, or when a cancelled contract ends.
+        Checked,
+        Withdrawn,
+        /// The mail with the newest letter came back, so that letter is not sent after all.
+        Bounced,
+    }
 }
 
 impl StepKind {
@@ -184,43 +192,45 @@ impl StepKind {
     }
 }
 
-/// One step. Members that do not apply to it are empty.
-#[derive(Clone, Debug, Default, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-pub struct LetterStep {
-    pub what: StepKind,
-    pub on: Day,
-    /// The exact text. Listings leave it out.
-    pub letter: Option<Letter>,
-    /// The recipient's postal address and web site, and whether Allod only guessed the recipient.
-    pub address: String,
-    pub web: String,
-    pub guessed: bool,
-    /// The person lives in a country whose law Allod does not know.
-    pub foreign: bool,
-    pub by: Option<Medium>,
-    pub received: Option<Day>,
-    /// The last day of a cancelled contract, as the person said it.
-    pub ends: Option<Day>,
-    pub ground: String,
-    pub text: String,
-    pub told: Vec<String>,
-    pub found: AnswerContents,
-    /// The reply that the person filed as this answer.
-    pub reply: String,
-}
+json_structs! {
+    /// One step. Members that do not apply to it are empty.
+    #[derive(Clone, Debug, Default)]
+    #[serde(default)]
+    pub struct LetterStep {
+        what: StepKind,
+        on: Day,
+        /// The exact text. Listings leave it out.
+        letter: Option<Letter>,
+        /// The recipient's postal address and web site, and whether Allod only guessed the recipient.
+        address: String,
+        web: String,
+        guessed: bool,
+        /// The person lives in a country whose law Allod does not know.
+        foreign: bool,
+        by: Option<Medium>,
+        received: Option<Day>,
+        /// The last day of a cancelled contract, as the person said it.
+        ends: Option<Day>,
+        ground: String,
+        text: String,
+        told: Vec<String>,
+        found: AnswerContents,
+        /// The reply that the person filed as this answer.
+        reply: String,
+    }
 
-/// What an answer brought.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-pub struct AnswerContents {
-    pub files: Vec<AnswerFile>,
-    #[serde(default, deserialize_with = "allod_formats::json::integer")]
-    pub records: u64,
-    /// The names of the fields of those records.
-    pub things: Vec<String>,
-    /// The questions and paths of the request that it deals with.
-    pub covers: Vec<String>,
+    /// What an answer brought.
+    #[derive(Clone, Debug, Default, PartialEq, Eq)]
+    #[serde(default)]
+    pub struct AnswerContents {
+        files: Vec<AnswerFile>,
+        #[serde(default, deserialize_with = "allod_formats::json::integer")]
+        records: u64,
+        /// The names of the fields of those records.
+        things: Vec<String>,
+        /// The questions and paths of the request that it deals with.
+        covers: Vec<String>,
+    }
 }
 
 impl Optional for AnswerContents {
@@ -229,21 +239,21 @@ impl Optional for AnswerContents {
     }
 }
 
-/// A file that came as an answer.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(default)]
-pub struct AnswerFile {
-    pub name: String,
-    /// The record that holds its bytes; empty if it is too large to keep.
-    pub kept: String,
-    #[serde(default, deserialize_with = "allod_formats::json::integer")]
-    pub records: u64,
-    /// Records of it were left out, since a loan would have passed them on.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub would_leave: bool,
-    /// Why it, or a file inside it, was given up: `memory`, `time`, `output`, `crashed` or `not-started`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub stopped: Option<StopCause>,
+json_structs! {
+    /// A file that came as an answer.
+    #[derive(Clone, Debug, Default, PartialEq, Eq)]
+    #[serde(default)]
+    pub struct AnswerFile {
+        name: String,
+        /// The record that holds its bytes; empty if it is too large to keep.
+        kept: String,
+        #[serde(default, deserialize_with = "allod_formats::json::integer")]
+        records: u64,
+        /// Records of it were left out, since a loan would have passed them on.
+        would_leave?: bool,
+        /// Why it, or a file inside it, was given up: `memory`, `time`, `output`, `crashed` or `not-started`.
+        stopped?: Option<StopCause>,
+    }
 }
 
 /// Why the sandbox stopped reading a file.

@@ -7,55 +7,38 @@ use allod_protocol::{
     },
     model::path::Kind,
 };
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
-use crate::{FieldJson, Time, Word};
+use crate::{FieldJson, Time, Word, convert_all, to_texts};
 
-/// What an answer did. All of it is absent where the answer is only words.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct RightOutcomeJson {
-    /// How many records the answer gives.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub records: Option<u64>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub given: Option<Vec<RightTallyJson>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub erased: Option<Vec<RightTallyJson>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub corrected: Option<Vec<RightTallyJson>>,
-    /// What the request covers and the company left as it is.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub kept: Option<Vec<RightTallyJson>>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub kept_until: Option<Time>,
-    /// The company's other systems that the answer covers.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub systems: Vec<SystemPartJson>,
-    /// An erasure was answered, and the company has not yet confirmed that all its lent copies are gone.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub copies_remain: bool,
-    /// The lent copies that the erasure gave back. Once they are confirmed to be gone, they are among `erased`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub given_back: Option<Vec<RightTallyJson>>,
-    /// How far the values have come: `under_way`, `held`, `complete` or `lost`.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(value_type = Option<String>)]
-    pub transfer: Option<Word<TransferState>>,
-    /// Until when request and answer stay as proof.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub proof_until: Option<Time>,
+json_structs! {
+    /// What an answer did. All of it is absent where the answer is only words.
+    #[derive(Default)]
+    pub struct RightOutcomeJson {
+        /// How many records the answer gives.
+        records?: Option<u64>,
+        given?: Option<Vec<RightTallyJson>>,
+        erased?: Option<Vec<RightTallyJson>>,
+        corrected?: Option<Vec<RightTallyJson>>,
+        /// What the request covers and the company left as it is.
+        kept?: Option<Vec<RightTallyJson>>,
+        kept_until?: Option<Time>,
+        /// The company's other systems that the answer covers.
+        systems?: Vec<SystemPartJson>,
+        /// An erasure was answered, and the company has not yet confirmed that all its lent copies are gone.
+        copies_remain?: bool,
+        /// The lent copies that the erasure gave back. Once they are confirmed to be gone, they are among `erased`.
+        given_back?: Option<Vec<RightTallyJson>>,
+        /// How far the values have come: `under_way`, `held`, `complete` or `lost`.
+        transfer?: Option<Word<TransferState>> as Option<String>,
+        /// Until when request and answer stay as proof.
+        proof_until?: Option<Time>,
+    }
 }
 
 impl RightOutcomeJson {
     pub fn of(request: &rights::Request, transfer: Option<Transfer>, copies_remain: bool) -> Self {
-        let transfer = transfer.map(|transfer| match transfer {
-            Transfer::UnderWay => TransferState::UnderWay,
-            Transfer::Held => TransferState::Held,
-            Transfer::Complete => TransferState::Complete,
-            Transfer::Lost => TransferState::Lost,
-        });
+        let transfer = transfer.map(TransferState::from);
         let proof_until = request.proof_until().map(Time);
         let covered = request.covered.clone().unwrap_or_default();
         let (transfer, systems) = (transfer.map(Word::Known), covered.systems.iter().map(Into::into).collect());
@@ -65,11 +48,11 @@ impl RightOutcomeJson {
         let (awaited, dropped): (Vec<_>, Vec<_>) = covered.given_back.into_iter().partition(|_| copies_remain);
         Self {
             records: right.brings_records().then(|| done.iter().map(|tally| u64::from(tally.records)).sum()),
-            given: right.brings_records().then(|| right_tallies(done)),
-            erased: (right == Right::Erase).then(|| right_tallies(&[&done[..], &dropped[..]].concat())),
-            given_back: (!awaited.is_empty()).then(|| right_tallies(&awaited)),
-            corrected: (right == Right::Rectify).then(|| right_tallies(done)),
-            kept: Some(right_tallies(kept)),
+            given: right.brings_records().then(|| convert_all(done)),
+            erased: (right == Right::Erase).then(|| convert_all(&[&done[..], &dropped[..]].concat())),
+            given_back: (!awaited.is_empty()).then(|| convert_all(&awaited)),
+            corrected: (right == Right::Rectify).then(|| convert_all(done)),
+            kept: Some(convert_all(kept)),
             kept_until: until.map(Time),
             ..plain
         }
@@ -98,6 +81,8 @@ impl RightOutcomeJson {
     }
 }
 
+same_cases!(Transfer => TransferState: UnderWay, Held, Complete, Lost);
+
 states! {
     /// How far the values of a request or an answer have come.
     pub enum TransferState {
@@ -108,33 +93,23 @@ states! {
     }
 }
 
-/// Some records of one kind.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RightTallyJson {
-    pub kind: String,
-    /// They are copies of what the person lent.
-    pub lent: bool,
-    pub records: u64,
-    pub fields: Vec<String>,
-}
+json_structs! {
+    /// Some records of one kind.
+    pub struct RightTallyJson from tally: &Tally {
+        kind: String = tally.kind.to_string(),
+        /// They are copies of what the person lent.
+        lent: bool,
+        records: u64 = tally.records.into(),
+        fields: Vec<String> = to_texts(&tally.fields),
+    }
 
-pub fn right_tallies(list: &[Tally]) -> Vec<RightTallyJson> {
-    let one = |tally: &Tally| RightTallyJson {
-        kind: tally.kind.to_string(),
-        lent: tally.lent,
-        records: tally.records.into(),
-        fields: tally.fields.iter().map(ToString::to_string).collect(),
-    };
-    list.iter().map(one).collect()
-}
-
-/// One system's part of an answer, without values.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct SystemPartJson {
-    pub system: String,
-    pub given: Vec<KindCountJson>,
-    pub erased: Vec<KindCountJson>,
-    pub kept: Vec<KindKeptJson>,
+    /// One system's part of an answer, without values.
+    pub struct SystemPartJson {
+        system: String,
+        given: Vec<KindCountJson>,
+        erased: Vec<KindCountJson>,
+        kept: Vec<KindKeptJson>,
+    }
 }
 
 impl SystemPartJson {
@@ -165,25 +140,25 @@ impl From<&SystemOutcome> for SystemPartJson {
     }
 }
 
-/// How many records of a kind.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct KindCountJson {
-    pub kind: String,
-    pub records: u32,
-}
+json_structs! {
+    /// How many records of a kind.
+    #[serde(deny_unknown_fields)]
+    pub struct KindCountJson {
+        kind: String,
+        records: u32,
+    }
 
-/// Records of a kind that a system leaves as they are.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-pub struct KindKeptJson {
-    pub kind: String,
-    pub records: u32,
-    /// RFC 3339.
-    pub until: Option<String>,
-    /// Why, in words for the person.
-    #[schema(min_length = 1, max_length = 256)]
-    pub ground: String,
+    /// Records of a kind that a system leaves as they are.
+    #[serde(deny_unknown_fields)]
+    pub struct KindKeptJson {
+        kind: String,
+        records: u32,
+        /// RFC 3339.
+        until: Option<String>,
+        /// Why, in words for the person.
+        #[schema(min_length = 1, max_length = 256)]
+        ground: String,
+    }
 }
 
 impl KindKeptJson {
@@ -193,25 +168,27 @@ impl KindKeptJson {
     }
 }
 
-/// What the answer `done` would do now.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct RightPreviewJson {
-    /// What it would give, erase or correct; none if the answer is only words.
-    pub touches: Option<Vec<RightTallyJson>>,
-    pub corrections: Vec<RightCorrectionJson>,
-    /// The company's systems that have given their part.
-    #[serde(default)]
-    pub systems: Vec<SystemPartJson>,
-    /// Those that have not. Until they have, `done` and `partly` are refused.
-    #[serde(default)]
-    pub waiting_for: Vec<String>,
-    /// The asker's customer number, or else their account.
-    pub customer: Option<String>,
-    /// The company gave the asker no number, account or name, so it has only their word for who they are.
-    #[serde(default)]
-    pub unidentified: bool,
-    /// Only for `access`, `port` and `erase`. None of these is included unless the answer names it.
-    pub unlinked: Option<GuessesJson>,
+json_structs! {
+    /// What the answer `done` would do now.
+    #[derive(Default)]
+    pub struct RightPreviewJson {
+        /// What it would give, erase or correct; none if the answer is only words.
+        touches: Option<Vec<RightTallyJson>>,
+        corrections: Vec<RightCorrectionJson>,
+        /// The company's systems that have given their part.
+        #[serde(default)]
+        systems: Vec<SystemPartJson>,
+        /// Those that have not. Until they have, `done` and `partly` are refused.
+        #[serde(default)]
+        waiting_for: Vec<String>,
+        /// The asker's customer number, or else their account.
+        customer: Option<String>,
+        /// The company gave the asker no number, account or name, so it has only their word for who they are.
+        #[serde(default)]
+        unidentified: bool,
+        /// Only for `access`, `port` and `erase`. None of these is included unless the answer names it.
+        unlinked: Option<GuessesJson>,
+    }
 }
 
 impl RightPreviewJson {
@@ -221,33 +198,37 @@ impl RightPreviewJson {
     }
 }
 
-/// One value that a person wants corrected.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct RightCorrectionJson {
-    pub path: String,
-    /// None if no single field is meant. Then the answer writes nothing.
-    pub old: Option<Value>,
-    pub new: Value,
+json_structs! {
+    /// One value that a person wants corrected.
+    pub struct RightCorrectionJson {
+        path: String,
+        /// None if no single field is meant. Then the answer writes nothing.
+        old: Option<Value>,
+        new: Value,
+    }
 }
 
-/// What a record has in common with the asker, strongest first.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "snake_case")]
-pub enum SameWord {
-    Number,
-    Email,
-    Phone,
-    NameAndPostcode,
-    Name,
-    PartOfName,
+json_enums! {
+    /// What a record has in common with the asker, strongest first.
+    #[derive(PartialOrd, Ord)]
+    pub enum SameWord {
+        Number,
+        Email,
+        Phone,
+        NameAndPostcode,
+        Name,
+        PartOfName,
+    }
 }
 
-/// One reason to think that a record is about the asker.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, ToSchema)]
-pub struct EvidenceJson {
-    /// Only the asker says so, by their name, a loan, a correction or their message. An impostor can say the same.
-    pub own_word: bool,
-    pub same: SameWord,
+json_structs! {
+    /// One reason to think that a record is about the asker.
+    #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+    pub struct EvidenceJson {
+        /// Only the asker says so, by their name, a loan, a correction or their message. An impostor can say the same.
+        own_word: bool,
+        same: SameWord,
+    }
 }
 
 impl EvidenceJson {
@@ -265,26 +246,26 @@ impl EvidenceJson {
     }
 }
 
-/// A record that is linked to no customer.
-#[derive(Serialize, Deserialize, ToSchema)]
-pub struct UnlinkedJson {
-    pub record: String,
-    /// `value` and `type` by field name, without files.
-    #[schema(value_type = Object)]
-    pub fields: Value,
-    /// Strongest first.
-    pub evidence: Vec<EvidenceJson>,
-}
+json_structs! {
+    /// A record that is linked to no customer.
+    pub struct UnlinkedJson {
+        record: String,
+        /// `value` and `type` by field name, without files.
+        fields: Value as Object,
+        /// Strongest first.
+        evidence: Vec<EvidenceJson>,
+    }
 
-/// The unlinked records that a company should look at before it answers.
-#[derive(Default, Serialize, Deserialize, ToSchema)]
-pub struct GuessesJson {
-    /// Those that may be about the asker, likeliest first. These are guesses.
-    pub probable: Vec<UnlinkedJson>,
-    /// At least so many more are not listed.
-    pub more: u64,
-    /// Those that were searched for or named, unless they are among the probable ones.
-    pub found: Vec<UnlinkedJson>,
+    /// The unlinked records that a company should look at before it answers.
+    #[derive(Default)]
+    pub struct GuessesJson {
+        /// Those that may be about the asker, likeliest first. These are guesses.
+        probable: Vec<UnlinkedJson>,
+        /// At least so many more are not listed.
+        more: u64,
+        /// Those that were searched for or named, unless they are among the probable ones.
+        found: Vec<UnlinkedJson>,
+    }
 }
 
 /// Whether records of this kind only describe what a company keeps.

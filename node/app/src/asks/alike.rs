@@ -47,7 +47,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
         if candidates.is_empty() {
             continue;
         }
-        let (fields, _) = api.run(command::Get::new(candidates, None)).await?;
+        let fields = api.output(command::Get::new(candidates, None)).await?;
         let is_empty = |field: &FieldView| field.value.to_string().trim().is_empty();
         let typed = fields.iter().filter(|field| field.source == SOURCE_TYPED && !is_empty(field));
         let best = typed.min_by_key(|alike| match alike.path.parse::<FieldPath>() {
@@ -74,7 +74,7 @@ async fn candidates(api: &Api, wanted: &FieldPath) -> Result<Vec<Path>, Failure>
     for _ in 0..PAGES_MAX {
         let page = Page { limit: PAGE, after };
         let list = command::List { kind: Some(kind.clone()), record: None, from: None, page };
-        let (listing, _) = api.run(list).await?;
+        let listing = api.output(list).await?;
         for record in listing.items.iter().filter(|record| !record.fields.iter().any(|field| field == CARD)) {
             let paths =
                 record.fields.iter().filter_map(|field| format!("{}/{field}", record.id).parse::<FieldPath>().ok());

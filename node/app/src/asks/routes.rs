@@ -1,20 +1,21 @@
 //! Routes under `/v1/asks`, which make, list, answer, decline and withdraw asks.
 
 use allod_api::{
-    AnswerAsk, AskDelivery, AskDetailJson, AskFlagJson, AskJson, AskWay, AskedJson, DeclineAsk, DoneJson, FieldJson,
-    GrantedJson, Items, ListAsks, SendAsk, ShowAsk, WithdrawAsk,
+    AnswerAsk, AskDetailJson, AskFlagJson, AskJson, AskWay, AskedJson, DeclineAsk, DoneJson, GrantedJson, Items,
+    ListAsks, PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all,
 };
 use allod_protocol::{
     sharing::terms::choice::Loan,
-    step::command::{self, AskDirection, AskState, Delivery, Lending},
+    step::command::{self, AskDirection, AskState, Asking, Lending},
 };
 
 use super::alike;
 use crate::{
+    pairing::routes::read_planned_ask,
     server::{
         Api, Proved, Reply, Routes, bad_parameter,
-        input::{read_mode, read_mode_for, read_purpose, selectors},
-        page, read_time,
+        input::{read_mode, selectors},
+        page, read_optional_time,
     },
     terms,
 };
@@ -24,20 +25,17 @@ pub fn routes() -> Routes {
 }
 
 async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
-    let (required, optional) = (selectors(&request.selectors)?, selectors(&request.optional)?);
-    let mode = read_mode_for(request.mode.as_deref(), [&required, &optional])?;
-    let lending = Lending {
-        peer: request.peer,
-        selectors: required,
-        purpose: read_purpose(&request.purpose)?,
-        until: request.until.as_deref().map(read_time).transpose()?,
-        mode,
-        terms: request.terms,
-    };
-    let command = command::Ask { lending, optional, reason: request.reason, benefit: request.benefit };
-    let (ask, told) = api.run(command).await?;
-    let is_sent = told.first().is_some_and(|told| told.state == Delivery::Delivered);
-    Ok(AskedJson { ask, state: if is_sent { AskDelivery::Sent } else { AskDelivery::Queued }.into() })
+    let SendAsk { peer, selectors, optional, purpose, reason, benefit, until, mode, terms } = request;
+    let planned = PlannedAskJson { selectors, optional, purpose, reason, benefit, until, mode, terms, lasts_s: None };
+    send(&api, peer, *read_planned_ask(planned)?).await
+}
+
+/// Sends an ask now. If it names both an end and a duration, the earlier end holds.
+pub async fn send(api: &Api, peer: String, ask: Asking) -> Reply<AskedJson> {
+    let Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms } = ask;
+    let until = until.into_iter().chain(lasts.map(|lasts| api.now().after(lasts))).min();
+    let lending = Lending { peer, selectors: required, purpose, until, mode, terms };
+    Ok(api.run(command::Ask { lending, optional, reason, benefit }).await?.into())
 }
 
 async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
@@ -46,16 +44,16 @@ async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
         AskWay::Out => AskDirection::Outgoing,
     });
     let page = page(request.limit, request.after)?;
-    let (listing, _) = match request.open {
-        true => api.run(allod_protocol::operations::view::OpenAsks(direction, page)).await?,
-        false => api.run(command::Asks { direction, page }).await?,
+    let listing = match request.open {
+        true => api.output(allod_protocol::operations::view::OpenAsks(direction, page)).await?,
+        false => api.output(command::Asks { direction, page }).await?,
     };
     Ok(Items::of(listing))
 }
 
 async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
-    let ((ask, mut values), _) = api.run(command::AskDetail { ask: id }).await?;
-    let flags = AskFlagJson::of(api.run(allod_protocol::exchanges::rules::FlagsOf(ask.ask.clone())).await?.0);
+    let (ask, mut values) = api.output(command::AskDetail { ask: id }).await?;
+    let flags = AskFlagJson::of(api.output(allod_protocol::exchanges::rules::FlagsOf(ask.ask.clone())).await?);
     let waits = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
     if waits && let Some(preview) = api.host.hooks.preview {
         let asked = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
@@ -63,7 +61,7 @@ async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
     }
     let under = if waits { terms::choice_for(&api, &ask.ask).await } else { None };
     let alike = alike::find(&api, &ask, &values).await?;
-    let values = values.into_iter().map(FieldJson::from).collect();
+    let values = convert_all(values);
     let mut detail = AskDetailJson { ask: ask.clone().into(), values, flags, under, alike, agent: None };
     if let Some(describe) = api.host.hooks.describe_ask {
         describe(&api, &ask, &mut detail).await?;
@@ -78,18 +76,18 @@ async fn answer(api: Api, proved: Option<axum::Extension<Proved>>, request: Answ
     {
         check(&api, &id).await?;
     }
-    let until = request.until.as_deref().map(read_time).transpose()?;
+    let until = read_optional_time(&request.until)?;
     let mode = request.mode.as_deref().map(read_mode).transpose()?;
     let only = match request.only {
         Some(only) => selectors(&only)?,
         None => {
-            let ((ask, _), _) = api.run(command::AskDetail { ask: id.clone() }).await?;
+            let (ask, _) = api.output(command::AskDetail { ask: id.clone() }).await?;
             ask.selectors.into_iter().map(|asked| asked.0).filter(|one| !one.is_delicate()).collect()
         }
     };
     // A form in which nothing was ticked lends nothing.
     if only.is_empty() {
-        return Err(bad_parameter("only", "names nothing").into());
+        return Err(bad_parameter("only", "names nothing"));
     }
     let lend = || command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
     Ok(terms::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), &only, lend).await?.into())

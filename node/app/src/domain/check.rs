@@ -20,7 +20,7 @@ pub async fn run(api: &Api, check: Check) -> Result<(), Failure> {
 
 /// Runs the checks that are due, one at a time, until the node stops.
 pub async fn keep_checking(api: Api) {
-    let (event_buffer, mut stopping) = (api.event_buffer(), api.stopping());
+    let event_buffer = api.event_buffer();
     let checking = async {
         let (mut seen, mut wait) = (0, LATER);
         loop {
@@ -30,17 +30,12 @@ pub async fn keep_checking(api: Api) {
                 () = api.system().sleep(wait) => {}
             }
             seen = event_buffer.newest();
-            wait = match api.run(Due(None)).await {
-                Ok((Some(check), _)) if check.wait.is_zero() => {
-                    run(&api, check).await.map_or(LATER, |()| Duration::ZERO)
-                }
-                Ok((check, _)) => check.map_or(WAIT_MAX, |check| check.wait.min(WAIT_MAX)),
+            wait = match api.output(Due(None)).await {
+                Ok(Some(check)) if check.wait.is_zero() => run(&api, check).await.map_or(LATER, |()| Duration::ZERO),
+                Ok(check) => check.map_or(WAIT_MAX, |check| check.wait.min(WAIT_MAX)),
                 Err(_) => LATER,
             };
         }
     };
-    tokio::select! {
-        () = checking => {}
-        _ = stopping.wait_for(|stopping| *stopping) => {}
-    }
+    api.until_stopped(checking).await;
 }

@@ -10,10 +10,7 @@ use std::{
 };
 
 use allod_api::{ANSWER_FILE_KIND, FILE_NAMING_KINDS, STORED_FILE_MAX_BYTES, may_name_file, safe_name_for};
-use allod_core::{
-    failure::{Failure, NodeRefusal},
-    system::reached,
-};
+use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::{
     model::{
         path::Kind,
@@ -192,8 +189,5 @@ pub async fn keep_tidy(api: Api) {
             api.system().timeout(PAUSE_MAX, cleanup.wake.notified()).await;
         }
     };
-    tokio::select! {
-        () = tidying => {}
-        () = reached(api.stopping()) => {}
-    }
+    api.until_stopped(tidying).await;
 }

@@ -11,10 +11,7 @@ use allod_platform::process::give_back_memory;
 use allod_protocol::{
     model::path::RecordPath,
     operations::scan::{self, Scanned},
-    step::{
-        task::Task,
-        tx::{StepError, Tx},
-    },
+    step::tx::{StepError, Tx},
 };
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
@@ -40,7 +37,7 @@ pub async fn merge(api: &Api, name: &str, file: &mut Encoded) -> Result<Option<O
     });
     let mut load = Load { left: left.await?, stored: Vec::new() };
     while !load.left.is_empty() {
-        (load, _) = api.run(load).await?;
+        load = api.step(|tx| load.next_step(tx)).await?;
     }
     let (read, name) = (std::mem::take(&mut file.records), name.to_owned());
     let merged = blocking(move || {
@@ -60,17 +57,8 @@ struct Load {
     stored: Vec<Series>,
 }
 
-/// Prints no record, so that none can reach a log.
-impl std::fmt::Debug for Load {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Load(..)")
-    }
-}
-
-impl Task for Load {
-    type Output = Self;
-
-    fn run(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
+impl Load {
+    fn next_step(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
         let start = self.left.len().saturating_sub(LOADED_PER_STEP);
         let read = scan::these(tx, &self.left[start..], &mut |record: &Scanned<'_>| {
             let field = |name: &str| Some(&*record.fields.iter().find(|field| field.name == name)?.value);

@@ -13,8 +13,8 @@ mod writing;
 use std::collections::BTreeSet;
 
 use allod_api::{
-    HeldBackJson, ImportFile, ImportJson, ImportedJson, Items, ListImports, STORED_FILE_MAX_BYTES, SkippedJson,
-    UndoImport, UndoneJson,
+    DOCUMENT_KIND, ImportFile, ImportJson, ImportedJson, Items, ListImports, STORED_FILE_MAX_BYTES, SkippedJson,
+    UndoImport, UndoneJson, WAITING_DOCUMENT_KIND, convert_all,
 };
 use allod_core::{
     computer::blocking,
@@ -69,13 +69,13 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     let map = request.map.map(|text| TableMap::parse(&text)).transpose();
     let map = map.map_err(|why| Failure::from(NodeRefusal::ImportBadMap { why }))?;
     if about.is_some() && number.is_some() {
-        return Err(bad_parameter("number", "does not go with about").into());
+        return Err(bad_parameter("number", "does not go with about"));
     }
 
     let wants_reserved = has_mine || kind.as_ref().is_some_and(Kind::is_reserved);
     let writing = Writing { name: name.clone(), import, dry_run, yes };
     if is_exported_original {
-        return Ok(writing.return_original(&api, file.as_ref()).await?);
+        return writing.return_original(&api, file.as_ref()).await;
     }
     let (home, has_map) = (api.home().to_owned(), map.is_some());
     // A larger file is not a paper, and is freed as soon as the child has it.
@@ -142,7 +142,7 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
 /// Removes from a file's documents what only the mail reader or the person may say: who sent them, and that they are
 /// paid. Anybody can write these fields into a file.
 pub fn strip_origins(records: &mut Records) {
-    let is_document = |kind: &Kind| ["document", "waiting_document"].contains(&kind.as_str());
+    let is_document = |kind: &Kind| [DOCUMENT_KIND, WAITING_DOCUMENT_KIND].contains(&kind.as_str());
     if records.kinds().iter().any(is_document) {
         let is_origin = |name: &str| ["received_at", "sender", "sender_host", "paid_by"].contains(&name);
         records.edit(|_, item| {
@@ -194,16 +194,15 @@ pub fn whole_id(text: String) -> Result<ImportId, Failure> {
 
 /// Returns the fields of `contact/me`, or none if it does not exist yet.
 async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::FieldView>, Failure> {
-    match api.run(command::Get::new(vec![path("contact/me")?], None)).await {
-        Ok((fields, _)) => Ok(fields),
+    match api.output(command::Get::new(vec![path("contact/me")?], None)).await {
         Err(failure) if failure.id == "no-record" => Ok(Vec::new()),
-        Err(failure) => Err(failure),
+        fields => fields,
     }
 }
 
 async fn imports(api: Api, request: ListImports) -> Reply<Items<ImportJson>> {
     let page = page(request.limit, request.after)?;
-    let (listing, _) = api.run(command::Imports { page }).await?;
+    let listing = api.output(command::Imports { page }).await?;
     let Mailed(mut mailed) = api.row::<Mailed>().await?;
     let mut all: Items<ImportJson> = Items::of(listing);
     for import in &mut all.items {
@@ -214,7 +213,7 @@ async fn imports(api: Api, request: ListImports) -> Reply<Items<ImportJson>> {
 
 async fn undo(api: Api, request: UndoImport) -> Reply<UndoneJson> {
     let consent = if request.yes { Consent::Given } else { Consent::Missing };
-    Ok(undo_all(&api, request.id, consent).await?)
+    undo_all(&api, request.id, consent).await
 }
 
 pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJson, Failure> {
@@ -223,7 +222,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
     let (mut import, mut after) = (id, None);
     loop {
         let command = command::UndoImport { import: import.clone(), consent, after };
-        let (page, _) = api.run(command).await?;
+        let page = api.output(command).await?;
         removed += page.removed;
         restored += page.restored;
         kept += page.kept;
@@ -238,7 +237,7 @@ pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJ
                 removed,
                 restored,
                 kept,
-                held_back: held_back.into_iter().map(HeldBackJson::from).collect(),
+                held_back: convert_all(held_back),
                 held_back_more,
             });
         }

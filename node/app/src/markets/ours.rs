@@ -23,12 +23,12 @@ pub async fn clients(api: &Api) -> Result<Vec<(Market, Client)>, Failure> {
         let client = api.markets().get(&market.access());
         (market, client)
     };
-    Ok(api.run(Markets::List).await?.0.into_iter().map(with_client).collect())
+    Ok(api.output(Markets::List).await?.into_iter().map(with_client).collect())
 }
 
 /// The client for any market. One that is not ours is contacted only at a public address.
 pub async fn client(api: &Api, url: &MarketUrl) -> Result<Client, Failure> {
-    let (ours, _) = api.run(Markets::List).await?;
+    let ours = api.output(Markets::List).await?;
     Ok(api.markets().get(&markets::access(&ours, url)))
 }
 
@@ -51,7 +51,7 @@ pub async fn keep_up(api: Api) {
     }
     let (mut shared, mut known) = (api.event_buffer().changes.shared(), None);
     loop {
-        if let Ok((ours, _)) = api.run(Markets::List).await
+        if let Ok(ours) = api.output(Markets::List).await
             && known.replace(ours.clone()).as_ref() != Some(&ours)
         {
             took_effect(&api, &ours);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use allod_api::{AddMarket, Items, ListMarkets, MarketJson, RemoveMarket};
+use allod_api::{AddMarket, Items, ListMarkets, MarketJson, RemoveMarket, to_texts};
 use allod_core::{
     domain_file,
     failure::{Failure, NodeRefusal},
@@ -39,7 +39,7 @@ async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
             online: round_s.is_some(),
             round_s,
             sells: market.sells.iter().map(|category| category.as_str().to_owned()).collect(),
-            areas: market.areas.iter().map(Area::to_string).collect(),
+            areas: to_texts(&market.areas),
             proxy: market.proxy.as_deref().map(without_login),
         }
     });
@@ -49,9 +49,9 @@ async fn list_markets(api: Api, _: ListMarkets) -> Reply<Items<MarketJson>> {
 async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
     let environment = api.system().environment();
     let market = read_market(environment, request)?;
-    let (ours, _) = api.run(Markets::List).await?;
+    let ours = api.output(Markets::List).await?;
     if !market.sells.is_empty() {
-        let claim = api.run(Ours::Show).await?.0.ok_or(NodeRefusal::SellerUnproven {})?;
+        let claim = api.output(Ours::Show).await?.ok_or(NodeRefusal::SellerUnproven {})?;
         if domain_file::fetch(environment, &claim).await.0 != Found::Named {
             return Err(NodeRefusal::SellerUnproven {}.into());
         }
@@ -70,7 +70,7 @@ async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJso
 }
 
 async fn change(api: &Api, task: Markets) -> Result<(), Failure> {
-    took_effect(api, &api.run(task).await?.0);
+    took_effect(api, &api.output(task).await?);
     Ok(())
 }
 

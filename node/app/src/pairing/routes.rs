@@ -6,12 +6,13 @@
 use std::{collections::VecDeque, sync::Mutex, time::Duration};
 
 use allod_api::{
-    AcceptInvitation, CancelInvitations, ConfirmPairing, EmojiJson, InvitationJson, Invite, InvitedJson, Items,
-    ListInvitations, MovedJson, PairingJson, PairingState, PlannedAskJson, ReportMove, ShowPairing, Time, ToldJson,
+    AcceptInvitation, CancelInvitations, ConfirmPairing, InvitationJson, Invite, InvitedJson, Items, ListInvitations,
+    MovedJson, PairingJson, PairingState, PlannedAskJson, ReportMove, ShowPairing, Time, convert_all,
 };
 use allod_core::{
     failure::Failure,
     limits::{LONG_POLL, PAIRINGS_SHOWN_MAX},
+    system::locked,
 };
 use allod_messages::failure::error_json;
 use allod_protocol::{
@@ -28,7 +29,7 @@ use super::through_markets::{check_consent, explained};
 use crate::server::{
     Api, Reply, Routes, bad_parameter,
     input::{read_mode_for, read_purpose, selectors},
-    locked, read_time,
+    read_optional_time,
 };
 
 pub fn routes() -> Routes {
@@ -48,7 +49,7 @@ pub fn read_planned_ask(ask: PlannedAskJson) -> Result<Box<Asking>, Failure> {
         purpose: read_purpose(&ask.purpose)?,
         reason: ask.reason,
         benefit: ask.benefit,
-        until: ask.until.as_deref().map(read_time).transpose()?,
+        until: read_optional_time(&ask.until)?,
         lasts: ask.lasts_s.map(Duration::from_secs),
         mode,
         terms: ask.terms,
@@ -63,7 +64,7 @@ pub fn pairing_json(pairing: PairingView) -> PairingJson {
         stage: PairingState::from(pairing.stage).into(),
         peer: pairing.peer,
         words: pairing.words,
-        emoji: pairing.emoji.into_iter().map(EmojiJson::from).collect(),
+        emoji: convert_all(pairing.emoji),
         others_tried: pairing.others_tried,
         account: pairing.account,
         person: pairing.person.map(|person| person.long()),
@@ -117,22 +118,20 @@ fn invitation_id(text: &str) -> Result<InvitationId, Failure> {
     InvitationId::whole(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
 }
 
-async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
+pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
     let ask = request.ask.map(read_planned_ask).transpose()?;
     let invite = command::InviteCustomer { lifetime, account: request.account, customer: request.customer, ask };
-    let ((id, text, expires), _) = api.run(invite).await?;
+    let (id, text, expires) = api.output(invite).await?;
     Ok(InvitedJson { id: id.long(), invitation: text, expires: Time(expires) })
 }
 
 async fn invitations(api: Api, _: ListInvitations) -> Reply<Items<InvitationJson>> {
-    let (invitations, _) = api.run(command::Invitations {}).await?;
-    Ok(Items::all(invitations))
+    Ok(Items::all(api.output(command::Invitations {}).await?))
 }
 
 async fn cancel(api: Api, _: CancelInvitations) -> Reply<Items<InvitationJson>> {
-    let (invitations, _) = api.run(command::CancelInvitations {}).await?;
-    Ok(Items::all(invitations))
+    Ok(Items::all(api.output(command::CancelInvitations {}).await?))
 }
 
 async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_markets: &[String]) -> Result<(), Failure> {
@@ -160,7 +159,7 @@ async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
     let scanned = read_invitation(&request.text)?;
     allow_dialling(&api, &scanned, &request.markets).await?;
     let ((peer, addresses), told) = api.run(command::Moved { text: request.text, peer: request.name }).await?;
-    Ok(MovedJson { peer, addresses, told: told.into_iter().map(ToldJson::from).collect() })
+    Ok(MovedJson { peer, addresses, told: convert_all(told) })
 }
 
 async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<PairingJson> {

@@ -14,7 +14,7 @@ pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> R
     let mut unknown = scanned.markets();
     unknown.retain(|url| !agreed.iter().any(|typed| MarketUrl::parse(typed).as_ref() == Some(url)));
     if !unknown.is_empty() {
-        let (ours, _) = api.run(Markets::List).await?;
+        let ours = api.output(Markets::List).await?;
         unknown.retain(|url| ours.iter().all(|market| market.url != *url));
     }
     let markets = unknown.iter().map(MarketUrl::as_str).collect::<Vec<_>>().join(", ");

@@ -2,7 +2,7 @@
 
 use allod_api::{
     ExportPageJson, ExportRecords, FieldJson, Items, ListRecords, ReadFields, ReadHistory, RecordJson, RemovePath,
-    RemovedJson, SetFields, SetItemJson, Time, VersionJson, WrittenJson, told,
+    RemovedJson, SetFields, SetItemJson, Time, WrittenJson, convert_all, told,
 };
 use allod_core::failure::Failure;
 use allod_formats::json;
@@ -11,7 +11,7 @@ use allod_protocol::{
     exchanges::rights::CONCLUDED,
     model::{
         path::{FieldPath, Path, RecordPath},
-        refusal::{Code, Refusal},
+        refusal::Refusal,
         schema::Schema,
         value::{Scalar, Type, Value},
     },
@@ -50,7 +50,7 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
         api.run(allod_protocol::peer::about::NoOthers(written_about)).await?;
     }
     let (written, who) = api.run(command::Set { items, about }).await?;
-    Ok(WrittenJson { written: written.into_iter().map(VersionJson::from).collect(), told: told(who) })
+    Ok(WrittenJson { written: convert_all(written), told: told(who) })
 }
 
 /// The language in which a request writes dates and numbers.
@@ -69,11 +69,8 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Result<Option<SetItem>, Fail
     let Some(criteria) = &item.concluded else { return Ok(None) };
     let (path, mut about) = (field_path(&format!("{}{CONCLUDED}", item.path))?, item.about.clone());
     if about.is_none() {
-        match api.run(command::Get::new(vec![Path::Record(path.record.clone())], None)).await {
-            Ok((mut fields, _)) => about = fields.pop().and_then(|field| field.about),
-            Err(failure) if failure.code != Code::NotFound => return Err(failure),
-            _ => {}
-        }
+        let fields = api.find(command::Get::new(vec![Path::Record(path.record.clone())], None)).await?;
+        about = fields.and_then(|mut fields| fields.pop()?.about);
     }
     if criteria.trim().is_empty() || about.is_none_or(|whom| [EVERYBODY, NOBODY].contains(&whom.as_str())) {
         return Err(Refusal::ConcludedAboutWhom { record: path.record.to_string() }.into());
@@ -143,7 +140,7 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
         reason: request.reason.unwrap_or_default(),
     };
     if paths.is_empty() {
-        return Err(bad_parameter("path", "is missing").into());
+        return Err(bad_parameter("path", "is missing"));
     }
     if from.is_none()
         && let Some(read) = api.host.hooks.read
@@ -151,8 +148,7 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     {
         return Ok(Items::all(fields));
     }
-    let (fields, _) = api.run(command::Get { paths, from, why }).await?;
-    Ok(Items::all(fields))
+    Ok(Items::all(api.output(command::Get { paths, from, why }).await?))
 }
 
 async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
@@ -163,8 +159,7 @@ async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
         None => {}
     }
     let page = page(request.limit, request.after)?;
-    let (listing, _) = api.run(command::List { kind, record, from: request.from, page }).await?;
-    Ok(Items::of(listing))
+    Ok(Items::of(api.output(command::List { kind, record, from: request.from, page }).await?))
 }
 
 async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
@@ -174,8 +169,7 @@ async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
     {
         return Ok(Items::of(page.of(versions, |view| view.version.to_string())));
     }
-    let (listing, _) = api.run(command::History { path: field_path(&request.path)?, page }).await?;
-    Ok(Items::of(listing))
+    Ok(Items::of(api.output(command::History { path: field_path(&request.path)?, page }).await?))
 }
 
 async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
@@ -195,7 +189,7 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
 async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
     let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
     let page = page(request.limit, request.after)?;
-    let (listing, _) = api.run(command::Export { kind, page }).await?;
+    let listing = api.output(command::Export { kind, page }).await?;
     let exported = Time(api.now());
     Ok(ExportPageJson { exported, page: Items::of(listing) })
 }

@@ -3,10 +3,7 @@
 use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_messages::letter_format::is_email;
-use allod_protocol::{
-    model::refusal::Code,
-    step::command::{self, FieldView, Why},
-};
+use allod_protocol::step::command::{self, FieldView};
 use serde_json::Value as Json;
 
 use crate::server::{Api, input::path};
@@ -24,12 +21,7 @@ pub struct Sender {
 
 /// The fields at a path; none if nothing is there.
 pub async fn fields(api: &Api, at: &str) -> Result<Vec<FieldView>, Failure> {
-    let why = Why { purpose: None, reason: String::new() };
-    match api.run(command::Get { paths: vec![path(at)?], from: None, why }).await {
-        Ok((fields, _)) => Ok(fields),
-        Err(failure) if failure.code == Code::NotFound => Ok(Vec::new()),
-        Err(failure) => Err(failure),
-    }
+    Ok(api.find(command::Get::new(vec![path(at)?], None)).await?.unwrap_or_default())
 }
 
 /// A field's value as text.

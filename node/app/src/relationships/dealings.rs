@@ -1,6 +1,6 @@
 //! The routes behind the screen of one peer: what goes on with it, and the values that a customer lends.
 
-use allod_api::{DealingsJson, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time};
+use allod_api::{DealingsJson, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time, convert_all};
 use allod_formats::json;
 use allod_protocol::{
     operations::dealings::DealingsWith,
@@ -14,12 +14,12 @@ pub fn routes() -> Routes {
 }
 
 async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
-    let (all, _) = api.run(DealingsWith(name)).await?;
+    let all = api.output(DealingsWith(name)).await?;
     Ok(DealingsJson {
-        asks: all.asks.into_iter().map(Into::into).collect(),
-        requests: all.requests.into_iter().map(Into::into).collect(),
-        proposals: all.proposals.into_iter().map(Into::into).collect(),
-        records: all.records.into_iter().map(|fields| fields.into_iter().map(Into::into).collect()).collect(),
+        asks: convert_all(all.asks),
+        requests: convert_all(all.requests),
+        proposals: convert_all(all.proposals),
+        records: all.records.into_iter().map(convert_all).collect(),
         record_count: all.record_count,
         waits_for: all.waits_for,
         sharing_number: all.sharing_number,
@@ -28,8 +28,8 @@ async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<Dealin
 
 async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
     let (purposes, usage) = (Some(vec![read_purpose(&request.purpose)?]), Usage::Counted { reason: request.reason });
-    let people = vec![api.run(command::Peer { name: request.name }).await?.0.id];
-    let (read, _) = api.run(command::ReadPeople { people, purposes, usage }).await?;
+    let people = vec![api.output(command::Peer { name: request.name }).await?.id];
+    let read = api.output(command::ReadPeople { people, purposes, usage }).await?;
     let is_cut = read.iter().any(|person| person.is_cut);
     let mut answer = ReadLentJson { values: Vec::new(), live: Vec::new(), is_cut };
     for loan in read.into_iter().flat_map(|person| person.loans) {

@@ -1,7 +1,7 @@
 //! The routes that end or resume everything that is lent to a peer.
 
 use allod_api::{
-    AcceptBackup, ForgetPeer, ForgottenJson, GrantJson, ResumePeer, ResumedJson, RevokePeer, RevokedJson, told,
+    AcceptBackup, ForgetPeer, ForgottenJson, ResumePeer, ResumedJson, RevokePeer, RevokedJson, convert_all, told,
 };
 use allod_protocol::step::command;
 
@@ -17,8 +17,8 @@ async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJso
 }
 
 async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson> {
-    let (grants, _) = api.run(command::Resume { peer: name.clone() }).await?;
-    Ok(ResumedJson { peer: name, resumed: grants.into_iter().map(GrantJson::from).collect() })
+    let grants = api.output(command::Resume { peer: name.clone() }).await?;
+    Ok(ResumedJson { peer: name, resumed: convert_all(grants) })
 }
 
 async fn accept_backup(api: Api, AcceptBackup { name }: AcceptBackup) -> Reply<ResumedJson> {

@@ -2,7 +2,7 @@
 
 use allod_api::{
     AnswerRight, GuessesJson, OutcomeWord, PreviewRight, RightCorrectionJson, RightPreviewJson, SentRequestJson,
-    right_tallies,
+    convert_all,
 };
 use allod_core::failure::Failure;
 use allod_formats::json;
@@ -26,7 +26,7 @@ pub fn routes() -> Routes {
 async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let mut guesses = GuessesJson::default();
     if matches!(answer.outcome, OutcomeWord::Done | OutcomeWord::Partly) {
-        let asker = api.run(Gather(answer.id.clone())).await?.0;
+        let asker = api.output(Gather(answer.id.clone())).await?;
         guesses = unlinked_records::guess(&api, asker, Sought::default()).await?.unwrap_or_default();
         guesses.probable.retain(|one| !answer.include.contains(&one.record));
     }
@@ -61,8 +61,8 @@ async fn carry_out(api: &Api, answer: AnswerRight) -> Result<(View, Vec<Delivery
 
 async fn preview_right(api: Api, PreviewRight { id, q, record }: PreviewRight) -> Reply<RightPreviewJson> {
     let sought = Sought { words: q, records: record };
-    let Some(plan) = api.run(fulfil::Preview(id.clone())).await?.0 else { return Ok(RightPreviewJson::default()) };
-    let asker = api.run(Gather(id)).await?.0;
+    let Some(plan) = api.output(fulfil::Preview(id.clone())).await? else { return Ok(RightPreviewJson::default()) };
+    let asker = api.output(Gather(id)).await?;
     let customer = asker.chosen.clone().number();
     let unidentified = customer.is_none() && asker.chosen.name.is_none();
     let unlinked = unlinked_records::guess(&api, asker, sought).await?;
@@ -72,9 +72,9 @@ async fn preview_right(api: Api, PreviewRight { id, q, record }: PreviewRight) -
         new: json::to_json(&one.new),
     });
     Ok(RightPreviewJson {
-        touches: (!plan.is_only_words).then(|| right_tallies(&plan.outcome.done)),
+        touches: (!plan.is_only_words).then(|| convert_all(&plan.outcome.done)),
         corrections: corrections.collect(),
-        systems: plan.systems.iter().map(Into::into).collect(),
+        systems: convert_all(&plan.systems),
         waiting_for: plan.waiting_for,
         customer,
         unidentified,

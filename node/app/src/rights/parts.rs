@@ -22,7 +22,7 @@ use allod_protocol::{
 use crate::server::{
     Api, Reply, Routes, bad_parameter,
     input::{read_kind, record_path},
-    page, read_time,
+    page, read_optional_time,
 };
 
 pub fn routes() -> Routes {
@@ -53,7 +53,7 @@ fn field(record: &RecordPath, name: &str, json: &serde_json::Value) -> Result<(F
 
 /// The open requests by due date, without those whose asker is in doubt.
 pub async fn list_open(api: &Api, page: Page) -> Result<Items<OpenRightJson>, Failure> {
-    Ok(Items::of(api.run(ListOpen(page)).await?.0))
+    Ok(Items::of(api.output(ListOpen(page)).await?))
 }
 
 /// Stores a system's part. With `person`, a whole `c-` id, a request of anybody else is not found.
@@ -71,18 +71,18 @@ pub async fn put_part(
     let records = records.into_iter().map(read_record).collect::<Result<_, _>>()?;
     let erased = erased.iter().map(|one| Ok((read_kind(&one.kind)?, one.records))).collect::<Result<_, Failure>>()?;
     let keeps = |KindKeptJson { kind, records, until, ground }| {
-        let until = until.as_deref().map(read_time).transpose()?;
+        let until = read_optional_time(&until)?;
         Ok(SystemKeeps { kind: read_kind(&kind)?, records, until, ground })
     };
     let kept = kept.into_iter().map(keeps).collect::<Result<_, Failure>>()?;
     let put = PutPart { system, person, request, page: page.unwrap_or(1), more, records, erased, kept };
-    Ok(WaitingForJson { waiting_for: api.run(put).await?.0 })
+    Ok(WaitingForJson { waiting_for: api.output(put).await? })
 }
 
 async fn open_rights(api: Api, request: ListOpenRights) -> Reply<Items<OpenRightJson>> {
-    Ok(list_open(&api, page(request.limit, request.after)?).await?)
+    list_open(&api, page(request.limit, request.after)?).await
 }
 
 async fn give_part(api: Api, GivePart { id, system, body }: GivePart) -> Reply<WaitingForJson> {
-    Ok(put_part(&api, system, None, id, body).await?)
+    put_part(&api, system, None, id, body).await
 }

@@ -28,19 +28,19 @@ pub(super) fn sent((view, peers): (View, Vec<DeliveryStatus>)) -> SentRequestJso
 
 async fn request_right(api: Api, new: RequestRight) -> Reply<SentRequestJson> {
     let peer = petname(&api, new.who).await?;
-    Ok(api.run(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)?)
+    api.run(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)
 }
 
 async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Items<RequestJson>> {
     let ours = request.direction.map(|direction| direction == RequestDirection::Out);
     let (page, is_waiting) = (page(request.limit, request.after)?, request.waiting);
     let own = if is_waiting {
-        Items::of(api.run(rights::ListWaiting(others.own_page(&page))).await?.0)
+        Items::of(api.output(rights::ListWaiting(others.own_page(&page))).await?)
     } else {
         let list = rights::List { ours, page: others.own_page(&page) };
         match api.host.hooks.list_rights {
             Some(hook) => hook(&api, list).await?,
-            None => Items::of(api.run(list).await?.0),
+            None => Items::of(api.output(list).await?),
         }
     };
     let is_by_due = is_waiting || ours == Some(false);
@@ -54,17 +54,14 @@ async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Ite
 async fn show_right(api: Api, ShowRight { id }: ShowRight) -> Reply<RequestJson> {
     Ok(match api.host.hooks.show_right {
         Some(hook) => hook(&api, &id).await?,
-        None => api.run(rights::Show(id)).await?.0.into(),
+        None => api.output(rights::Show(id)).await?.into(),
     })
 }
 
 async fn withdraw_right(api: Api, WithdrawRight { id: request }: WithdrawRight) -> Reply<SentRequestJson> {
-    Ok(api
-        .run(rights::Reply { request, step: Step::Withdrawn, explanation: Explanation::default() })
-        .await
-        .map(sent)?)
+    api.run(rights::Reply { request, step: Step::Withdrawn, explanation: Explanation::default() }).await.map(sent)
 }
 
 async fn right_values(api: Api, ReadRightValues { id }: ReadRightValues) -> Reply<Items<FieldJson>> {
-    Ok(Items::all(api.run(rights::Arrived(id)).await?.0))
+    Ok(Items::all(api.output(rights::Arrived(id)).await?))
 }

@@ -62,11 +62,11 @@ async fn of_other_customers(
     number: Option<&str>,
 ) -> Result<BTreeSet<String>, Failure> {
     let records = Vec::from_iter(list.iter().filter_map(|one| one.record.parse::<RecordPath>().ok()));
-    let (standings, _) = api.run(Standings(records.clone())).await?;
+    let standings = api.output(Standings(records.clone())).await?;
     let mut of_other_customers = BTreeSet::new();
     for (record, standing) in records.iter().zip(standings) {
         let Standing::Offered(id, _) = standing else { continue };
-        let (owner, _) = api.run(ReadPeople { people: vec![id], purposes: None, usage: Usage::NoValues }).await?;
+        let owner = api.output(ReadPeople { people: vec![id], purposes: None, usage: Usage::NoValues }).await?;
         if owner.iter().any(|owner| owner.state != PeerState::Closed && owner.customer.as_deref() != number) {
             of_other_customers.insert(record.to_string());
         }

@@ -14,7 +14,6 @@ use allod_protocol::{
     sharing::reading::{self, ReadOutcome},
     step::{
         command::{self, FieldView, Page, Why},
-        task::Task,
         tx::{StepError, Tx},
     },
 };
@@ -24,8 +23,7 @@ use crate::server::Api;
 /// Records that one step of the engine looks through.
 const RECORDS_PER_STEP: usize = 100;
 
-/// A search. As a task it returns the matching paths of one page, with the lengths of their values, and the next
-/// cursor.
+/// A search in what one peer lends.
 #[derive(Clone)]
 pub struct LentSearch {
     pub peer: String,
@@ -35,17 +33,12 @@ pub struct LentSearch {
     pub after: Option<String>,
 }
 
-/// Hides the search text, which must not reach a log.
-impl std::fmt::Debug for LentSearch {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("LentSearch")
-    }
-}
+/// The paths that match, each with the length of its value.
+type Matches = Vec<(usize, FieldPath)>;
 
-impl Task for LentSearch {
-    type Output = (Vec<(usize, FieldPath)>, Option<String>);
-
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+impl LentSearch {
+    /// Returns the matches of one page, and the next cursor.
+    fn page(self, tx: &mut Tx<'_>) -> Result<(Matches, Option<String>), StepError> {
         let (peer, purpose) = (Relationship::named(tx, &self.peer)?, self.purpose.as_ref());
         let page = Page { limit: RECORDS_PER_STEP, after: self.after };
         let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;
@@ -63,14 +56,13 @@ impl Task for LentSearch {
         }
         Ok((found, listed.next))
     }
-}
 
-impl LentSearch {
     /// Some of the values that match, shortest first, and whether more follow.
     pub async fn read(mut self, api: &Api, skip: usize, limit: usize) -> Result<(Vec<FieldView>, bool), Failure> {
         let mut found = Vec::new();
         loop {
-            let ((more, next), _) = api.run(self.clone()).await?;
+            let search = self.clone();
+            let (more, next) = api.step(|tx| search.page(tx)).await?;
             found.extend(more);
             self.after = next;
             if self.after.is_none() {
@@ -81,7 +73,7 @@ impl LentSearch {
         let has_more = found.len() > skip.saturating_add(limit);
         let paths = found.into_iter().skip(skip).take(limit).map(|(_, path)| Path::Field(path)).collect();
         let why = Why { purpose: self.purpose, reason: String::new() };
-        let (fields, _) = api.run(command::Get { paths, from: Some(self.peer), why }).await?;
+        let fields = api.output(command::Get { paths, from: Some(self.peer), why }).await?;
         Ok((fields, has_more))
     }
 }

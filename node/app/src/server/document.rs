@@ -1,13 +1,9 @@
-//! Makes the OpenAPI document of the operations, and refuses query parameters that it does not list.
+//! Makes the OpenAPI document of the operations.
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::sync::Arc;
 
 use allod_api::{ErrorJson, Operation, Route};
-use axum::{
-    Router,
-    extract::{MatchedPath, Request, State},
-    middleware,
-};
+use serde::Serialize;
 use serde_json::{Value, json};
 use utoipa::{
     ToSchema,
@@ -15,8 +11,7 @@ use utoipa::{
 };
 
 use super::{
-    Api,
-    input::{Parameters, bad_parameter},
+    keyword::{Keyword::*, schema_of},
     rules::{combine, constrain},
 };
 
@@ -32,7 +27,7 @@ fn members<'a>(parent: &'a mut Value, pointer: &str) -> impl Iterator<Item = (&'
 /// A type's name and schema, and the schemas that it refers to.
 struct Schemas {
     name: String,
-    own: RefOr<Schema>,
+    own: Value,
     named: Vec<(String, RefOr<Schema>)>,
     /// A generic type has one name for all its uses, and a type such as JSON's value needs none.
     is_inline: bool,
@@ -43,17 +38,17 @@ impl Schemas {
         let (mut named, path) = (Vec::new(), std::any::type_name::<T>());
         T::schemas(&mut named);
         let is_inline = path.contains('<') || !path.starts_with("allod");
-        Self { name: T::name().into_owned(), own: T::schema(), named, is_inline }
+        Self { name: T::name().into_owned(), own: json!(T::schema()), named, is_inline }
     }
 
     /// Adds them to the document's schemas, and returns what stands for the type.
     fn add_to(self, schemas: &mut Value) -> Value {
         self.named.into_iter().for_each(|(name, schema)| schemas[name] = json!(schema));
         if self.is_inline {
-            return json!(self.own);
+            return self.own;
         }
-        schemas[&self.name] = json!(self.own);
-        json!({ "$ref": format!("#/components/schemas/{}", self.name) })
+        schemas[&self.name] = self.own;
+        schema_of([Ref(format!("#/components/schemas/{}", self.name))])
     }
 }
 
@@ -114,7 +109,7 @@ impl Entry {
     /// The operation's object in the document. The schemas that it names are added to `schemas`.
     fn described(&self, schemas: &mut Value) -> Value {
         let ([mut request, answer], route) = (self.schemas.map(|schemas| schemas()), self.route);
-        let declared = json!(request.own);
+        let declared = request.own.clone();
         let mut operation = json!({
             "tags": [self.tag],
             "summary": declared["description"].as_str().unwrap_or_default(),
@@ -128,8 +123,8 @@ impl Entry {
             response["headers"][name] = json!({ "schema": { "type": kind }, "description": meaning });
         }
         if route.is_upload {
-            let file = json!({ "schema": { "type": "string", "format": "binary" } });
-            operation["requestBody"] = json!({ "content": { "application/octet-stream": file }, "required": true });
+            operation["requestBody"] =
+                request_body("application/octet-stream", &schema_of([Type("string"), Format("binary")]), true);
         } else if self.has_body {
             let fields = declared["properties"].as_object().filter(|fields| fields.len() == 1);
             let whole = fields.and_then(|fields| fields.get("body")).cloned();
@@ -138,72 +133,45 @@ impl Entry {
             let mut body = resolved(&schema, schemas).clone();
             combine(&mut body, &owner);
             let is_required = body.get("required").is_some() || body["additionalProperties"] != false;
-            operation["requestBody"] =
-                json!({ "content": { "application/json": { "schema": schema } }, "required": is_required });
+            operation["requestBody"] = request_body("application/json", &schema, is_required);
         }
         operation
     }
 
-    fn parameters(&self, owner: &str) -> Value {
-        let parameter = |name: &str, place: &str, is_required: bool, mut schema: Value| {
+    fn parameters(&self, owner: &str) -> Vec<Parameter<'_>> {
+        let parameter = |name, place, required: bool, mut schema: Value| {
             constrain(&mut schema, owner, name);
-            let meaning = schema.as_object_mut().and_then(|schema| schema.remove("description"));
-            if place == "query" && !is_required && schema["type"] == "string" {
+            let description = schema.as_object_mut().and_then(|schema| schema.remove("description"));
+            if place == Place::Query && !required && schema["type"] == "string" {
                 // An empty text counts as none.
-                schema = json!({ "anyOf": [schema, { "const": "" }] });
+                schema = schema_of([AnyOf(vec![schema, schema_of([Const("".into())])])]);
             }
-            let mut parameter = json!({ "name": name, "in": place, "required": is_required, "schema": schema });
-            meaning.into_iter().for_each(|meaning| parameter["description"] = meaning);
-            parameter
+            Parameter { name, r#in: place, required, explode: None, schema, description }
         };
         let parts = self.route.parts.iter().map(|name| {
-            let place = if self.route.has_segment(name) { "path" } else { "query" };
-            parameter(name, place, true, json!({ "type": "string", "minLength": 1 }))
+            let place = if self.route.has_segment(name) { Place::Path } else { Place::Query };
+            parameter(name, place, true, schema_of([Type("string"), MinLength(1)]))
         });
         let headers = self.route.headers.iter().map(|(name, is_required, meaning)| {
-            parameter(name, "header", *is_required, json!({ "type": "string", "description": meaning }))
+            parameter(name, Place::Header, *is_required, schema_of([Type("string"), Description(meaning)]))
         });
-        let query =
-            self.query.iter().map(|field| parameter(&field.name, "query", field.is_required, field.schema.clone()));
-        let mut parameters = parts.chain(headers).chain(query).collect();
-        if owner == allod_api::ShowAccess::name() {
-            join_parameters(&mut parameters, owner);
-        }
-        parameters
-    }
-}
-
-/// Refuses each query parameter that its operation does not have.
-pub fn enforced(router: Router<Api>, entries: &[Arc<Entry>]) -> Router<Api> {
-    let mut known = BTreeSet::new();
-    for Entry { route, query, .. } in entries.iter().map(Arc::as_ref) {
-        let parts = route.parts.iter().copied().filter(|part| !route.has_segment(part));
-        let names = parts.chain(query.iter().map(|field| field.name.as_str()));
-        known.extend(names.map(|name| format!("{} {}?{name}", route.method, route.path)));
-    }
-    router.route_layer(middleware::map_request_with_state(Arc::new(known), only_known))
-}
-
-async fn only_known(
-    State(known): State<Arc<BTreeSet<String>>>,
-    route: MatchedPath,
-    Parameters(given): Parameters,
-    request: Request,
-) -> Result<Request, super::ApiError> {
-    let method = if request.method() == "HEAD" { "GET" } else { request.method().as_str() };
-    match given.iter().find(|(name, _)| !known.contains(&format!("{method} {}?{name}", route.as_str()))) {
-        Some((name, _)) => Err(bad_parameter(name, "is none of this route's").into()),
-        None => Ok(request),
+        let query = self
+            .query
+            .iter()
+            .map(|field| parameter(&field.name, Place::Query, field.is_required, field.schema.clone()));
+        let parameters = parts.chain(headers).chain(query);
+        if owner == allod_api::ShowAccess::name() { vec![joined(parameters, owner)] } else { parameters.collect() }
     }
 }
 
 /// The document of these operations. `refused` describes the error response that all of them have.
 pub fn document(entries: &[Arc<Entry>], title: &str, description: &str, refused: &str) -> Value {
     let (mut paths, mut schemas) = (Value::Null, Value::Null);
-    let error = json!({ "application/json": { "schema": Schemas::of::<ErrorJson>().add_to(&mut schemas) } });
+    let schema = Schemas::of::<ErrorJson>().add_to(&mut schemas);
+    let error = json!({ "description": refused, "content": { "application/json": { "schema": schema } } });
     for entry in entries {
         let mut operation = entry.described(&mut schemas);
-        operation["responses"]["default"] = json!({ "description": refused, "content": error });
+        operation["responses"]["default"] = error.clone();
         paths[entry.route.path][entry.route.method.to_lowercase()] = operation;
     }
     // Only the types of requests refuse unknown members.
@@ -212,15 +180,42 @@ pub fn document(entries: &[Arc<Entry>], title: &str, description: &str, refused:
         combine(request, owner);
     }
     [&mut paths, &mut schemas].into_iter().filter_map(Value::as_object_mut).for_each(serde_json::Map::sort_keys);
-    let info = json!({ "title": title, "description": description, "version": env!("CARGO_PKG_VERSION") });
-    json!({ "openapi": "3.1.0", "info": info, "paths": paths, "components": { "schemas": schemas } })
+    json!({
+        "openapi": "3.1.0",
+        "info": { "title": title, "description": description, "version": env!("CARGO_PKG_VERSION") },
+        "paths": paths,
+        "components": { "schemas": schemas },
+    })
+}
+
+fn request_body(media_type: &str, schema: &Value, is_required: bool) -> Value {
+    json!({ "content": { media_type: { "schema": schema } }, "required": is_required })
+}
+
+#[derive(Serialize)]
+struct Parameter<'e> {
+    name: &'e str,
+    r#in: Place,
+    required: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    explode: Option<bool>,
+    schema: Value,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    description: Option<Value>,
+}
+
+#[derive(PartialEq, Serialize)]
+#[serde(rename_all = "lowercase")]
+enum Place {
+    Path,
+    Header,
+    Query,
 }
 
 /// OpenAPI can state a rule between query parameters only if they are the members of one object.
-fn join_parameters(parameters: &mut Value, owner: &str) {
-    let each = parameters.as_array().into_iter().flatten();
-    let members: Value = each.filter_map(|one| Some((one["name"].as_str()?, one["schema"].clone()))).collect();
-    let mut schema = json!({ "type": "object", "properties": members, "additionalProperties": false });
+fn joined<'e>(parameters: impl Iterator<Item = Parameter<'e>>, owner: &str) -> Parameter<'e> {
+    let members = parameters.map(|one| (one.name, one.schema)).collect();
+    let mut schema = schema_of([Type("object"), Properties(members), AdditionalProperties(false)]);
     combine(&mut schema, owner);
-    *parameters = json!([{ "name": "of", "in": "query", "required": true, "explode": true, "schema": schema }]);
+    Parameter { name: "of", r#in: Place::Query, required: true, explode: Some(true), schema, description: None }
 }

@@ -47,3 +47,8 @@ pub fn read_time(text: &str) -> Result<Timestamp, Failure> {
     // A time before 1970 is earlier than anything that a node knows.
     Ok(Timestamp::from_millis(u64::try_from(moment.as_micros() / 1_000).unwrap_or(0)))
 }
+
+/// Reads a time that a request may leave out.
+pub fn read_optional_time(text: &Option<String>) -> Result<Option<Timestamp>, Failure> {
+    text.as_deref().map(read_time).transpose()
+}

@@ -5,7 +5,7 @@
 
 use std::{
     any::TypeId,
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     str::FromStr,
     sync::{Arc, Mutex},
 };
@@ -14,6 +14,7 @@ use allod_api::Operation;
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::{PAGE_DEFAULT, PAGE_MAX},
+    system::locked,
 };
 use allod_protocol::{
     model::{
@@ -24,17 +25,19 @@ use allod_protocol::{
     step::command::{Mode, Page},
 };
 use axum::{
-    extract::{FromRequestParts, Query, RawPathParams},
+    Router,
+    extract::{FromRequestParts, MatchedPath, Query, RawPathParams, Request, State},
     http::{Uri, request::Parts},
+    middleware,
 };
 use futures::FutureExt;
 use serde_json::{Map, Value};
 use zeroize::Zeroizing;
 
 use super::{
-    ApiError,
+    Api, ApiError,
     document::{Entry, QueryField},
-    locked, shown,
+    shown,
 };
 
 /// The complete body of a request.
@@ -72,6 +75,30 @@ pub fn peek<O: Operation>(request: &Parts) -> Result<O, Failure> {
     static ENTRIES: Mutex<BTreeMap<TypeId, Arc<Entry>>> = Mutex::new(BTreeMap::new());
     let entry = Arc::clone(locked(&ENTRIES).entry(TypeId::of::<O>()).or_insert_with(|| Entry::of::<O>("", "").into()));
     operation(&mut request.clone(), &entry)
+}
+
+/// Refuses each query parameter that its operation does not have.
+pub fn enforced(router: Router<Api>, entries: &[Arc<Entry>]) -> Router<Api> {
+    let mut known = BTreeSet::new();
+    for Entry { route, query, .. } in entries.iter().map(Arc::as_ref) {
+        let parts = route.parts.iter().copied().filter(|part| !route.has_segment(part));
+        let names = parts.chain(query.iter().map(|field| field.name.as_str()));
+        known.extend(names.map(|name| format!("{} {}?{name}", route.method, route.path)));
+    }
+    router.route_layer(middleware::map_request_with_state(Arc::new(known), only_known))
+}
+
+async fn only_known(
+    State(known): State<Arc<BTreeSet<String>>>,
+    route: MatchedPath,
+    Parameters(given): Parameters,
+    request: Request,
+) -> Result<Request, ApiError> {
+    let method = if request.method() == "HEAD" { "GET" } else { request.method().as_str() };
+    match given.iter().find(|(name, _)| !known.contains(&format!("{method} {}?{name}", route.as_str()))) {
+        Some((name, _)) => Err(bad_parameter(name, "is none of this route's").into()),
+        None => Ok(request),
+    }
 }
 
 /// Reads a cursor that is the number of rows to skip.
@@ -168,11 +195,11 @@ impl Parameters {
     }
 
     /// Returns a parameter that may occur only once. An empty one counts as absent.
-    pub fn one(&self, name: &str) -> Result<Option<String>, Failure> {
+    fn one(&self, name: &str) -> Result<Option<String>, Failure> {
         Ok(self.read::<String>(name, "a text")?.filter(|value| !value.is_empty()))
     }
 
-    pub fn required(&self, name: &str) -> Result<String, Failure> {
+    fn required(&self, name: &str) -> Result<String, Failure> {
         self.one(name)?.ok_or_else(|| bad_parameter(name, "is missing"))
     }
 

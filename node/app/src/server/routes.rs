@@ -5,6 +5,7 @@
 use std::sync::Arc;
 
 use allod_api::{Items, MergedItems, Operation, Raw};
+use allod_core::failure::Failure;
 use axum::{
     Json, Router,
     extract::FromRequestParts,
@@ -18,7 +19,7 @@ use serde::Serialize;
 use super::{Api, ApiError, document::Entry, input};
 
 /// The result of a handler.
-pub type Reply<T> = Result<T, ApiError>;
+pub type Reply<T> = Result<T, Failure>;
 
 /// The routes of these handlers, under one tag of the document. A handler's name is its `operationId`.
 #[macro_export]
@@ -64,7 +65,7 @@ impl<const N: usize> From<[Self; N]> for Routes {
 }
 
 /// The one type of all handlers, because axum compiles a tower of services for each type.
-type Erased = Arc<dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Reply<Response>> + Send + Sync>;
+type Erased = Arc<dyn Fn(Api, Parts, Arc<Entry>) -> BoxFuture<'static, Result<Response, ApiError>> + Send + Sync>;
 
 #[diagnostic::on_unimplemented(
     message = "this function is not a handler",
@@ -92,7 +93,7 @@ macro_rules! handler {
                         };)*
                         let operation = input::operation(&mut parts, &entry)?;
                         drop(parts);
-                        self(api, $($extracted,)* operation).await.map(A::respond)
+                        Ok(self(api, $($extracted,)* operation).await?.respond())
                     })
                 })
             }

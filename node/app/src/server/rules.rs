@@ -4,7 +4,7 @@
 //! stated once, by name.
 
 use allod_core::limits::{PAGE_MAX, PASSPHRASE_MAX_BYTES};
-use allod_formats::import::Format;
+use allod_formats::import;
 use allod_protocol::{
     model::{
         limits::{
@@ -12,11 +12,16 @@ use allod_protocol::{
             SHORT_TEXT_MAX_BYTES, TEXT_MAX_BYTES,
         },
         purpose::Purpose,
-        value::Type,
+        value,
     },
     sharing::terms::sets,
 };
-use serde_json::{Value, json};
+use serde_json::Value;
+
+use super::keyword::{
+    Keyword::{self, *},
+    extend, schema_of,
+};
 
 const NAME: &str = "[a-z][a-z0-9_.-]{0,63}";
 const ID: &str = r"[^/*=\s\x00-\x1f\x7f-\x9f]{1,128}";
@@ -27,52 +32,56 @@ const IN_EMAIL: &str = r"[\p{L}\p{N}._+'&=-]";
 const NO_PETNAME: &str =
     r"^[\s-]|\s$|^[acgiklnoprstv]-.|^(every|no)body$|[\xad\u200b-\u200f\u2028-\u202e\u2060-\u206f\ufeff]";
 
-fn text(pattern: &str) -> Value {
-    json!({ "pattern": format!("^({pattern})$") })
+fn text(pattern: &str) -> Vec<Keyword> {
+    vec![Pattern(format!("^({pattern})$"))]
 }
 
-fn list(least: usize, mut item: Value) -> Value {
-    item["type"] = "string".into();
-    json!({ "minItems": least, "items": item })
+fn list(least: usize, mut item: Vec<Keyword>) -> Vec<Keyword> {
+    item.push(Type("string"));
+    vec![MinItems(least), Items(schema_of(item))]
+}
+
+fn word_of(words: impl IntoIterator<Item = &'static str>) -> Vec<Keyword> {
+    vec![Enum(Vec::from_iter(words))]
+}
+
+fn not(keyword: Keyword) -> Keyword {
+    Not(schema_of([keyword]))
 }
 
 /// The rule for a field of the operation or schema `owner`.
-fn rule(owner: &str, name: &str) -> Value {
+fn rule(owner: &str, name: &str) -> Vec<Keyword> {
     let owner = if matches!(owner, "PlannedAskJson" | "AskEverybody") { "SendAsk" } else { owner };
     let (path, selector) = (format!("{NAME}/{ID}(/{NAME})?"), format!(r"{NAME}/(\*|{ID})/{NAME}"));
-    let words = json!({ "pattern": r"[\p{L}\p{N}]", "maxLength": 200 });
+    let words = vec![Pattern(r"[\p{L}\p{N}]".into()), MaxLength(200)];
     match (owner, name) {
         ("Search" | "ReadLatest" | "ListOfKind" | "RunQuery", "limit")
         | ("Search" | "ListChanges" | "ListPayments", "after")
         | ("ListSums", "largest")
-        | (_, "skip") => json!({ "format": "uint64", "maximum": u64::MAX }),
-        ("Sender", "mails" | "purchases" | "ads") => json!({ "format": "uint32", "maximum": u32::MAX }),
-        (_, "limit") => json!({ "minimum": 1, "maximum": PAGE_MAX }),
-        (_, "lease_s") => json!({ "minimum": LEASE_MIN.as_secs(), "maximum": LEASE_MAX.as_secs() }),
-        (_, "expires_s") => json!({ "minimum": 1, "maximum": INVITATION_LIFETIME_MAX.as_secs() }),
-        (_, "lasts_s") => json!({ "minimum": 1, "maximum": LASTS_MAX.as_secs() }),
-        ("ListSums" | "ListPayments", "until" | "since") => json!({ "format": "date" }),
-        (_, "until" | "since") => json!({ "format": "date-time" }),
-        ("AddLetterStep", "on" | "received") => json!({ "anyOf": [{ "format": "date" }, { "const": "" }] }),
+        | (_, "skip") => vec![Format("uint64"), Maximum(u64::MAX)],
+        ("Sender", "mails" | "purchases" | "ads") => vec![Format("uint32"), Maximum(u32::MAX.into())],
+        (_, "limit") => vec![Minimum(1), Maximum(PAGE_MAX as u64)],
+        (_, "lease_s") => vec![Minimum(LEASE_MIN.as_secs()), Maximum(LEASE_MAX.as_secs())],
+        (_, "expires_s") => vec![Minimum(1), Maximum(INVITATION_LIFETIME_MAX.as_secs())],
+        (_, "lasts_s") => vec![Minimum(1), Maximum(LASTS_MAX.as_secs())],
+        ("ListSums" | "ListPayments", "until" | "since") => vec![Format("date")],
+        (_, "until" | "since") => vec![Format("date-time")],
+        ("AddLetterStep", "on" | "received") => {
+            vec![AnyOf(vec![schema_of([Format("date")]), schema_of([Const("".into())])])]
+        }
 
-        ("SendAsk", "mode") => json!({ "enum": ["follow", "once", "reference"] }),
-        (_, "mode") => json!({ "enum": ["follow", "once", "reference", "give"] }),
-        (_, "purpose") => json!({ "enum": Vec::from_iter(Purpose::all()) }),
+        ("SendAsk", "mode") => word_of(["follow", "once", "reference"]),
+        (_, "mode") => word_of(["follow", "once", "reference", "give"]),
+        (_, "purpose") => word_of(Purpose::all()),
         (_, "purposes") => list(0, rule(owner, "purpose")),
-        (_, "for") => json!({ "enum": Vec::from_iter(Purpose::all().chain(sets::CLASSES).chain([sets::ALL])) }),
-        ("ListGrants", "direction") => json!({ "enum": ["given", "held"] }),
-        (_, "direction") => json!({ "enum": ["in", "out"] }),
-        (_, "seen") => json!({ "enum": ["open", "comparing", "waiting", "paired", "ended"] }),
-        (_, "format") => json!({ "enum": Format::WORDS }),
-        ("ListSums", "by") => json!({ "enum": ["day", "month", "year", "whole"] }),
-        ("ListSums", "group") => json!({ "enum": ["category", "payee", "none"] }),
-        ("ListProposals", "state") => json!({ "enum": ["proposed", "countered"] }),
-        ("SetItemJson", "type") => json!({ "enum": Vec::from_iter(Type::ALL.iter().map(|each| each.as_str())) }),
-        ("AddLetterStep", "what") => json!({ "not": { "enum": ["request", "escalation", "bounced"] } }),
+        (_, "for") => word_of(Purpose::all().chain(sets::CLASSES).chain([sets::ALL])),
+        (_, "format") => word_of(import::Format::WORDS.iter().copied()),
+        ("SetItemJson", "type") => word_of(value::Type::ALL.iter().map(|each| each.as_str())),
+        ("AddLetterStep", "what") => vec![not(Enum(vec!["request", "escalation", "bounced"]))],
 
         ("Lend" | "PreviewGrant" | "SendAsk", "selectors" | "optional") => {
             let mut rule = list(usize::from(owner != "SendAsk"), text(&selector));
-            (rule["maxItems"], rule["uniqueItems"]) = (SELECTORS_MAX.into(), true.into());
+            rule.extend([MaxItems(SELECTORS_MAX), UniqueItems(true)]);
             rule
         }
         ("ReportBreach", "selectors") | (_, "only") => list(1, text(&selector)),
@@ -89,14 +98,14 @@ fn rule(owner: &str, name: &str) -> Value {
         ("WriteLetter", "request") => text("r-[0-7][0-9a-hjkmnp-tv-z]{25}"),
 
         ("ReadFields" | "GatewayReadPerson" | "GatewayUsed" | "ReadLent", "reason") | (_, "account" | "customer") => {
-            json!({ "maxLength": SHORT_TEXT_MAX_BYTES })
+            vec![MaxLength(SHORT_TEXT_MAX_BYTES)]
         }
-        (_, "reason" | "benefit") => json!({ "maxLength": TEXT_MAX_BYTES }),
-        (_, "q") | ("WriteTermsLetter", "who") => json!({ "minLength": 1 }),
-        ("ReportBreach", "text") | (_, "concluded" | "runs_at") => json!({ "pattern": r"[^\s\x85]" }),
-        ("SetItemJson", "bytes") => json!({ "format": "byte" }),
-        ("AddTerms", "name") => json!({ "pattern": format!("^{ID}$"), "not": { "pattern": "^[tsa]-" } }),
-        (_, "clauses") => list(1, json!({ "minLength": 1 })),
+        (_, "reason" | "benefit") => vec![MaxLength(TEXT_MAX_BYTES)],
+        (_, "q") | ("WriteTermsLetter", "who") => vec![MinLength(1)],
+        ("ReportBreach", "text") | (_, "concluded" | "runs_at") => vec![Pattern(r"[^\s\x85]".into())],
+        ("SetItemJson", "bytes") => vec![Format("byte")],
+        ("AddTerms", "name") => vec![Pattern(format!("^{ID}$")), not(Pattern("^[tsa]-".into()))],
+        (_, "clauses") => list(1, vec![MinLength(1)]),
         ("AddCompany", "name") => words,
         ("NoteCompany", "what") => list(0, words),
         (_, "email") => text(&format!(r"[\s\x00-\x1f\x7f-\x9f]*|{IN_EMAIL}+@{IN_EMAIL}*\.{IN_EMAIL}*")),
@@ -104,60 +113,60 @@ fn rule(owner: &str, name: &str) -> Value {
             r"[\s\x00-\x1f\x7f-\x9f]*|",
             r"(https?://)?[A-Za-z0-9-]*\.[A-Za-z0-9.-]*(:[0-9]{1,4})?(/[A-Za-z0-9/._~%?&=#+-]*)?"
         )),
-        ("UpdateDirectory", "from") => json!({ "pattern": "^/|^https://[a-z0-9.-]+(/[!-~]*)?$" }),
-        (_, "sender") => json!({ "pattern": r"\." }),
+        ("UpdateDirectory", "from") => vec![Pattern("^/|^https://[a-z0-9.-]+(/[!-~]*)?$".into())],
+        (_, "sender") => vec![Pattern(r"\.".into())],
         (_, "domain") => text(&format!(r"(https://)?([A-Za-z0-9]{LABEL_END}\.)+[A-Za-z]{LABEL_END}[/.]*")),
-        ("RenamePeer", "to") | ("AcceptInvitation" | "AddAgent", "name") => json!({
-            "maxLength": PETNAME_MAX_BYTES,
-            "pattern": r"^[^/\x00-\x1f\x7f-\x9f]+$",
-            "not": { "type": "string", "pattern": NO_PETNAME },
-        }),
-        ("ChangePassphrase", "new") => json!({ "maxLength": PASSPHRASE_MAX_BYTES, "pattern": r"^[^\r\n]+$" }),
-        _ => json!({}),
+        ("RenamePeer", "to") | ("AcceptInvitation" | "AddAgent", "name") => vec![
+            MaxLength(PETNAME_MAX_BYTES),
+            Pattern(r"^[^/\x00-\x1f\x7f-\x9f]+$".into()),
+            Not(schema_of([Type("string"), Pattern(NO_PETNAME.into())])),
+        ],
+        ("ChangePassphrase", "new") => vec![MaxLength(PASSPHRASE_MAX_BYTES), Pattern(r"^[^\r\n]+$".into())],
+        _ => Vec::new(),
     }
 }
 
 /// Adds the rules that concern several members or parameters together.
 pub(super) fn combine(request: &mut Value, owner: &str) {
-    let with = |name: &str, rule: Value| json!({ "required": [name], "properties": { name: rule } });
-    let has = |name: &str| with(name, json!({ "not": { "type": "null" } }));
-    let is = |name: &str, word: Value| with(name, json!({ "const": word }));
-    let filled = |name: &str| with(name, json!({ "minItems": 1, "minLength": 1 }));
-    match owner {
-        "Unlock" => request["not"] = json!({ "allOf": [has("passphrase"), has("phrase")] }),
-        "ChangePassphrase" => request["not"] = json!({ "allOf": [has("old"), has("phrase")] }),
-        "SendAsk" | "PlannedAskJson" | "AskEverybody" => {
-            request["anyOf"] = json!([filled("selectors"), filled("optional")])
-        }
-        "ShowAccess" => request["oneOf"] = json!([filled("path"), filled("peer")]),
-        "Sender" => request["required"] = json!(["sender"]),
-        "AddLetterStep" => request["required"] = json!(["what"]),
-        "AnswerProposal" => request["not"] = json!({ "oneOf": [is("answer", "counter".into()), has("terms")] }),
+    let member = |name, rule| Properties(Value::from_iter([(name, schema_of(rule))]));
+    let with = |name, rule| schema_of([Required(vec![name]), member(name, rule)]);
+    let has = |name| with(name, vec![not(Type("null"))]);
+    let is = |name, word| with(name, vec![Const(word)]);
+    let filled = |name| with(name, vec![MinItems(1), MinLength(1)]);
+    let rules = match owner {
+        "Unlock" => vec![not(AllOf(vec![has("passphrase"), has("phrase")]))],
+        "ChangePassphrase" => vec![not(AllOf(vec![has("old"), has("phrase")]))],
+        "SendAsk" | "PlannedAskJson" | "AskEverybody" => vec![AnyOf(vec![filled("selectors"), filled("optional")])],
+        "ShowAccess" => vec![OneOf(vec![filled("path"), filled("peer")])],
+        "Sender" => vec![Required(vec!["sender"])],
+        "AddLetterStep" => vec![Required(vec!["what"])],
+        "AnswerProposal" => vec![not(OneOf(vec![is("answer", "counter".into()), has("terms")]))],
         "AnswerRight" => {
-            let keeps = json!({ "anyOf": [filled("keep"), has("until")] });
-            request["not"] = json!({ "allOf": [is("by_hand", true.into()), keeps] });
-            request["anyOf"] = json!([is("outcome", "done".into()), filled("ground"), filled("text")]);
+            let keeps = schema_of([AnyOf(vec![filled("keep"), has("until")])]);
+            vec![
+                not(AllOf(vec![is("by_hand", true.into()), keeps])),
+                AnyOf(vec![is("outcome", "done".into()), filled("ground"), filled("text")]),
+            ]
         }
         "AddRule" => {
-            let refuses = |name| json!({ "allOf": [is("action", "refuse".into()), filled(name)] });
-            request["anyOf"] = json!([has("who"), refuses("purposes"), refuses("what")]);
+            let refuses = |name| schema_of([AllOf(vec![is("action", "refuse".into()), filled(name)])]);
+            vec![AnyOf(vec![has("who"), refuses("purposes"), refuses("what")])]
         }
         "SetItemJson" => {
-            request["properties"]["text"] = json!({ "description": "Another name for `value`." });
-            request["not"] = json!({ "required": ["value", "text"] });
-            let contents = ["value", "text", "bytes"].map(has);
-            let writes = json!({ "oneOf": contents, "properties": { "path": rule("ReadHistory", "path") } });
-            let more = json!({ "anyOf": [{ "anyOf": contents }, has("type"), has("concluded")] });
-            let only_about = json!({ "allOf": [has("about")], "not": more });
-            request["anyOf"] = json!([writes, only_about]);
+            request["properties"]["text"] = schema_of([Description("Another name for `value`.")]);
+            let contents = vec![has("value"), has("text"), has("bytes")];
+            let writes = schema_of([OneOf(contents.clone()), member("path", rule("ReadHistory", "path"))]);
+            let more = AnyOf(vec![schema_of([AnyOf(contents)]), has("type"), has("concluded")]);
+            let only_about = schema_of([AllOf(vec![has("about")]), not(more)]);
+            vec![not(Required(vec!["value", "text"])), AnyOf(vec![writes, only_about])]
         }
-        _ => {}
-    }
+        _ => return,
+    };
+    extend(request, rules);
 }
 
 pub(super) fn constrain(schema: &mut Value, owner: &str, name: &str) {
-    let Value::Object(rule) = rule(owner, name) else { return };
-    rule.into_iter().for_each(|(key, value)| schema[key] = value);
+    extend(schema, rule(owner, name));
     // An empty default would break the rule.
     if ["what", "sender"].contains(&name)
         && let Some(schema) = schema.as_object_mut()

@@ -11,6 +11,7 @@ use allod_protocol::{
     },
     step::command::Mode,
 };
+use serde::Serialize;
 use serde_json::{Value, json};
 
 /// Terms that Allod defines, since DPV has none for signatures and hashes.
@@ -31,6 +32,32 @@ const OWN_TERMS: [&str; 15] = [
     "message",
     "signature",
 ];
+
+/// A signature and what it covers, in hexadecimal.
+#[derive(Serialize)]
+struct Signature {
+    by: &'static str,
+    about: String,
+    key: String,
+    message: String,
+    signature: String,
+}
+
+#[derive(Serialize)]
+struct Clause<'r> {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    machine: Option<&'r str>,
+    sentences: Vec<Sentence<'r>>,
+}
+
+/// A peer chooses the language tags, and one that is malformed would make a strict parser refuse `@language`.
+#[derive(Serialize)]
+struct Sentence<'r> {
+    #[serde(rename = "dct:language")]
+    language: &'r str,
+    #[serde(rename = "dct:description")]
+    text: &'r str,
+}
 
 fn context() -> Value {
     let mut context = json!({
@@ -53,11 +80,11 @@ fn in_both(id: &str, facts: &Facts) -> [Value; 2] {
 }
 
 /// Every signature with the exact bytes that it covers, so that any Ed25519 program can check it.
-fn signatures(Receipt { loan, parties, negotiation, signatures, .. }: &Receipt) -> Vec<Value> {
+fn signatures(Receipt { loan, parties, negotiation, signatures, .. }: &Receipt) -> Vec<Signature> {
     let mut all = Vec::new();
-    let mut add = |by: &str, about: &str, key: &[u8], domain: &str, bytes: &[u8], signature: &[u8]| {
+    let mut add = |by, about: &str, key: &[u8], domain: &str, bytes: &[u8], signature: &[u8]| {
         let message = format!("{:02x}{}{}", domain.len(), hex(domain.as_bytes()), hex(bytes));
-        all.push(json!({ "by": by, "about": about, "key": hex(key), "message": message, "signature": hex(signature) }));
+        all.push(Signature { by, about: about.to_owned(), key: hex(key), message, signature: hex(signature) });
     };
     let sides = ["person", "company"];
     let steps = negotiation.iter().flat_map(|one| one.steps.iter().zip(one.statements(parties)));
@@ -79,24 +106,27 @@ fn signatures(Receipt { loan, parties, negotiation, signatures, .. }: &Receipt) 
 }
 
 fn agreement(receipt: &Receipt) -> Value {
-    // A peer chooses the language tags, and one that is malformed would make a strict parser refuse `@language`.
-    let sentence = |language: &str, sentence: &str| json!({ "dct:language": language, "dct:description": sentence });
     let hash = hex(&receipt.loan.agreement);
-    let mut agreement = json!({ "@id": format!("urn:allod:agreement:{hash}"), "@type": "dpv:Notice", "hash": hash });
-    agreement["dct:language"] = json!(["en", "fr"]);
-    let Some(text) = receipt.negotiation.as_ref().map(terms::Negotiation::text) else {
-        let lines = BUILT_IN_EN.lines().zip(BUILT_IN_FR.lines());
-        agreement["clauses"] =
-            lines.map(|(en, fr)| json!({ "sentences": [sentence("en", en), sentence("fr", fr)] })).collect();
-        return agreement;
-    };
-    agreement["salt"] = hex(&text.salt).into();
-    agreement["textHash"] = hex(&terms::text_hash(text)).into();
-    let clauses = text.clauses.iter().map(|clause| {
-        let sentences: Value = clause.sentences.iter().map(|(language, said)| sentence(language, said)).collect();
-        json!({ "machine": clause.machine, "sentences": sentences })
+    let mut agreement = json!({
+        "@id": format!("urn:allod:agreement:{hash}"),
+        "@type": "dpv:Notice",
+        "hash": hash,
+        "dct:language": ["en", "fr"],
     });
-    agreement["clauses"] = clauses.collect();
+    let clauses = if let Some(text) = receipt.negotiation.as_ref().map(terms::Negotiation::text) {
+        agreement["salt"] = hex(&text.salt).into();
+        agreement["textHash"] = hex(&terms::text_hash(text)).into();
+        Vec::from_iter(text.clauses.iter().map(|clause| Clause {
+            machine: Some(&clause.machine),
+            sentences: clause.sentences.iter().map(|(language, text)| Sentence { language, text }).collect(),
+        }))
+    } else {
+        Vec::from_iter(BUILT_IN_EN.lines().zip(BUILT_IN_FR.lines()).map(|(en, fr)| Clause {
+            machine: None,
+            sentences: vec![Sentence { language: "en", text: en }, Sentence { language: "fr", text: fr }],
+        }))
+    };
+    agreement["clauses"] = json!(clauses);
     agreement
 }
 

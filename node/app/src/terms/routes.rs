@@ -2,8 +2,8 @@
 
 use allod_api::{
     AcceptTerms, AddTerms, AgreementJson, AnswerProposal, Items, ListAgreements, ListProposals, ListTerms,
-    OpenProposalState, ProposalJson, ProposeTerms, SetDefaultTerms, ShowLoanTerms, ShowProposal, ShowReceipt,
-    ShowTerms, TermsAnswerWord, TermsChoiceJson, TermsJson, told,
+    ProposalJson, ProposeTerms, SetDefaultTerms, ShowLoanTerms, ShowProposal, ShowReceipt, ShowTerms, TermsAnswerWord,
+    TermsChoiceJson, TermsJson, told,
 };
 use allod_core::failure::Failure;
 use allod_messages::{Lang, terms::title};
@@ -28,7 +28,7 @@ use crate::{
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{page, read_purpose},
-        read_time,
+        read_optional_time,
     },
     shards::Others,
 };
@@ -54,8 +54,8 @@ pub fn routes() -> Routes {
 }
 
 async fn run(api: &Api, task: Sets) -> Reply<Items<TermsJson>> {
-    let sets = api.run(task).await?.0.into_iter();
-    Ok(Items::all(sets.map(|listed| TermsJson::new(title(&listed.set.name, Lang::English), listed)).collect()))
+    let sets = api.output(task).await?.into_iter();
+    Ok(sets.map(|listed| TermsJson::new(title(&listed.set.name, Lang::English), listed)).collect())
 }
 
 async fn list_terms(api: Api, _: ListTerms) -> Reply<Items<TermsJson>> {
@@ -82,12 +82,12 @@ async fn accept_terms(api: Api, request: AcceptTerms) -> Reply<Items<TermsJson>>
 
 /// Reads a proposal again after a step, since the peer's answer can have come with its acknowledgement.
 async fn sent(api: &Api, (view, peers): (View, Vec<DeliveryStatus>)) -> Reply<ProposalJson> {
-    let now = api.run(terms::Show(view.proposal.shown.long())).await?.0;
+    let now = api.output(terms::Show(view.proposal.shown.long())).await?;
     Ok(ProposalJson { told: told(peers), ..now.into() })
 }
 
 async fn propose_terms(api: Api, new: ProposeTerms) -> Reply<ProposalJson> {
-    let until = new.until.as_deref().map(read_time).transpose()?;
+    let until = read_optional_time(&new.until)?;
     let peer = petname(&api, new.who).await?;
     sent(&api, api.run(terms::Propose { peer, terms: new.terms, until }).await?).await
 }
@@ -98,19 +98,16 @@ async fn peer(api: &Api, who: Option<String>) -> Result<Option<String>, Failure>
 }
 
 async fn list_proposals(api: Api, others: Others, request: ListProposals) -> Reply<Items<ProposalJson>> {
-    let state = request.state.map(|state| match state {
-        OpenProposalState::Proposed => terms::State::Proposed,
-        OpenProposalState::Countered => terms::State::Countered,
-    });
+    let state = request.state.map(Into::into);
     let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
     // A name is one shard's own.
     let others = if peer.is_some() { Others::default() } else { others };
-    let own = Items::of(api.run(terms::List { peer, state, page: others.own_page(&page) }).await?.0);
+    let own = Items::of(api.output(terms::List { peer, state, page: others.own_page(&page) }).await?);
     Ok(others.merge(&page, own, |proposal: &ProposalJson| proposal.at.to_string()).await)
 }
 
 async fn show_proposal(api: Api, ShowProposal { id }: ShowProposal) -> Reply<ProposalJson> {
-    Ok(api.run(terms::Show(id)).await?.0.into())
+    Ok(api.output(terms::Show(id)).await?.into())
 }
 
 async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJson> {
@@ -118,21 +115,21 @@ async fn answer_proposal(api: Api, request: AnswerProposal) -> Reply<ProposalJso
         (TermsAnswerWord::Accept, None) => Response::Accept,
         (TermsAnswerWord::Decline, None) => Response::Decline,
         (TermsAnswerWord::Counter, Some(name)) => Response::Counter(name),
-        _ => return Err(bad_parameter("terms", "goes with counter, and only with it").into()),
+        _ => return Err(bad_parameter("terms", "goes with counter, and only with it")),
     };
     sent(&api, api.run(terms::Reply { id: request.id, response }).await?).await
 }
 
 async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJson> {
     let loan = Loan::Unasked { peer: request.name, purpose: read_purpose(&request.purpose)? };
-    Ok(api.run(Choose { loan, named: None, propose: false }).await?.0.into())
+    Ok(api.output(Choose { loan, named: None, propose: false }).await?.into())
 }
 
 async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<AgreementJson>> {
     let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
-    Ok(Items::of(api.run(terms::List { peer, state: Some(terms::State::Accepted), page }).await?.0))
+    Ok(Items::of(api.output(terms::List { peer, state: Some(terms::State::Accepted), page }).await?))
 }
 
 async fn show_receipt(api: Api, ShowReceipt { id }: ShowReceipt) -> Reply<Value> {
-    Ok(receipt::linked_data(&api.run(Issue(id)).await?.0))
+    Ok(receipt::linked_data(&api.output(Issue(id)).await?))
 }

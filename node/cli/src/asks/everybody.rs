@@ -11,13 +11,13 @@ use crate::terminal::{CliError, Consent, Done, Screen, Session, answers, asking,
 /// How often the command looks whether the round has ended.
 const LOOK_EVERY: Duration = Duration::from_millis(200);
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct EverybodyArgs {
     #[arg(value_name = "PATH")]
     paths: Vec<String>,
     #[arg(long, value_name = "PATH")]
     optional: Vec<String>,
-    #[arg(long, value_name = "PURPOSE", required = true)]
+    #[arg(long, required = true)]
     purpose: String,
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
@@ -25,7 +25,7 @@ pub struct EverybodyArgs {
     benefit: Option<String>,
     #[arg(long, value_name = "TIME")]
     until: Option<String>,
-    #[arg(long, value_name = "MODE", value_parser = forms::MODES)]
+    #[arg(long, value_parser = forms::MODES)]
     mode: Option<String>,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
@@ -36,20 +36,19 @@ pub struct EverybodyArgs {
 }
 
 pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
-    let screen = &session.screen;
     if args.paths.is_empty() && args.optional.is_empty() {
         return Err(CliError::usage("cli-nothing-asked"));
     }
-    let (purpose, until) = (forms::purpose(&args.purpose)?, forms::end(session, args.until.as_deref())?);
+    let (purpose, until) = (forms::purpose(&args.purpose)?, session.typed_end(args.until.as_deref())?);
     let EverybodyArgs { paths: selectors, optional, reason, benefit, mode, terms, .. } = args;
     let request = AskEverybody { selectors, purpose, optional, reason, benefit, until, mode, terms, dry_run: true };
     let consent = asking::consent(args.yes || args.dry_run).required_by_node(session).await?;
     if consent == Consent::Asked {
         let counted = session.call(&request).await?;
         if counted.asked > 0 {
-            lines(screen, &counted).iter().for_each(|line| screen.note(line));
+            session.note_lines(lines(session, &counted));
             session.remark_missing();
-            asking::confirm_or_end(session, consent, "ask-everybody-confirm").await?;
+            session.confirm_or_end(consent, "ask-everybody-confirm").await?;
         }
     }
     let mut answer = session.json(request.dry_run(args.dry_run)).await?;
@@ -58,7 +57,7 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
             break;
         }
         if looks == 10 {
-            screen.remark("ask-everybody-goes-on");
+            session.remark("ask-everybody-goes-on");
         }
         tokio::time::sleep(LOOK_EVERY).await;
         answer = session.json(ShowAskRound::new()).await?;
@@ -67,10 +66,10 @@ pub async fn ask(session: &Session, args: EverybodyArgs) -> Done {
     if round.state == RoundState::Stopped {
         return Err(CliError::failed(Code::Failed, msg!("ask-everybody-stopped", count = round.asked)));
     }
-    if screen.is_json() {
-        screen.json(&answer)?;
+    if session.is_json() {
+        session.print_json(&answer)?;
     } else {
-        lines(screen, &round).iter().try_for_each(|line| screen.print(line))?;
+        session.print_lines(lines(session, &round))?;
     }
     if args.dry_run { Ok(()) } else { session.fail_if_missing("ask-everybody-shards-missing") }
 }

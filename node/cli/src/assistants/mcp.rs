@@ -16,7 +16,7 @@ use allod_protocol::{
     model::{
         limits::{AGENT_LOAN, AGENT_LOAN_MAX},
         purpose::Purpose,
-        refusal::{Code, Refusal},
+        refusal::Refusal,
     },
     sharing::agent::AgentId,
 };
@@ -55,7 +55,7 @@ const READ: &str = "Reads lent fields by their exact paths. Every read is counte
 const GIVE_BACK: &str = "Ends what was lent for one ask, or withdraws the ask if it is still open. Without an ask, \
     it ends everything. Call it when the task is done.";
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct McpArgs {
     name: String,
     #[arg(long, value_name = "FILE")]
@@ -75,7 +75,7 @@ pub async fn mcp(session: &Session, args: McpArgs) -> Done {
     let client = Client::at(socket);
     // The first call tells the page that the program was set up right. The node may also be started later.
     let first = client.clone();
-    tokio::spawn(async move { forward(&first, "lent", json!({})).await });
+    tokio::spawn(async move { forward(&first, "lent", Value::Object(Default::default())).await });
     serve(client, rmcp::transport::stdio()).await
 }
 
@@ -90,7 +90,7 @@ pub async fn serve(
     match (Server { client, tools: tools() }).serve(streams).await {
         Ok(running) => running.waiting().await.map(drop).map_err(CliError::internal),
         Err(ServerInitializeError::ConnectionClosed(_)) => Ok(()),
-        Err(_) => Err(CliError::failed(Code::Usage, "agent-not-mcp")),
+        Err(_) => Err(CliError::usage("agent-not-mcp")),
     }
 }
 
@@ -167,23 +167,23 @@ fn tools() -> Vec<Tool> {
         },
     });
     let lent = json!({ "asks": list(texts(&["ask", "state"])), "fields": list(texts(&["field", "purpose", "until"])) });
-    let values = object(json!({ "values": list(texts(&["field", "value", "at", "source"])) }), &["values"]);
-    let given_back = object(json!({ "given_back": list(text.clone()) }), &["given_back"]);
+    let only = |key: &str, schema: Value| object(json!({ key: schema }), &[key]);
+    let values = only("values", list(texts(&["field", "value", "at", "source"])));
+    let given_back = only("given_back", list(text.clone()));
     let tool = |name: &str, title: &str, description: &str, input: Value, output: Value| {
-        let annotations = json!({
-            "title": title, "readOnlyHint": matches!(name, "lent" | "read"), "destructiveHint": name == "give_back",
-            "idempotentHint": name != "ask", "openWorldHint": false,
-        });
         let tool = json!({
             "name": name, "description": description, "inputSchema": input, "outputSchema": output,
-            "annotations": annotations,
+            "annotations": {
+                "title": title, "readOnlyHint": matches!(name, "lent" | "read"),
+                "destructiveHint": name == "give_back", "idempotentHint": name != "ask", "openWorldHint": false,
+            },
         });
         serde_json::from_value(tool).expect("these are the members of a tool")
     };
     vec![
         tool("ask", "Ask to borrow fields", ASK, object(ask, &["fields", "reason"]), texts(&["ask", "next"])),
         tool("lent", "See what is lent", LENT, texts(&[]), object(lent, &["asks", "fields"])),
-        tool("read", "Read lent fields", READ, object(json!({ "fields": fields }), &["fields"]), values),
+        tool("read", "Read lent fields", READ, only("fields", fields), values),
         tool("give_back", "Give back", GIVE_BACK, object(json!({ "ask": text }), &[]), given_back),
     ]
 }

@@ -6,19 +6,18 @@
 
 use std::path::PathBuf;
 
-use allod_api::{ChangePassphrase, Request, Secret};
+use allod_api::{ChangePassphrase, ProtectionJson, Request, Secret};
 use allod_client::ClientError;
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::failure::NodeRefusal;
 use allod_crypto::ProtectionKind;
 use allod_home::{
     config::Settings,
     vault_file::{Key, VaultFile},
 };
 use clap::Args;
-use serde_json::json;
 
 use crate::terminal::{
-    Done, Session,
+    Done, Session, answers,
     asking::{self, Source, passphrase_question},
 };
 
@@ -33,30 +32,26 @@ async fn confirm_opens(session: &Session, key: Key) -> Done {
     }
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct PassphraseArgs {
     #[arg(long)]
-    pub from_phrase: bool,
+    from_phrase: bool,
     #[arg(long, value_name = "FILE", conflicts_with = "from_phrase")]
-    pub passphrase_file: Option<PathBuf>,
+    passphrase_file: Option<PathBuf>,
     #[arg(long, value_name = "FILE")]
-    pub new_passphrase_file: Option<PathBuf>,
+    new_passphrase_file: Option<PathBuf>,
     #[arg(long, conflicts_with = "new_passphrase_file")]
-    pub no_passphrase: bool,
+    no_passphrase: bool,
 }
 
 pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     if Settings::shard_of(&session.home).is_some() {
-        return Err(Failure::from(NodeRefusal::VaultInDatabase {}).into());
+        return Err(NodeRefusal::VaultInDatabase {}.into());
     }
-    let screen = &session.screen;
     let mut request = ChangePassphrase::new();
     // Check that the new passphrase has a source before the person types anything.
-    let new_source = if args.no_passphrase {
-        None
-    } else {
-        Some(Source::find_new(args.new_passphrase_file.as_deref(), "--new-passphrase-file")?)
-    };
+    let new_source =
+        Source::find_new(args.no_passphrase, args.new_passphrase_file.as_deref(), "--new-passphrase-file")?;
     let phrase = if args.from_phrase {
         let phrase = asking::phrase(session, None).await?;
         confirm_opens(session, Key::Phrase(phrase.clone())).await?;
@@ -67,7 +62,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         // A home without a passphrase has no old one: nothing is sent, and the node decides.
         match Source::find(args.passphrase_file.as_deref()) {
             Ok(source) => {
-                let old = source.read(screen, passphrase_question(session)).await?;
+                let old = source.read(session, passphrase_question(session)).await?;
                 if !old.is_empty() {
                     confirm_opens(session, Key::Passphrase(old.clone())).await?;
                     request.old = Some(Secret::new(&old));
@@ -79,20 +74,18 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         None
     };
     request.phrase = phrase.as_ref().map(|phrase| Secret::new(phrase.trim()));
-    let new = match &new_source {
-        Some(source) => Some(source.read_new(screen).await?),
-        None => None,
-    };
+    let new = asking::new_passphrase(session, new_source.as_ref()).await?;
     request.next = new.as_ref().map(|new| Secret::new(new));
     let client = session.client.having_read_a_file(matches!(new_source, Some(Source::File(_))));
     let answer = match (client.call(request.to_call().untyped()).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
             let mut rng = allod_platform::rng();
             allod_home::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut rng)?;
-            json!({ "protection": if args.no_passphrase { "none" } else { "passphrase" } })
+            let protection = if args.no_passphrase { "none" } else { "passphrase" };
+            answers::to_json(&ProtectionJson { protection: protection.to_owned() })?
         }
         (outcome, _) => outcome.map_err(|error| session.explain(error))?,
     };
     let done = if args.no_passphrase { "passphrase-removed" } else { "passphrase-changed" };
-    screen.json_or_say(&answer, done)
+    session.json_or_say(&answer, done)
 }

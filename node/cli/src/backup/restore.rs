@@ -16,7 +16,7 @@ use allod_formats::time_text::known_time;
 use allod_home::{RestoreOptions, restore::read_backup};
 use allod_store::EngineName;
 use clap::{Args, ValueEnum};
-use serde_json::json;
+use serde::Serialize;
 
 use crate::{
     review,
@@ -27,17 +27,17 @@ use crate::{
     },
 };
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct RestoreArgs {
-    pub file: PathBuf,
+    file: PathBuf,
     #[arg(long, value_name = "FILE")]
-    pub phrase_file: Option<PathBuf>,
+    phrase_file: Option<PathBuf>,
     #[arg(long, value_name = "FILE")]
-    pub passphrase_file: Option<PathBuf>,
+    passphrase_file: Option<PathBuf>,
     #[arg(long, conflicts_with = "passphrase_file")]
-    pub no_passphrase: bool,
-    #[arg(long, value_name = "ENGINE")]
-    pub engine: Option<EngineWord>,
+    no_passphrase: bool,
+    #[arg(long)]
+    engine: Option<EngineWord>,
 }
 
 /// What keeps a store.
@@ -47,8 +47,19 @@ pub enum EngineWord {
     Redb,
 }
 
+#[derive(Serialize)]
+struct RestoredJson<'a> {
+    home: &'a str,
+    node: &'a str,
+    name: &'a str,
+    at: String,
+    records: u64,
+    peers: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    review: Option<&'a ReviewJson>,
+}
+
 pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
-    let screen = &session.screen;
     // This is checked before any prompt.
     allod_home::init::confirm_free(&session.home)?;
     let (path, shown) = (args.file.clone(), args.file.display().to_string());
@@ -67,16 +78,9 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         })
         .await?
     };
-    let new_passphrase = if args.no_passphrase {
-        None
-    } else {
-        Some(Source::find_new(args.passphrase_file.as_deref(), "--passphrase-file")?)
-    };
+    let new_passphrase = Source::find_new(args.no_passphrase, args.passphrase_file.as_deref(), "--passphrase-file")?;
     let phrase = asking::phrase(session, args.phrase_file.as_deref()).await?;
-    let passphrase = match new_passphrase {
-        Some(source) => Some(source.read_new(screen).await?),
-        None => None,
-    };
+    let passphrase = asking::new_passphrase(session, new_passphrase.as_ref()).await?;
     let options = RestoreOptions {
         home: session.home.clone(),
         engine: match args.engine {
@@ -89,30 +93,29 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         passphrase,
     };
     let work = blocking(move || Ok(allod_home::restore(opened, options)?));
-    let (restored, waiting) = with_progress(screen, work, &read, size_bytes).await?;
+    let (restored, waiting) = with_progress(session, work, &read, size_bytes).await?;
     let (is_company, waiting) = (restored.kind == KindWord::Vendor, ReviewJson::from(waiting));
     let (home, at) = (session.home.display().to_string(), known_time(restored.at));
-    if screen.is_json() {
-        let mut answer = json!({
-            "home": home, "node": restored.node, "name": restored.name, "at": at,
-            "records": restored.records, "peers": restored.peers,
-        });
-        if is_company {
-            answer["review"] = json!(waiting);
-        }
-        return screen.json(&answer);
-    }
+    session.end_if_json(&RestoredJson {
+        home: &home,
+        node: &restored.node,
+        name: &restored.name,
+        at,
+        records: restored.records,
+        peers: restored.peers,
+        review: is_company.then_some(&waiting),
+    })?;
     let facts =
         facts!(name = &restored.name, home, records = restored.records, peers = restored.peers, at = restored.at);
-    screen.say(msg!("restore-done", ..facts))?;
-    screen.say(msg!("restore-removed", ..facts))?;
+    session.say(msg!("restore-done", ..facts))?;
+    session.say(msg!("restore-removed", ..facts))?;
     if restored.peers > 0 {
-        screen.say(msg!("restore-suspended", ..facts))?;
+        session.say(msg!("restore-suspended", ..facts))?;
     }
-    screen.say(msg!("restore-old-node", ..facts))?;
-    review::say(screen, &waiting)?;
-    screen.print("")?;
-    screen.say(if is_company { "init-next-vendor" } else { "init-next" })
+    session.say(msg!("restore-old-node", ..facts))?;
+    review::say(session, &waiting)?;
+    session.print("")?;
+    session.say(if is_company { "init-next-vendor" } else { "init-next" })
 }
 
 /// Runs `work` on its own thread, so that Ctrl-C can still end the command.

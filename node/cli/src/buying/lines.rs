@@ -12,14 +12,13 @@ use allod_formats::{
 use allod_messages::{
     Facts,
     buying::{answer, figure, saving, with_zone},
-    locale::Locale,
     plain, quotable, typed,
 };
 use allod_protocol::model::{market::Category, value::Type};
 use rust_decimal::Decimal;
 use serde_json::Value;
 
-use crate::terminal::{Screen, forms};
+use crate::terminal::{Screen, forms, joined::Joined};
 
 /// Converts an amount as people type it, such as `1 234,50 EUR`. Anything else is left for the route to refuse.
 pub fn typed_amount(screen: &Screen, text: &str) -> String {
@@ -30,7 +29,7 @@ pub fn typed_amount(screen: &Screen, text: &str) -> String {
 }
 
 fn money(screen: &Screen, number: Decimal, currency: &str) -> String {
-    Locale::new(screen.lang()).money(number, currency)
+    screen.locale().money(number, currency)
 }
 
 /// An indented line with a name and its value.
@@ -57,7 +56,7 @@ pub fn choice(screen: &Screen, choice: &ChoiceJson) -> String {
     let facts = facts!(from = &choice.from, name = &choice.name);
     let because = choice.because.iter().map(|word| screen.text(msg!(format!("wishes-choice-{word}"), ..facts)));
     let state = (!choice.is_cancelled()).then(|| screen.text(msg!(format!("wishes-chose-{}", choice.state), ..facts)));
-    state.into_iter().chain(because).collect::<Vec<_>>().join(" ")
+    state.into_iter().chain(because).joined(" ")
 }
 
 pub fn usage(screen: &Screen, usage: &UsageJson) -> String {
@@ -81,7 +80,7 @@ pub fn offer(screen: &Screen, offer: &ComparedJson) -> Vec<String> {
         name = quotable(&offer.name),
         peer = offer.peer.clone().unwrap_or_default(),
         price = offer.price.as_ref().map(|price| money(screen, price.number, &price.currency)).unwrap_or_default(),
-        things = forms::things(screen, &offer.asks),
+        things = screen.things(&offer.asks),
         keeps = keeps.unwrap_or_default(),
         purpose = &offer.purpose,
         day = offer.valid
@@ -97,7 +96,7 @@ pub fn offer(screen: &Screen, offer: &ComparedJson) -> Vec<String> {
     };
     let mut lines = Vec::from_iter(offer.unpriced_because.iter().map(|word| worded("wishes-unpriced", word)));
     lines.extend(offer.estimated_because.iter().map(|word| worded("wishes-estimated", word)));
-    lines.extend(saving(&Locale::new(screen.lang()), offer).map(|saving| screen.text(saving)));
+    lines.extend(saving(&screen.locale(), offer).map(|saving| screen.text(saving)));
     lines.extend(those(&[
         ("wishes-offer-current", offer.current),
         ("wishes-offer-omits-kwh", offer.omits_kwh),
@@ -135,11 +134,11 @@ fn tariff(screen: &Screen, tariff: &TariffJson) -> Option<String> {
         let names = screen.text("wishes-weekdays");
         let day = |day: &u8| names.split('|').nth(usize::from(day.checked_sub(1)?));
         let hours = if rate.is_by_meter() { screen.text("wishes-price-meter") } else { plain(&rate.hours) };
-        let when = Vec::from_iter(rate.days.iter().filter_map(day).chain([hours.as_str()])).join(" ");
+        let when = rate.days.iter().filter_map(day).chain([hours.as_str()]).joined(" ");
         let when = with_zone(screen.lang(), when, tariff.zone.as_deref().filter(|_| !rate.is_by_meter()));
         screen.text(msg!("wishes-price-rate", when, ..price(&rate.kwh)))
     });
-    Some(parts.map(|(id, number)| screen.text(msg!(id, ..price(number)))).chain(rates).collect::<Vec<_>>().join(", "))
+    Some(parts.map(|(id, number)| screen.text(msg!(id, ..price(number)))).chain(rates).joined(", "))
 }
 
 /// A stranger's text, in quotation marks that it can't close.
@@ -193,7 +192,7 @@ fn fact(screen: &Screen, offer: &ComparedJson, name: &str, value: &Value) -> Str
         _ => plain(&forms::value(value)),
     };
     match known {
-        Some(fact) => format!("{}{}{value}", fact.label(screen.lang()), screen.text("label-colon")),
+        Some(fact) => screen.labelled(fact.label(screen.lang()), value),
         None => screen.text(msg!("wishes-offer-adds", name = quotable(name), value)),
     }
 }

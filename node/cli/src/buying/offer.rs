@@ -14,16 +14,16 @@ use clap::{Args, Subcommand};
 use super::{intent::confirmed, lines};
 use crate::{
     selling::{self, SellerCommand},
-    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, forms},
+    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, error::AtPath, forms},
 };
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct OfferArgs {
     #[command(subcommand)]
     action: Action,
 }
 
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 enum Action {
     List(ListArgs),
     Add(AddArgs),
@@ -36,13 +36,11 @@ enum Action {
         intent: String,
     },
     Follow {
-        #[arg(value_name = "WHO")]
         who: String,
         #[arg(long)]
         category: Vec<String>,
     },
     Unfollow {
-        #[arg(value_name = "WHO")]
         who: String,
     },
     Followed(PagingArgs),
@@ -57,7 +55,7 @@ enum Action {
     Sell(SellerCommand),
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 struct ListArgs {
     #[arg(value_name = "WISH")]
     intent: String,
@@ -67,7 +65,7 @@ struct ListArgs {
     page: PagingArgs,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 struct AddArgs {
     #[arg(value_name = "WISH")]
     intent: String,
@@ -75,13 +73,13 @@ struct AddArgs {
     from: String,
     #[arg(long, value_name = "AMOUNT", required = true, conflicts_with = "file")]
     price: Option<String>,
-    #[arg(long, value_name = "FILE")]
+    #[arg(long)]
     file: Option<PathBuf>,
     #[arg(long)]
     current: bool,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 struct AcceptArgs {
     offer: String,
     #[arg(long, value_name = "PATH")]
@@ -108,18 +106,18 @@ pub async fn offer(session: &Session, args: OfferArgs) -> Done {
         Action::Unfollow { who } => follow(session, UnfollowOffers::new(who), "wishes-unfollowed").await,
         Action::Followed(page) => {
             let row = |screen: &Screen, one: &FollowedJson| {
-                vec![
-                    ("column-peer", forms::text(&one.peer)),
-                    ("wishes-column-category", categories(screen, one)),
-                    ("wishes-column-offers", one.offers.to_string()),
-                ]
+                row! {
+                    "column-peer" => one.peer,
+                    "wishes-column-category" => categories(screen, one),
+                    "wishes-column-offers" => one.offers.to_string(),
+                }
             };
             Pages::whole(session, ListFollowed::new(), &page).show(row, "wishes-follows-none").await
         }
         Action::Block { domain } => block(session, BlockDomain { domain }, "wishes-blocked").await,
         Action::Unblock { domain } => block(session, UnblockDomain { domain }, "wishes-unblocked").await,
         Action::Blocked(page) => {
-            let row = |_: &Screen, one: &BlockedJson| vec![("wishes-column-site", forms::text(&one.domain))];
+            let row = |_: &Screen, one: &BlockedJson| row! { "wishes-column-site" => one.domain };
             Pages::whole(session, ListBlocked::new(), &page).show(row, "wishes-blocked-none").await
         }
     }
@@ -130,84 +128,83 @@ fn categories(screen: &Screen, followed: &FollowedJson) -> String {
 }
 
 async fn follow(session: &Session, request: impl Request<Answer = FollowedJson>, done: &str) -> Done {
-    let screen = &session.screen;
-    let Some(followed) = session.answer(request).await? else { return Ok(()) };
-    screen.say(msg!(done, peer = &followed.peer, categories = categories(screen, &followed)))?;
-    forms::say_told(screen, &followed.told)
+    let followed = session.answer(request).await?;
+    session.say(msg!(done, peer = &followed.peer, categories = categories(session, &followed)))?;
+    session.say_told(&followed.told)
 }
 
 async fn block(session: &Session, request: impl Request<Answer = BlockedJson>, done: &str) -> Done {
-    let Some(BlockedJson { domain }) = session.answer(request).await? else { return Ok(()) };
-    session.screen.say(msg!(done, domain))
+    let BlockedJson { domain } = session.answer(request).await?;
+    session.say(msg!(done, domain))
 }
 
 async fn add(session: &Session, args: AddArgs) -> Done {
     let read = |path: PathBuf| {
         let mut text = String::new();
         let read = File::open(&path).and_then(|file| file.take(FILE_MAX_BYTES as u64 + 1).read_to_string(&mut text));
-        read.map(|_| text).map_err(|error| CliError::file(&path, &error))
+        read.map(|_| text).at_path(&path)
     };
-    let (screen, file) = (&session.screen, args.file.map(read).transpose()?);
-    let price = args.price.map(|price| lines::typed_amount(screen, &price));
+    let file = args.file.map(read).transpose()?;
+    let price = args.price.map(|price| lines::typed_amount(session, &price));
     let request = TypeOffer { price, file, current: args.current, ..TypeOffer::new(&args.intent, &args.from) };
-    let Some(OfferIdJson { offer }) = session.answer(request).await? else { return Ok(()) };
+    let OfferIdJson { offer } = session.answer(request).await?;
     let facts = facts!(offer, from = args.from, id = args.intent);
-    screen.say(msg!(if args.current { "wishes-typed-current" } else { "wishes-typed" }, ..facts))?;
-    screen.say(msg!("wishes-next-list", ..facts))
+    session.say(msg!(if args.current { "wishes-typed-current" } else { "wishes-typed" }, ..facts))?;
+    session.say(msg!("wishes-next-list", ..facts))
 }
 
 async fn list(session: &Session, args: ListArgs) -> Done {
     let request = CompareOffers { id: args.intent, offline: args.offline };
-    let (screen, mut pages) = (&session.screen, Pages::whole(session, request, &args.page));
+    let mut pages = Pages::whole(session, request, &args.page);
     let items = pages.next().await?.unwrap_or_default();
     let mut answer = pages.about().clone();
     answer["items"] = items.into();
     if let Some(next) = pages.rest() {
         answer["next"] = next.into();
     }
-    let Some(comparison) = screen.json_or::<ComparisonJson>(&answer)? else { return Ok(()) };
+    let comparison = session.json_or::<ComparisonJson>(&answer)?;
     for offer in &comparison.items {
-        screen.print(&format!("{}\n", lines::offer(screen, offer).join("\n")))?;
+        session.print(&format!("{}\n", lines::offer(session, offer).join("\n")))?;
     }
     let facts = facts!(id = &comparison.wish.intent, count = comparison.blocked);
     if let Some(usage) = &comparison.usage {
-        screen.print(&lines::usage(screen, usage))?;
+        session.print(&lines::usage(session, usage))?;
     }
-    lines::problems(screen, &comparison.markets).try_for_each(|line| screen.print(&line))?;
+    session.print_lines(lines::problems(session, &comparison.markets))?;
     if comparison.blocked > 0 {
-        screen.say(msg!("wishes-left-out", ..facts))?;
+        session.say(msg!("wishes-left-out", ..facts))?;
     }
     if let Some(choice) = &comparison.wish.choice {
-        screen.print(&lines::choice(screen, choice))?;
+        session.print(&lines::choice(session, choice))?;
     }
     let is_open = !comparison.wish.has_ended();
     let can_be_chosen = |offer: &ComparedJson| offer.eligible && offer.takes_terms == Some(true);
     if comparison.items.is_empty() {
-        screen.say(msg!("wishes-offers-none", ..facts))?;
+        session.say(msg!("wishes-offers-none", ..facts))?;
     }
     match comparison.items.iter().any(can_be_chosen) {
-        true if is_open => screen.say(msg!("wishes-next-choose", ..facts))?,
-        false if is_open && comparison.items.len() < 2 => screen.say(msg!("wishes-next-type", ..facts))?,
+        true if is_open => session.say(msg!("wishes-next-choose", ..facts))?,
+        false if is_open && comparison.items.len() < 2 => session.say(msg!("wishes-next-type", ..facts))?,
         _ => {}
     }
-    screen.note_more(pages.rest());
+    session.note_more(pages.rest());
     Ok(())
 }
 
 async fn accept(session: &Session, args: AcceptArgs) -> Done {
-    let (screen, only) = (&session.screen, Some(args.only.clone()).filter(|only| !only.is_empty()));
+    let only = Some(args.only.clone()).filter(|only| !only.is_empty());
     let mut request = ChoiceRequest { wish: args.intent.clone(), only, terms: args.terms.clone(), digest: None };
     let preview = session.call(PreviewChoice::new(&args.offer, request.clone())).await?;
-    check_revealed(screen, &preview, &args)?;
+    check_revealed(session, &preview, &args)?;
     // Otherwise the route refuses, and says what to do first.
     if preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some()) {
         let question = msg!("wishes-ask-choose", from = lines::seller(&preview.offer));
-        confirmed(session, args.yes, &what_leaves(screen, &preview), question).await?;
+        confirmed(session, args.yes, &what_leaves(session, &preview), question).await?;
     }
     (request.wish, request.digest) = (Some(preview.wish), Some(preview.digest));
-    let Some(choice) = session.answer(ChooseOffer::new(preview.offer.offer, request)).await? else { return Ok(()) };
-    screen.print(&lines::choice(screen, &choice))?;
-    screen.say("wishes-outside")
+    let choice = session.answer(ChooseOffer::new(preview.offer.offer, request)).await?;
+    session.print(&lines::choice(session, &choice))?;
+    session.say("wishes-outside")
 }
 
 /// Refuses unless `--only` names each delicate answer that the company would learn from its criteria.
@@ -242,7 +239,7 @@ fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
     lines.push(screen.text(msg!(lends, ..facts)));
     lines.extend(preview.values.iter().map(|field| {
         let (_, value) = buying::answer(screen.lang(), &field.path, &field.value);
-        lines::row(screen, &forms::thing(screen, &field.path), &value)
+        lines::row(screen, &screen.thing(&field.path), &value)
     }));
     lines.extend(buying::later_changes(&preview.values).map(|id| screen.text(msg!(id, ..facts))));
     lines.extend(lines::clauses(screen, &preview.clauses));

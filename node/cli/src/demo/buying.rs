@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
+use allod_api::Text;
 use allod_messages::Facts;
 
-use super::{DemoError, Narrator, Node, check, pair, value_of};
+use super::{DemoResult, Narrator, Node, check, pair, value_of};
 
 const NAME: &str = "contact/me/name";
 /// Private words, which no company may get.
@@ -24,7 +25,7 @@ pub(super) fn act(
     shop: Company<'_>,
     mover: &mut Node,
     place: &Path,
-) -> Result<(), DemoError> {
+) -> DemoResult {
     show.step("demo-wish");
     mover.json(&["init", "--name", mover.name, "--kind", "vendor", "--no-passphrase"])?;
     mover.start()?;
@@ -33,13 +34,13 @@ pub(super) fn act(
         [(shop, "890.00 EUR"), (Company { node: mover, called: &called, calls_ana: &calls_ana }, "640.00 EUR")];
     ana.json(&["set", &format!("{NAME}=Ana Martin")])?;
     let wish = ana.json(&["intent", "add", PRIVATE, "--category", "moving", "--area", "FR", "--terms", TERMS])?;
-    let wish = wish["intent"].as_str().unwrap_or_default();
+    let wish = wish["intent"].as_text();
     for (Company { node, called, .. }, price) in &companies {
         node.json(&["terms", "accept", TERMS])?;
         ana.json(&["intent", "send", wish, called, "--say", "One room, to Lyon.", "--yes"])?;
         let heard = node.eventually(&["intents"], |all| all["items"].get(0).cloned())?;
         check(!heard.to_string().contains(PRIVATE), "a company got her own text")?;
-        node.json(&["offer", "make", heard["intent"].as_str().unwrap_or_default(), "--price", price, "--ask", NAME])?;
+        node.json(&["offer", "make", heard["intent"].as_text(), "--price", price, "--ask", NAME])?;
     }
 
     show.step("demo-compare");
@@ -51,7 +52,7 @@ pub(super) fn act(
     check(offers[0]["from"] == *called, "the cheaper offer is not the first")?;
 
     show.step("demo-choose");
-    ana.json(&["offer", "accept", offers[0]["offer"].as_str().unwrap_or_default(), "--yes"])?;
+    ana.json(&["offer", "accept", offers[0]["offer"].as_text(), "--yes"])?;
     let [(loser, _), (winner, _)] = &companies;
     let value = winner.node.eventually(&["get", NAME, "--from", winner.calls_ana], value_of)?;
     show.note(msg!("demo-reads", name = winner.node.name, path = NAME, value));

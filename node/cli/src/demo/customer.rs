@@ -5,7 +5,7 @@ use allod_client::Client;
 use allod_messages::for_shell;
 use allod_protocol::model::refusal::Code;
 use rand_core::Rng;
-use serde_json::json;
+use serde::Serialize;
 
 use super::{DemoError, Node};
 use crate::terminal::{CliError, Done, Session, error::Failure};
@@ -17,6 +17,13 @@ const PEOPLE: [[&str; 5]; 4] = [
     ["Chloé", "Petit", "48 allée des Tilleuls", "44000", "Nantes"],
     ["Driss", "Laurent", "7 place des Ormes", "59000", "Lille"],
 ];
+
+#[derive(Serialize)]
+struct CustomerJson {
+    home: String,
+    name: String,
+    words: Vec<String>,
+}
 
 /// Starts a person's node in a temporary folder, accepts the invitation, and says that the words are the same.
 ///
@@ -54,11 +61,11 @@ pub async fn run(session: &Session, invitation: String) -> Done {
         return Err(Failure::from_json(&pairing.error.unwrap_or_default())?.into());
     }
 
-    let (screen, home) = (&session.screen, node.home.display().to_string());
-    if screen.is_json() {
-        screen.json(&json!({ "home": home, "name": name, "words": pairing.words }))?;
+    let home = node.home.display().to_string();
+    if session.is_json() {
+        session.print_json(&CustomerJson { home, name, words: pairing.words })?;
     } else {
-        screen.say(msg!("demo-customer-runs", name, words = pairing.words.join(" "), home = for_shell(&home)))?;
+        session.say(msg!("demo-customer-runs", name, words = pairing.words.join(" "), home = for_shell(&home)))?;
     }
     node.keep();
     // The running node needs its home.

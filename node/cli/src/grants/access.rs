@@ -10,12 +10,12 @@ use crate::{
     terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, forms},
 };
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct AccessArgs {
     #[arg(value_name = "PATH|PEER")]
-    pub target: String,
+    target: String,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
 pub async fn access(session: &Session, args: AccessArgs) -> Done {
@@ -25,27 +25,26 @@ pub async fn access(session: &Session, args: AccessArgs) -> Done {
 
 /// Prints a sentence for each peer that has the field, had it, or lends it to us.
 async fn of_field(session: &Session, args: AccessArgs) -> Done {
-    let (screen, path) = (&session.screen, &args.target);
-    let mut pages = Pages::whole(session, ShowAccess::new().path(path), &args.page);
-    let Some(all) = pages.json_or().await? else { return Ok(()) };
+    let path = &args.target;
+    let all = Pages::whole(session, ShowAccess::new().path(path), &args.page).answer().await?;
     let has = |grant: &GrantJson| grant.is_open() && !grant.is_held();
     let reads_on =
         |grant: &GrantJson| is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over;
     if !all.iter().any(|grant| has(grant) || reads_on(grant)) {
         let older_than = session.call(ShowStatus::new()).await?.older_than;
         if older_than.is_empty() {
-            screen.say(msg!("no-access", thing = forms::thing(screen, path)))?;
+            session.say(msg!("no-access", thing = session.thing(path)))?;
         }
         for peer in &older_than {
-            forms::say_with_try(screen, msg!("doubt-we-are-older", peer))?;
+            session.say_with_try(msg!("doubt-we-are-older", peer))?;
         }
     }
     for grant in &all {
         let who = shown::unproven_of(session, &forms::text(&grant.peer)).await;
-        screen.print(&format!("{} {who}", sentence(screen, path, grant)))?;
+        session.print(&format!("{} {who}", sentence(session, path, grant)))?;
         if has(grant) {
             let id = if grant.is_gift() { "gift-stop" } else { "grant-take-back" };
-            screen.print(&format!("    {}", screen.text(msg!(id, grant = forms::text(&grant.grant)))))?;
+            session.print(&format!("    {}", session.text(msg!(id, grant = forms::text(&grant.grant)))))?;
         }
     }
     if all.is_empty() {
@@ -61,7 +60,7 @@ fn is_untold(grant: &GrantJson) -> bool {
 fn sentence(screen: &Screen, path: &str, grant: &GrantJson) -> String {
     let facts = facts!(
         peer = &grant.peer,
-        thing = forms::thing(screen, path),
+        thing = screen.thing(path),
         until = screen.time(&grant.until),
         ended = screen.time(&grant.ended_at)
     );
@@ -81,24 +80,24 @@ fn sentence(screen: &Screen, path: &str, grant: &GrantJson) -> String {
 
 async fn of_peer(session: &Session, args: AccessArgs) -> Done {
     let row = |screen: &Screen, grant: &GrantJson| {
-        vec![
-            ("column-peer", forms::text(&grant.peer)),
-            ("column-direction", super::direction(screen, grant)),
-            ("column-selectors", forms::texts(&grant.selectors)),
-            ("column-taken-back", forms::texts(&grant.taken_back)),
-            ("column-purpose", screen.purpose(&grant.purpose)),
-            ("column-until", forms::until(screen, &grant.until)),
-            ("column-state", super::state(screen, grant)),
-            ("column-purge", super::copy(screen, grant)),
-            ("column-last-delivery", screen.time(&grant.last_delivery)),
-            ("column-last-use", screen.time(&grant.last_use)),
-            ("column-grant", forms::short(&grant.grant)),
-        ]
+        row! {
+            "column-peer" => grant.peer,
+            "column-direction" => super::direction(screen, grant),
+            "column-selectors" => forms::texts(&grant.selectors),
+            "column-taken-back" => forms::texts(&grant.taken_back),
+            "column-purpose" => screen.purpose(&grant.purpose),
+            "column-until" => screen.until(&grant.until),
+            "column-state" => super::state(screen, grant),
+            "column-purge" => super::copy(screen, grant),
+            "column-last-delivery" => screen.time(&grant.last_delivery),
+            "column-last-use" => screen.time(&grant.last_use),
+            "column-grant" => forms::short(&grant.grant),
+        }
     };
-    if !session.screen.is_json() {
+    if !session.is_json() {
         let peer = session.call(ShowPeer::new(&args.target)).await?;
-        session.screen.print(&shown::about(&session.screen, &peer))?;
-        shown::say_untold(&session.screen, &peer.peer, peer.untold.as_ref())?;
+        session.print(&shown::about(session, &peer))?;
+        shown::say_untold(session, &peer.peer, peer.untold.as_ref())?;
     }
     Pages::whole(session, ShowAccess::new().peer(args.target), &args.page).show(row, "no-grants").await
 }
@@ -106,8 +105,7 @@ async fn of_peer(session: &Session, args: AccessArgs) -> Done {
 /// Warns if the field does not exist: "nobody has it" would be false comfort after a typing mistake.
 async fn warn_if_unknown(session: &Session, path: &str) {
     if let Err(CliError::Failed(failure)) = session.json(ReadFields::new([path])).await {
-        let screen = &session.screen;
-        let (what, attempt) = failure.two_lines(screen.lang());
-        screen.note(&format!("{what}\n{}{attempt}", screen.text("label-try")));
+        let (what, attempt) = failure.two_lines(session.lang());
+        session.note(&format!("{what}\n{}{attempt}", session.text("label-try")));
     }
 }

@@ -6,28 +6,27 @@ use clap::Args;
 
 use crate::terminal::{Done, Session, forms};
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct GiveBackArgs {
-    pub grant: String,
+    grant: String,
     #[arg(long)]
-    pub remove: bool,
+    remove: bool,
 }
 
 pub async fn give_back(session: &Session, args: GiveBackArgs) -> Done {
-    let screen = &session.screen;
-    let Some(answer) = session.answer(GiveBack::new(&args.grant).remove(args.remove)).await? else { return Ok(()) };
+    let answer = session.answer(GiveBack::new(&args.grant).remove(args.remove)).await?;
     let grant = session.call(ShowGrant::new(args.grant)).await?.grant;
     let facts = facts!(peer = &grant.peer, grant = forms::text(&grant.grant), things = forms::texts(&grant.selectors));
-    screen.say(msg!(if grant.is_gift() { "gift-refused" } else { "give-back-done" }, ..facts))?;
+    session.say(msg!(if grant.is_gift() { "gift-refused" } else { "give-back-done" }, ..facts))?;
     if let Some(told) = answer.told.first() {
-        screen.say(msg!(
+        session.say(msg!(
             if told.state == Delivery::Delivered { "give-back-told" } else { "give-back-queued" },
             ..facts
         ))?;
     }
     match answer.removed {
-        Some(count) => screen.say(msg!("gift-removed", count, ..facts)),
-        None if grant.is_gift() => screen.say(msg!("gift-stays", ..facts)),
+        Some(count) => session.say(msg!("gift-removed", count, ..facts)),
+        None if grant.is_gift() => session.say(msg!("gift-stays", ..facts)),
         None => Ok(()),
     }
 }

@@ -19,14 +19,14 @@ use crate::{
 /// The prefix of a grant's short id. No petname begins with it.
 const GRANT_PREFIX: &str = "g-";
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct RevokeArgs {
     #[arg(value_name = "GRANT|PEER")]
-    pub target: String,
+    target: String,
     #[arg(value_name = "SELECTOR")]
-    pub selectors: Vec<String>,
+    selectors: Vec<String>,
     #[arg(long, short)]
-    pub yes: bool,
+    yes: bool,
 }
 
 pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
@@ -48,10 +48,10 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
             if consent != Consent::Given {
                 match preview_grants(session, consent, &target, is_ours).await {
                     Ok(false) => {}
-                    Ok(true) => asking::confirm_or_end(session, consent, msg!("revoke-ask", peer = &target)).await?,
+                    Ok(true) => session.confirm_or_end(consent, msg!("revoke-ask", peer = &target)).await?,
                     // Taking back needs no passphrase, but the list of what is lent does.
-                    Err(CliError::Failed(failure)) if failure.id() == PASSPHRASE_NEEDED => {
-                        asking::confirm_or_end(session, consent, msg!("agent-revoke-ask", peer = &target)).await?;
+                    Err(CliError::Failed(failure)) if failure.id == PASSPHRASE_NEEDED => {
+                        session.confirm_or_end(consent, msg!("agent-revoke-ask", peer = &target)).await?;
                     }
                     Err(ending) => return Err(ending),
                 }
@@ -59,7 +59,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
         }
         session.answer(RevokePeer::new(target).selectors(args.selectors)).await?
     };
-    answer.map_or(Ok(()), |answer| say(&session.screen, &answer))
+    say(session, &answer)
 }
 
 fn say(screen: &Screen, answer: &RevokedJson) -> Done {
@@ -71,14 +71,14 @@ fn say(screen: &Screen, answer: &RevokedJson) -> Done {
         // Selectors that another grant still lends are reported below.
         let gone: Vec<String> = selectors.filter(|selector| !is_still_lent(answer, selector)).cloned().collect();
         if !gone.is_empty() && said.insert((gone.clone(), had(one), &one.mode)) {
-            let things = forms::things(screen, &gone);
+            let things = screen.things(&gone);
             let done = if one.mode == Mode::Give { "gift-stopped" } else { "revoke-done" };
             screen.say(msg!(if had(one) { done } else { "revoke-done-undelivered" }, peer, things))?;
         }
     }
     for lent in &answer.still_lent {
-        let (grant, thing) = (forms::text(&lent.grant), forms::thing(screen, &forms::text(&lent.selector)));
-        forms::say_with_try(screen, msg!("revoke-still-lent", peer, grant, thing))?;
+        let (grant, thing) = (forms::text(&lent.grant), screen.thing(&forms::text(&lent.selector)));
+        screen.say_with_try(msg!("revoke-still-lent", peer, grant, thing))?;
     }
     if !revoked.iter().any(|one| had(one) && one.mode != Mode::Give) {
         return Ok(());
@@ -115,11 +115,11 @@ pub async fn preview_grants(
     peer: &str,
     concerns: impl Fn(&GrantJson) -> bool,
 ) -> Done<bool> {
-    let (screen, open) = (&session.screen, open_grants(session, peer, concerns).await?);
+    let open = open_grants(session, peer, concerns).await?;
     if consent == Consent::Asked {
-        screen.note(&shown::about(screen, &session.call(ShowPeer::new(peer)).await?));
+        session.note(&shown::about(session, &session.call(ShowPeer::new(peer)).await?));
         if !open.is_empty() {
-            screen.note(&screen.draw(screen.tabulate(&open, super::row)));
+            session.note(&session.draw(session.tabulate(&open, super::row)));
         }
     }
     Ok(!open.is_empty())

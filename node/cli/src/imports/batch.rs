@@ -28,7 +28,7 @@ use hyper::body::{Bytes, Frame};
 use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{queue::FileQueue, table_map};
-use crate::terminal::{CliError, Done, Session, answers, asking, progress::with_progress};
+use crate::terminal::{CliError, Done, Session, answers, asking, error::AtPath, progress::with_progress};
 
 /// The largest file that the node accepts.
 const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
@@ -92,12 +92,12 @@ impl<'c> Batch<'c> {
                     all.add(&file.name, answer);
                     (ImportedFileState::Read, records)
                 }
-                Err(CliError::Failed(failure)) if !matches!(failure.code(), Code::NotRunning | Code::Locked) => {
+                Err(CliError::Failed(failure)) if !matches!(failure.code, Code::NotRunning | Code::Locked) => {
                     let (what, attempt) = failure.two_lines(screen.lang());
-                    let is_expected = !file.is_named && failure.id() == UNKNOWN;
+                    let is_expected = !file.is_named && failure.id == UNKNOWN;
                     left_out += u64::from(is_expected);
                     if !is_expected {
-                        let what = if failure.id() == FILE_STOPPED { what } else { format!("{name}: {what}") };
+                        let what = if failure.id == FILE_STOPPED { what } else { format!("{name}: {what}") };
                         note(format!("{what}\n{}{attempt}", screen.text("label-try")));
                     } else if left_out <= LEFT_OUT_SHOWN {
                         note(format!("{name}: {what}"));
@@ -105,7 +105,7 @@ impl<'c> Batch<'c> {
                     let waits = table.as_ref().is_some_and(|table| self.is_worth_asking(&file, table));
                     if file.is_named || self.args.strict || waits {
                         failed = failed.or(Some(CliError::Failed(failure)));
-                    } else if failure.id() == UNSURE {
+                    } else if failure.id == UNSURE {
                         may_be_payments = may_be_payments.or(Some(CliError::Failed(failure)));
                     }
                     let is_known = matches!(file.content, Content::LeftOut(LooksLike::Picture));
@@ -149,7 +149,7 @@ impl<'c> Batch<'c> {
         match table.filter(|table| self.is_worth_asking(file, table)) {
             Some(table) if asking::has_terminal() => {
                 let id = if table.unsure.is_empty() { "table-asked" } else { "table-unsure" };
-                screen.note(&screen.text(msg!(id, file = &file.name)));
+                screen.notice(msg!(id, file = &file.name));
                 let preview = async |map: String| match self.send(file, Sending::Preview(&map), None).await {
                     Err(ending) => table_map::of_refusal(&ending).ok_or(ending),
                     // A file that is no table has no rows to show.
@@ -207,15 +207,15 @@ impl<'c> Batch<'c> {
                 return Err(CliError::failed(Code::Invalid, msg!(UNKNOWN, looks_like = what.as_str())));
             }
         };
-        let file = File::open(path).await.map_err(|error| CliError::file(path, &error))?;
-        let size = file.metadata().await.map_err(|error| CliError::file(path, &error))?.len();
+        let file = File::open(path).await.at_path(path)?;
+        let size = file.metadata().await.at_path(path)?.len();
         if size > FILE_MAX_BYTES {
             let message = msg!("cli-file-too-large", path = path.display(), mebibytes = FILE_MAX_BYTES >> 20);
             return Err(CliError::failed(Code::TooLarge, message));
         }
         let reading = Arc::new(Reading::default());
         let call = upload(body(file, Arc::clone(&reading)));
-        let answer = with_progress(&session.screen, call, &reading.sent, size).await;
+        let answer = with_progress(session, call, &reading.sent, size).await;
         // A read error aborts the request. Report it as the file's error, since the node is not at fault.
         let failed = reading.failed.lock().unwrap_or_else(PoisonError::into_inner).take();
         failed.map_or(answer, |error| Err(CliError::file(path, &error)))
@@ -249,15 +249,15 @@ fn body(file: File, reading: Arc<Reading>) -> Body {
     Body::Raw(StreamBody::new(pieces).boxed_unsync())
 }
 
-#[derive(Args, Clone, Debug)]
+#[derive(Args, Clone)]
 pub struct ImportArgs {
-    #[arg(value_name = "FILE", required_unless_present_any = ["undo", "how"])]
+    #[arg(required_unless_present_any = ["undo", "how"])]
     pub file: Vec<PathBuf>,
     #[arg(long)]
     pub me: bool,
-    #[arg(long, value_name = "FORMAT", value_parser = Format::WORDS.to_vec())]
+    #[arg(long, value_parser = Format::WORDS.to_vec())]
     pub format: Option<String>,
-    #[arg(long, value_name = "KIND")]
+    #[arg(long)]
     pub kind: Option<String>,
     #[arg(long, value_name = "FILE")]
     pub map: Option<PathBuf>,

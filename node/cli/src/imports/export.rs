@@ -5,28 +5,30 @@
 
 use std::{
     io::{self, BufWriter, Write},
-    path::PathBuf,
+    path::{Path, PathBuf},
 };
 
 use allod_api::{ExportRecords, ExportedJson, ZIP_FORMAT};
 use allod_client::files::{Archive, Piece, original_of};
 use allod_formats::export::{Document, ExportFormat, ORIGINALS};
 use clap::{Args, builder::PossibleValuesParser};
-use serde_json::json;
+use serde::Serialize;
 
 use crate::terminal::{
-    CliError, Done, Pages, PagingArgs, Session, answers, forms,
+    CliError, Done, Pages, PagingArgs, Session, answers,
+    error::AtPath,
+    forms,
     new_file::{ExistingFile, NewFile},
 };
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct ExportArgs {
-    #[arg(long, value_name = "FORMAT", value_parser = format_parser())]
-    pub format: Option<String>,
+    #[arg(long, value_parser = format_parser())]
+    format: Option<String>,
     #[arg(long, value_name = "FILE")]
-    pub to: Option<PathBuf>,
-    #[arg(long, value_name = "KIND")]
-    pub kind: Option<String>,
+    to: Option<PathBuf>,
+    #[arg(long)]
+    kind: Option<String>,
 }
 
 pub async fn export(session: &Session, args: ExportArgs) -> Done {
@@ -58,11 +60,23 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
     let mut out = BufWriter::new(NewFile::begin(&to, ExistingFile::Kept)?);
     let records = write_document(session, format, &mut pages, &mut out, failed).await?;
     out.into_inner().map_err(|error| failed(error.into_error()))?.finish()?;
-    let screen = &session.screen;
-    if screen.is_json() {
-        return screen.json(&json!({ "records": records, "file": to.display().to_string() }));
+    say_written(session, &to, records, None)
+}
+
+#[derive(Serialize)]
+struct ExportFileJson {
+    records: u64,
+    file: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    originals: Option<u64>,
+}
+
+fn say_written(session: &Session, to: &Path, records: u64, originals: Option<u64>) -> Done {
+    session.end_if_json(&ExportFileJson { records, file: to.display().to_string(), originals })?;
+    session.say(msg!("export-done", count = records, file = to.display()))?;
+    if let Some(count @ 1..) = originals {
+        session.say(msg!("files-exported", count, folder = ORIGINALS))?;
     }
-    screen.say(msg!("export-done", count = records, file = to.display()))?;
     say_if_nothing(session, records);
     Ok(())
 }
@@ -70,7 +84,7 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
 /// Explains an empty export: the person may have expected borrowed values in it.
 fn say_if_nothing(session: &Session, records: u64) {
     if records == 0 {
-        session.screen.remark("export-nothing");
+        session.remark("export-nothing");
     }
 }
 
@@ -81,21 +95,12 @@ async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf
     let mut archive = Archive::begin(&session.client, kind).await.map_err(|error| session.explain(error))?;
     let counts = loop {
         match archive.next().await.map_err(|error| session.explain(error))? {
-            Piece::Bytes(bytes) => file.write_all(&bytes).map_err(|error| CliError::file(&to, &error))?,
+            Piece::Bytes(bytes) => file.write_all(&bytes).at_path(&to)?,
             Piece::End(counts) => break counts,
         }
     };
     file.finish()?;
-    let (screen, file) = (&session.screen, to.display().to_string());
-    if screen.is_json() {
-        return screen.json(&json!({ "records": counts.records, "file": file, "originals": counts.originals }));
-    }
-    screen.say(msg!("export-done", count = counts.records, file))?;
-    if counts.originals > 0 {
-        screen.say(msg!("files-exported", count = counts.originals, folder = ORIGINALS))?;
-    }
-    say_if_nothing(session, counts.records);
-    Ok(())
+    say_written(session, &to, counts.records, Some(counts.originals))
 }
 
 fn format_parser() -> PossibleValuesParser {
@@ -118,7 +123,7 @@ async fn write_document(
             has_originals |= original_of(item).is_some();
             if !document.add(item).map_err(&failed)? {
                 let path = forms::text(&answers::read::<ExportedJson>(item)?.record);
-                session.screen.note(&session.screen.text(msg!("export-no-day", path)));
+                session.notice(msg!("export-no-day", path));
             }
         }
         match pages.next().await? {
@@ -127,10 +132,10 @@ async fn write_document(
         }
     }
     if document.waiting > 0 {
-        session.screen.remark(msg!("gifts-not-exported", count = document.waiting));
+        session.remark(msg!("gifts-not-exported", count = document.waiting));
     }
     if has_originals && format == ExportFormat::Json {
-        session.screen.remark("files-not-exported");
+        session.remark("files-not-exported");
     }
     let (_, records) = document.end().map_err(failed)?;
     Ok(records)

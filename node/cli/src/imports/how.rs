@@ -1,14 +1,21 @@
 //! The command `import --how`, which explains step by step how to get each export. It needs no running node.
 
+use allod_api::Items;
 use allod_formats::import::{EXPORTS, Format};
 use allod_messages::{Lang, Messages};
-use serde_json::json;
+use serde::Serialize;
 
 use super::batch::ImportArgs;
 use crate::terminal::{error::Done, screen::Screen};
 
 /// The recipes for programs that fill a collected folder. They need a terminal, so the page does not list them.
 const RECIPES: [&str; 3] = ["vdirsyncer", "mbsync", "woob"];
+
+#[derive(Serialize)]
+struct StepsJson<'a> {
+    export: &'a str,
+    steps: Vec<String>,
+}
 
 /// Shows the exports that the command names, directly or by their format. If it names none, shows all.
 pub fn show(screen: &Screen, args: &ImportArgs) -> Done {
@@ -18,19 +25,16 @@ pub fn show(screen: &Screen, args: &ImportArgs) -> Done {
         .filter(|word| EXPORTS.contains(word) || RECIPES.contains(word))
         .collect();
     let exports = if named.is_empty() { [&EXPORTS[..], &RECIPES].concat() } else { named };
-    if screen.is_json() {
-        let item = |export: &&str| {
-            let steps = Messages::of(Lang::English).text(format!("import-how-{export}"));
-            json!({ "export": export, "steps": steps.lines().collect::<Vec<_>>() })
-        };
-        return screen.json(&json!({ "items": exports.iter().map(item).collect::<Vec<_>>() }));
-    }
+    screen.end_if_json(&Items::from_iter(exports.iter().map(|export| {
+        let steps = Messages::of(Lang::English).text(format!("import-how-{export}"));
+        StepsJson { export, steps: steps.lines().map(str::to_owned).collect() }
+    })))?;
     for export in &exports {
-        screen.print(&screen.text(format!("import-from-{export}")))?;
+        screen.say(format!("import-from-{export}"))?;
         for (number, step) in (1..).zip(screen.text(format!("import-how-{export}")).lines()) {
             screen.print(&format!("  {number}. {step}"))?;
         }
         screen.print("")?;
     }
-    screen.print(&screen.text("import-then"))
+    screen.say("import-then")
 }

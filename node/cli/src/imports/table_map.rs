@@ -16,7 +16,9 @@ use allod_protocol::model::refusal::Code;
 
 use crate::terminal::{
     asking,
-    error::{CliError, Done},
+    error::{AtPath, CliError, Done},
+    forms,
+    joined::Joined,
     screen::{Screen, Table},
 };
 
@@ -34,24 +36,21 @@ pub fn text(path: &Path) -> Done<String> {
         0..=MAP_MAX_BYTES => Ok(()),
         _ => Err(io::ErrorKind::FileTooLarge.into()),
     });
-    read.map_err(|error| CliError::file(path, &error))?;
+    read.at_path(path)?;
     Ok(text)
 }
 
 /// How the node understood a table, if that is why it did not import it.
 pub fn of_refusal(ending: &CliError) -> Option<Understood> {
     let CliError::Failed(failure) = ending else { return None };
-    serde_json::from_value(failure.table()?.clone()).ok()
+    serde_json::from_value(failure.table.clone()?).ok()
 }
 
 /// Renders the first cells of the file. Each column becomes a line, since a bank's table is wider than a terminal.
 fn cells(screen: &Screen, table: &Understood) -> String {
     const ROWS: usize = 3;
     const CELL_MAX: usize = 22;
-    let cut = |cell: &String| match cell.char_indices().nth(CELL_MAX) {
-        Some((end, _)) => format!("{}…", &cell[..end]),
-        None => cell.clone(),
-    };
+    let cut = |cell: &String| forms::cut(cell.clone(), CELL_MAX);
     let mut headers = vec![screen.text("table-head-number"), screen.text("table-head-title")];
     headers.extend((1..=ROWS).map(|row| screen.text(msg!("table-head-row", number = row))));
     let columns =
@@ -70,10 +69,10 @@ pub fn payments(screen: &Screen, table: &Understood, heading: &str) -> String {
     }
     let row = |payment| {
         let parts = imports::in_words(payment, screen.lang());
-        format!("  {}", parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", "))
+        format!("  {}", parts.into_iter().filter(|part| !part.is_empty()).joined(", "))
     };
-    let rows: Vec<_> = table.rows.iter().map(row).collect();
-    format!("{}\n{}\n{}", screen.text(heading), rows.join("\n"), imports::counts(table, screen.lang()))
+    let rows = table.rows.iter().map(row).joined("\n");
+    format!("{}\n{rows}\n{}", screen.text(heading), imports::counts(table, screen.lang()))
 }
 
 /// Prints what is needed to write a `--map` file, for when no prompt is possible.
@@ -117,7 +116,7 @@ pub async fn ask(
                 if misfits == MISFITS_MAX {
                     return Err(CliError::failed(Code::Invalid, "cli-table-unreadable"));
                 }
-                screen.note(&screen.text("table-does-not-fit"));
+                screen.notice("table-does-not-fit");
             }
             open.extend(&table.unsure);
             guessed.extend(&table.unsure);
@@ -153,7 +152,7 @@ async fn choose(screen: &Screen, question: &Question, is_guess: bool) -> Done<Ve
     numbered.iter().for_each(|(number, _, label)| screen.note(&format!("  {number:>2}  {label}")));
     let is_several = question.topic == Topic::Out;
     let chosen = numbered.iter().filter(|(_, value, _)| question.chosen.contains(value));
-    let chosen = chosen.map(|(number, ..)| number.as_str()).collect::<Vec<_>>().join(" ");
+    let chosen = chosen.map(|(number, ..)| number.as_str()).joined(" ");
     let default = if is_guess && !question.is_column() { "" } else { &chosen };
     let prompt = screen.text(if is_several { "table-type-numbers" } else { "table-type-number" });
     let hint = if default.is_empty() { String::new() } else { format!(" [{default}]") };

@@ -7,7 +7,7 @@ use clap::Args;
 use super::letter_of;
 use crate::terminal::{CliError, Consent, Done, Screen, Session, asking};
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct SendArgs {
     request: String,
     #[arg(long, value_name = "ADDRESS")]
@@ -20,49 +20,47 @@ pub struct SendArgs {
 
 /// Shows the mail with all that it encloses, asks, and sends it.
 pub async fn send(session: &Session, SendArgs { request, from, again, yes }: SendArgs) -> Done {
-    let (screen, lang, consent) = (&session.screen, session.screen.lang(), asking::consent(yes));
+    let (lang, consent) = (session.lang(), asking::consent(yes));
     // A person at the terminal is warned and asked. `--yes` alone does not answer that question.
     let again = again || consent == Consent::Asked;
     let draft = letter_of(&session.json(SendLetter::new(&request).from(from).again(again).dry_run(true)).await?)?;
     let outgoing = draft.outgoing.clone().ok_or_else(|| CliError::internal("the answer has no mail"))?;
     let (proceeding, place, from) = (&draft.proceeding, draft.proceeding.newest(), outgoing.from.concat());
     let facts = facts!(from = &from, to = &outgoing.to);
-    if consent == Consent::Asked || !screen.is_json() {
+    if session.has_reader(consent) {
         let step = &proceeding.steps[place];
-        step.letter.iter().for_each(|letter| screen.note(&letter.text()));
+        step.letter.iter().for_each(|letter| session.note(&letter.text()));
         for copy in proceeding.enclosed(place) {
-            screen.note(&format!("{}\n\n{}", screen.text("letter-mail-encloses"), copy.text()));
+            session.note(&format!("{}\n\n{}", session.text("letter-mail-encloses"), copy.text()));
         }
-        wording::warnings(&draft, lang, step)
-            .iter()
-            .chain(&wording::mishap_note(&draft, lang))
-            .for_each(|line| screen.note(line));
-        screen.note(&screen.text(msg!("letter-mail-goes", ..facts)));
+        session.note_lines(wording::warnings(&draft, lang, step));
+        session.note_lines(wording::mishap_note(&draft, lang));
+        session.notice(msg!("letter-mail-goes", ..facts));
     }
     let question = match proceeding.outcome_at(&outgoing.to) {
         _ if proceeding.is_in_doubt() => "letter-mail-ask-again",
         Some(MailingOutcome::Bounced) => "letter-mail-ask-same",
         _ => "letter-mail-ask",
     };
-    asking::confirm_or_end(session, consent, msg!(question, ..facts)).await?;
+    session.confirm_or_end(consent, msg!(question, ..facts)).await?;
     let asked = SendLetter::new(request).from(from).fingerprint(outgoing.fingerprint).again(proceeding.is_in_doubt());
     let answer = session.json_within(asked, SEND_DEADLINE).await?;
-    let Some(sent) = screen.json_or::<MailedRequestJson>(&answer)? else { return Ok(()) };
-    screen.say(msg!(if sent.in_sent_folder { "letter-mail-sent" } else { "letter-mail-sent-no-copy" }, ..facts))?;
+    let sent = session.json_or::<MailedRequestJson>(&answer)?;
+    session.say(msg!(if sent.in_sent_folder { "letter-mail-sent" } else { "letter-mail-sent-no-copy" }, ..facts))?;
     let view = letter_of(&answer)?;
-    screen.print(&format!("{}.", wording::title(&view, lang)))?;
-    screen.print(&wording::say(&view, lang, "letter-how-replies", view.standing.today))
+    session.print(&format!("{}.", wording::title(&view, lang)))?;
+    session.print(&wording::say(&view, lang, "letter-how-replies", view.standing.today))
 }
 
 /// Shows a reply that may be a stranger's, and asks before it is filed.
 pub async fn confirm_reply(session: &Session, view: &LetterJson, reply: &LetterReply, yes: bool) -> Done {
-    let (screen, consent) = (&session.screen, asking::consent(yes));
+    let consent = asking::consent(yes);
     if reply.sure || consent == Consent::Given {
         return Ok(());
-    } else if !screen.is_json() || consent == Consent::Asked {
-        screen.note(&lines(screen, view, reply).join("\n"));
+    } else if session.has_reader(consent) {
+        session.note(&lines(session, view, reply).join("\n"));
     }
-    asking::confirm_or_end(session, consent, "letter-reply-ask").await
+    session.confirm_or_end(consent, "letter-reply-ask").await
 }
 
 /// The lines that show a reply. A bar stands before its sender's words, so that they can't pass for Allod's.

@@ -6,12 +6,12 @@ use std::{
     process::Stdio,
 };
 
-use allod_api::{ErrorJson, OpenPage, Url};
+use allod_api::{ErrorJson, OpenPage, OpenedJson, Url};
 use allod_client::{ClientError, first_visit};
 use allod_messages::Messages;
 use allod_platform::{desktop, process};
 use allod_protocol::model::refusal::Code;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::terminal::{CliError, Done, Session, arguments, error::Failure};
 
@@ -30,22 +30,19 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
         Some(link) => Url::new(&url).with("link", link).as_str().to_owned(),
         None => url,
     };
-    let screen = &session.screen;
-    if screen.is_json() {
-        return screen.json(&json!({ "url": url }));
-    }
+    session.end_if_json(&OpenedJson { url: url.clone() })?;
     if args.print || !desktop::browse(&url) {
         tell(session, &args, "open-no-browser");
-        screen.print(&url)?;
-        return if args.print { Ok(()) } else { screen.say("open-by-hand") };
+        session.print(&url)?;
+        return if args.print { Ok(()) } else { session.say("open-by-hand") };
     }
-    screen.say("open-done")
+    session.say("open-done")
 }
 
 /// Shows a failure as a notification, since a start from the menu has no terminal.
 fn tell(session: &Session, args: &arguments::Open, line: &str) {
-    if !args.print && !session.screen.is_json() && !io::stderr().is_terminal() {
-        let messages = Messages::of(session.screen.lang());
+    if !args.print && !session.is_json() && !io::stderr().is_terminal() {
+        let messages = Messages::of(session.lang());
         let _ =
             desktop::notification::Notification::show(&messages.text("cli-open-failed"), &messages.text(line), None);
     }
@@ -57,7 +54,7 @@ async fn start(session: &Session) -> Done<String> {
     let kept = faults.try_clone().map_err(CliError::internal)?;
     let program = std::env::current_exe().map_err(CliError::internal)?;
     let child = process::detached(program)
-        .args(["--json", "--lang", session.screen.lang().as_str(), "--home"])
+        .args(["--json", "--lang", session.lang().as_str(), "--home"])
         .arg(&session.home)
         .args(["run", "--locked", "--first-visit"])
         .stdin(Stdio::null())

@@ -10,7 +10,7 @@ use allod_platform::file;
 use allod_protocol::model::refusal::Code;
 use unicode_width::UnicodeWidthStr;
 
-use crate::terminal::{CliError, Done, Screen};
+use crate::terminal::{CliError, Done, Screen, error::AtPath};
 
 /// A QR code, and the files that hold it.
 pub struct Pictures<'a> {
@@ -72,5 +72,5 @@ fn write_picture(path: &Path, bytes: &[u8]) -> Done {
         file::make_private(&file, path)?;
         file.write_all(bytes)
     };
-    write().map_err(|error: io::Error| CliError::file(path, &error))
+    write().at_path(path)
 }

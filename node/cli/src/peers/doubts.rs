@@ -5,7 +5,7 @@ use allod_formats::time_text;
 use allod_messages::Message;
 use allod_protocol::model::refusal::Refusal;
 
-use crate::terminal::{error::Done, forms, screen::Screen};
+use crate::terminal::{error::Done, screen::Screen};
 
 /// The sentence of a doubt.
 #[must_use]
@@ -38,5 +38,5 @@ pub fn allow_lending(peer: &str, doubts: &[DoubtJson]) -> Done {
 
 /// Prints each doubt, and what to do about it.
 pub fn say(screen: &Screen, peer: &str, doubts: &[DoubtJson]) -> Done {
-    doubts.iter().try_for_each(|doubt| forms::say_with_try(screen, message(peer, doubt)))
+    doubts.iter().try_for_each(|doubt| screen.say_with_try(message(peer, doubt)))
 }

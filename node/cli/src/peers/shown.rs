@@ -51,8 +51,8 @@ pub fn unproven(screen: &Screen, peer: &PeerJson) -> String {
 pub async fn unproven_of(session: &Session, name: &str) -> String {
     // A peer that can't be looked up counts as unproven.
     match checked(session, name).await {
-        Ok(peer) => unproven(&session.screen, &peer),
-        Err(_) => session.screen.text(msg!("unproven", name)),
+        Ok(peer) => unproven(session, &peer),
+        Err(_) => session.text(msg!("unproven", name)),
     }
 }
 
@@ -91,7 +91,7 @@ pub fn last_problem(screen: &Screen, problem: Option<&ProblemJson>) -> String {
     let words = if screen.has(&problem.id) { screen.text(&problem.id) } else { problem.message.clone() };
     let words = match forms::text(&problem.peer) {
         peer if peer.is_empty() || words.is_empty() => words,
-        peer => format!("{peer}{}{words}", screen.text("label-colon")),
+        peer => screen.labelled(peer, words),
     };
     let at = screen.time(&problem.at);
     if words.is_empty() || at.is_empty() { words } else { format!("{words} ({at})") }
@@ -103,10 +103,10 @@ pub fn say_untold(screen: &Screen, peer: &str, untold: Option<&UntoldJson>) -> D
     let message = msg!(
         "peer-untold",
         peer,
-        things = forms::things(screen, &untold.selectors),
+        things = screen.things(&untold.selectors),
         since = screen.time(&untold.since),
         reading = CopyAccess::at(time_text::now(), untold.readable_until).as_str(),
         until = screen.time(&untold.readable_until)
     );
-    forms::say_with_try(screen, message)
+    screen.say_with_try(message)
 }

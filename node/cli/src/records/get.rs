@@ -5,7 +5,7 @@
 
 use std::io::{self, IsTerminal};
 
-use allod_api::{FieldJson, Items, ListRecords, ReadFields, ReadHistory, RecordJson};
+use allod_api::{FieldJson, ListRecords, ReadFields, ReadHistory, RecordJson};
 use allod_messages::plain_lines;
 use allod_protocol::model::{
     answer::SOURCE_COMPUTED,
@@ -20,39 +20,38 @@ use crate::terminal::{Done, Pages, PagingArgs, Row, Screen, Session, forms};
 /// Fields of a record that a line of `list` names.
 const FIELDS_SHOWN: usize = 6;
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct GetArgs {
     #[arg(required = true, value_name = "PATH")]
-    pub paths: Vec<String>,
+    paths: Vec<String>,
     #[arg(long, value_name = "PEER")]
-    pub from: Option<String>,
-    #[arg(long, value_name = "PURPOSE", requires = "from")]
-    pub purpose: Option<String>,
+    from: Option<String>,
+    #[arg(long, requires = "from")]
+    purpose: Option<String>,
     #[arg(long, value_name = "TEXT", requires = "from")]
-    pub reason: Option<String>,
+    reason: Option<String>,
 }
 
 pub async fn get(session: &Session, args: GetArgs) -> Done {
     let request = ReadFields::new(&args.paths).from(args.from).purpose(args.purpose).reason(args.reason);
-    let Some(Items { items, .. }) = session.answer(request).await? else { return Ok(()) };
-    let screen = &session.screen;
+    let items = session.answer(request).await?.items;
     if let ([path], [item]) = (&args.paths[..], &items[..])
         && path.parse::<FieldPath>().is_ok()
     {
         if item.source == SOURCE_COMPUTED {
-            screen.note(&screen.text(if item.peer.is_some() { "answers-held" } else { "answers-leaving" }));
+            session.notice(if item.peer.is_some() { "answers-held" } else { "answers-leaving" });
         }
         let value = forms::value(&item.value);
-        return screen.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
+        return session.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
     }
     let is_shown = |item: &&FieldJson| {
         let path = item.path.as_str();
         args.paths.iter().any(|asked| asked == path) || !is_technical(path.rsplit('/').next().unwrap_or_default())
     };
-    let shown: Vec<FieldJson> = items.iter().filter(is_shown).cloned().collect();
-    screen.table(screen.tabulate(&shown, field))?;
-    if shown.len() < items.len() {
-        screen.note(&screen.text(msg!("get-technical", count = items.len() - shown.len())));
+    session.print_table(items.iter().filter(is_shown), field)?;
+    let count = items.iter().filter(|item| !is_shown(item)).count();
+    if count > 0 {
+        session.notice(msg!("get-technical", count));
     }
     Ok(())
 }
@@ -68,14 +67,14 @@ fn is_technical(field: &str) -> bool {
 fn field(screen: &Screen, item: &FieldJson) -> Row {
     let source =
         item.peer.clone().filter(|_| item.source != SOURCE_COMPUTED).unwrap_or_else(|| source(screen, &item.source));
-    vec![
-        ("column-path", forms::text(&item.path)),
-        ("column-value", in_table(screen, item)),
-        ("column-type", screen.term("type", item.r#type.as_str())),
-        ("column-at", screen.time(&item.at)),
-        ("column-source", source),
-        ("column-about", forms::about(screen, &item.about)),
-    ]
+    row! {
+        "column-path" => item.path,
+        "column-value" => in_table(screen, item),
+        "column-type" => screen.term("type", &item.r#type),
+        "column-at" => screen.time(&item.at),
+        "column-source" => source,
+        "column-about" => screen.about(&item.about),
+    }
 }
 
 /// Formats a value as a table cell. Bytes show their size, and long text is cut. `get PATH` prints the whole value.
@@ -98,25 +97,25 @@ fn source(screen: &Screen, source: &str) -> String {
     }
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct ListArgs {
-    pub prefix: Option<String>,
+    prefix: Option<String>,
     #[arg(long, value_name = "PEER")]
-    pub from: Option<String>,
+    from: Option<String>,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
 pub async fn list(session: &Session, args: ListArgs) -> Done {
     // One record is shown whole.
     let most = if args.prefix.as_ref().is_some_and(|prefix| prefix.contains('/')) { usize::MAX } else { FIELDS_SHOWN };
     let row = |screen: &Screen, item: &RecordJson| {
-        vec![
-            ("column-record", forms::text(&item.id)),
-            ("column-fields", field_names(screen, item, most)),
-            ("column-at", screen.time(&item.at)),
-            ("column-about", forms::about(screen, &item.about)),
-        ]
+        row! {
+            "column-record" => item.id,
+            "column-fields" => field_names(screen, item, most),
+            "column-at" => screen.time(&item.at),
+            "column-about" => screen.about(&item.about),
+        }
     };
     let empty = if args.from.is_some() { "nothing-lent-here" } else { "no-records" };
     Pages::new(session, ListRecords::new().prefix(args.prefix).from(args.from), &args.page).show(row, empty).await
@@ -142,21 +141,21 @@ fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
     screen.text(msg!("fields-more", fields = names.join(", "), count))
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct HistoryArgs {
-    pub path: String,
+    path: String,
     #[command(flatten)]
-    pub page: PagingArgs,
+    page: PagingArgs,
 }
 
 pub async fn history(session: &Session, args: HistoryArgs) -> Done {
     let row = |screen: &Screen, item: &FieldJson| {
-        vec![
-            ("column-version", item.version.to_string()),
-            ("column-value", in_table(screen, item)),
-            ("column-at", screen.time(&item.at)),
-            ("column-source", source(screen, &item.source)),
-        ]
+        row! {
+            "column-version" => item.version.to_string(),
+            "column-value" => in_table(screen, item),
+            "column-at" => screen.time(&item.at),
+            "column-source" => source(screen, &item.source),
+        }
     };
     Pages::new(session, ReadHistory::new(args.path), &args.page).show(row, "no-versions").await
 }

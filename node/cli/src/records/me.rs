@@ -1,37 +1,29 @@
 //! The `me` command, which asks for the person's details in their language and stores them where companies ask for
 //! them.
 
-use allod_api::{FieldJson, ReadFields, Request, SetFields, SetItemJson};
+use allod_api::{FieldJson, Items, ReadFields, SetFields, SetItemJson};
 use allod_client::ClientError;
 use allod_messages::Lang;
 use allod_protocol::model::{path::Kind, refusal::Code, schema::Schema};
 use clap::Args;
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use crate::terminal::{
-    Session, answers, asking,
-    error::Done,
-    forms,
-    screen::{Screen, Table},
-};
+use crate::terminal::{Session, answers, asking, error::Done, forms, screen::Screen};
 
 /// The person's own card.
 const CARD: &str = "contact/me";
 /// The fields that companies ask for most, in the order in which people give them.
 const DETAILS: [&str; 7] = ["name", "street", "postcode", "city", "country", "phone", "email"];
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct MeArgs {
     #[arg(long)]
-    pub change: bool,
+    change: bool,
 }
 
 pub async fn me(session: &Session, args: MeArgs) -> Done {
-    let screen = &session.screen;
     let card = card(session).await?;
-    if screen.is_json() {
-        return screen.json(&card);
-    }
+    session.end_if_json(&card)?;
     let mut card = answers::items(&card)?;
     let lacks_some = DETAILS.iter().any(|field| value(&card, field).is_none());
     if asking::has_terminal() && (args.change || lacks_some) {
@@ -41,13 +33,15 @@ pub async fn me(session: &Session, args: MeArgs) -> Done {
     } else if args.change {
         asking::consent(false).required()?;
     }
-    show(screen, &card)
+    show(session, &card)
 }
 
 /// The fields of the person's own card; none if it does not exist yet.
 async fn card(session: &Session) -> Done<Value> {
-    match session.client.call(ReadFields::new([CARD]).to_call().untyped()).await {
-        Err(ClientError::Answered(error)) if error.code == Code::NotFound => Ok(json!({ "items": [] })),
+    match session.try_json(ReadFields::new([CARD])).await {
+        Err(ClientError::Answered(error)) if error.code == Code::NotFound => {
+            answers::to_json(&Items::<Value>::from_iter([]))
+        }
         answer => answer.map_err(|error| session.explain(error)),
     }
 }
@@ -70,15 +64,14 @@ fn label(screen: &Screen, name: &str) -> String {
 
 /// Asks for each detail and writes the new ones. Returns whether any was written.
 async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
-    let screen = &session.screen;
-    screen.note(&screen.text("me-begins"));
+    session.notice("me-begins");
     let mut written = Vec::new();
     for field in DETAILS {
         let present = value(card, field);
-        let label = label(screen, field);
+        let label = label(session, field);
         let question = match &present {
-            Some(present) => screen.text(msg!("me-ask-again", value = present, label)),
-            None => screen.text(msg!("me-ask", label)),
+            Some(present) => session.text(msg!("me-ask-again", value = present, label)),
+            None => session.text(msg!("me-ask", label)),
         };
         let answer = asking::line(question).await?;
         let answer = answer.trim();
@@ -90,8 +83,8 @@ async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
         return Ok(false);
     }
     let answer = session.call(SetFields::new(written)).await?;
-    screen.print("")?;
-    forms::say_told(screen, &answer.told)?;
+    session.print("")?;
+    session.say_told(&answer.told)?;
     Ok(true)
 }
 
@@ -101,17 +94,19 @@ fn show(screen: &Screen, card: &[FieldJson]) -> Done {
     if there.is_empty() {
         return screen.say("me-nothing");
     }
-    let mut table = Table::new(screen, &["column-detail", "column-value", "column-path"]);
-    for (field, value) in &there {
-        table.row([label(screen, field), value.clone(), format!("{CARD}/{field}")]);
-    }
-    screen.table(table)?;
+    screen.print_table(&there, |screen, (field, value)| {
+        row! {
+            "column-detail" => label(screen, field),
+            "column-value" => value,
+            "column-path" => format!("{CARD}/{field}"),
+        }
+    })?;
     let lacking: Vec<String> =
         DETAILS.iter().filter(|field| value(card, field).is_none()).map(|field| label(screen, field)).collect();
     screen.note("");
     if !lacking.is_empty() {
-        screen.note(&screen.text(msg!("me-lacking", details = lacking.join(", "))));
+        screen.notice(msg!("me-lacking", details = lacking.join(", ")));
     }
-    screen.note(&screen.text("me-next"));
+    screen.notice("me-next");
     Ok(())
 }

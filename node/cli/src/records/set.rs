@@ -21,9 +21,8 @@ use allod_protocol::model::{
 };
 use clap::Args;
 use data_encoding::BASE64;
-use serde_json::json;
 
-use crate::terminal::{CliError, Done, Session, asking, forms};
+use crate::terminal::{CliError, Done, Session, answers, asking, error::AtPath};
 
 /// The largest request body.
 const REQUEST_MAX_BYTES: usize = 1024 * 1024;
@@ -52,14 +51,14 @@ enum Content {
     Bytes(Vec<u8>),
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct SetArgs {
     #[arg(required = true, value_name = "PATH[:TYPE][=VALUE]")]
-    pub fields: Vec<String>,
+    fields: Vec<String>,
     #[arg(long, value_name = "PEER|everybody")]
-    pub about: Option<String>,
+    about: Option<String>,
     #[arg(long, value_name = "TEXT")]
-    pub concluded: Option<String>,
+    concluded: Option<String>,
 }
 
 pub async fn set(session: &Session, args: SetArgs) -> Done {
@@ -84,27 +83,27 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
         bodies.push(body(item, content, &args)?);
     }
     let request = SetFields::new(bodies);
-    if json!(request).to_string().len() > REQUEST_MAX_BYTES {
+    if answers::to_json(&request)?.to_string().len() > REQUEST_MAX_BYTES {
         return Err(CliError::failed(Code::TooLarge, msg!("cli-too-much-at-once", most = REQUEST_MAX_BYTES)));
     }
-    let Some(answer) = session.answer(request).await? else { return Ok(()) };
+    let answer = session.answer(request).await?;
     let written = answer.written.len();
     if written > 0 {
-        session.screen.say(msg!("set-done", count = written))?;
+        session.say(msg!("set-done", count = written))?;
     }
     if let Some(about) = about {
-        session.screen.say(msg!("set-about", about))?;
+        session.say(msg!("set-about", about))?;
     }
     if args.concluded.is_some() {
-        session.screen.say("set-concluded")?;
+        session.say("set-concluded")?;
     }
-    forms::say_told(&session.screen, &answer.told)?;
+    session.say_told(&answer.told)?;
     if answer.written.iter().any(|one| one.path == "contact/me/street" && one.version > 1) {
         after_move(session).await?;
     }
     for item in &items {
         if let Some(usual) = usual_path(&item.path) {
-            session.screen.note(&session.screen.text(msg!("set-usual-path", typed = &item.path, path = usual)));
+            session.notice(msg!("set-usual-path", typed = &item.path, path = usual));
         }
     }
     Ok(())
@@ -197,7 +196,7 @@ fn content(item: &Item, bytes: Vec<u8>) -> Content {
 }
 
 fn read_file(item: &Item, path: &Path) -> Done<Content> {
-    let file = File::open(path).map_err(|error| CliError::file(path, &error))?;
+    let file = File::open(path).at_path(path)?;
     Ok(content(item, read_value(file, path, item)?))
 }
 
@@ -205,7 +204,7 @@ fn read_file(item: &Item, path: &Path) -> Done<Content> {
 fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
     // Allow two extra bytes, since a final line ending does not count.
     let (most, mut bytes) = (VALUE_MAX_BYTES + 2, Vec::new());
-    let read = source.take(most as u64 + 1).read_to_end(&mut bytes).map_err(|error| CliError::file(name, &error))?;
+    let read = source.take(most as u64 + 1).read_to_end(&mut bytes).at_path(name)?;
     if read > most { Err(too_large(item, read)) } else { Ok(bytes) }
 }
 
@@ -220,7 +219,7 @@ async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
         }
         let mut contents = Vec::with_capacity(asked.len());
         for item in asked {
-            let question = session.screen.text(msg!("ask-value", path = &item.path));
+            let question = session.text(msg!("ask-value", path = &item.path));
             contents.push(Content::Text(asking::line(question).await?));
         }
         return Ok(contents);
@@ -252,12 +251,7 @@ async fn after_move(session: &Session) -> Done {
     for CompanyJson { who, holds, .. } in listed.items {
         if !holds.iter().any(|hold| hold.lent) {
             let is_sure = holds.iter().any(|hold| hold.sure);
-            session.screen.say(msg!(
-                "letter-how-move",
-                peer = who.company,
-                sure = u8::from(is_sure),
-                who = who.handle
-            ))?;
+            session.say(msg!("letter-how-move", peer = who.company, sure = u8::from(is_sure), who = who.handle))?;
         }
     }
     Ok(())

@@ -1,9 +1,9 @@
 //! Terminal output for what an answer did or would do, and `rights lend`, which lends its records to somebody else.
 
 use allod_api::{
-    AnswerRight, KindKeptJson, Lend, MaybeTime, OutcomeWord, PreviewRight, ReadFields, ReadRightValues, RequestJson,
-    RequestRight, RightPreviewJson, RightTallyJson, RightWord, SentRequestJson, ShowPeer, ShowRight, SystemPartJson,
-    Time, UnlinkedJson, is_annex, lendable,
+    AnswerRight, Items, KindKeptJson, Lend, MaybeTime, OutcomeWord, PreviewRight, ReadFields, ReadRightValues,
+    RequestJson, RequestRight, RightPreviewJson, RightTallyJson, RightWord, SentRequestJson, ShowPeer, ShowRight,
+    SystemPartJson, Time, UnlinkedJson, is_annex, lendable,
 };
 use allod_messages::{Facts, record_text::name_in, things::parts};
 use allod_protocol::{
@@ -11,15 +11,14 @@ use allod_protocol::{
     model::{limits::SELECTORS_MAX, path::Selector, refusal::Code},
 };
 use clap::Args;
-use serde_json::json;
 
 use crate::{
     grants::{Recipient, say_granted, show_leaving},
     peers::shown,
-    terminal::{CliError, Consent, Done, Screen, Session, Table, asking, forms},
+    terminal::{CliError, Done, Screen, Session, answers, asking, forms},
 };
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct CompanyOptions {
     #[arg(long, value_name = "PATH")]
     pub keep: Vec<String>,
@@ -31,7 +30,7 @@ pub struct CompanyOptions {
     pub by_hand: bool,
 }
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct LendArgs {
     request: String,
     peer: String,
@@ -93,8 +92,7 @@ fn unlinked(screen: &Screen, heading: &str, records: &[UnlinkedJson], more: u64)
 
 /// Prints the probable records that an answer left out.
 pub fn say_left_out(screen: &Screen, sent: &SentRequestJson) -> Done {
-    let text = unlinked(screen, "rights-left-out", &sent.left_out, sent.left_out_more.unwrap_or(0));
-    text.map_or(Ok(()), |text| screen.print(&text))
+    screen.print_lines(unlinked(screen, "rights-left-out", &sent.left_out, sent.left_out_more.unwrap_or(0)))
 }
 
 /// Prints what the answer did.
@@ -106,16 +104,15 @@ pub fn say(screen: &Screen, request: &RequestJson, facts: &Facts) -> Done {
     } else if outcome.keeps_without_end() {
         screen.say(msg!("rights-kept-no-end", ..facts))?;
     }
-    systems(screen, &outcome.systems, &[]).map_or(Ok(()), |text| screen.print(&text))?;
+    screen.print_lines(systems(screen, &outcome.systems, &[]))?;
     request.copies_message().map_or(Ok(()), |id| screen.say(msg!(id, ..facts)))
 }
 
 /// Prints the last part of `rights show`: what the answer did and brought, or what it would do.
 pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Done {
-    let screen = &session.screen;
-    say(screen, request, facts)?;
+    say(session, request, facts)?;
     if !request.is_ours() && request.next.is_some() {
-        preview(session, request, &[]).await?.map_or(Ok(()), |text| screen.print(&text))?;
+        session.print_lines(preview(session, request, &[]).await?)?;
     } else if request.is_ours() && request.outcome.given.is_some() {
         let values = session.call(ReadRightValues::new(&request.request)).await?.items;
         for criteria in values.iter().filter(|one| one.path.ends_with(CONCLUDED)) {
@@ -123,7 +120,7 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
                 values.iter().find(|one| Some(one.path.as_str()) == criteria.path.strip_suffix(CONCLUDED))
             {
                 let (thing, value) = (parts(&one.path).2, forms::value(&one.value));
-                screen.say(msg!(
+                session.say(msg!(
                     "rights-concluded",
                     thing,
                     value,
@@ -133,29 +130,28 @@ pub async fn show(session: &Session, request: &RequestJson, facts: &Facts) -> Do
             }
         }
         if let Some(one) = lendable(values).first() {
-            screen.say(msg!("rights-yours", kind = parts(&one.path).0))?;
-            screen.say(msg!("rights-yours-lend", ..facts))?;
+            session.say(msg!("rights-yours", kind = parts(&one.path).0))?;
+            session.say(msg!("rights-yours-lend", ..facts))?;
         }
     }
-    request.transfer_message().map_or(Ok(()), |id| screen.say(msg!(id, ..facts)))?;
-    let proof = |until: Time| screen.say(msg!("rights-proof-until", until));
+    request.transfer_message().map_or(Ok(()), |id| session.say(msg!(id, ..facts)))?;
+    let proof = |until: Time| session.say(msg!("rights-proof-until", until));
     request.outcome.proof_until.map_or(Ok(()), proof)
 }
 
 /// The records that the answer `done` would hand over, erase or correct now.
 async fn preview(session: &Session, request: &RequestJson, include: &[String]) -> Done<Option<String>> {
-    let screen = &session.screen;
     let mut preview = session.call(PreviewRight::new(&request.request).record(include)).await?;
     let guesses = preview.unlinked.take().unwrap_or_default();
     let (included, others): (Vec<_>, Vec<_>) =
         guesses.probable.into_iter().chain(guesses.found).partition(|one| include.contains(&one.record));
-    let partial = preview.is_partial().then(|| screen.text("rights-system-makes-partial"));
+    let partial = preview.is_partial().then(|| session.text("rights-system-makes-partial"));
     let all = [
-        touched(screen, request, &preview),
-        unlinked(screen, "rights-included", &included, 0),
-        unlinked(screen, "rights-probable", &others, guesses.more),
-        (!others.is_empty()).then(|| screen.text("rights-probable-how")),
-        systems(screen, &preview.systems, &preview.waiting_for),
+        touched(session, request, &preview),
+        unlinked(session, "rights-included", &included, 0),
+        unlinked(session, "rights-probable", &others, guesses.more),
+        (!others.is_empty()).then(|| session.text("rights-probable-how")),
+        systems(session, &preview.systems, &preview.waiting_for),
         partial,
     ];
     Ok(all.into_iter().flatten().reduce(|text, more| format!("{text}\n{more}")))
@@ -165,11 +161,13 @@ fn touched(screen: &Screen, request: &RequestJson, preview: &RightPreviewJson) -
     if preview.corrections.is_empty() {
         return Some(list(screen, &request.right.message("rights-would"), preview.touches.as_ref()?));
     }
-    let mut table = Table::new(screen, &["column-path", "rights-column-old", "rights-column-new"]);
-    for one in &preview.corrections {
-        let old = one.old.as_ref().map_or_else(|| screen.text("rights-not-found"), forms::value);
-        table.row([forms::text(&one.path), old, forms::value(&one.new)]);
-    }
+    let table = screen.tabulate(&preview.corrections, |screen, one| {
+        row! {
+            "column-path" => one.path,
+            "rights-column-old" => one.old.as_ref().map_or_else(|| screen.text("rights-not-found"), forms::value),
+            "rights-column-new" => forms::value(&one.new),
+        }
+    });
     Some(screen.draw(table))
 }
 
@@ -180,27 +178,27 @@ pub async fn confirm(session: &Session, answer: &AnswerRight) -> Done {
     if request.is_ours() || request.next.is_none() {
         return Ok(());
     }
-    let (screen, consent) = (&session.screen, asking::consent(false).required()?);
+    let consent = asking::consent(false).required()?;
     let facts = facts!(peer = &request.who, paths = answer.keep.join(", "));
-    screen.note(&shown::about(screen, &session.call(ShowPeer::new(&request.who)).await?));
+    session.note(&shown::about(session, &session.call(ShowPeer::new(&request.who)).await?));
     if !answer.by_hand
         && let Some(text) = preview(session, &request, &answer.include).await?
     {
-        screen.note(&text);
+        session.note(&text);
         if !answer.keep.is_empty() {
-            screen.note(&screen.text(msg!("rights-answer-but", ..facts)));
+            session.notice(msg!("rights-answer-but", ..facts));
         } else if answer.outcome == OutcomeWord::Partly && request.right == RightWord::Erase {
-            screen.note(&screen.text("rights-answer-keeps-own"));
+            session.notice("rights-answer-keeps-own");
         }
     }
-    asking::confirm_or_end(session, consent, msg!("rights-answer-ask", ..facts)).await
+    session.confirm_or_end(consent, msg!("rights-answer-ask", ..facts)).await
 }
 
 /// Shows the values that a rectification sends.
 pub async fn note_corrections(session: &Session, new: &RequestRight) -> Done {
     if new.right == RightWord::Rectify && !new.paths.is_empty() {
         for one in session.call(ReadFields::new(&new.paths)).await?.items {
-            session.screen.note(&format!("  {} = {}", forms::text(&one.path), forms::value(&one.value)));
+            session.note(&format!("  {} = {}", forms::text(&one.path), forms::value(&one.value)));
         }
     }
     Ok(())
@@ -208,8 +206,8 @@ pub async fn note_corrections(session: &Session, new: &RequestRight) -> Done {
 
 /// Lends the records of an answer as they are now. A delicate field is lent only if it is named.
 pub async fn lend(session: &Session, args: LendArgs) -> Done {
-    let (screen, consent) = (&session.screen, asking::consent(args.yes));
-    let (purpose, until) = (forms::purpose(&args.purpose)?, forms::end(session, args.until.as_deref())?);
+    let consent = asking::consent(args.yes);
+    let (purpose, until) = (forms::purpose(&args.purpose)?, session.typed_end(args.until.as_deref())?);
     let brought = session.call(ReadRightValues::new(&args.request)).await?;
     let (mut values, mut delicate) = (lendable(brought.items), std::collections::BTreeSet::new());
     values.retain(|one| {
@@ -221,28 +219,28 @@ pub async fn lend(session: &Session, args: LendArgs) -> Done {
         delicate.extend((is_wanted && stays).then(|| format!("{kind}/*/{field}")));
         is_wanted && !stays
     });
-    if !delicate.is_empty() && !screen.is_json() {
-        screen.note(&screen.text(msg!("rights-lend-delicate", paths = Vec::from_iter(delicate).join(", "))));
+    if !delicate.is_empty() {
+        session.remark(msg!("rights-lend-delicate", paths = Vec::from_iter(delicate).join(", ")));
     }
     if values.is_empty() {
         return Err(CliError::failed(Code::NotFound, msg!("rights-nothing-to-lend", id = &args.request)));
     }
     let peer = session.call(ShowPeer::new(&args.peer)).await?;
     shown::can_be_lent_to(&peer)?;
-    if consent.required()? == Consent::Asked || !screen.is_json() {
-        let recipient = Recipient { name: &args.peer, unproven: &shown::unproven(screen, &peer) };
-        show_leaving(screen, recipient, &values, &purpose, until.timestamp(), Some("once"), consent)?;
+    if session.has_reader(consent.required()?) {
+        let recipient = Recipient { name: &args.peer, unproven: &shown::unproven(session, &peer) };
+        show_leaving(session, recipient, &values, &purpose, until.timestamp(), Some("once"), consent)?;
     }
-    asking::confirm_or_end(session, consent, msg!("grant-ask", peer = &args.peer)).await?;
+    session.confirm_or_end(consent, msg!("grant-ask", peer = &args.peer)).await?;
     let mut grants = Vec::new();
     for some in values.chunks(SELECTORS_MAX) {
         let selectors: Vec<&str> = some.iter().map(|one| one.path.as_str()).collect();
         let grant = Lend::new(&args.peer, selectors, &purpose).until(until.as_ref()).mode("once");
         let granted = session.json(grant).await?;
-        if !screen.is_json() {
-            say_granted(session, &granted)?;
+        if !session.is_json() {
+            say_granted(session, answers::read(&granted)?)?;
         }
         grants.push(granted);
     }
-    if screen.is_json() { screen.json(&json!({ "items": grants })) } else { Ok(()) }
+    session.end_if_json(&Items::from_iter(grants))
 }

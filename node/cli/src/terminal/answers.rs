@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use serde::de::DeserializeOwned;
+use serde::{Serialize, de::DeserializeOwned};
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
@@ -26,6 +26,10 @@ pub fn read<T: Answer>(answer: &Value) -> Done<T> {
     })
 }
 
+pub fn to_json(answer: &impl Serialize) -> Done<Value> {
+    serde_json::to_value(answer).map_err(CliError::internal)
+}
+
 /// The items of one page of a listing.
 pub fn items<T: Answer>(page: &Value) -> Done<Vec<T>> {
     page["items"].as_array().into_iter().flatten().map(read).collect()
@@ -35,7 +39,7 @@ pub fn items<T: Answer>(page: &Value) -> Done<Vec<T>> {
 pub fn schema_of<T: ToSchema>() -> (Value, Value) {
     let mut named = Vec::new();
     T::schemas(&mut named);
-    (json!(T::schema()), json!(BTreeMap::from_iter(named)))
+    (to_json(&T::schema()).unwrap_or_default(), to_json(&BTreeMap::from_iter(named)).unwrap_or_default())
 }
 
 fn fill(value: &mut Value, schema: &Value, named: &Value) {

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use clap::{Args, Subcommand};
 
 /// Which part of a listing.
-#[derive(Args, Debug, Clone, Default)]
+#[derive(Args, Clone, Default)]
 pub struct PagingArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     pub limit: Option<u32>,
@@ -16,25 +16,34 @@ pub struct PagingArgs {
     pub after: Option<String>,
 }
 
-/// The options of a verb that has none.
-#[derive(Args, Debug)]
+/// The options of a command that has only actions.
+#[derive(Args)]
+pub struct ActionArgs<A: Subcommand> {
+    #[command(subcommand)]
+    pub action: Option<A>,
+}
+
+/// The options of a command that prints a listing unless an action is named.
+#[derive(Args)]
+pub struct ListingArgs<A: Subcommand> {
+    #[command(subcommand)]
+    pub action: Option<A>,
+    #[command(flatten)]
+    pub page: PagingArgs,
+}
+
+/// The options of a command that has none.
+#[derive(Args)]
 pub struct NoArgs {}
 
-#[derive(Args, Debug)]
+#[derive(Args)]
 pub struct Open {
-    #[arg(value_name = "LINK")]
     pub link: Option<String>,
     #[arg(long)]
     pub print: bool,
 }
 
-#[derive(Args, Debug)]
-pub struct Service {
-    #[command(subcommand)]
-    pub action: Option<ServiceAction>,
-}
-
-#[derive(Subcommand, Debug)]
+#[derive(Subcommand)]
 pub enum ServiceAction {
     Install {
         #[arg(long, value_name = "FILE")]

@@ -10,7 +10,7 @@ use std::{
 };
 
 use allod_api::ShowStatus;
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::failure::NodeRefusal;
 use allod_crypto::Phrase;
 use allod_home::passphrase::{CREDENTIAL, Prompt, read_file};
 use allod_messages::Message;
@@ -23,7 +23,7 @@ use zeroize::Zeroizing;
 
 use super::{
     Session,
-    error::{CliError, Done},
+    error::{AtPath, CliError, Done},
     screen::Screen,
 };
 
@@ -91,27 +91,44 @@ pub fn consent(yes: bool) -> Consent {
     }
 }
 
-/// Asks yes or no, and takes an empty answer as no. Fails without asking if the preceding output was not read.
-pub async fn confirm(session: &Session, message: impl Into<Message>) -> Done<bool> {
-    let screen = &session.screen;
-    screen.still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen"))?;
-    let question = format!("{} {} ", screen.text(message), screen.text("ask-yes-no"));
-    loop {
-        let answer = line(question.clone()).await?.trim().to_lowercase();
-        match answer.as_str() {
-            "" | "n" | "no" | "non" => return Ok(false),
-            "y" | "yes" | "o" | "oui" => return Ok(true),
-            _ => screen.note(&screen.text("ask-again")),
+impl Screen {
+    /// Asks yes or no, and takes an empty answer as no. Fails without asking if the preceding output was not read.
+    pub async fn confirm(&self, message: impl Into<Message>) -> Done<bool> {
+        self.still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen"))?;
+        let question = format!("{} {} ", self.text(message), self.text("ask-yes-no"));
+        loop {
+            let answer = line(question.clone()).await?.trim().to_lowercase();
+            match answer.as_str() {
+                "" | "n" | "no" | "non" => return Ok(false),
+                "y" | "yes" | "o" | "oui" => return Ok(true),
+                _ => self.notice("ask-again"),
+            }
         }
     }
-}
 
-/// Like [`confirm`], but asks nothing after `--yes`, and fails on a no.
-pub async fn confirm_or_end(session: &Session, consent: Consent, message: impl Into<Message>) -> Done {
-    if consent.required()? == Consent::Given || confirm(session, message).await? {
-        return Ok(());
+    /// Like [`Self::confirm`], but asks nothing after `--yes`, and fails on a no.
+    pub async fn confirm_or_end(&self, consent: Consent, message: impl Into<Message>) -> Done {
+        if consent.required()? == Consent::Given || self.confirm(message).await? {
+            return Ok(());
+        }
+        Err(CliError::failed(Code::Declined, "cli-not-confirmed"))
     }
-    Err(CliError::failed(Code::Declined, "cli-not-confirmed"))
+
+    /// Whether a person reads the output, or will be asked to confirm.
+    #[must_use]
+    pub fn has_reader(&self, consent: Consent) -> bool {
+        consent == Consent::Asked || !self.is_json()
+    }
+
+    /// Prints what is to be confirmed. With `--json` it goes to stderr, and only if a person will be asked.
+    pub fn preview(&self, consent: Consent, lines: &[String]) -> Done {
+        match (self.is_json(), consent) {
+            (false, _) => self.print_lines(lines)?,
+            (true, Consent::Asked) => self.note_lines(lines),
+            (true, _) => {}
+        }
+        Ok(())
+    }
 }
 
 /// Asks for a line, with echo.
@@ -153,8 +170,9 @@ impl Source {
     }
 
     /// Like [`Source::find`], for a new passphrase. `option` is the option that would name its file.
-    pub fn find_new(file: Option<&Path>, option: &'static str) -> Done<Self> {
-        Self::find(file).map_err(|_| CliError::failed(Code::Locked, msg!("cli-no-new-passphrase", option)))
+    pub fn find_new(no_passphrase: bool, file: Option<&Path>, option: &'static str) -> Done<Option<Self>> {
+        let found = (!no_passphrase).then(|| Self::find(file)).transpose();
+        found.map_err(|_| CliError::failed(Code::Locked, msg!("cli-no-new-passphrase", option)))
     }
 
     /// Reads the passphrase of an existing vault.
@@ -167,24 +185,25 @@ impl Source {
             Self::Terminal => hidden(question).await,
         }
     }
+}
 
-    /// Reads a new passphrase, which must be typed twice at a terminal.
-    ///
-    /// # Errors
-    /// As [`Source::read`], and if the passphrase is invalid or the two entries differ.
-    pub async fn read_new(&self, screen: &Screen) -> Done<Zeroizing<String>> {
-        let new = allod_home::passphrase::checked(self.read(screen, screen.text("ask-new-passphrase")).await?)?;
-        if matches!(self, Self::Terminal) && hidden(screen.text("ask-passphrase-again")).await? != new {
-            return Err(CliError::failed(Code::Locked, "cli-passphrases-differ"));
-        }
-        Ok(new)
+/// Reads a new passphrase, if it has a source. At a terminal it must be typed twice.
+///
+/// # Errors
+/// As [`Source::read`], and if the passphrase is invalid or the two entries differ.
+pub async fn new_passphrase(screen: &Screen, source: Option<&Source>) -> Done<Option<Zeroizing<String>>> {
+    let Some(source) = source else { return Ok(None) };
+    let new = allod_home::passphrase::checked(source.read(screen, screen.text("ask-new-passphrase")).await?)?;
+    if matches!(source, Source::Terminal) && hidden(screen.text("ask-passphrase-again")).await? != new {
+        return Err(CliError::failed(Code::Locked, "cli-passphrases-differ"));
     }
+    Ok(Some(new))
 }
 
 /// Warns if other users can read this passphrase file.
 pub fn warn_of_open_file(screen: &Screen, path: &Path) {
     if others_can_read(path) {
-        screen.remark(msg!("passphrase-file-open", path = path.display().to_string()));
+        screen.remark(msg!("passphrase-file-open", path = path.display()));
     }
 }
 
@@ -206,15 +225,15 @@ pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<St
         secret_text(&bytes).ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, "it is not UTF-8"))
     };
     if let Some(path) = file {
-        return File::open(path).and_then(|mut file| read(&mut file)).map_err(|error| CliError::file(path, &error));
+        return File::open(path).and_then(|mut file| read(&mut file)).at_path(path);
     }
     if io::stdin().is_terminal() {
         if !io::stderr().is_terminal() {
             return Err(CliError::failed(Code::Locked, "cli-no-terminal"));
         }
-        let text = hidden(session.screen.text("ask-phrase")).await?;
+        let text = hidden(session.text("ask-phrase")).await?;
         // A typing mistake is reported before the person chooses a new passphrase.
-        Phrase::parse(&text).map_err(|error| Failure::from(NodeRefusal::bad_phrase(error)))?;
+        Phrase::parse(&text).map_err(NodeRefusal::bad_phrase)?;
         return Ok(text);
     }
     Ok(read(&mut io::stdin().lock())?)
@@ -227,5 +246,5 @@ async fn blocking<T: Send + 'static>(ask: impl FnOnce() -> io::Result<T> + Send 
 
 /// The prompt for the passphrase, which names the home.
 pub fn passphrase_question(session: &Session) -> String {
-    session.screen.text(msg!("ask-passphrase", home = session.home.display().to_string()))
+    session.text(msg!("ask-passphrase", home = session.home.display()))
 }

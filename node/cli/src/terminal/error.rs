@@ -7,7 +7,7 @@
 use std::{io, path::Path};
 
 use allod_api::ErrorBody;
-use allod_core::failure::Failure as NodeFailure;
+use allod_core::failure::{Failure as NodeFailure, NodeRefusal};
 use allod_messages::{Facts, Lang, Message, Messages};
 use allod_protocol::model::{
     id::abridged,
@@ -26,6 +26,8 @@ pub enum CliError {
     Failed(Box<Failure>),
     /// The command has printed its failures itself, and ends with this exit code.
     Reported(u8),
+    /// The answer was printed for `--json`, so nothing is put into words. The command has succeeded.
+    JsonPrinted,
     /// Ctrl-C.
     Interrupted,
     /// A signal ended the command, with this exit code.
@@ -37,13 +39,14 @@ pub enum CliError {
 /// A failure's code, message id and facts.
 #[derive(Debug)]
 pub struct Failure {
-    code: Code,
-    id: String,
+    /// It decides the exit code.
+    pub code: Code,
+    pub id: String,
     facts: Facts,
     /// The English lines as the node wrote them.
     sent: Option<(String, String)>,
     /// How the node understood a table that it refused for a guess.
-    table: Option<Value>,
+    pub table: Option<Value>,
 }
 
 impl Failure {
@@ -56,24 +59,6 @@ impl Failure {
     /// The failure that stands in a pairing's `error`.
     pub fn from_json(error: &Value) -> Done<Self> {
         ErrorBody::deserialize(error).map(Self::from).map_err(CliError::internal)
-    }
-
-    /// Its message's id.
-    #[must_use]
-    pub fn id(&self) -> &str {
-        &self.id
-    }
-
-    /// The table that it is about, if any.
-    #[must_use]
-    pub const fn table(&self) -> Option<&Value> {
-        self.table.as_ref()
-    }
-
-    /// The code, which decides the exit code.
-    #[must_use]
-    pub const fn code(&self) -> Code {
-        self.code
     }
 
     /// Formats both lines in this language. A newer node's message that the catalogue lacks stays English.
@@ -94,11 +79,11 @@ impl Failure {
     #[must_use]
     pub fn json(&self) -> Value {
         let (message, attempt) = self.with_whole_ids(Lang::English);
-        let mut error = json!({ "code": self.code.as_str(), "message": message, "try": attempt });
+        let mut json = json!({ "error": { "code": self.code.as_str(), "message": message, "try": attempt } });
         if let Some(table) = &self.table {
-            error["table"] = table.clone();
+            json["error"]["table"] = table.clone();
         }
-        json!({ "error": error })
+        json
     }
 }
 
@@ -119,7 +104,7 @@ impl CliError {
     /// A file that could not be read or written.
     #[must_use]
     pub fn file(path: &Path, error: &io::Error) -> Self {
-        let facts = facts!(path = path.display().to_string());
+        let facts = facts!(path = path.display());
         match error.kind() {
             io::ErrorKind::NotFound => Self::failed(Code::NotFound, msg!("cli-no-such-file", ..facts)),
             // Windows says this of a pattern that no file fits.
@@ -142,10 +127,10 @@ impl CliError {
     #[must_use]
     pub const fn exit(&self) -> u8 {
         match self {
-            Self::Failed(failure) => failure.code().exit(),
+            Self::Failed(failure) => failure.code.exit(),
             Self::Interrupted => 130,
             Self::Terminated(code) | Self::Reported(code) => *code,
-            Self::PipeClosed => 0,
+            Self::JsonPrinted | Self::PipeClosed => 0,
         }
     }
 }
@@ -175,6 +160,12 @@ impl From<NodeFailure> for CliError {
     }
 }
 
+impl From<NodeRefusal> for CliError {
+    fn from(refusal: NodeRefusal) -> Self {
+        NodeFailure::from(refusal).into()
+    }
+}
+
 /// Our own output failed, as when the disk behind it is full.
 impl From<io::Error> for CliError {
     fn from(error: io::Error) -> Self {
@@ -182,6 +173,17 @@ impl From<io::Error> for CliError {
             io::ErrorKind::Interrupted => Self::Interrupted,
             _ => Self::failed(Code::Failed, msg!("cli-output-failed", why = error.to_string())),
         }
+    }
+}
+
+/// Names the file that an operation failed on.
+pub trait AtPath<T> {
+    fn at_path(self, path: &Path) -> Done<T>;
+}
+
+impl<T> AtPath<T> for io::Result<T> {
+    fn at_path(self, path: &Path) -> Done<T> {
+        self.map_err(|error| CliError::file(path, &error))
     }
 }
 
@@ -207,6 +209,6 @@ mod tests {
             json!({ "code": "later_code", "id": "of-2031", "message": "Something new.", "try": "a newer allod" });
         let failure = Failure::from_json(&error).unwrap();
         assert_eq!(failure.two_lines(Lang::French), ("Something new.".to_owned(), "a newer allod".to_owned()));
-        assert_eq!(failure.code(), Code::Failed);
+        assert_eq!(failure.code, Code::Failed);
     }
 }

@@ -9,7 +9,7 @@ use allod_api::Letter;
 use allod_messages::letter_format::{self, FORMATS};
 
 use super::{
-    error::{CliError, Done},
+    error::{AtPath, Done},
     new_file::{ExistingFile, NewFile},
     screen::Screen,
 };
@@ -24,7 +24,7 @@ pub fn save(letter: &Letter, screen: &Screen, to: Option<&Path>, stem: &str, enc
         written.push(write_new(&path, &letter_format::file(letter, format, enclosed))?);
         let missing = letter_format::missing(letter);
         if format == "pdf" && !missing.is_empty() {
-            screen.note(&screen.text(msg!("letter-font-lacks", letters = missing)));
+            screen.notice(msg!("letter-font-lacks", letters = missing));
         }
     }
     Ok(written)
@@ -59,7 +59,7 @@ pub fn free_stem(to: Option<&Path>, stem: &str) -> String {
 /// Writes a file that only its owner can read, and returns its path.
 pub fn write_new(path: &Path, bytes: &[u8]) -> Done<String> {
     let mut file = NewFile::begin(path, ExistingFile::Kept)?;
-    file.write_all(bytes).map_err(|error| CliError::file(path, &error))?;
+    file.write_all(bytes).at_path(path)?;
     file.finish()?;
     Ok(path.display().to_string())
 }

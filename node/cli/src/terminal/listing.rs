@@ -6,7 +6,7 @@
 use std::marker::PhantomData;
 
 use allod_api::{Call, Listing, Request};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::{
     Session,
@@ -24,8 +24,13 @@ pub type Row = Vec<(&'static str, String)>;
 
 impl Screen {
     /// Items as a table. An item whose cells are all empty gets no row.
-    pub fn tabulate<T>(&self, items: &[T], row: impl Fn(&Self, &T) -> Row) -> Table {
-        self.table_of(items.iter().map(|item| row(self, item)).collect())
+    pub fn tabulate<T>(&self, items: impl IntoIterator<Item = T>, row: impl Fn(&Self, T) -> Row) -> Table {
+        self.table_of(items.into_iter().map(|item| row(self, item)).collect())
+    }
+
+    /// Prints items as a table on stdout, unless there are none.
+    pub fn print_table<T>(&self, items: impl IntoIterator<Item = T>, row: impl Fn(&Self, T) -> Row) -> Done {
+        self.table(self.tabulate(items, row))
     }
 
     fn table_of(&self, mut rows: Vec<Row>) -> Table {
@@ -58,9 +63,13 @@ impl<'a, T: Answer> Pages<'a, T> {
         self.0.show_rows(&|screen, item| Ok(row(screen, &read(item)?)), empty).await
     }
 
-    /// Prints the listing for a program. For a person it returns all items, to be put into words.
-    pub async fn json_or(&mut self) -> Done<Option<Vec<T>>> {
-        if self.0.session.screen.is_json() { self.0.json().await.map(|()| None) } else { self.all().await.map(Some) }
+    /// Returns all items. With `--json` it prints the listing instead, and ends the command.
+    pub async fn answer(&mut self) -> Done<Vec<T>> {
+        if self.0.session.is_json() {
+            self.0.json().await?;
+            return Err(CliError::JsonPrinted);
+        }
+        self.all().await
     }
 
     /// The items of all pages that are left.
@@ -125,13 +134,14 @@ impl RawPages<'_> {
                 text.push_str(&format!("{separator}{}", allod_formats::text::plain_json(&item.to_string())));
                 separator = ",";
             }
-            self.session.screen.write(std::mem::take(&mut text).as_bytes())?;
-            self.session.screen.still_read()?;
+            self.session.write(std::mem::take(&mut text).as_bytes())?;
+            self.session.still_read()?;
         }
-        let next = self.after.as_ref().map(|next| format!(",\"next\":{}", json!(next))).unwrap_or_default();
+        let next =
+            self.after.as_ref().map(|next| format!(",\"next\":{}", Value::from(next.as_str()))).unwrap_or_default();
         let missing = Some(self.session.client.missing().all()).filter(|missing| !missing.is_empty());
-        let missing = missing.map(|missing| format!(",\"missing\":{}", json!(missing))).unwrap_or_default();
-        self.session.screen.print(&format!("{text}]{next}{missing}}}"))
+        let missing = missing.map(|missing| format!(",\"missing\":{}", Value::from(missing))).unwrap_or_default();
+        self.session.print(&format!("{text}]{next}{missing}}}"))
     }
 
     async fn next(&mut self) -> Done<Option<Vec<Value>>> {

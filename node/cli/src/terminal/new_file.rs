@@ -12,7 +12,7 @@ use allod_platform::{file, home::persist};
 use allod_protocol::model::refusal::Code;
 use tempfile::NamedTempFile;
 
-use super::error::{CliError, Done};
+use super::error::{AtPath, CliError, Done};
 
 /// What happens to an existing file of the same name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,7 +43,7 @@ impl NewFile {
             return Err(failed(io::ErrorKind::AlreadyExists.into()));
         }
         let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-        let facts = facts!(path = directory.display().to_string());
+        let facts = facts!(path = directory.display());
         let file = NamedTempFile::new_in(directory).map_err(|error| match error.kind() {
             io::ErrorKind::NotFound => CliError::failed(Code::NotFound, msg!("cli-no-such-directory", ..facts)),
             _ => failed(error),
@@ -65,8 +65,7 @@ impl NewFile {
     /// # Errors
     /// The disk is full or fails. The temporary file is then deleted.
     pub fn finish(self) -> Done {
-        persist(self.file, &self.to, self.existing == ExistingFile::Replaced)
-            .map_err(|error| CliError::file(&self.to, &error))
+        persist(self.file, &self.to, self.existing == ExistingFile::Replaced).at_path(&self.to)
     }
 }
 
@@ -81,7 +80,7 @@ pub fn confirm_not_ours(path: &Path) -> Done {
             && own.iter().flatten().any(|own| file.starts_with(own))
     };
     if file.ancestors().skip(1).any(is_in) {
-        return Err(CliError::usage(msg!("cli-file-is-ours", path = path.display().to_string())));
+        return Err(CliError::usage(msg!("cli-file-is-ours", path = path.display())));
     }
     Ok(())
 }

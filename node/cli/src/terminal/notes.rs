@@ -1,7 +1,9 @@
 //! Notes on a command for its help and errors, such as the JSON that it prints and an example.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 use utoipa::ToSchema;
+
+use super::joined::Joined;
 
 /// Renders the keys of a type. It only runs when help is shown.
 type Shape = fn() -> String;
@@ -51,7 +53,7 @@ impl Notes {
     /// The keys as `--help` shows them, or an empty text if the command prints no JSON.
     pub fn json_keys(&self) -> String {
         let shapes = self.shapes.iter().map(|(before, shape)| format!("{before} {}", shape()).trim().to_owned());
-        shapes.collect::<Vec<_>>().join("; ")
+        shapes.joined("; ")
     }
 }
 
@@ -71,15 +73,16 @@ fn shape(schema: &Value, named: &Value) -> String {
         format!("[{}]", shape(item, named))
     } else if let Some(members) = schema["properties"].as_object() {
         let member = |(key, value): (&String, &Value)| {
-            let is_required = schema["required"].as_array().is_some_and(|keys| keys.contains(&json!(key)));
+            let is_required =
+                schema["required"].as_array().is_some_and(|keys| keys.iter().any(|required| required == key));
             let mark = if is_required { "" } else { "?" };
             format!("\"{key}\"{mark}:{}", shape(value, named)).trim_end_matches(':').to_owned()
         };
-        format!("{{{}}}", members.iter().map(member).collect::<Vec<_>>().join(","))
+        format!("{{{}}}", members.iter().map(member).joined(","))
     } else {
         let words = schema["description"].as_str().and_then(|text| text.strip_prefix('`'));
         let words = words.into_iter().flat_map(|text| text.split('`').step_by(2));
-        words.map(|word| format!("\"{word}\"")).collect::<Vec<_>>().join("|")
+        words.map(|word| format!("\"{word}\"")).joined("|")
     }
 }
 

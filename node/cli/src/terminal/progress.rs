@@ -52,7 +52,7 @@ pub async fn with_progress<T>(
                 match &progress {
                     Progress::Bar(bar) => bar.set_position(done),
                     Progress::Lines => {
-                        screen.note(&screen.text(msg!("import-progress", percent)));
+                        screen.notice(msg!("import-progress", percent));
                     }
                     Progress::Json => {
                         screen.note(&json!({ "progress": { "bytes": done, "of": size_bytes } }).to_string());

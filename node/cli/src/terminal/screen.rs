@@ -8,23 +8,26 @@
 //! that only shows something, or whose output must be seen, calls [`Screen::still_read`].
 
 use std::{
+    fmt::Display,
     io::{self, IsTerminal, Write},
     sync::atomic::{AtomicBool, Ordering},
 };
 
-use allod_api::MaybeTime;
+use allod_api::{MaybeTime, Text};
 use allod_formats::time_text;
-use allod_messages::{Lang, Message, Messages, plain};
+use allod_messages::{Lang, Message, Messages, locale::Locale, plain};
 use allod_platform::terminal;
 use allod_protocol::model::{id::abridged, purpose::Purpose, time::Timestamp};
 use comfy_table::{Attribute, Cell, ColumnConstraint, ContentArrangement, Table as Drawn, Width, presets};
 use jiff::tz::TimeZone;
+use serde::Serialize;
 use serde_json::Value;
 use unicode_width::UnicodeWidthStr;
 
 use super::{
-    answers::{Answer, read},
+    answers::{Answer, read, to_json},
     error::{CliError, Done},
+    joined::Joined,
 };
 
 /// Blanks between two columns.
@@ -66,23 +69,12 @@ pub struct Table {
 }
 
 impl Table {
-    /// Creates a table whose column titles are these message ids.
-    #[must_use]
-    pub fn new(screen: &Screen, columns: &[&str]) -> Self {
-        Self { headers: columns.iter().map(|id| screen.text(id)).collect(), rows: Vec::new() }
-    }
-
     /// A table whose columns are not known beforehand. Each row has a cell for each header.
+    /// All texts are stripped of what could move a cursor.
     #[must_use]
     pub fn of(headers: Vec<String>, rows: Vec<Vec<String>>) -> Self {
         let stripped = |cells: Vec<String>| cells.iter().map(|cell| plain(cell)).collect();
         Self { headers: stripped(headers), rows: rows.into_iter().map(stripped).collect() }
-    }
-
-    /// Adds a row. Its cells are stripped of what could move a cursor.
-    pub fn row<const N: usize>(&mut self, cells: [String; N]) {
-        assert_eq!(N, self.headers.len(), "a row has a cell for each header");
-        self.rows.push(cells.iter().map(|cell| plain(cell)).collect());
     }
 
     /// Whether there are no rows.
@@ -162,6 +154,12 @@ impl Screen {
         self.messages.lang()
     }
 
+    /// The reader's formats of amounts and dates.
+    #[must_use]
+    pub fn locale(&self) -> Locale {
+        Locale::new(self.lang())
+    }
+
     /// The reader's time zone.
     #[must_use]
     pub const fn zone(&self) -> &TimeZone {
@@ -181,6 +179,12 @@ impl Screen {
         (abridged(&what), abridged(&attempt))
     }
 
+    /// Writes `name: value` with the colon of the reader's language.
+    #[must_use]
+    pub fn labelled(&self, name: impl Display, value: impl Display) -> String {
+        format!("{name}{}{value}", self.text("label-colon"))
+    }
+
     /// Whether there is such a message.
     #[must_use]
     pub fn has(&self, id: &str) -> bool {
@@ -189,7 +193,8 @@ impl Screen {
 
     /// Translates a JSON word by the message `FAMILY-WORD`, such as `state-active`. Without one, it returns the word.
     #[must_use]
-    pub fn term(&self, family: &str, word: &str) -> String {
+    pub fn term(&self, family: &str, word: &(impl Text + ?Sized)) -> String {
+        let word = word.as_text();
         let id = format!("{family}-{}", word.replace('_', "-"));
         if word.is_empty() || !self.messages.has(&id) { plain(word) } else { self.messages.text(&id) }
     }
@@ -216,23 +221,35 @@ impl Screen {
     }
 
     /// Prints one JSON document on a line of stdout, and flushes it.
-    pub fn json(&self, value: &Value) -> Done {
-        self.print(&allod_formats::text::plain_json(&value.to_string()))
+    pub fn print_json(&self, answer: &impl Serialize) -> Done {
+        self.print(&allod_formats::text::plain_json(&to_json(answer)?.to_string()))
     }
 
-    /// Prints the answer unchanged for a program. For a person it returns the answer, to be put into words.
-    pub fn json_or<T: Answer>(&self, answer: &Value) -> Done<Option<T>> {
-        if self.is_json() { self.json(answer).map(|()| None) } else { read(answer).map(Some) }
+    /// With `--json`, prints the answer and ends the command through [`CliError::JsonPrinted`].
+    ///
+    /// A command that has work left after its output uses [`Self::print_json`] or [`Self::json_or_say`].
+    pub fn end_if_json(&self, answer: &impl Serialize) -> Done {
+        if self.is_json() { self.print_json(answer).and(Err(CliError::JsonPrinted)) } else { Ok(()) }
+    }
+
+    /// Like [`Self::end_if_json`], and returns the answer in its type, to be put into words.
+    pub fn json_or<T: Answer>(&self, answer: &Value) -> Done<T> {
+        self.end_if_json(answer)?;
+        read(answer)
     }
 
     /// Prints the answer for a program, or one sentence for a person.
-    pub fn json_or_say(&self, answer: &Value, message: impl Into<Message>) -> Done {
-        if self.is_json() { self.json(answer) } else { self.say(message) }
+    pub fn json_or_say(&self, answer: &impl Serialize, message: impl Into<Message>) -> Done {
+        if self.is_json() { self.print_json(answer) } else { self.say(message) }
     }
 
     /// Prints a line on stdout, and flushes it.
     pub fn print(&self, line: &str) -> Done {
         self.put(|out| writeln!(out, "{line}"))
+    }
+
+    pub fn print_lines(&self, lines: impl IntoIterator<Item: AsRef<str>>) -> Done {
+        lines.into_iter().try_for_each(|line| self.print(line.as_ref()))
     }
 
     /// Writes bytes to stdout, and flushes them.
@@ -271,10 +288,19 @@ impl Screen {
         let _ = err.flush();
     }
 
+    pub fn note_lines(&self, lines: impl IntoIterator<Item: AsRef<str>>) {
+        lines.into_iter().for_each(|line| self.note(line.as_ref()));
+    }
+
+    /// Prints a message on stderr, even with `--json`.
+    pub fn notice(&self, message: impl Into<Message>) {
+        self.note(&self.text(message));
+    }
+
     /// Prints a message on stderr, except with `--json`.
     pub fn remark(&self, message: impl Into<Message>) {
         if !self.is_json() {
-            self.note(&self.text(message));
+            self.notice(message);
         }
     }
 
@@ -305,9 +331,9 @@ impl Screen {
         let colon = self.text("label-colon");
         let rows = table.rows.iter().map(|row| {
             let lines = table.headers.iter().zip(row).filter(|(_, cell)| !cell.is_empty());
-            lines.map(|(header, cell)| format!("{header}{colon}{cell}")).collect::<Vec<_>>().join("\n")
+            lines.map(|(header, cell)| format!("{header}{colon}{cell}")).joined("\n")
         });
-        rows.collect::<Vec<_>>().join("\n\n")
+        rows.joined("\n\n")
     }
 
     fn draw_columns(&self, table: Table, columns: u16) -> String {
@@ -335,16 +361,16 @@ impl Screen {
 
     /// Prints aligned `name: value` lines, and leaves out empty values.
     pub fn properties(&self, properties: &[(&str, String)]) -> Done {
-        let shown: Vec<(String, String)> = properties
+        let shown: Vec<_> = properties
             .iter()
             .filter(|(_, value)| !value.is_empty())
             .map(|(id, value)| (format!("{}{}", self.text(id), self.text("label-colon").trim_end()), plain(value)))
             .collect();
-        let width = shown.iter().map(|(name, _)| UnicodeWidthStr::width(name.as_str())).max();
+        let width = shown.iter().map(|(name, _)| name.width()).max();
         for (name, value) in shown {
             let gap = match self.layout {
                 Layout::Lines => 1,
-                Layout::Columns => width.unwrap_or_default() - UnicodeWidthStr::width(name.as_str()) + 1,
+                Layout::Columns => width.unwrap_or_default() - name.width() + 1,
             };
             self.print(&format!("{name}{}{value}", " ".repeat(gap)))?;
         }
@@ -356,18 +382,18 @@ impl Screen {
 fn draw_unwrapped(table: &Table) -> String {
     let rows: Vec<&Vec<String>> = std::iter::once(&table.headers).chain(&table.rows).collect();
     let width = |column: usize| {
-        let widths = rows.iter().map(|row| UnicodeWidthStr::width(row[column].as_str()));
+        let widths = rows.iter().map(|row| row[column].width());
         widths.filter(|width| *width <= PADDED_MAX).max().unwrap_or_default()
     };
     let widths: Vec<usize> = (0..table.headers.len()).map(width).collect();
     let line = |row: &&Vec<String>| {
         let padded = row.iter().zip(&widths).map(|(cell, width)| {
-            let missing = width.saturating_sub(UnicodeWidthStr::width(cell.as_str()));
+            let missing = width.saturating_sub(cell.width());
             format!("{cell}{}", " ".repeat(missing + usize::from(GAP)))
         });
         padded.collect::<String>().trim_end().to_owned()
     };
-    rows.iter().map(line).collect::<Vec<_>>().join("\n")
+    rows.iter().map(line).joined("\n")
 }
 
 #[cfg(test)]
@@ -388,10 +414,11 @@ mod tests {
     }
 
     fn table(screen: &Screen) -> Table {
-        let mut table = Table::new(screen, &["column-peer", "column-purge", "column-selectors"]);
-        table.row(["b\u{fc}cherei".into(), String::new(), "contact/me/city, contact/me/street".into()]);
-        table.row(["\u{672c}\u{5c4b}".into(), String::new(), "contact/me/email\u{1b}[2J\u{202e}".into()]);
-        table
+        let rows = vec![
+            vec!["b\u{fc}cherei".into(), String::new(), "contact/me/city, contact/me/street".into()],
+            vec!["\u{672c}\u{5c4b}".into(), String::new(), "contact/me/email\u{1b}[2J\u{202e}".into()],
+        ];
+        Table::of(["column-peer", "column-purge", "column-selectors"].map(|id| screen.text(id)).into(), rows)
     }
 
     #[test]
@@ -408,9 +435,11 @@ mod tests {
     #[test]
     fn one_long_cell_makes_no_other_line_of_a_pipe_longer() {
         let screen = screen(Layout::Columns, None);
-        let mut table = Table::new(&screen, &["column-record", "column-fields", "column-at"]);
-        table.row(["contact/a".into(), "x-label.property ".repeat(200).trim_end().into(), "today".into()]);
-        table.row(["contact/b".into(), "name".into(), "today".into()]);
+        let rows = vec![
+            vec!["contact/a".into(), "x-label.property ".repeat(200).trim_end().into(), "today".into()],
+            vec!["contact/b".into(), "name".into(), "today".into()],
+        ];
+        let table = Table::of(["column-record", "column-fields", "column-at"].map(|id| screen.text(id)).into(), rows);
         assert!(screen.draw(table).ends_with("\ncontact/b  name    today"));
     }
 

@@ -2,28 +2,35 @@
 
 use std::{io, path::Path, time::Duration};
 
-use allod_api::{Request, ShowStatus, Stop};
+use allod_api::{ShowStatus, Stop};
 use allod_home::config::Settings;
 use allod_platform::{
     desktop::autostart::{Autostart, Manager},
     file::canonical,
 };
 use allod_protocol::model::refusal::Code;
-use serde_json::json;
+use serde::Serialize;
 use tokio::time::sleep;
 
 use super::{
     Session,
-    arguments::{self, ServiceAction},
+    arguments::{ActionArgs, ServiceAction},
     asking,
-    error::{CliError, Done},
+    error::{AtPath, CliError, Done},
 };
 
 /// How long a started node may take to answer. After a power cut it reads its whole store.
 const START_DEADLINE: Duration = Duration::from_secs(20);
 const PAUSE: Duration = Duration::from_millis(100);
 
-pub async fn service(session: &Session, args: arguments::Service) -> Done {
+#[derive(Serialize)]
+struct ServiceJson {
+    installed: bool,
+    running: bool,
+    file: String,
+}
+
+pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done {
     let settings = Settings::load(&session.home)?;
     let unit = Autostart::of(&session.home, &settings.node);
     let mut unit = unit.ok_or_else(|| CliError::usage("cli-no-home-directory"))?;
@@ -35,26 +42,23 @@ pub async fn service(session: &Session, args: arguments::Service) -> Done {
         Some(ServiceAction::Status) | None => {}
     }
     let (installed, runs) = (unit.is_installed(), is_running(session).await);
-    let screen = &session.screen;
-    if screen.is_json() {
-        let file = unit.file.display().to_string();
-        return screen.json(&json!({ "installed": installed, "running": runs, "file": file }));
-    }
-    screen.say(if installed { "service-installed" } else { "service-absent" })?;
-    screen.say(if runs { "service-runs" } else { "service-rests" })
+    let file = unit.file.display().to_string();
+    session.end_if_json(&ServiceJson { installed, running: runs, file })?;
+    session.say(if installed { "service-installed" } else { "service-absent" })?;
+    session.say(if runs { "service-runs" } else { "service-rests" })
 }
 
 async fn is_running(session: &Session) -> bool {
-    session.client.call(ShowStatus::new().to_call().untyped()).await.is_ok()
+    session.try_json(ShowStatus::new()).await.is_ok()
 }
 
 async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
-    let file = passphrase_file.inspect(|file| asking::warn_of_open_file(&session.screen, file));
-    let file = file.map(|file| canonical(file).map_err(|error| CliError::file(file, &error))).transpose()?;
+    let file = passphrase_file.inspect(|file| asking::warn_of_open_file(session, file));
+    let file = file.map(|file| canonical(file).at_path(file)).transpose()?;
     let refused = |error: io::Error| CliError::failed(Code::Failed, msg!("cli-no-autostart", why = error.to_string()));
     // An autostart entry is only read by a desktop.
-    if unit.manager == Manager::Xdg && !allod_platform::desktop::has_display() && !session.screen.is_json() {
-        session.screen.say("service-needs-desktop")?;
+    if unit.manager == Manager::Xdg && !allod_platform::desktop::has_display() && !session.is_json() {
+        session.say("service-needs-desktop")?;
     }
     unit.install(file.as_deref()).map_err(refused)?;
     // A node that already runs in a terminal keeps running there.
@@ -72,7 +76,7 @@ async fn remove(session: &Session, unit: &Autostart) -> Done {
     if !unit.is_installed() {
         return Ok(());
     }
-    unit.remove().map_err(|error| CliError::file(&unit.file, &error))?;
+    unit.remove().at_path(&unit.file)?;
     if !unit.manager.supervises() && is_running(session).await {
         session.json(Stop::new()).await?;
         becomes(session, false).await;

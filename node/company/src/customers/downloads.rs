@@ -54,7 +54,7 @@ async fn download_customers(
     elsewhere.retain(|(_, order)| order.found > 0);
     let missing = others.missing().first().copied();
     if found.is_empty() && elsewhere.is_empty() {
-        return Err(missing.map_or_else(|| Refusal::NothingToDownload {}.into(), away).into());
+        return Err(missing.map_or_else(|| Refusal::NothingToDownload {}.into(), away));
     }
     let id = DownloadId::random(&mut allod_platform::rng());
     let file = request.file.filter(|file| !file.is_empty()).unwrap_or_else(|| {
@@ -80,7 +80,7 @@ async fn download_customers(
 async fn download_rows(api: Api, DownloadRows { id, body: request }: DownloadRows) -> Reply<Items<ListedCustomerJson>> {
     let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
     let is_new = |id: &DownloadId, known: &[DownloadView]| known.iter().all(|view| view.download.id != *id);
-    let (known, _) = api.run(downloads::ListDownloads).await?;
+    let known = api.output(downloads::ListDownloads).await?;
     let id = DownloadId::whole(&id).filter(|id| is_new(id, &known));
     let id = id.ok_or_else(|| bad_parameter("id", "is not the whole id of a new download"))?;
     let (found, mut rows) = (roster::current(&api).await?.find(&wanted, api.now()), Vec::new());
@@ -121,7 +121,7 @@ async fn list_downloads(api: Api, others: Others, _: ListDownloads) -> Reply<Ite
 async fn parts(api: &Api, others: &Others) -> Result<Vec<(u8, DownloadJson)>, Failure> {
     let theirs = others.get(|_| Some(ListDownloads::new())).await;
     let theirs = theirs.into_iter().flat_map(|(shard, page)| page.items.into_iter().map(move |part| (shard, part)));
-    let (views, _) = api.run(downloads::ListDownloads).await?;
+    let views = api.output(downloads::ListDownloads).await?;
     let roster = roster::current(api).await?;
     let shown = |DownloadView { download, due_for, is_cut }| DownloadJson {
         download: download.id.long(),
@@ -149,14 +149,14 @@ async fn forget_download(api: Api, mut others: Others, ForgetDownload { id }: Fo
         match others.missing().first() {
             _ if has_part(others.own()) => {}
             _ if is_forgotten => return Ok(DoneJson::done()),
-            Some(shard) => return Err(away(*shard).into()),
+            Some(shard) => return Err(away(*shard)),
             None => {}
         }
     }
-    let own = api.clone();
+
     // A download that was forgotten by half would miss revocations, so this goes on if the caller hangs up.
-    let forgotten = api.to_its_end(|_| async move {
-        while !own.run(downloads::ForgetDownload(id.clone())).await?.0 {}
+    let forgotten = api.to_its_end(|api| async move {
+        while !api.output(downloads::ForgetDownload(id.clone())).await? {}
         Ok(())
     });
     forgotten.await?;

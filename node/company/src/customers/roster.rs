@@ -13,7 +13,7 @@ use std::{
 
 use allod_api::CustomerNameJson;
 use allod_app::server::Api;
-use allod_core::{failure::Failure, system::reached};
+use allod_core::failure::Failure;
 use allod_protocol::{
     exchanges::rights::{Request, RequestId},
     model::{
@@ -36,7 +36,6 @@ use allod_protocol::{
     step::{
         command::{self, AskDirection, LoanView, PeerState, PersonView, Usage},
         table::Table,
-        task::Task,
         tx::{StepError, Tx},
     },
 };
@@ -93,35 +92,28 @@ pub struct Standing {
     pub proposes: bool,
 }
 
-#[derive(Debug)]
-struct ReadStandings(Vec<RelationshipId>);
-
-impl Task for ReadStandings {
-    /// Each with the last activity.
-    type Output = Vec<(Standing, Option<Activity>)>;
-
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
-        let mut all = Vec::new();
-        let cases = [Request::prefix(Shelf::Open), Ask::prefix(Shelf::Open), Proposal::prefix(Shelf::Open)];
-        tx.prefetch(cases.into_iter().chain([Table::Listed.into()]), self.0.iter().copied())?;
-        for id in self.0 {
-            let (chosen, peer) = (Chosen::of(tx, id)?, Relationship::find(tx, id)?);
-            let peer = peer.filter(|peer| peer.state != PeerState::Closed);
-            let requests = Request::open_with(tx, id)?.into_iter().filter(|request| !request.is_ours);
-            let ask = Ask::open_with(tx, id)?.into_iter().find(|ask| ask.direction == AskDirection::Incoming);
-            let standing = Standing {
-                is_named: chosen.name.is_some(),
-                is_doubted: peer
-                    .as_ref()
-                    .is_some_and(|peer| peer.doubts.shown(tx.wall()).any(|doubt| doubt.id != "doubt-we-are-paused")),
-                proposes: peer.is_some() && Proposal::open_with(tx, id)?.iter().any(Proposal::is_our_turn),
-                requests: requests.map(|request| (request.answer_due(), request.shown)).collect(),
-                ask: ask.filter(|_| peer.is_some()).map(|ask| ask.shown),
-            };
-            all.push((standing, feed::last_deed(tx, id)?));
-        }
-        Ok(all)
+/// Reads the standing and the last activity of each of these customers.
+fn standings(tx: &mut Tx<'_>, people: Vec<RelationshipId>) -> Result<Vec<(Standing, Option<Activity>)>, StepError> {
+    let mut all = Vec::new();
+    let cases = [Request::prefix(Shelf::Open), Ask::prefix(Shelf::Open), Proposal::prefix(Shelf::Open)];
+    tx.prefetch(cases.into_iter().chain([Table::Listed.into()]), people.iter().copied())?;
+    for id in people {
+        let (chosen, peer) = (Chosen::of(tx, id)?, Relationship::find(tx, id)?);
+        let peer = peer.filter(|peer| peer.state != PeerState::Closed);
+        let requests = Request::open_with(tx, id)?.into_iter().filter(|request| !request.is_ours);
+        let ask = Ask::open_with(tx, id)?.into_iter().find(|ask| ask.direction == AskDirection::Incoming);
+        let standing = Standing {
+            is_named: chosen.name.is_some(),
+            is_doubted: peer
+                .as_ref()
+                .is_some_and(|peer| peer.doubts.shown(tx.wall()).any(|doubt| doubt.id != "doubt-we-are-paused")),
+            proposes: peer.is_some() && Proposal::open_with(tx, id)?.iter().any(Proposal::is_our_turn),
+            requests: requests.map(|request| (request.answer_due(), request.shown)).collect(),
+            ask: ask.filter(|_| peer.is_some()).map(|ask| ask.shown),
+        };
+        all.push((standing, feed::last_deed(tx, id)?));
     }
+    Ok(all)
 }
 
 impl Customer {
@@ -249,7 +241,7 @@ impl Roster {
     /// Reads the feed to its end. If this is cut short, the roster is still right up to its cursor.
     async fn catch_up(&mut self, api: &Api) -> Result<(), Failure> {
         loop {
-            let (page, _) = api.run(ReadFeed { after: self.cursor, limit: READ_AT_ONCE }).await?;
+            let page = api.output(ReadFeed { after: self.cursor, limit: READ_AT_ONCE }).await?;
             if page.is_restarted {
                 self.people.clear();
                 self.selections.clear();
@@ -257,7 +249,8 @@ impl Roster {
             let people = Vec::from_iter(page.people.into_iter().map(|(id, _)| id));
             if !people.is_empty() {
                 let views = read(api, &people, None, &Usage::Indexed).await?;
-                let (standings, _) = api.run(ReadStandings(people.clone())).await?;
+                let people = people.clone();
+                let standings = api.step(|tx| standings(tx, people)).await?;
                 views.into_iter().zip(standings).for_each(|(view, standing)| self.put(view, standing));
             }
             self.cursor = Some(page.cursor);
@@ -279,7 +272,7 @@ pub async fn read(
     while views.len() < people.len() {
         let people = people[views.len()..].iter().take(READ_AT_ONCE).copied().collect();
         let command = command::ReadPeople { people, purposes: purposes.clone(), usage: usage.clone() };
-        views.extend(api.run(command).await?.0.into_iter().map(trimmed));
+        views.extend(api.output(command).await?.into_iter().map(trimmed));
     }
     Ok(views)
 }
@@ -343,8 +336,5 @@ pub async fn follow(api: Api) {
             tokio::time::sleep(PAUSE).await;
         }
     };
-    tokio::select! {
-        () = following => {}
-        () = reached(api.stopping()) => {}
-    }
+    api.until_stopped(following).await;
 }

@@ -12,7 +12,7 @@ use allod_app::{
 };
 use allod_core::failure::Failure;
 use allod_protocol::{
-    model::{id::RelationshipId, purpose::Purpose, time::Timestamp},
+    model::{id::RelationshipId, purpose::Purpose},
     sharing::{
         feed::RecentActivity,
         systems::{System, WaitingPurges},
@@ -46,11 +46,11 @@ async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Rep
     let Page { limit, after } = page(request.limit, request.after.clone())?;
     let at = Positions::read(after.as_deref().filter(|_| !others.is_empty()));
     let skipped = if at.0.is_empty() { rows_to_skip(after.as_deref())? as usize } else { 0 };
-    Ok(if others.is_empty() {
-        own_table(&api, &wanted, skipped, limit).await?
+    if others.is_empty() {
+        own_table(&api, &wanted, skipped, limit).await
     } else {
-        whole_table(&api, &others, &request, &wanted, at, (skipped, limit)).await?
-    })
+        whole_table(&api, &others, &request, &wanted, at, (skipped, limit)).await
+    }
 }
 
 async fn own_table(
@@ -133,7 +133,7 @@ fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
 
 async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerOrderJson> {
     let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
-    Ok(own_order(&api, &wanted, request.after.unwrap_or(0), request.first.unwrap_or(0)).await?)
+    own_order(&api, &wanted, request.after.unwrap_or(0), request.first.unwrap_or(0)).await
 }
 
 async fn own_order(
@@ -152,27 +152,20 @@ async fn own_order(
 }
 
 /// Finds out who keeps confirmations of purges waiting.
-#[derive(Debug)]
-struct WhoHoldsPurges;
-
-impl Task for WhoHoldsPurges {
-    /// How many people wait, since when, and for which systems.
-    type Output = Option<(usize, Timestamp, Vec<String>)>;
-
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
-        const LOOKED_AT: usize = 100;
-        let (mut waiting, mut systems) = (WaitingPurges.run(tx)?, Vec::new());
-        waiting.sort_unstable_by_key(|(_, since)| *since);
-        for system in System::all(tx)? {
-            for (person, _) in waiting.iter().take(LOOKED_AT) {
-                if !system.has_followed(tx, *person)? {
-                    systems.push(system.name);
-                    break;
-                }
+fn held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
+    const LOOKED_AT: usize = 100;
+    let (mut waiting, mut systems) = (Task::run(WaitingPurges, tx)?, Vec::new());
+    waiting.sort_unstable_by_key(|(_, since)| *since);
+    for system in System::all(tx)? {
+        for (person, _) in waiting.iter().take(LOOKED_AT) {
+            if !system.has_followed(tx, *person)? {
+                systems.push(system.name);
+                break;
             }
         }
-        Ok(waiting.first().filter(|_| !systems.is_empty()).map(|(_, since)| (waiting.len(), *since, systems)))
     }
+    let first = waiting.first().filter(|_| !systems.is_empty());
+    Ok(first.map(|(_, since)| HeldPurgesJson { people: waiting.len(), since: Time(*since), systems }))
 }
 
 async fn customer_news(api: Api, others: Others, _: ShowCustomerNews) -> Reply<CustomerNewsJson> {
@@ -181,8 +174,8 @@ async fn customer_news(api: Api, others: Others, _: ShowCustomerNews) -> Reply<C
 }
 
 async fn own_news(api: &Api) -> Result<CustomerNewsJson, Failure> {
-    let (activity, _) = api.run(RecentActivity).await?;
-    let (purges, _) = api.run(WhoHoldsPurges).await?;
+    let activity = api.output(RecentActivity).await?;
+    let purges = api.step(held_purges).await?;
     let (roster, now) = (roster::current(api).await?, api.now());
     let (mut connected, mut lending, mut requests, mut asks, mut doubted) = (0, 0, Vec::new(), Vec::new(), Vec::new());
     for (id, one) in &roster.people {
@@ -211,6 +204,6 @@ async fn own_news(api: &Api) -> Result<CustomerNewsJson, Failure> {
         asks: asks.iter().take(NAMED).map(ToString::to_string).collect(),
         doubted: doubted.iter().take(NAMED).map(RelationshipId::long).collect(),
         others: asks.len().saturating_sub(NAMED) + doubted.len().saturating_sub(NAMED),
-        purges: purges.map(|(people, since, systems)| HeldPurgesJson { people, since: Time(since), systems }),
+        purges,
     })
 }

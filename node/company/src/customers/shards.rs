@@ -31,33 +31,26 @@ pub fn routes() -> Routes {
 
 async fn list_shards(api: Api, _: ListShards) -> Reply<ShardsJson> {
     let Some(known) = api.shards() else { return Ok(ShardsJson { shard: 0, shards: vec![0] }) };
-    let shards = Vec::from_iter(known.members().iter().map(|member| member.row.shard));
-    if shards.is_empty() { Err(known.unknown().into()) } else { Ok(ShardsJson { shard: known.own(), shards }) }
+    Ok(ShardsJson { shard: known.own(), shards: known.numbers()? })
 }
 
 /// Refuses unless this shard has an id that begins so.
-#[derive(Debug)]
-struct Find(String);
-
-impl Task for Find {
-    type Output = ();
-
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
-        match self.0.get(..2).unwrap_or_default() {
-            RelationshipId::PREFIX => Relationship::named(tx, &self.0).map(drop),
-            RequestId::PREFIX => Request::named(tx, &self.0).map(drop),
-            AskId::PREFIX => Ask::named(tx, &self.0).map(drop),
-            GrantId::PREFIX => Grant::named(tx, &self.0).map(drop),
-            _ => terms::Show(self.0).run(tx).map(drop),
-        }
+fn find(tx: &mut Tx<'_>, id: String) -> Result<(), StepError> {
+    match id.get(..2).unwrap_or_default() {
+        RelationshipId::PREFIX => Relationship::named(tx, &id).map(drop),
+        RequestId::PREFIX => Request::named(tx, &id).map(drop),
+        AskId::PREFIX => Ask::named(tx, &id).map(drop),
+        GrantId::PREFIX => Grant::named(tx, &id).map(drop),
+        _ => Task::run(terms::Show(id), tx).map(drop),
     }
 }
 
 async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -> Reply<WhereJson> {
-    let mut found = match api.run(Find(id.clone())).await {
+    let wanted = id.clone();
+    let mut found = match api.step(|tx| find(tx, wanted)).await {
         Err(failure) if failure.code == Code::NotFound => Vec::new(),
         // The call that follows says that several ids of this shard fit.
-        Err(failure) if failure.code != Code::Usage => return Err(failure.into()),
+        Err(failure) if failure.code != Code::Usage => return Err(failure),
         _ => vec![others.own()],
     };
     let is_whole = id.len() == WHOLE_LENGTH;
@@ -69,7 +62,7 @@ async fn find_shard(api: Api, mut others: Others, FindShard { id }: FindShard) -
         found.extend(others.repeat::<WhereJson>().await.into_iter().filter_map(|(_, answer)| answer.shard));
     }
     match (&found[..], others.missing().first()) {
-        ([], Some(shard)) => Err(away(*shard).into()),
+        ([], Some(shard)) => Err(away(*shard)),
         ([_, _, ..], _) if !is_whole => {
             Err(Refusal::Ambiguous { beginning: id, fits: format!("shards {}", listed(&found)) }.into())
         }

@@ -5,7 +5,7 @@ use allod_api::{
     RemoveSystem, SystemJson,
 };
 use allod_app::{
-    server::{Api, Reply, Routes, read_time},
+    server::{Api, Reply, Routes, read_optional_time},
     shards::Others,
 };
 use allod_daemon::HasNode;
@@ -29,7 +29,7 @@ pub fn routes() -> Routes {
 }
 
 async fn key_list(api: Api, others: Others, _: ListKeys) -> Reply<Items<KeyJson>> {
-    let mut keys = Items::<KeyJson>::all(api.run(api_keys::ListKeys).await?.0);
+    let mut keys = Items::<KeyJson>::all(api.output(api_keys::ListKeys).await?);
     for theirs in others.repeat::<Items<KeyJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
         if let Some(ours) = keys.items.iter_mut().find(|ours| ours.key == theirs.key) {
             ours.last_use = ours.last_use.max(theirs.last_use);
@@ -40,21 +40,21 @@ async fn key_list(api: Api, others: Others, _: ListKeys) -> Reply<Items<KeyJson>
 
 async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
     let scopes = request.scopes.iter().map(|word| word.parse()).collect::<Result<_, Refusal>>()?;
-    let until = request.until.as_deref().map(read_time).transpose()?;
+    let until = read_optional_time(&request.until)?;
     let mut random = zeroize::Zeroizing::new([0; 32]);
     allod_platform::rng().fill_bytes(&mut *random);
     let secret = format!("{SECRET_PREFIX}{}", HEXLOWER.encode(&*random));
     let (name, hash) = (request.name.trim().to_owned(), SecretHash::of(secret.as_bytes()));
-    let (key, _) = api.run(systems::AddKey { name, scopes, system: request.system, until, hash }).await?;
+    let key = api.output(systems::AddKey { name, scopes, system: request.system, until, hash }).await?;
     Ok(AddedKeyJson { key: key.id.long(), secret })
 }
 
 async fn key_remove(api: Api, RemoveKey { id }: RemoveKey) -> Reply<KeyJson> {
-    Ok(api.run(api_keys::RemoveKey(id)).await?.0.into())
+    Ok(api.output(api_keys::RemoveKey(id)).await?.into())
 }
 
 async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<SystemJson>> {
-    let mut systems = Items::<SystemJson>::all(api.run(systems::ListSystems).await?.0);
+    let mut systems = Items::<SystemJson>::all(api.output(systems::ListSystems).await?);
     for theirs in others.repeat::<Items<SystemJson>>().await.into_iter().flat_map(|(_, listed)| listed.items) {
         match systems.items.iter_mut().find(|ours| ours.system == theirs.system) {
             Some(ours) => {
@@ -70,7 +70,7 @@ async fn system_list(api: Api, others: Others, _: ListSystems) -> Reply<Items<Sy
 async fn system_add(api: Api, request: AddSystem) -> Reply<AddedSystemJson> {
     let system = other_than_mirror(request.name)?;
     let webhook = match request.webhook {
-        Some(url) => Some(webhook::new(url, api.node().settings().gateway.private_webhooks).await?),
+        Some(url) => Some(webhook::new(url, api.node().settings.gateway.private_webhooks).await?),
         None => None,
     };
     let webhook_secret = webhook.as_ref().map(|webhook| webhook.secret.clone());

@@ -37,7 +37,7 @@ impl<S: Sync> FromRequestParts<S> for Caller {
 
 /// The customer that has this whole id. A name or the beginning of an id finds nobody.
 pub async fn person(api: &Api, id: String) -> Result<RelationshipId, Failure> {
-    Ok(api.run(FindPerson(id)).await?.0)
+    api.output(FindPerson(id)).await
 }
 
 /// Whether one customer was told. It names them by their id, since a key may have no right to their name.

@@ -1,20 +1,18 @@
 //! The gateway's calls that invite a customer, follow the pairing, and ask.
 
-use std::time::Duration;
-
 use allod_api::{
-    AskDelivery, AskedJson, CustomerInvitedJson, GatewayAsk, GatewayConfirm, GatewayInvite, GatewayPairing,
-    InvitedJson, PairingJson, Time,
+    AskedJson, CustomerInvitedJson, GatewayAsk, GatewayConfirm, GatewayInvite, GatewayPairing, Invite, PairingJson,
 };
 use allod_app::{
-    pairing::routes::{pairing_json, read_planned_ask},
+    asks,
+    pairing::routes::{invite as invite_customer, pairing_json, read_planned_ask},
     server::{Api, Reply, bad_parameter, internal},
 };
 use allod_core::{failure::Failure, limits::LONG_POLL};
 use allod_formats::qr;
 use allod_protocol::{
-    model::{id::InvitationId, limits::INVITATION_LIFETIME, refusal::Refusal},
-    step::command::{self, Asking, Delivery, Lending, PairingView, WordsAre},
+    model::{id::InvitationId, refusal::Refusal},
+    step::command::{self, PairingView, WordsAre},
 };
 use tokio::time::timeout;
 
@@ -23,13 +21,10 @@ use super::caller::person;
 pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJson> {
     let GatewayInvite { customer, account, ask, expires_s, svg } = request;
     if customer.trim().is_empty() {
-        return Err(bad_parameter("customer", "is empty").into());
+        return Err(bad_parameter("customer", "is empty"));
     }
-    let lifetime = expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
-    let (customer, ask) = (Some(customer), ask.map(read_planned_ask).transpose()?);
-    let ((id, invitation, expires), _) = api.run(command::InviteCustomer { lifetime, account, customer, ask }).await?;
-    let svg = svg.then(|| picture(&invitation)).transpose()?;
-    let invited = InvitedJson { id: id.long(), invitation, expires: Time(expires) };
+    let invited = invite_customer(api, Invite { expires_s, account, customer: Some(customer), ask }).await?;
+    let svg = svg.then(|| picture(&invited.invitation)).transpose()?;
     Ok(CustomerInvitedJson { invited, svg })
 }
 
@@ -43,7 +38,7 @@ fn picture(text: &str) -> Result<String, Failure> {
 /// accepting or inviting, are not found.
 async fn look(api: &Api, id: &str) -> Result<PairingView, Failure> {
     let id = InvitationId::whole(id).ok_or(Refusal::NoSuchPairing {})?;
-    let (view, _) = api.run(command::Pairing { id }).await?;
+    let view = api.output(command::Pairing { id }).await?;
     if view.customer.is_some() { Ok(view) } else { Err(Refusal::NoSuchPairing {}.into()) }
 }
 
@@ -67,16 +62,10 @@ pub async fn pairing(api: Api, GatewayPairing { id, seen }: GatewayPairing) -> R
 
 pub async fn confirm(api: Api, GatewayConfirm { id, body: request }: GatewayConfirm) -> Reply<PairingJson> {
     let words = if request.same { WordsAre::TheSame } else { WordsAre::Different };
-    unnamed(api.run(command::Confirm { id: look(&api, &id).await?.id, words }).await?.0)
+    unnamed(api.output(command::Confirm { id: look(&api, &id).await?.id, words }).await?)
 }
 
 pub async fn ask(api: Api, request: GatewayAsk) -> Reply<AskedJson> {
-    let Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms } =
-        *read_planned_ask(request.body)?;
-    let until = until.into_iter().chain(lasts.map(|lasts| api.now().after(lasts))).min();
-    let lending =
-        Lending { peer: person(&api, request.person).await?.long(), selectors: required, purpose, until, mode, terms };
-    let (ask, told) = api.run(command::Ask { lending, optional, reason, benefit }).await?;
-    let is_sent = told.first().is_some_and(|told| told.state == Delivery::Delivered);
-    Ok(AskedJson { ask, state: if is_sent { AskDelivery::Sent } else { AskDelivery::Queued }.into() })
+    let ask = read_planned_ask(request.body)?;
+    asks::routes::send(&api, person(&api, request.person).await?.long(), *ask).await
 }

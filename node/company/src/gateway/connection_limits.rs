@@ -7,9 +7,10 @@
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
     net::{IpAddr, Ipv6Addr},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex, MutexGuard},
 };
 
+use allod_core::system::locked;
 use tokio::sync::Notify;
 
 /// Connections that have shown no key. Each may hold the 64 KiB of a request's head.
@@ -60,7 +61,7 @@ impl ConnectionLimits {
     }
 
     fn pools(&self) -> MutexGuard<'_, Pools> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+        locked(&self.0)
     }
 }
 

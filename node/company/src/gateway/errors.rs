@@ -44,8 +44,7 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
             // The relationship was erased, and the refusal would suggest the name of another customer.
             failure = Refusal::PeerClosed { peer: String::new() }.into();
         }
-        let names = failure.facts.iter_mut().filter(|(name, _)| *name == "peer");
-        names.for_each(|(_, name)| *name = Fact::Text(person.long()));
+        replace_peer(&mut failure, &person.long());
     }
     let (code, mut response) = (failure.code, ApiError(failure).into_response());
     // It is rewritten only once.
@@ -57,4 +56,10 @@ fn about(mut failure: Failure, person: Option<RelationshipId>) -> Response {
         response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static("Bearer"));
     }
     response
+}
+
+/// Puts this text in the place of a customer's name.
+pub fn replace_peer(failure: &mut Failure, text: &str) {
+    let names = failure.facts.iter_mut().filter(|(name, _)| *name == "peer");
+    names.for_each(|(_, name)| *name = Fact::Text(text.to_owned()));
 }

@@ -44,7 +44,7 @@ pub async fn list_people(api: Api, query: Parameters, request: GatewayListPeople
     let read =
         |id: &str| RelationshipId::whole(id).ok_or_else(|| bad_parameter("after", "is not the `next` of a page"));
     let after = page.after.as_deref().map(read).transpose()?;
-    let (mut people, _) = api.run(ListPeople { customer, after, limit: page.limit + 1 }).await?;
+    let mut people = api.output(ListPeople { customer, after, limit: page.limit + 1 }).await?;
     let next = (people.len() > page.limit).then(|| people[page.limit - 1].0.long());
     people.truncate(page.limit);
     let items = people.into_iter().map(|(id, customer, state)| ListedPersonJson {
@@ -62,7 +62,7 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
     let after = after.and_then(|after| after.single());
     let (mut moved, until) = (api.event_buffer().changes.feed(), Instant::now() + wait);
     loop {
-        let (page, _) = api.run(ReadFeed { after, limit }).await?;
+        let page = api.output(ReadFeed { after, limit }).await?;
         let restarted = page.is_restarted || is_of_shards;
         let has_moved = page.people.is_empty()
             && !restarted

@@ -10,8 +10,11 @@ use std::{
 };
 
 use allod_api::GatewayMetrics;
-use allod_app::server::{Api, Reply, locked};
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_app::server::{Api, Reply};
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    system::locked,
+};
 use allod_daemon::HasNode;
 use allod_protocol::{
     exchanges::rights::{Request, Right},
@@ -20,7 +23,6 @@ use allod_protocol::{
     sharing::systems::{ListSystems, MIRROR, WaitingPurges},
     step::{
         command,
-        task::Task,
         tx::{StepError, Tx},
     },
 };
@@ -35,7 +37,7 @@ use crate::{
         open_metrics::{CONTENT_TYPE, Metrics},
         webhook::Attempts,
     },
-    mirror::{Mirror, State},
+    mirror::Mirror,
 };
 
 /// Counting reads all that waits. An answer is reused for this many times as long as it took, so that a scraper can
@@ -58,16 +60,9 @@ struct Readers(std::sync::Mutex<VecDeque<([u8; 32], Instant)>>);
 struct CachedMetrics(Mutex<Option<(Instant, String)>>);
 
 /// Lists the right and the deadline of each open request to this company.
-#[derive(Debug)]
-struct OpenRights;
-
-impl Task for OpenRights {
-    type Output = Vec<(Right, Timestamp)>;
-
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
-        let theirs = Request::all_open(tx)?.into_iter().filter(|request| !request.is_ours);
-        Ok(theirs.map(|request| (request.body.right, request.answer_due())).collect())
-    }
+fn open_rights(tx: &mut Tx<'_>) -> Result<Vec<(Right, Timestamp)>, StepError> {
+    let theirs = Request::all_open(tx)?.into_iter().filter(|request| !request.is_ours);
+    Ok(theirs.map(|request| (request.body.right, request.answer_due())).collect())
 }
 
 pub async fn metrics(api: Api, headers: HeaderMap, _: GatewayMetrics) -> Reply<Response> {
@@ -143,33 +138,33 @@ async fn count(api: &Api) -> Result<Metrics, Failure> {
     let (mut all, now) = (Metrics::default(), api.now());
     let age_s = |since: Option<Timestamp>| since.map_or(0, |since| now.since(since).as_secs());
 
-    let (status, _) = api.run(command::Status {}).await?;
+    let status = api.output(command::Status {}).await?;
     all.gauges("peers", "Relationships that run", "state", &[("paired", status.peers_paired)]);
     all.gauge("sessions", "Customers who are connected now", status.peers_online);
     let grants = [("held", status.grants_held), ("given", status.grants_given)];
     all.gauges("grants", "Loans and gifts that run", "direction", &grants);
-    let store = api.node().engine().store().await.ok_or(NodeRefusal::Stopping {})?;
+    let store = api.node().engine.store().await.ok_or(NodeRefusal::Stopping {})?;
     all.gauge("store_bytes", "The size of the store", store.size_bytes);
 
-    let (purges, _) = api.run(WaitingPurges).await?;
+    let purges = api.output(WaitingPurges).await?;
     all.gauge("purges_waiting", "People who wait to hear that their copies were dropped", purges.len() as u64);
     let oldest = age_s(purges.iter().map(|(_, since)| *since).min());
     all.gauge("purge_oldest_seconds", "How long the first of them has waited", oldest);
 
-    let (systems, _) = api.run(ListSystems).await?;
+    let systems = api.output(ListSystems).await?;
     let others = Vec::from_iter(systems.iter().filter(|view| view.system.name != MIRROR));
     let behind = others.iter().map(|view| view.behind).max().unwrap_or(0);
     all.gauge("systems_due", "People whom the slowest system has not confirmed", behind);
     let oldest = age_s(others.iter().filter_map(|view| view.oldest).min());
     all.gauge("systems_lag_seconds", "The age of the oldest change that a system has not confirmed", oldest);
     if let Some(mirror) = api.kept::<Mirror>().status(api.node()).await? {
-        all.gauge("mirror_up", "0 if its database does not work", u64::from(!matches!(mirror.state, State::Down(_))));
+        all.gauge("mirror_up", "0 if its database does not work", u64::from(mirror.fault.is_none()));
         all.gauge("mirror_due", "People whom the mirror has not written", mirror.due);
-        all.gauge("mirror_lag_seconds", "The age of the oldest change that it lacks", mirror.lag.as_secs());
+        all.gauge("mirror_lag_seconds", "The age of the oldest change that it lacks", mirror.lag_s);
     }
     all.totals("webhook_attempts", "Attempts to deliver a webhook", "outcome", &api.kept::<Attempts>().counts());
 
-    let (rights, _) = api.run(OpenRights).await?;
+    let rights = api.step(open_rights).await?;
     let open = Right::ALL.map(|right| (right.word(), rights.iter().filter(|(one, _)| *one == right).count() as u64));
     all.gauges("rights_open", "Requests that wait for an answer", "right", &open);
     let overdue = rights.iter().filter(|(_, due)| *due < now).count();

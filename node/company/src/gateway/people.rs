@@ -22,7 +22,7 @@ use super::caller::{Caller, person, told_to};
 use crate::give;
 
 async fn read(api: &Api, command: command::ReadPeople) -> Result<PersonView, Failure> {
-    api.run(command).await?.0.pop().ok_or_else(|| internal("people"))
+    api.output(command).await?.pop().ok_or_else(|| internal("people"))
 }
 
 fn lent(loan: LoanView) -> impl Iterator<Item = LentRecordJson> {
@@ -42,7 +42,7 @@ pub async fn read_person(api: Api, caller: Caller, request: GatewayReadPerson) -
     let usage = match (&caller.key.system, request.reason) {
         (None, reason) => Usage::Counted { reason: reason.unwrap_or_default() },
         (Some(_), None) => Usage::Kept,
-        (Some(_), Some(_)) => return Err(bad_parameter("reason", "is not for a system, which calls `used`").into()),
+        (Some(_), Some(_)) => return Err(bad_parameter("reason", "is not for a system, which calls `used`")),
     };
     let (people, purposes) = (vec![person(&api, request.person).await?], Some(caller.key.purposes()));
     let PersonView { id, customer, state, loans, is_cut, .. } =
@@ -52,8 +52,8 @@ pub async fn read_person(api: Api, caller: Caller, request: GatewayReadPerson) -
 }
 
 pub async fn set_customer(api: Api, request: GatewaySetCustomer) -> Reply<ChangedPersonJson> {
-    let (id, _) =
-        api.run(SetCustomer { peer: person(&api, request.person).await?.long(), customer: request.customer }).await?;
+    let peer = person(&api, request.person).await?.long();
+    let id = api.output(SetCustomer { peer, customer: request.customer }).await?;
     let again = command::ReadPeople { people: vec![id], purposes: Some(Vec::new()), usage: Usage::NoValues };
     Ok(ChangedPersonJson { person: id.long(), customer: read(&api, again).await?.customer })
 }

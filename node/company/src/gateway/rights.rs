@@ -9,10 +9,10 @@ use allod_app::{
 use super::caller::{Caller, person};
 
 pub async fn list_rights(api: Api, request: GatewayListRights) -> Reply<Items<OpenRightJson>> {
-    Ok(parts::list_open(&api, page(request.limit, request.after)?).await?)
+    parts::list_open(&api, page(request.limit, request.after)?).await
 }
 
 pub async fn put_part(api: Api, caller: Caller, part: GatewayPutPart) -> Reply<WaitingForJson> {
     let (system, id) = (caller.system()?, person(&api, part.person).await?);
-    Ok(parts::put_part(&api, system, Some(id.long()), part.request, part.body).await?)
+    parts::put_part(&api, system, Some(id.long()), part.request, part.body).await
 }

@@ -1,6 +1,6 @@
 //! The table of the gateway's routes, each under the scope that it needs, and their OpenAPI document.
 
-use allod_app::server::{Api, ApiError, Routes, document, shown};
+use allod_app::server::{Api, ApiError, Routes, document, input::enforced, shown};
 use allod_core::failure::NodeRefusal;
 use axum::{Extension, Router, http::Uri, middleware, routing::get};
 use serde_json::json;
@@ -34,8 +34,8 @@ fn behind(scope: &'static str, Routes { router, entries }: Routes) -> Routes {
     Routes { router, entries }
 }
 
-fn routes() -> [Routes; 10] {
-    [
+fn routes() -> Routes {
+    Routes::from([
         scope!("connect", [connect::invite, connect::pairing, connect::confirm, people::set_customer]),
         scope!("connect", [codes::add_code, codes::codes, codes::remove_code]),
         scope!("ask", [connect::ask]),
@@ -54,17 +54,17 @@ fn routes() -> [Routes; 10] {
             ]
         ),
         scope!("metrics", [metrics::metrics]),
-    ]
+    ])
 }
 
 /// All that the gateway answers.
 pub fn router(api: Api) -> Router {
-    let Routes { router, entries } = routes().into_iter().fold(Routes::default(), Routes::merge);
+    let Routes { router, entries } = routes();
     let mut described = document::document(&entries, "Allod's gateway", ABOUT, REFUSED);
     described["components"]["securitySchemes"] = json!({ "key": { "type": "http", "scheme": "bearer" } });
     described["security"] = json!([{ "key": [] }]);
     let text = axum::body::Bytes::from(described.to_string());
-    document::enforced(router, &entries)
+    enforced(router, &entries)
         .route(DOCUMENT, get(move || async move { ([("content-type", "application/json")], text) }))
         .fallback(no_route)
         .method_not_allowed_fallback(no_method)

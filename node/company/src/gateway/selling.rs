@@ -9,13 +9,13 @@ use allod_core::failure::Failure;
 use allod_protocol::{
     model::{
         market::{IntentId, OfferId},
-        refusal::{Fact, Refusal},
+        refusal::Refusal,
     },
     sharing::api_keys::UseKey,
 };
 use tokio::time::Instant;
 
-use super::{caller::Caller, feed::waiting_time};
+use super::{caller::Caller, errors::replace_peer, feed::waiting_time};
 use crate::selling::{intents, intents::IntentFilter, offers, offers::Reader};
 
 pub async fn list_intents(api: Api, caller: Caller, request: GatewayListIntents) -> Reply<IntentsJson> {
@@ -31,25 +31,25 @@ pub async fn list_intents(api: Api, caller: Caller, request: GatewayListIntents)
 
 pub async fn make_quote(api: Api, GatewayMakeQuote { id, body: request }: GatewayMakeQuote) -> Reply<OwnOfferJson> {
     IntentId::whole(&id).ok_or_else(|| unknown(&id, "intents"))?;
-    Ok(offers::quote(&api, &id, request, Reader::Program).await.map_err(nameless)?)
+    offers::quote(&api, &id, request, Reader::Program).await.map_err(nameless)
 }
 
 pub async fn list_offers(api: Api, request: GatewayListOffers) -> Reply<Items<OwnOfferJson>> {
-    Ok(offers::list(&api, page(request.limit, request.after)?, Reader::Program).await?)
+    offers::list(&api, page(request.limit, request.after)?, Reader::Program).await
 }
 
 pub async fn publish_offer(api: Api, GatewayPublishOffer { body: file }: GatewayPublishOffer) -> Reply<OwnOfferJson> {
-    Ok(offers::publish(&api, &file, Reader::Program).await?)
+    offers::publish(&api, &file, Reader::Program).await
 }
 
 pub async fn show_offer(api: Api, GatewayShowOffer { id }: GatewayShowOffer) -> Reply<OwnOfferJson> {
     OfferId::whole(&id).ok_or_else(|| unknown(&id, "offers"))?;
-    Ok(offers::show(&api, &id, Reader::Program).await?)
+    offers::show(&api, &id, Reader::Program).await
 }
 
 pub async fn withdraw_offer(api: Api, GatewayWithdrawOffer { id }: GatewayWithdrawOffer) -> Reply<OwnOfferJson> {
     OfferId::whole(&id).ok_or_else(|| unknown(&id, "offers"))?;
-    Ok(offers::withdraw(&api, id, Reader::Program).await.map_err(nameless)?)
+    offers::withdraw(&api, id, Reader::Program).await.map_err(nameless)
 }
 
 fn unknown(id: &str, verb: &str) -> Refusal {
@@ -58,7 +58,6 @@ fn unknown(id: &str, verb: &str) -> Refusal {
 
 /// These paths name no customer, so the server can't put the id in the place of the name.
 fn nameless(mut failure: Failure) -> Failure {
-    let names = failure.facts.iter_mut().filter(|(name, _)| *name == "peer");
-    names.for_each(|(_, name)| *name = Fact::Text("this customer".to_owned()));
+    replace_peer(&mut failure, "this customer");
     failure
 }

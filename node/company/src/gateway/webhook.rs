@@ -142,7 +142,7 @@ impl Delivery {
 /// Notifies the systems of a node. It never returns.
 pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
     let (mut feed, mut under_way) = (node.event_buffer.changes.feed(), JoinSet::new());
-    let reach = if node.settings().gateway.private_webhooks { Reach::Any } else { Reach::PublicOnly };
+    let reach = if node.settings.gateway.private_webhooks { Reach::Any } else { Reach::PublicOnly };
     // The names of systems are secret while the node is locked, so each is known by a hash of its webhook's secret.
     let mut all = BTreeMap::<([u8; 32], &str), Delivery>::new();
     let mut last_wish = 0;
@@ -190,7 +190,7 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
                     AttemptOutcome::Gone => {
                         tracing::warn!("a webhook answered 410, which ends it");
                         // If this is refused, the next attempt gets the same answer.
-                        let _ = node.engine().run(EndWebhook(id)).await;
+                        let _ = node.engine.run(EndWebhook(id)).await;
                     }
                 }
             }
@@ -200,8 +200,8 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
 
 /// The webhooks that have news, whether or not they were notified of it already.
 async fn due(node: &Node, last_wish: u64) -> Result<Vec<(Webhook, News)>, Failure> {
-    let ((end, behind), _) = node.engine().run(Bells).await?;
-    let selling = if last_wish == 0 { Vec::new() } else { node.engine().run(WishBells).await?.0 };
+    let ((end, behind), _) = node.engine.run(Bells).await?;
+    let selling = if last_wish == 0 { Vec::new() } else { node.engine.run(WishBells).await?.0 };
     let behind = behind.into_iter().map(|webhook| (webhook, News::Feed(end)));
     Ok(behind.chain(selling.into_iter().map(|webhook| (webhook, News::Wishes(last_wish)))).collect())
 }

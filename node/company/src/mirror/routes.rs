@@ -2,9 +2,7 @@
 
 use std::time::Duration;
 
-use allod_api::{
-    Items, ListSystems, MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror, ShowMirror, SystemJson,
-};
+use allod_api::{Items, ListSystems, MirrorJson, MirrorRemovedJson, RemoveMirror, SetMirror, ShowMirror, SystemJson};
 use allod_app::{
     server::{Api, Reply, Routes},
     shards::Others,
@@ -16,32 +14,13 @@ use allod_protocol::{
     sharing::{mirror::DatabaseUrl, systems::MIRROR},
 };
 
-use crate::mirror::{Mirror, State, Status};
+use crate::mirror::Mirror;
 
 /// How often, and how far apart, a removal asks the other shards whether they have emptied their rows.
 const LEAVING_LOOKS: (u32, Duration) = (10, Duration::from_millis(500));
 
 pub fn routes() -> Routes {
     routes!("mirror", [show_mirror, set_mirror, remove_mirror])
-}
-
-fn described(status: Status) -> MirrorJson {
-    let (state, fault) = match &status.state {
-        State::Current => (MirrorState::Current, None),
-        State::Behind => (MirrorState::Behind, None),
-        State::Filling => (MirrorState::Filling, None),
-        State::Down(fault) => (MirrorState::Down, Some(fault)),
-    };
-    MirrorJson {
-        state: state.into(),
-        due: status.due,
-        locked: status.locked,
-        lag_s: status.lag.as_secs(),
-        database: status.database,
-        fault: fault.map(|fault| fault.word().to_owned()),
-        sqlstate: fault.map(|fault| fault.sqlstate().to_owned()).filter(|code| !code.is_empty()),
-        left_copies: None,
-    }
 }
 
 /// Starts the mirror's worker.
@@ -55,10 +34,10 @@ pub async fn examine(api: &Api) -> Option<Check> {
         return None;
     }
     let status = api.kept::<Mirror>().check(api.node()).await.ok()??;
-    let (ok, id, facts) = match status.state {
-        State::Down(fault) => {
-            let text = |text: &str| Fact::Text(text.to_owned());
-            (false, "mirror-down", vec![("fault", text(fault.word())), ("sqlstate", text(fault.sqlstate()))])
+    let (ok, id, facts) = match status.fault {
+        Some(fault) => {
+            let sqlstate = status.sqlstate.unwrap_or_default();
+            (false, "mirror-down", vec![("fault", Fact::Text(fault)), ("sqlstate", Fact::Text(sqlstate))])
         }
         _ if status.locked > 0 => (false, "mirror-locked", vec![("count", Fact::Number(status.locked))]),
         _ => (true, "mirror-answers", Vec::new()),
@@ -67,7 +46,7 @@ pub async fn examine(api: &Api) -> Option<Check> {
 }
 
 async fn checked(api: &Api, others: &Others) -> Result<MirrorJson, Failure> {
-    let ours = described(api.kept::<Mirror>().check(api.node()).await?.ok_or(Refusal::NoMirror {})?);
+    let ours = api.kept::<Mirror>().check(api.node()).await?.ok_or(Refusal::NoMirror {})?;
     let theirs = others.get(|_| Some(ShowMirror::new())).await;
     Ok(theirs.into_iter().map(|(_, part)| part).fold(ours, MirrorJson::and))
 }
@@ -91,7 +70,7 @@ async fn still_leaving(others: &Others) -> Vec<u8> {
 }
 
 async fn show_mirror(api: Api, others: Others, _: ShowMirror) -> Reply<MirrorJson> {
-    Ok(checked(&api, &others).await?)
+    checked(&api, &others).await
 }
 
 async fn set_mirror(api: Api, others: Others, request: SetMirror) -> Reply<MirrorJson> {

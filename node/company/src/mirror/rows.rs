@@ -15,42 +15,42 @@ const LATEST: Duration = Duration::from_secs(253_402_300_799);
 /// All rows of one person. Without loans, the person has none.
 #[derive(Clone)]
 pub(super) struct Person {
-    pub(super) id: RelationshipId,
-    pub(super) customer: Option<String>,
+    pub id: RelationshipId,
+    pub customer: Option<String>,
     /// Whether values are left out.
-    pub(super) is_cut: bool,
-    pub(super) loans: Vec<Loan>,
+    pub is_cut: bool,
+    pub loans: Vec<Loan>,
 }
 
 /// A row of `held`, with its rows of `lent`.
 #[derive(Clone)]
 pub(super) struct Loan {
-    pub(super) grant: String,
-    pub(super) purpose: String,
-    pub(super) ends: Option<SystemTime>,
-    pub(super) readable_until: SystemTime,
-    pub(super) records: Vec<Record>,
+    pub grant: String,
+    pub purpose: String,
+    pub ends: Option<SystemTime>,
+    pub readable_until: SystemTime,
+    pub records: Vec<Record>,
 }
 
 /// A row of `lent`.
 #[derive(Clone)]
 pub(super) struct Record {
-    pub(super) kind: String,
-    pub(super) id: String,
+    pub kind: String,
+    pub id: String,
     /// A JSON object.
-    pub(super) fields: String,
+    pub fields: String,
     /// When its values were lent, if they do not follow changes.
-    pub(super) as_of: Option<SystemTime>,
+    pub as_of: Option<SystemTime>,
 }
 
 impl Person {
     /// Somebody of whom nothing may be kept.
-    pub(super) const fn absent(id: RelationshipId) -> Self {
+    pub const fn absent(id: RelationshipId) -> Self {
         Self { id, customer: None, is_cut: false, loans: Vec::new() }
     }
 
     /// The same loans, without any value.
-    pub(super) fn without_values(&self) -> Self {
+    pub fn without_values(&self) -> Self {
         let bare =
             |loan: &Loan| Loan { grant: loan.grant.clone(), purpose: loan.purpose.clone(), records: vec![], ..*loan };
         Self {
@@ -62,7 +62,7 @@ impl Person {
     }
 
     /// Roughly what the rows weigh.
-    pub(super) fn size_bytes(&self) -> usize {
+    pub fn size_bytes(&self) -> usize {
         const ROW_BYTES: usize = 128;
         let records = self.loans.iter().flat_map(|loan| &loan.records);
         self.loans.len() * ROW_BYTES + records.map(|record| ROW_BYTES + record.fields.len()).sum::<usize>()

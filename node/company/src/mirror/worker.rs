@@ -18,7 +18,7 @@ use std::{
     time::Duration,
 };
 
-use allod_core::{failure::Failure, log_limiter::LogLimiter, system::reached};
+use allod_core::{failure::Failure, log_limiter::LogLimiter, system::until_reached};
 use allod_daemon::Node;
 use allod_protocol::{
     model::{id::RelationshipId, refusal::Code},
@@ -95,7 +95,7 @@ impl From<Fault> for Stop {
 /// Runs until the node stops, or until it finds that no mirror is set and none can come from another shard.
 pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
     let following = async {
-        let (mut feed, mut pause) = (node.event_buffer().changes.feed(), RETRY);
+        let (mut feed, mut pause) = (node.event_buffer.changes.feed(), RETRY);
         loop {
             feed.mark_unchanged();
             let outcome = match node.shard {
@@ -126,15 +126,12 @@ pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
             }
         }
     };
-    tokio::select! {
-        () = following => {}
-        () = reached(node.stopping()) => {}
-    }
+    until_reached(node.stopping(), following).await;
 }
 
 /// Follows the feed of a shard, until another shard changes the setting.
 async fn follow_company(node: &Node, health: &Health, feed: watch::Receiver<()>) -> Result<(), Stop> {
-    let mut shared = node.event_buffer().changes.shared();
+    let mut shared = node.event_buffer.changes.shared();
     // Until then neither the URL nor this shard's name in the database is certain.
     while node.shard.as_ref().is_some_and(|shard| !shard.is_current()) {
         sleep(ROUND).await;
@@ -146,7 +143,7 @@ async fn follow_company(node: &Node, health: &Health, feed: watch::Receiver<()>)
     };
     let changed = async {
         while shared.changed().await.is_ok() {
-            let (now, _) = node.engine().run(ReadMirror).await?;
+            let (now, _) = node.engine.run(ReadMirror).await?;
             if now.next.is_some() || now.url.is_some() != before.url.is_some() {
                 break;
             }
@@ -163,12 +160,12 @@ async fn follow_company(node: &Node, health: &Health, feed: watch::Receiver<()>)
 /// left a former database.
 async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
     loop {
-        let (mirror, _) = node.engine().run(ReadMirror).await?;
+        let (mirror, _) = node.engine.run(ReadMirror).await?;
         let (Some(old), Some(next)) = (&mirror.url, &mirror.next) else { return Ok(mirror) };
         if !next.url.as_ref().is_some_and(|new| is_same(old, new)) {
             leave(old, &mirror.node, node, next.are_gone).await?;
         }
-        node.engine().run(FollowSetting(next.at)).await?;
+        node.engine.run(FollowSetting(next.at)).await?;
         health.forget();
     }
 }
@@ -221,7 +218,7 @@ struct Writer<'a> {
 impl<'a> Writer<'a> {
     /// Connects, and finds out where to go on. Returns `None` if there is no mirror.
     async fn connect(node: &'a Node, health: &'a Health) -> Result<Option<Self>, Stop> {
-        let (mirror, _) = node.engine().run(ReadMirror).await?;
+        let (mirror, _) = node.engine.run(ReadMirror).await?;
         let Some(url) = &mirror.url else { return Ok(None) };
         let mut database = Database::connect(&Target::parse(url).map_err(|_| Fault::Lost)?, &mirror.node, node).await?;
         let (mut found, mut sent) = (database.position().await?.unwrap_or(0), health.sent.load(Ordering::Relaxed));
@@ -244,9 +241,9 @@ impl<'a> Writer<'a> {
         if mirror.progress.is_some() {
             tracing::warn!("the mirror's database is not as it was last confirmed, and is filled again");
         }
-        let (cursor, _) = node.engine().run(RefillMirror).await?;
+        let (cursor, _) = node.engine.run(RefillMirror).await?;
         // The fence jumps to the clock in microseconds, so that no backup from before can hold a later one.
-        let clock = i64::try_from(node.clock().now().wall.as_millis().saturating_mul(1_000)).unwrap_or(0);
+        let clock = i64::try_from(node.clock.now().wall.as_millis().saturating_mul(1_000)).unwrap_or(0);
         let fence = found.max(sent).max(clock).saturating_add(1);
         health.sent.store(fence, Ordering::Relaxed);
         database.take_over(fence).await?;
@@ -265,7 +262,7 @@ impl<'a> Writer<'a> {
             let ids = found.iter().filter_map(|text| <[u8; 16]>::try_from(RelationshipId::beginning(text)?).ok());
             let ids = Vec::from_iter(ids.map(RelationshipId::from_bytes));
             let Some(last) = found.pop() else { return Ok(()) };
-            let (unlisted, _) = self.node.engine().run(Unlisted(ids)).await?;
+            let (unlisted, _) = self.node.engine.run(Unlisted(ids)).await?;
             if !unlisted.is_empty() {
                 self.put(&Vec::from_iter(unlisted.into_iter().map(Person::absent))).await?;
             }
@@ -297,7 +294,7 @@ impl<'a> Writer<'a> {
 
     async fn confirm(&mut self) -> Result<(), Stop> {
         let except = self.except.iter().copied().collect();
-        self.node.engine().run(Mirrored { progress: self.progress, except }).await?;
+        self.node.engine.run(Mirrored { progress: self.progress, except }).await?;
         Ok(())
     }
 

@@ -2,18 +2,14 @@
 
 use allod_app::{markets, server::Api};
 use allod_core::system::reached;
-use allod_protocol::exchanges::offers::SELLING_SHARD;
 use futures::future::join_all;
 
 use super::{choices, intents};
-use crate::{
-    selling::{board_sync, outbox},
-    shards::HasShards,
-};
+use crate::selling::{board_sync, outbox};
 
 /// Works at a company's markets until the node stops. All begins anew when they change, and rests while it is locked.
 pub async fn keep_selling(api: Api) {
-    if !api.is_company() || !works_at_markets(&api) {
+    if !api.is_company() || !board_sync::works_at_markets(&api) {
         return;
     }
     let mut changes = markets::ours::changes(&api);
@@ -25,11 +21,6 @@ pub async fn keep_selling(api: Api) {
             () = reached(api.stopping()) => return,
         }
     }
-}
-
-/// Whether this node reads boards, posts and takes choices. Of a company's shards only one does.
-pub fn works_at_markets(api: &Api) -> bool {
-    api.shards().is_none_or(|shards| shards.own() == SELLING_SHARD)
 }
 
 async fn work(api: &Api) {

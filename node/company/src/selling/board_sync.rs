@@ -8,11 +8,12 @@ use std::{
 
 use allod_app::{
     markets::{self, ours::WAIT_MAX},
-    server::{Api, locked},
+    server::Api,
 };
-use allod_core::{failure::Failure, market::client::Client};
+use allod_core::{failure::Failure, market::client::Client, system::locked};
 use allod_formats::time_text::now;
 use allod_protocol::{
+    exchanges::offers::SELLING_SHARD,
     model::market::{Board, IntentId, MarketUrl},
     peer::markets::Market,
     step::command::WatchEvent,
@@ -22,6 +23,7 @@ use futures::future::join_all;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::boards::{Boards, Whole, wishes_of};
+use crate::shards::HasShards;
 
 /// The event that tells of a new wish.
 pub const EVENT: &str = "intent";
@@ -151,7 +153,7 @@ pub async fn keep_following(api: &Api, client: &Client) {
 
 /// Reads what is new at all our markets, for at most [`WAIT_MAX`].
 pub async fn ask(api: &Api) -> Result<(), Failure> {
-    if !super::background::works_at_markets(api) {
+    if !works_at_markets(api) {
         return Ok(());
     }
     let (following, ours) = (api.kept::<BoardSync>(), markets::ours::clients(api).await?);
@@ -187,6 +189,11 @@ pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
         }
     }
     failure.map_or(Ok(None), Err)
+}
+
+/// Whether this node reads boards, posts and takes choices. Of a company's shards only one does.
+pub fn works_at_markets(api: &Api) -> bool {
+    api.shards().is_none_or(|shards| shards.own() == SELLING_SHARD)
 }
 
 #[cfg(test)]

@@ -64,7 +64,7 @@ pub async fn keep_taking(api: &Api, client: &Client) {
 async fn own_box(api: &Api, client: &Client) -> BoxSecret {
     let mut signed = api.kept::<Outbox>().signed.subscribe();
     loop {
-        let boxes = api.run(ChoiceBoxes).await.map(|(boxes, _)| boxes).unwrap_or_default();
+        let boxes = api.output(ChoiceBoxes).await.unwrap_or_default();
         if let Some((_, secret)) = boxes.into_iter().find(|(market, _)| market.url == *client.url()) {
             return secret;
         }
@@ -112,7 +112,7 @@ async fn connect(api: &Api, mut arrivals: mpsc::Receiver<Vec<u8>>) {
         };
         let Some(mut choice) = choice else { continue };
         // An engine that is busy, or a disk that is full, is no verdict.
-        let verdict = api.run(TakeChoice { post: choice.post.clone() }).await.map_or(ChoiceIs::Waiting, |(is, _)| is);
+        let verdict = api.output(TakeChoice { post: choice.post.clone() }).await.unwrap_or(ChoiceIs::Waiting);
         if verdict == ChoiceIs::Waiting && choice.came.elapsed() < TRIED_FOR {
             choice.due = Instant::now() + choice.came.elapsed().clamp(RETRY_FIRST, LOOK_EVERY);
             let place = waiting.partition_point(|one| one.came < choice.came);

@@ -8,7 +8,7 @@ use std::{
     time::Duration,
 };
 
-use allod_api::{IntentJson, IntentsJson, ListIntents, Time};
+use allod_api::{IntentJson, IntentsJson, ListIntents, Time, convert_all, to_texts};
 use allod_app::server::{Api, bad_parameter, page};
 use allod_core::{
     failure::{Failure, NodeRefusal},
@@ -17,12 +17,12 @@ use allod_core::{
 use allod_formats::{json::to_json, time_text::now};
 use allod_messages::quotable;
 use allod_protocol::{
-    exchanges::offers::{PeerWishView, PeerWishes, QuotesFor, ShowPeerWish},
+    exchanges::offers::{OwnView, PeerWishView, PeerWishes, QuotesFor, ShowPeerWish},
     model::{
         id::some_of,
         limits::QUOTES_PER_SELLER_MAX,
         market::{Area, Category, IntentId},
-        refusal::{Code, Refusal},
+        refusal::Refusal,
         time::Timestamp,
         value::Value,
     },
@@ -158,7 +158,7 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
     }
     let (mut open, mut page) = (Vec::new(), Page { limit: READ_AT_ONCE, after: None });
     loop {
-        let (listing, _) = api.run(PeerWishes(page.clone())).await?;
+        let listing = api.output(PeerWishes(page.clone())).await?;
         open.extend(listing.items.into_iter().map(|PeerWishView { id, arrived, need, quotes, .. }| {
             let (until, is_answered) = (need.until(), !quotes.is_empty());
             (arrived, WishSummary { id, category: need.category, area: need.area, until, is_answered })
@@ -229,7 +229,7 @@ fn select(
         cursor: next.clone().unwrap_or_else(|| cursor(boards.last_number())),
         next,
         found,
-        behind: behind.iter().map(ToString::to_string).collect(),
+        behind: to_texts(&behind),
         cut: boards.is_cut(),
     };
     Ok((listing, fitting.into_iter().map(|(_, id, need)| (id, need.cloned())).collect()))
@@ -283,11 +283,7 @@ pub async fn named(api: &Api, beginning: &str) -> Result<Open, Failure> {
 }
 
 async fn of_customer(api: &Api, beginning: &str) -> Result<Option<Open>, Failure> {
-    match api.run(ShowPeerWish(beginning.to_owned())).await {
-        Ok((wish, _)) => Ok(Some(Open::OfCustomer(Box::new(wish)))),
-        Err(failure) if failure.code == Code::NotFound => Ok(None),
-        Err(failure) => Err(failure),
-    }
+    Ok(api.find(ShowPeerWish(beginning.to_owned())).await?.map(|wish| Open::OfCustomer(Box::new(wish))))
 }
 
 impl Open {
@@ -326,26 +322,27 @@ impl Open {
 
 /// Wishes with their customers and our quotes.
 pub async fn described(api: &Api, open: Vec<Open>) -> Result<Vec<IntentJson>, Failure> {
-    let (quotes, _) = api.run(QuotesFor(open.iter().map(Open::id).collect())).await?;
+    let quotes = api.output(QuotesFor(open.iter().map(Open::id).collect())).await?;
     let roster = roster::current(api).await?;
     let describe = |(open, quotes): (Open, Vec<_>)| {
         let mut json = open.as_posted();
         let left = if let Open::OfCustomer(wish) = open {
             json.who = Some(roster.who(wish.person));
-            json.clauses = wish.terms.iter().map(Into::into).collect();
+            json.clauses = convert_all(&wish.terms);
             json.quotes = wish.quotes.iter().map(|id| id.long()).collect();
             json.terms = Some(wish.terms_code.unwrap_or_else(|| "own".to_owned()));
             (json.peer, json.accepts_terms) = (Some(wish.peer), Some(wish.accepts_terms));
             wish.quotes_left
         } else {
-            json.quotes = quotes
-                .iter()
-                .filter(|quote| crate::selling::offers::can_be_chosen(quote))
-                .map(|one| one.id.long())
-                .collect();
+            json.quotes = quotes.iter().filter(|quote| can_be_chosen(quote)).map(|one| one.id.long()).collect();
             QUOTES_PER_SELLER_MAX.saturating_sub(quotes.len())
         };
         IntentJson { quotes_left: (left < QUOTES_PER_SELLER_MAX).then_some(left), ..json }
     };
     Ok(open.into_iter().zip(quotes).map(describe).collect())
+}
+
+/// Whether a stranger has this quote or will get it, and may choose it.
+pub fn can_be_chosen(quote: &OwnView) -> bool {
+    quote.ended.is_none() && !quote.markets.is_empty()
 }

@@ -48,7 +48,7 @@ pub enum Reader {
 /// Publishes the offer of this file.
 pub async fn publish(api: &Api, file: &Value, reader: Reader) -> Result<OwnOfferJson, Failure> {
     only_companies(api)?;
-    let (view, _) = api.run(Publish(offer::from_value(file, now(), &Defaults::default())?)).await?;
+    let view = api.output(Publish(offer::from_value(file, now(), &Defaults::default())?)).await?;
     outbox::post_now(api, view.id).await;
     let mut shown = show(api, &view.id.long(), reader).await?;
     for _ in 0..FOLLOWER_LOOKS {
@@ -64,7 +64,7 @@ pub async fn publish(api: &Api, file: &Value, reader: Reader) -> Result<OwnOffer
 /// Withdraws the offer or quote whose id begins like this.
 pub async fn withdraw(api: &Api, beginning: String, reader: Reader) -> Result<OwnOfferJson, Failure> {
     only_companies(api)?;
-    let (view, _) = api.run(Withdraw(beginning)).await?;
+    let view = api.output(Withdraw(beginning)).await?;
     outbox::post_now(api, view.id).await;
     show(api, &view.id.long(), reader).await
 }
@@ -80,11 +80,11 @@ pub async fn quote(api: &Api, wish: &str, request: QuoteRequest, reader: Reader)
         return Err(NodeRefusal::OtherCategory { offer, wish }.into());
     }
     let id = match open {
-        Open::OfCustomer(wish) => api.run(QuotePeer { wish: wish.id.long(), offer, takes_terms }).await?.0.id,
+        Open::OfCustomer(wish) => api.output(QuotePeer { wish: wish.id.long(), offer, takes_terms }).await?.id,
         Open::OnBoard(wish_id, _) => {
             let over = || Failure::from(NodeRefusal::WishNotOpen { id: wish_id.long() });
             let wish = board_sync::whole(api, wish_id).await?.ok_or_else(over)?;
-            let id = api.run(QuoteBoard { wish, offer }).await?.0.id;
+            let id = api.output(QuoteBoard { wish, offer }).await?.id;
             let refusal = outbox::post_now(api, id).await;
             let shown = show(api, &id.long(), reader).await?;
             return if shown.state == OfferDelivery::Unsent { Err(refusal.unwrap_or_else(over)) } else { Ok(shown) };
@@ -115,15 +115,15 @@ fn file_of(quote: QuoteRequest) -> Result<Value, Failure> {
 /// The offer or quote whose id begins like this.
 pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOfferJson, Failure> {
     only_companies(api)?;
-    let (view, _) = api.run(Show(beginning.to_owned())).await?;
-    let followers = if view.wish.is_none() { api.run(CountFollowers).await?.0 } else { Followers::default() };
+    let view = api.output(Show(beginning.to_owned())).await?;
+    let followers = if view.wish.is_none() { api.output(CountFollowers).await? } else { Followers::default() };
     Ok(describe(api, view, (&followers, &*roster::current(api).await?), reader))
 }
 
 /// A page of all offers and quotes, newest first.
 pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOfferJson>, Failure> {
     only_companies(api)?;
-    let ((listing, _), (followers, _)) = (api.run(List(page)).await?, api.run(CountFollowers).await?);
+    let (listing, followers) = (api.output(List(page)).await?, api.output(CountFollowers).await?);
     let roster = roster::current(api).await?;
     let items = listing.items.into_iter().map(|view| describe(api, view, (&followers, &roster), reader));
     Ok(Items { items: items.collect(), next: listing.next })
@@ -132,8 +132,8 @@ pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOffe
 /// What the company's screens begin with.
 pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
     let (unanswered, on_boards) = intents::counts(api).await?;
-    let ((standing, _), (followers, _)) = (api.run(Standing).await?, api.run(CountFollowers).await?);
-    let ((markets, _), (domain, _)) = (api.run(Markets::List).await?, api.run(Ours::Show).await?);
+    let (standing, followers) = (api.output(Standing).await?, api.output(CountFollowers).await?);
+    let (markets, domain) = (api.output(Markets::List).await?, api.output(Ours::Show).await?);
     let roster = roster::current(api).await?;
     Ok(SellingJson {
         standing: standing.into_iter().map(|view| describe(api, view, (&followers, &roster), Reader::Owner)).collect(),
@@ -145,18 +145,13 @@ pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
     })
 }
 
-/// Whether a stranger has this quote or will get it, and may choose it.
-pub fn can_be_chosen(quote: &OwnView) -> bool {
-    quote.ended.is_none() && !quote.markets.is_empty()
-}
-
 /// Whether a market or a customer has the offer. Once it has ended, whether all have its withdrawal.
 fn state(view: &OwnView, followers: &Followers) -> OfferDelivery {
     let at_markets = || view.markets.iter().map(|(_, has)| *has);
     let is_sent = match (view.wish, view.person, view.ended) {
         (Some(_), Some(_), ended) => view.is_delivered || ended.is_none() && !view.chosen_by.is_empty(),
         (Some(_), None, _) if !view.chosen_by.is_empty() => true,
-        (Some(_), None, _) if !can_be_chosen(view) => return OfferDelivery::Unsent,
+        (Some(_), None, _) if !intents::can_be_chosen(view) => return OfferDelivery::Unsent,
         (.., Some(Ending::Expired)) => true,
         (.., Some(_)) => {
             let may_be_held = followers.sent.contains(&view.id) || followers.behind.contains(&view.offer.category);

@@ -9,16 +9,14 @@ use std::{
     time::Duration,
 };
 
-use allod_app::{
-    markets::ours::WAIT_MAX,
-    server::{Api, locked},
-};
+use allod_app::{markets::ours::WAIT_MAX, server::Api};
 use allod_core::{
     failure::Failure,
     market::{
         client::{Client, MarketError},
         json::ProblemCode,
     },
+    system::locked,
 };
 use allod_protocol::{
     exchanges::offers::{ChoiceBoxes, PostAgain, Posted, Posting, Postings, PostingsOf, Target},
@@ -127,7 +125,7 @@ impl Outbox {
             return None;
         }
         self.signed.send_replace(());
-        let (boxes, _) = api.run(ChoiceBoxes).await.ok()?;
+        let boxes = api.output(ChoiceBoxes).await.ok()?;
         let mut by_market = BTreeMap::<MarketAccess, Vec<Posting>>::new();
         for posting in postings {
             by_market.entry(posting.market.clone()).or_default().push(posting);
@@ -224,7 +222,7 @@ fn is_final(to: &Target, error: &MarketError) -> bool {
 pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
     let api = api.clone();
     let posting = tokio::spawn(async move {
-        let (outbox, (postings, _)) = (api.kept::<Outbox>(), api.run(PostingsOf(offer)).await.ok()?);
+        let (outbox, postings) = (api.kept::<Outbox>(), api.output(PostingsOf(offer)).await.ok()?);
         let refusal = outbox.post_all(&api, postings).await;
         outbox.woken.send_replace(());
         refusal
@@ -240,7 +238,7 @@ pub async fn keep_posting(api: &Api) {
     loop {
         woken.mark_unchanged();
         let (began, mut after) = (Instant::now(), None);
-        while let Ok(((postings, next), _)) = api.run(Postings(after)).await {
+        while let Ok((postings, next)) = api.output(Postings(after)).await {
             outbox.post_all(api, postings).await;
             after = next;
             if after.is_none() {

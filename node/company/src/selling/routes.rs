@@ -31,34 +31,34 @@ async fn list_intents(api: Api, request: ListIntents) -> Reply<IntentsJson> {
     if !is_offline && wanted.begins_with_markets() {
         board_sync::ask(&api).await?;
     }
-    Ok(intents::list(&api, &wanted).await?)
+    intents::list(&api, &wanted).await
 }
 
 async fn show_intent(api: Api, ShowIntent { id }: ShowIntent) -> Reply<IntentJson> {
     let open = intents::named(&api, &id).await?;
-    Ok(intents::described(&api, vec![open]).await?.pop().ok_or_else(|| internal("describing a wish"))?)
+    intents::described(&api, vec![open]).await?.pop().ok_or_else(|| internal("describing a wish"))
 }
 
 async fn make_quote(api: Api, MakeQuote { id, body: request }: MakeQuote) -> Reply<OwnOfferJson> {
-    Ok(offers::quote(&api, &id, request, Reader::Owner).await?)
+    offers::quote(&api, &id, request, Reader::Owner).await
 }
 
 async fn list_own_offers(api: Api, request: ListOwnOffers) -> Reply<Items<OwnOfferJson>> {
-    Ok(offers::list(&api, page(request.limit, request.after)?, Reader::Owner).await?)
+    offers::list(&api, page(request.limit, request.after)?, Reader::Owner).await
 }
 
 async fn publish_offer(api: Api, PublishOffer { body: file }: PublishOffer) -> Reply<OwnOfferJson> {
-    Ok(offers::publish(&api, &file, Reader::Owner).await?)
+    offers::publish(&api, &file, Reader::Owner).await
 }
 
 async fn show_own_offer(api: Api, ShowOwnOffer { id }: ShowOwnOffer) -> Reply<OwnOfferJson> {
-    Ok(offers::show(&api, &id, Reader::Owner).await?)
+    offers::show(&api, &id, Reader::Owner).await
 }
 
 async fn withdraw_offer(api: Api, WithdrawOffer { id }: WithdrawOffer) -> Reply<OwnOfferJson> {
-    Ok(offers::withdraw(&api, id, Reader::Owner).await?)
+    offers::withdraw(&api, id, Reader::Owner).await
 }
 
 async fn selling(api: Api, _: ShowSelling) -> Reply<SellingJson> {
-    Ok(offers::selling(&api).await?)
+    offers::selling(&api).await
 }

@@ -7,7 +7,7 @@
 use std::sync::Arc;
 
 use allod_app::{
-    server::{Api, ApiError, FromShard, bad_parameter, input::Whole, internal},
+    server::{Api, ApiError, FromShard, bad_parameter, internal},
     shards::{CompanyWide, ShardClients},
 };
 use allod_client::{
@@ -17,7 +17,7 @@ use allod_client::{
 use allod_core::{computer::COMPUTER, failure::Failure};
 use axum::{
     Json, Router,
-    body::{Body, Bytes},
+    body::Body,
     extract::{Request, State},
     http::{HeaderValue, header::CONTENT_LENGTH},
     middleware::{self, Next},
@@ -25,6 +25,7 @@ use axum::{
 };
 use serde_json::Value;
 
+use super::passed_on;
 use crate::shards::{Away, HasShards, Shards};
 
 /// Puts the choice of a shard in front of all routes. Without PostgreSQL it adds nothing.
@@ -46,11 +47,7 @@ impl Transport for ToShard {
 
 fn clients(api: &Api) -> Result<ShardClients, Failure> {
     let Some(shards) = api.shards() else { return Ok(Vec::new()) };
-    let members = shards.members();
-    if members.is_empty() {
-        return Err(shards.unknown());
-    }
-    let others = members.iter().map(|member| member.row.shard).filter(|shard| *shard != shards.own());
+    let others = shards.numbers()?.into_iter().filter(|shard| *shard != shards.own());
     Ok(others.map(|shard| (shard, Client::over(COMPUTER, ToShard(Arc::clone(shards), shard)))).collect())
 }
 
@@ -80,9 +77,7 @@ async fn dispatch(State(shards): State<Arc<Shards>>, mut request: Request, next:
 
 async fn forward(shards: &Arc<Shards>, shard: u8, request: Request) -> Result<Response, ApiError> {
     let (parts, _) = request.into_parts();
-    let whole = parts.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
-    let mut passed = Request::new(Body::from(whole));
-    (*passed.method_mut(), *passed.uri_mut()) = (parts.method, parts.uri);
+    let mut passed = passed_on(&parts);
     let of_the_body = parts.headers.iter().filter(|(name, _)| name.as_str().starts_with("content-"));
     passed.headers_mut().extend(of_the_body.map(|(name, value)| (name.clone(), value.clone())));
     Ok(shards.control(shard, passed).await?.map(Body::new))

@@ -1,10 +1,6 @@
 //! Runs each call to a market on a thread of its own, so that a read that still waits never holds up a shutdown.
 
-use std::{
-    io::Read as _,
-    sync::{Mutex, MutexGuard, PoisonError},
-    time::Duration,
-};
+use std::{io::Read as _, sync::Mutex, time::Duration};
 
 use http::Request;
 use ureq::{Agent, AsSendBody};
@@ -12,7 +8,7 @@ use ureq::{Agent, AsSendBody};
 use super::web;
 use crate::{
     http_client::{Connection, HttpCall, Reach, Route, WebError},
-    system::BoxFuture,
+    system::{BoxFuture, locked},
 };
 
 /// An agent's own time limit. Each call replaces it.
@@ -29,17 +25,13 @@ impl Agents {
     pub(super) fn new(route: Route) -> Option<Self> {
         Some(Self { shared: agent(&route)?, route, idle: Mutex::default() })
     }
-
-    fn idle(&self) -> MutexGuard<'_, Vec<Agent>> {
-        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 impl Connection for Agents {
     fn send(&self, call: HttpCall) -> BoxFuture<'_, Result<(u16, Vec<u8>), WebError>> {
         let HttpCall { request, within, answer_max_bytes, is_long_poll } = call;
         Box::pin(async move {
-            let own = || self.idle().pop().or_else(|| agent(&self.route)).ok_or(WebError::NotAllowed);
+            let own = || locked(&self.idle).pop().or_else(|| agent(&self.route)).ok_or(WebError::NotAllowed);
             let agent = if is_long_poll { own()? } else { self.shared.clone() };
             let mut interrupter = Interrupter(is_long_poll.then(|| agent.clone()));
             let (done, answer) = tokio::sync::oneshot::channel();
@@ -53,13 +45,13 @@ impl Connection for Agents {
             };
             std::thread::Builder::new().name("market".to_owned()).spawn(call).map_err(|_| WebError::Unreachable)?;
             let answer = answer.await.unwrap_or(Err(WebError::Unreachable));
-            self.idle().extend(interrupter.0.take());
+            locked(&self.idle).extend(interrupter.0.take());
             answer
         })
     }
 
     fn shut_down(&self) {
-        let idle = std::mem::take(&mut *self.idle());
+        let idle = std::mem::take(&mut *locked(&self.idle));
         idle.into_iter().chain([self.shared.clone()]).for_each(Agent::shutdown);
     }
 }

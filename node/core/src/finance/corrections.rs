@@ -192,4 +192,9 @@ impl Corrections {
     pub fn name<'n>(&'n self, name: &'n str) -> &'n str {
         self.about(&key(name)).and_then(Said::shown).unwrap_or(name)
     }
+
+    /// Whether the user said that this key or relationship is no company.
+    pub fn is_removed(&self, id: &str) -> bool {
+        self.about(id).is_some_and(|said| said.is_removed)
+    }
 }

@@ -2,10 +2,11 @@
 
 use std::{
     any::Any,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex},
 };
 
 use super::Books;
+use crate::system::locked;
 
 /// At most one value of each type.
 #[derive(Default)]
@@ -14,7 +15,7 @@ pub(super) struct Derived(Mutex<Vec<Arc<dyn Any + Send + Sync>>>);
 impl Books {
     /// Returns the value of this type that was derived from these books, and calls `derive` if there is none yet.
     pub fn derived<T: Any + Send + Sync>(&self, derive: impl FnOnce(&Self) -> T) -> Arc<T> {
-        let all = || self.derived.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let all = || locked(&self.derived.0);
         let known = all().iter().find_map(|value| Arc::clone(value).downcast().ok());
         known.unwrap_or_else(|| {
             // The lock is free meanwhile, so that one value can be derived from another.

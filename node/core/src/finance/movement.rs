@@ -9,11 +9,11 @@ use rust_decimal::Decimal;
 use super::{
     CARD, Payment, amount,
     corrections::typed_category,
-    day,
-    label::{self, Label, Means, Party},
+    day, label,
+    label::{Label, Means, Party},
     labels::{Labels, Reading},
-    owner::{Owner, number},
-    row::Row,
+    owner::Owner,
+    row::{Row, compact},
 };
 
 /// The most currencies, since each gets its own sums and chart. The person's rows and companies' rows count separately.
@@ -130,8 +130,8 @@ impl Movements {
         let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
         let ledger = self.ledger(row, company.is_none().then_some(owner));
         let typed = typed_category(row);
-        let other_account = number(row.label("counterparty_account"));
-        let in_label = if may_name_account && has_digits { number(description) } else { String::new() };
+        let other_account = compact(row.label("counterparty_account"));
+        let in_label = if may_name_account && has_digits { compact(description) } else { String::new() };
         let has_numbers = !other_account.is_empty() || !in_label.is_empty();
         self.all.push(Movement {
             payment: Payment {
@@ -178,7 +178,7 @@ impl Movements {
     /// Returns the index of a row's ledger. Its account is the owner's, unless a company listed the row.
     fn ledger(&mut self, row: &Row, owner: Option<&mut Owner>) -> usize {
         let written = if owner.is_some() { row.label("account") } else { "" };
-        let account = number(written);
+        let account = compact(written);
         let name = if account.is_empty() { &row.source } else { &account };
         if let Some(place) = self.places.get(name) {
             return *place;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use allod_formats::payee::{brands::Country, key};
 
-use super::row::label;
+use super::row::{compact, label};
 
 /// The length of the shortest IBAN. A shorter number may appear in a label by chance.
 const IBAN_MIN: usize = 15;
@@ -39,11 +39,6 @@ fn parts(text: &str) -> Vec<String> {
     key(text).split_whitespace().map(spelled).collect()
 }
 
-/// An account's number without spaces, in capitals.
-pub(super) fn number(text: &str) -> String {
-    text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_uppercase()).collect()
-}
-
 impl Owner {
     /// Adds a full name, given name first. A single word is ignored, since it identifies nobody.
     pub(super) fn add_name(&mut self, name: &str) {
@@ -57,7 +52,7 @@ impl Owner {
     }
 
     pub(super) fn add_account(&mut self, account: &str) {
-        let account = number(label(account));
+        let account = compact(label(account));
         let is_new = account.bytes().any(|letter| letter.is_ascii_digit()) && self.accounts.insert(account.clone());
         if is_new && account.len() >= IBAN_MIN && self.ibans.len() < SEARCHED_MAX {
             self.ibans.push(account);

@@ -7,14 +7,13 @@ mod timed;
 use std::collections::{BTreeMap, HashMap};
 
 use allod_formats::payee::key;
-use jiff::{Span, Timestamp, civil::Date, tz::TimeZone};
+use jiff::{Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 use self::timed::Counted;
 pub use self::timed::Reading;
-use super::{amount, day, row::Row};
+use super::{DAY_SECONDS, amount, day, row::Row, shifted};
 
-const DAY_SECONDS: i64 = 86_400;
 /// The shortest day, when clocks go forward.
 const SHORT_DAY_SECONDS: i64 = 23 * 3_600;
 /// A reading over more days than this is left out.
@@ -34,6 +33,12 @@ pub struct Usage {
     pub sources: BTreeMap<String, (Date, Date)>,
     /// For electricity in kWh, the finest readings that there are, oldest first. It is empty for other quantities.
     pub readings: Vec<Reading>,
+}
+
+impl Usage {
+    pub(crate) fn is_electricity(&self) -> bool {
+        self.group == "electricity" && self.unit == "kWh"
+    }
 }
 
 /// An interned name of a meter or a source, so that no name is copied for each day.
@@ -144,7 +149,7 @@ impl Meters {
     }
 
     fn count(&mut self, row: &Row, zone: &TimeZone, [group, unit]: [&str; 2], amount: Decimal) {
-        let second = |field| row.label(field).parse::<Timestamp>().ok().map(|at| at.as_second());
+        let second = |field| row.parse::<Timestamp>(field).map(|at| at.as_second());
         let span = second("from").map(|start| (start, second("to").unwrap_or(start).max(start + 1)));
         let days = span.map_or(1, |(start, end)| (end - start + DAY_SECONDS / 2) / DAY_SECONDS);
         // The date of a longer reading may be the day on which it was billed.
@@ -162,7 +167,7 @@ impl Meters {
         (made.shares, made.series) = (made.shares + shares, made.series + usize::from(is_new));
         let (meter, source) = (self.name(row.label("meter")), self.name(&row.source));
         let series = self.series.entry(of).or_default();
-        let on = |day: i64| first.saturating_add(Span::new().days(day));
+        let on = |day: i64| shifted(first, day);
         let last = on(days.max(1) - 1).min(self.today);
         let (from, to) = series.sources.entry(row.source.clone()).or_insert((first, last));
         (*from, *to) = (first.min(*from), last.max(*to));
@@ -193,9 +198,11 @@ impl Meters {
             }
             let total = |sides: &[Vec<Counted>; 2]| sides.iter().filter_map(|side| timed::total(side)).max();
             let days = counted.iter().map(|(day, sides)| (*day, total(sides).unwrap_or_default())).collect();
-            let is_electricity = group == "electricity" && unit == "kWh";
-            let readings = if is_electricity { timed::readings(counted, zone) } else { Vec::new() };
-            Usage { group, unit, days, sources, readings }
+            let mut usage = Usage { group, unit, days, sources, readings: Vec::new() };
+            if usage.is_electricity() {
+                usage.readings = timed::readings(counted, zone);
+            }
+            usage
         };
         self.series.into_iter().map(usage).collect()
     }

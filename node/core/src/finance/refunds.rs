@@ -4,10 +4,11 @@
 
 use std::collections::BTreeMap;
 
+use allod_formats::payee::category::{OTHER, TRANSFERS};
 use rust_decimal::Decimal;
 
 use super::{
-    INCOME, days_between,
+    INCOME, INSURANCE, SHOPPING, days_between,
     label::{self, Means},
     movement::{Ledger, Movement, Role},
 };
@@ -62,11 +63,11 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
             .collect();
         let amount = one.payment.amount;
         earlier.sort_by_key(|place| (left[*place] != amount, left[*place] < amount, std::cmp::Reverse(*place)));
-        let is_store = |best: usize| all[best].payment.category == "shopping" && !label::is_marketplace(&payee.key);
+        let is_store = |best: usize| all[best].payment.category == SHOPPING && !label::is_marketplace(&payee.key);
         let fits = |best: &usize| match one.label.is_refund {
             _ if is_sure => true,
             // An insurer calls it a refund when it pays a claim.
-            true if is_transfer && all[*best].payment.category == "insurance" => left[*best] == amount,
+            true if is_transfer && all[*best].payment.category == INSURANCE => left[*best] == amount,
             true => !is_transfer || earlier.iter().map(|place| left[*place]).sum::<Decimal>() >= amount,
             // A shop may also be an employer, or pay for what one sold there.
             false => left[*best] == amount || (left[*best] > amount && (!is_transfer || is_store(*best))),
@@ -114,7 +115,7 @@ fn card_ledgers(all: &[Movement], ledgers: &[Ledger]) -> Vec<bool> {
 }
 
 fn is_bought(category: &str) -> bool {
-    !matches!(category, "other" | "transfers" | "taxes" | "insurance" | "health" | "cash" | "bank" | "loans")
+    !matches!(category, OTHER | TRANSFERS | "taxes" | INSURANCE | "health" | "cash" | "bank" | "loans")
 }
 
 /// Returns the purchases from a payee and from those whose names begin alike, since a refund may omit or add the town.

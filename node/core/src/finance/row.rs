@@ -1,5 +1,7 @@
 //! A record in the form that finance and SQL queries read.
 
+use std::str::FromStr;
+
 use allod_protocol::{
     model::{limits::LABEL_MAX_BYTES, value::Type},
     sharing::gift::ID_PREFIX,
@@ -43,6 +45,16 @@ impl Row {
     pub fn is_given(&self) -> bool {
         self.id.starts_with(ID_PREFIX)
     }
+
+    /// Reads a field's label as a value. Returns `None` if it is missing or has another form.
+    pub fn parse<T: FromStr>(&self, field: &str) -> Option<T> {
+        self.label(field).parse().ok()
+    }
+
+    /// Whether the user typed this field.
+    pub fn is_typed(&self, field: &str) -> bool {
+        self.cells.iter().any(|cell| cell.is_typed && cell.field == field)
+    }
 }
 
 impl From<&ImportItem> for Row {
@@ -66,4 +78,9 @@ pub(crate) fn folder(source: &str) -> Option<&str> {
 #[must_use]
 pub fn label(text: &str) -> &str {
     &text[..text.floor_char_boundary(LABEL_MAX_BYTES)]
+}
+
+/// The letters and digits of an account's number or of a reference, in capitals.
+pub fn compact(text: &str) -> String {
+    text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_uppercase()).collect()
 }

@@ -140,6 +140,29 @@ pub struct Total<'b> {
     pub refunds: u64,
 }
 
+impl Total<'_> {
+    /// Counts one more amount.
+    pub fn add(&mut self, amount: Decimal) {
+        self.amount += amount;
+        self.count += 1;
+    }
+}
+
+/// Totals that are being added up, in the order of their period, currency and group.
+#[derive(Default)]
+pub struct Totals<'b>(BTreeMap<((Date, Date), &'b str, &'b str), Total<'b>>);
+
+impl<'b> Totals<'b> {
+    pub fn of(&mut self, period: (Date, Date), currency: &'b str, group: &'b str) -> &mut Total<'b> {
+        let zero = Total { period, currency, group, amount: Decimal::ZERO, count: 0, refunds: 0 };
+        self.0.entry((period, currency, group)).or_insert(zero)
+    }
+
+    pub fn into_vec(self) -> Vec<Total<'b>> {
+        self.0.into_values().collect()
+    }
+}
+
 #[derive(Clone, Copy)]
 enum List {
     Payments,
@@ -201,19 +224,15 @@ impl Sums {
 
 impl Monthly {
     fn of(payments: &[Payment]) -> Self {
-        let by_payee = summed(payments, (0..payments.len()).map(|place| alone(payments, place)), name);
+        let by_payee = summed(payments, (0..payments.len()).map(|place| alone(payments, place)), Payment::payee_name);
         let by_category = summed(payments, by_payee.iter().copied(), |_| "");
         let mut places: HashMap<&str, Vec<u32>> = HashMap::new();
         for (place, payment) in payments.iter().enumerate().filter(|(_, payment)| payment.payee.is_some()) {
-            places.entry(name(payment)).or_default().push(place as u32);
+            places.entry(payment.payee_name()).or_default().push(place as u32);
         }
         let places = places.into_iter().map(|(name, places)| (name.to_owned(), places)).collect();
         Self { by_category, by_payee, places }
     }
-}
-
-fn name(payment: &Payment) -> &str {
-    payment.payee.as_ref().map_or("", |payee| &payee.name)
 }
 
 fn alone(payments: &[Payment], place: usize) -> Sum {
@@ -252,7 +271,7 @@ impl Books {
         let (since, until) = (*filter.days.start(), *filter.days.end());
         let is_everybody = filter.payees.is_none() && filter.only.is_none();
         let is_monthly = step != Step::Day && is_everybody && since.day() == 1 && until == until.last_of_month();
-        let mut sums: BTreeMap<_, (Decimal, [u64; 2])> = BTreeMap::new();
+        let mut totals = Totals::default();
         for &list in filter.flow.lists() {
             let (payments, monthly) = (list.of(self), &self.sums.0[list as usize]);
             let mut add = |sum: Sum| {
@@ -261,12 +280,12 @@ impl Books {
                     let group = match group {
                         Group::Nothing => "",
                         Group::Category => line.category,
-                        Group::Payee => name(line.payment),
+                        Group::Payee => line.payment.payee_name(),
                     };
-                    let key = (step.around(line.payment.day), &*line.payment.currency, group);
-                    let (amount, counts) = sums.entry(key).or_default();
-                    *amount += line.amount;
-                    counts[usize::from(line.amount.is_sign_negative())] += u64::from(sum.count);
+                    let total = totals.of(step.around(line.payment.day), &line.payment.currency, group);
+                    total.amount += line.amount;
+                    let count = if line.amount.is_sign_negative() { &mut total.refunds } else { &mut total.count };
+                    *count += u64::from(sum.count);
                 }
             };
             if is_monthly {
@@ -276,15 +295,7 @@ impl Books {
                 self.places(list, filter).for_each(|place| add(alone(payments, place)));
             }
         }
-        let total = |((period, currency, group), (amount, [count, refunds])): (_, (_, [u64; 2]))| Total {
-            period,
-            currency,
-            group,
-            amount,
-            count,
-            refunds,
-        };
-        sums.into_iter().map(total).collect()
+        totals.into_vec()
     }
 
     /// Up to `limit` of the payments that pass the filter, newest first, after the first `skip`.

@@ -2,13 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::{Span, civil::Date};
+use allod_formats::payee::category::{OTHER, TRANSFERS};
+use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::{
     INCOME, days_between,
     label::{Label, Means, Party, card_marks},
     movement::{Ledger, Movement, Role},
+    shifted,
 };
 
 /// Two banks may book one transfer this many days apart, over a long weekend.
@@ -136,11 +138,7 @@ fn is_other(party: &Party) -> bool {
 /// Whether nothing in its label says what it bought. A transfer that names only a purpose may still be to oneself.
 fn is_plain(debit: &Movement) -> bool {
     let is_purpose = debit.payment.payee.as_ref().is_some_and(|payee| payee.is_charge() && payee.is_transfer);
-    is_purpose || matches!(debit.payment.category, "transfers" | "other")
-}
-
-fn shifted(day: Date, days: i64) -> Date {
-    day.saturating_add(Span::new().days(days))
+    is_purpose || matches!(debit.payment.category, TRANSFERS | OTHER)
 }
 
 /// Payments that may be those of one card.

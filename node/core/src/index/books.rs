@@ -4,7 +4,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::{Arc, Mutex, OnceLock, PoisonError},
+    sync::{Arc, Mutex, OnceLock},
 };
 
 use jiff::civil::Date;
@@ -14,7 +14,10 @@ use super::{
     encoding::{Record, as_str},
     table::Pages,
 };
-use crate::finance::{self, Books, corrections::MARKS, row::Row};
+use crate::{
+    finance::{self, Books, corrections::MARKS, row::Row},
+    system::locked,
+};
 
 /// The books of one day and one state of the records. They are made when they are first asked for.
 pub struct LazyBooks {
@@ -40,7 +43,7 @@ impl LazyBooks {
 
     /// The books. This blocks while they are being made.
     pub fn get(&self) -> Arc<Books> {
-        let mut snapshot = self.snapshot.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut snapshot = locked(&self.snapshot);
         if let Some(books) = self.made() {
             return books;
         }

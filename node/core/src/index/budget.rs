@@ -7,12 +7,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_protocol::{model::limits::LABEL_MAX_BYTES, sharing::gift::ID_PREFIX};
 
-use super::encoding::Record;
+use super::encoding::{MAIL_FIELDS, Record};
 
 /// The most that a field takes besides its texts.
 const FIELD_BYTES: usize = 20;
-/// The field that has a document's whole text, and the one that only a document from a mail has.
-pub(super) const MAIL_FIELDS: [&str; 2] = ["text", "received_at"];
 
 /// What is charged.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

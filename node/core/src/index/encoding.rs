@@ -22,10 +22,12 @@ use allod_protocol::{
 };
 use serde_json::{Value as Json, json};
 
-use super::{budget::MAIL_FIELDS, words};
+use super::words;
 
 /// Only this much of a text is searched, and kept of a value that awaits acceptance.
 pub(super) const TEXT_MAX_BYTES: usize = 4_096;
+/// The field that has a document's whole text, and the one that only a document from a mail has.
+pub(super) const MAIL_FIELDS: [&str; 2] = ["text", "received_at"];
 
 /// Fields by which a person would name a record, best first.
 const NAMES: [&str; 7] = ["name", "label", "title", "counterparty", "description", "given_name", "organisation"];

@@ -1,7 +1,7 @@
 //! Calls one market. Every answer is capped, and none is believed beyond what its messages prove.
 
 use std::{
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex},
     time::Duration,
 };
 
@@ -18,7 +18,7 @@ use crate::{
     failure::{Failure, NodeRefusal},
     http_client::{Connection, HttpCall, Reach, Route, WebError},
     lease::Lease,
-    system::{Environment, Instant},
+    system::{Environment, Instant, locked},
 };
 
 /// How long a call may take, beside the wait of a read. A market may have to fetch a domain's file first.
@@ -118,14 +118,14 @@ impl Client {
     /// Whether the market answered the last call, if that ended within this time.
     #[must_use]
     pub fn answered_within(&self, time: Duration) -> Option<bool> {
-        let last = *lock(&self.0.last);
+        let last = *locked(&self.0.last);
         last.filter(|(at, _)| at.elapsed() <= time).map(|(_, answered)| answered)
     }
 
     /// Whether the market refused a call within this time, for a limit that stops all our posts or boxes.
     #[must_use]
     pub fn was_limited_within(&self, time: Duration) -> bool {
-        lock(&self.0.limit).is_some_and(|at| at.elapsed() <= time)
+        locked(&self.0.limit).is_some_and(|at| at.elapsed() <= time)
     }
 
     /// Like [`Client::about`], but a market that takes longer than this counts as unreachable.
@@ -215,11 +215,11 @@ impl Client {
 
     fn noted<T>(&self, outcome: Result<T, MarketError>) -> Result<T, MarketError> {
         let answered = matches!(outcome, Ok(_) | Err(MarketError::Refused { .. }));
-        *lock(&self.0.last) = Some((Instant::now(), answered));
+        *locked(&self.0.last) = Some((Instant::now(), answered));
         if let Err(MarketError::Refused { code: ProblemCode::Limit, limit: Some(name) }) = &outcome
             && SILENCING.contains(&name.as_str())
         {
-            *lock(&self.0.limit) = Some(Instant::now());
+            *locked(&self.0.limit) = Some(Instant::now());
         }
         outcome
     }
@@ -239,10 +239,6 @@ fn route(access: &MarketAccess) -> Option<Route> {
         NamedBy::Us { proxy: None } => Some(Route::Default),
         NamedBy::Us { proxy: Some(proxy) } => Some(Route::Proxy(proxy.clone())),
     }
-}
-
-fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 fn parse_answer<T: DeserializeOwned>(status: u16, bytes: &[u8]) -> Result<T, MarketError> {

@@ -2,14 +2,17 @@
 
 use std::{
     collections::HashMap,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex},
 };
 
 use allod_protocol::model::market::{MarketAccess, NamedBy};
 use tokio::sync::watch;
 
 use super::client::Client;
-use crate::{lease::Lease, system::Environment};
+use crate::{
+    lease::Lease,
+    system::{Environment, locked},
+};
 
 /// Strangers name markets too. Beyond this many, the clients of those are dropped.
 const CACHED_MAX: usize = 64;
@@ -33,7 +36,7 @@ impl Clients {
     /// The client for this market. It contacts nobody yet.
     #[must_use]
     pub fn get(&self, access: &MarketAccess) -> Client {
-        let mut cached = self.cached.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut cached = locked(&self.cached);
         if cached.len() >= CACHED_MAX && !cached.contains_key(access) {
             cached.retain(|known, _| known.named_by != NamedBy::Others);
         }
@@ -45,13 +48,13 @@ impl Clients {
 
     /// Drops the clients that `stays` turns down, with their connections and proxy passwords, and wakes the watchers.
     pub fn retain(&self, stays: impl Fn(&MarketAccess) -> bool) {
-        self.cached.lock().unwrap_or_else(PoisonError::into_inner).retain(|access, _| stays(access));
+        locked(&self.cached).retain(|access, _| stays(access));
         self.changed.send_replace(());
     }
 
     /// Ends all contact: drops every client, and cuts the calls of those who still hold one.
     pub fn shut_down(&self) {
-        self.cached.lock().unwrap_or_else(PoisonError::into_inner).drain().for_each(|(_, client)| client.shut_down());
+        locked(&self.cached).drain().for_each(|(_, client)| client.shut_down());
         self.changed.send_replace(());
     }
 

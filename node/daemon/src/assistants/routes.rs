@@ -1,7 +1,5 @@
 //! Routes under `/v1/agents`, which connect, list and remove assistants.
 
-use std::sync::PoisonError;
-
 use allod_api::{
     AddAgent, AgentAskJson, AgentJson, AskDetailJson, DoneJson, Items, ListAgents, RUNS_HERE, RemoveAgent, Time,
 };
@@ -9,6 +7,7 @@ use allod_app::server::{Api, Proved, Reply, Routes};
 use allod_core::{
     assistant_folders::socket_path,
     failure::{Failure, NodeRefusal},
+    system::locked,
 };
 use allod_crypto::ProtectionKind;
 use allod_home::init::confirm_socket_path;
@@ -36,7 +35,7 @@ pub fn routes() -> Routes {
 }
 
 async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
-    if !api.node().gate().is_closed() {
+    if !api.node().gate.is_closed() {
         return Ok(Vec::new());
     }
     let (home, seen) = (api.home(), api.kept::<Seen>());
@@ -46,7 +45,7 @@ async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
         id: agent.relationship.long(),
         runs_at: agent.company.unwrap_or_else(|| RUNS_HERE.to_owned()),
         since: Time(since),
-        seen: seen.0.lock().unwrap_or_else(PoisonError::into_inner).contains(&AgentId::of(&agent.name)),
+        seen: locked(&seen.0).contains(&AgentId::of(&agent.name)),
         cut_off: check_passphrase_is_typed(api).err().map(|failure| failure.id.to_owned()),
         // Linux adds this word after an update has replaced the program.
         command: command.trim_end_matches(" (deleted)").to_owned(),
@@ -54,7 +53,7 @@ async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
         // Clients start their servers with few environment variables, so the home is always named.
         args: vec!["mcp".into(), agent.name, "--home".into(), home.display().to_string()],
     };
-    Ok(api.run(agent::List).await?.0.into_iter().map(json).collect())
+    Ok(api.output(agent::List).await?.into_iter().map(json).collect())
 }
 
 async fn named(api: &Api, name: &str) -> Result<AgentJson, Failure> {
@@ -85,8 +84,8 @@ pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) 
 
 /// Refuses to grant an assistant's ask without the passphrase, even from a signed-in page.
 pub async fn check_unproved_answer(api: &Api, ask: &str) -> Result<(), Failure> {
-    if api.node().gate().is_closed()
-        && let ((ask, _), _) = api.run(command::AskDetail { ask: ask.to_owned() }).await?
+    if api.node().gate.is_closed()
+        && let (ask, _) = api.output(command::AskDetail { ask: ask.to_owned() }).await?
         && asking(api, &ask).await?.is_some()
     {
         return Err(NodeRefusal::AgentGate {}.into());
@@ -100,7 +99,7 @@ async fn agent_list(api: Api, _: ListAgents) -> Reply<Items<AgentJson>> {
 
 async fn agent_add(api: Api, proved: Option<Extension<Proved>>, request: AddAgent) -> Reply<AgentJson> {
     let (node, name) = (api.node(), request.name.trim().nfc().collect::<String>());
-    if node.vault_file().read()?.protection() == ProtectionKind::None {
+    if node.vault_file.read()?.protection() == ProtectionKind::None {
         return Err(NodeRefusal::AgentUnprotected {}.into());
     }
     check_passphrase_is_typed(&api)?;
@@ -108,15 +107,15 @@ async fn agent_add(api: Api, proved: Option<Extension<Proved>>, request: AddAgen
     if !(1..=PETNAME_MAX_BYTES).contains(&runs_at.chars().count()) {
         return Err(NodeRefusal::AgentWhere { most: PETNAME_MAX_BYTES as u64 }.into());
     }
-    confirm_socket_path(&socket_path(node.home(), AgentId::of(&name)))?;
+    confirm_socket_path(&socket_path(&node.home, AgentId::of(&name)))?;
     if proved.is_none() {
         return Err(NodeRefusal::AgentGate {}.into());
     }
     let company = Some(runs_at).filter(|place| !WORDS_FOR_HERE.contains(&place.to_lowercase().as_str()));
     api.run(command::AddAgent { name: name.clone(), company }).await?;
-    api.kept::<Seen>().0.lock().unwrap_or_else(PoisonError::into_inner).remove(&AgentId::of(&name));
+    locked(&api.kept::<Seen>().0).remove(&AgentId::of(&name));
     sockets::update(&api)?;
-    Ok(named(&api, &name).await?)
+    named(&api, &name).await
 }
 
 async fn agent_remove(api: Api, RemoveAgent { name }: RemoveAgent) -> Reply<DoneJson> {

@@ -3,17 +3,13 @@
 //! A socket identifies its caller, and serves only the four tools. Each has its own folder, which remains while the
 //! node is stopped, so a sandbox can mount that folder once.
 
-use std::{
-    collections::BTreeMap,
-    fs,
-    sync::{Mutex, PoisonError},
-};
+use std::{collections::BTreeMap, fs, sync::Mutex};
 
 use allod_app::server::Api;
 use allod_core::{
     assistant_folders::{SOCKET, folders, socket_path},
     failure::Failure,
-    system::reached,
+    system::{locked, reached},
 };
 use allod_platform::home::{create_directory, own_user};
 use allod_protocol::sharing::agent::AgentId;
@@ -32,7 +28,7 @@ struct Served(Mutex<BTreeMap<AgentId, AbortHandle>>);
 
 /// Opens the sockets now, and keeps them in line with the assistants until the node stops.
 pub fn start(api: Api) {
-    let (mut agents, stopping) = (api.node().gate().agents.subscribe(), api.stopping());
+    let (mut agents, stopping) = (api.node().gate.agents.subscribe(), api.stopping());
     let look = move || {
         if let Err(failure) = update(&api) {
             tracing::warn!(id = failure.id, "an assistant's socket can't be opened");
@@ -51,9 +47,9 @@ pub fn start(api: Api) {
 
 /// Opens missing sockets, and removes those that belong to no assistant.
 pub fn update(api: &Api) -> Result<(), Failure> {
-    let (home, served) = (api.node().home(), api.kept::<Served>());
-    let mut served = served.0.lock().unwrap_or_else(PoisonError::into_inner);
-    let agents = api.node().gate().agents.borrow().clone();
+    let (home, served) = (&api.node().home, api.kept::<Served>());
+    let mut served = locked(&served.0);
+    let agents = api.node().gate.agents.borrow().clone();
     served
         .extract_if(.., |id, _| !agents.contains(id) || !socket_path(home, *id).exists())
         .for_each(|(_, task)| task.abort());

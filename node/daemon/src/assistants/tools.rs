@@ -6,12 +6,15 @@
 
 use std::{
     collections::BTreeSet,
-    sync::{Mutex, PoisonError, atomic::Ordering},
+    sync::{Mutex, atomic::Ordering},
     time::Duration,
 };
 
 use allod_app::server::{Api, input::Whole};
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    system::locked,
+};
 use allod_formats::time_text::known_time;
 use allod_messages::assistants::{
     denied::{BAD_ARGUMENTS, BAD_FIELDS, Denied, TOO_MANY},
@@ -34,8 +37,7 @@ use allod_protocol::{
     step::command::{self, AskState, AskView, Command, Lending, Mode, Why},
 };
 use axum::{Extension, Json, Router, extract::State, http::Uri, routing::post};
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde::{Deserialize, Serialize};
 
 use super::{preferences, summary};
 use crate::HasNode;
@@ -70,6 +72,36 @@ struct GiveBack {
     ask: Option<String>,
 }
 
+#[derive(Serialize)]
+#[serde(untagged)]
+enum ToolAnswer {
+    Asked { ask: String, next: &'static str },
+    Lent { asks: Vec<ListedAsk>, fields: Vec<LentField> },
+    Read { values: Vec<ReadValue> },
+    GivenBack { given_back: BTreeSet<String> },
+}
+
+#[derive(Serialize)]
+struct ListedAsk {
+    ask: String,
+    state: &'static str,
+}
+
+#[derive(Serialize)]
+struct LentField {
+    field: String,
+    purpose: String,
+    until: Option<String>,
+}
+
+#[derive(Serialize)]
+struct ReadValue {
+    field: String,
+    value: String,
+    at: String,
+    source: &'static str,
+}
+
 #[derive(Clone)]
 struct Caller {
     api: Api,
@@ -85,9 +117,9 @@ async fn call(
     State(caller): State<Caller>,
     uri: Uri,
     Extension(Whole(body)): Extension<Whole>,
-) -> Result<Json<Value>, Denied> {
+) -> Result<Json<ToolAnswer>, Denied> {
     check_passphrase_is_typed(&caller.api)?;
-    caller.api.kept::<Seen>().0.lock().unwrap_or_else(PoisonError::into_inner).insert(caller.id);
+    locked(&caller.api.kept::<Seen>().0).insert(caller.id);
     summary::sweep(caller.api.clone()).await;
     let answer = match uri.path() {
         "/ask" => caller.ask(serde_json::from_slice(&body)?).await,
@@ -101,10 +133,10 @@ async fn call(
 
 impl Caller {
     async fn run<C: Command>(&self, command: C) -> Result<C::Output, Failure> {
-        Ok(self.api.run(command::AsAgent(self.id, command)).await?.0)
+        self.api.output(command::AsAgent(self.id, command)).await
     }
 
-    async fn ask(&self, ask: Ask) -> Result<Value, Denied> {
+    async fn ask(&self, ask: Ask) -> Result<ToolAnswer, Denied> {
         let (now, reason) = (self.api.now(), visible(&ask.reason).trim().to_owned());
         let span = ask.minutes.map_or(AGENT_LOAN, |minutes| Duration::from_secs(60) * minutes);
         if span.is_zero() || span > AGENT_LOAN_MAX || !(1..=REASON_MAX_CHARS).contains(&reason.chars().count()) {
@@ -130,24 +162,24 @@ impl Caller {
         }
         let command = command::Ask { lending, optional: Vec::new(), reason: Some(reason), benefit: None };
         let ask = self.run(command).await?;
-        Ok(json!({
-            "ask": ask,
-            "next": "Tell the person that a question waits in Allod. They answer there, not in this chat. \
-                Then call lent.",
-        }))
+        let next = "Tell the person that a question waits in Allod. They answer there, not in this chat. \
+                    Then call lent.";
+        Ok(ToolAnswer::Asked { ask, next })
     }
 
-    async fn lent(&self) -> Result<Value, Denied> {
+    async fn lent(&self) -> Result<ToolAnswer, Denied> {
         let (asks, loans) = self.run(Borrowed).await?;
         let asks = asks.iter().enumerate().filter(|(place, ask)| *place < ASKS_LISTED || is_running(ask, &loans));
-        let asks = asks.map(|(_, ask)| json!({ "ask": ask.ask, "state": ask.state.as_str() }));
-        let fields = loans.iter().map(|loan| {
-        json!({ "field": loan.field, "purpose": loan.purpose.as_str(), "until": loan.until.map(known_time) })
+        let asks = asks.map(|(_, ask)| ListedAsk { ask: ask.ask.clone(), state: ask.state.as_str() });
+        let fields = loans.iter().map(|loan| LentField {
+            field: loan.field.clone(),
+            purpose: loan.purpose.as_str().to_owned(),
+            until: loan.until.map(known_time),
         });
-        Ok(json!({ "asks": Vec::from_iter(asks), "fields": Vec::from_iter(fields) }))
+        Ok(ToolAnswer::Lent { asks: asks.collect(), fields: fields.collect() })
     }
 
-    async fn read(&self, read: Read) -> Result<Value, Denied> {
+    async fn read(&self, read: Read) -> Result<ToolAnswer, Denied> {
         let (mut paths, (asks, loans)) = (paths(&read.fields)?, self.run(Borrowed).await?);
         let loan = |path: &FieldPath| loans.iter().find(|loan| loan.field == path.text());
         // Fields that are not lent go first, so the engine refuses them before any other field counts as read.
@@ -168,19 +200,19 @@ impl Caller {
             let source = if is_computed {
                 SOURCE_COMPUTED
             } else {
-                let (own, _) = self.api.run(command::Get::new(paths, None)).await?;
+                let own = self.api.output(command::Get::new(paths, None)).await?;
                 let is_of_all = |source: &&str| own.iter().all(|field| field.source == *source);
                 [SOURCE_TYPED, SOURCE_COMPUTED].into_iter().find(is_of_all).unwrap_or("imported")
             };
-            values.extend(fields.iter().map(|field| {
+            values.extend(fields.into_iter().map(|field| {
                 let value = handed(&allod_formats::json::to_json(&field.value));
-                json!({ "field": field.path, "value": value, "at": known_time(field.at), "source": source })
+                ReadValue { field: field.path, value, at: known_time(field.at), source }
             }));
         }
-        Ok(json!({ "values": values }))
+        Ok(ToolAnswer::Read { values })
     }
 
-    async fn give_back(&self, give_back: GiveBack) -> Result<Value, Denied> {
+    async fn give_back(&self, give_back: GiveBack) -> Result<ToolAnswer, Denied> {
         let (mut asks, loans) = self.run(Borrowed).await?;
         if let Some(id) = give_back.ask.filter(|id| !id.is_empty()) {
             asks.retain(|ask| ask.ask.starts_with(&id));
@@ -192,14 +224,16 @@ impl Caller {
         }
         let mut fields = BTreeSet::new();
         for ask in asks.into_iter().filter(|ask| is_running(ask, &loans)) {
-            fields.extend(loans.iter().filter(|loan| ask.grant.as_ref() == Some(&loan.grant)).map(|loan| &loan.field));
+            fields.extend(
+                loans.iter().filter(|loan| ask.grant.as_ref() == Some(&loan.grant)).map(|loan| loan.field.clone()),
+            );
             match ask.grant {
                 Some(grant) => self.run(command::GiveBack { grant }).await?,
                 None => self.run(command::WithdrawAsk { ask: ask.ask }).await?,
             }
         }
         summary::sweep(self.api.clone()).await;
-        Ok(json!({ "given_back": fields }))
+        Ok(ToolAnswer::GivenBack { given_back: fields })
     }
 }
 
@@ -225,8 +259,8 @@ pub fn check_passphrase_is_typed(api: &Api) -> Result<(), Failure> {
     if preferences::of(api).uses_keyring() {
         return Err(NodeRefusal::AgentKeyring {}.into());
     }
-    let service = Autostart::of(node.home(), &node.settings().node).and_then(|entry| entry.text());
-    if node.gate().from_file.load(Ordering::Relaxed) || service.is_some_and(|text| text.contains("--passphrase-file")) {
+    let service = Autostart::of(&node.home, &node.settings.node).and_then(|entry| entry.text());
+    if node.gate.from_file.load(Ordering::Relaxed) || service.is_some_and(|text| text.contains("--passphrase-file")) {
         return Err(NodeRefusal::AgentFile {}.into());
     }
     Ok(())

@@ -9,6 +9,7 @@ use std::{
     time::Duration,
 };
 
+use allod_formats::time_text::{from_jiff, to_jiff};
 use allod_home::{backup::BackupFile, disk_space::Space};
 use allod_protocol::model::time::Timestamp;
 use serde::{Deserialize, Serialize};
@@ -40,8 +41,7 @@ impl Folder {
         let time = |name: &str| {
             let time =
                 jiff::civil::DateTime::strptime(TIME, name.strip_prefix("allod-")?.strip_suffix(&ending)?).ok()?;
-            let millis = jiff::tz::TimeZone::UTC.to_timestamp(time).ok()?.as_millisecond();
-            Some(Timestamp::from_millis(millis.try_into().ok()?))
+            from_jiff(jiff::tz::TimeZone::UTC.to_timestamp(time).ok()?)
         };
         let mut all = Vec::new();
         for entry in fs::read_dir(&self.path)? {
@@ -76,8 +76,7 @@ impl Folder {
     }
 
     fn file(&self, at: Timestamp) -> io::Result<PathBuf> {
-        let millis = i64::try_from(at.as_millis()).map_err(io::Error::other)?;
-        let time = jiff::Timestamp::from_millisecond(millis).map_err(io::Error::other)?.strftime(TIME);
+        let time = to_jiff(at).ok_or(io::ErrorKind::Other)?.strftime(TIME);
         Ok(self.path.join(format!("allod-{time}-{:08x}.backup", self.mark)))
     }
 

@@ -1,6 +1,6 @@
 //! Routes under `/v1/backups`, which choose the folder for daily backups and show what is in it.
 
-use std::{path::Path, sync::PoisonError};
+use std::path::Path;
 
 use allod_api::{
     BACKUP_KEEP_DAYS, BACKUP_KEEP_DAYS_MAX, BACKUP_RECENT_DAYS, BackupFileJson, BackupsJson, ScheduleBackups,
@@ -11,9 +11,10 @@ use allod_core::{
     computer::blocking,
     doctor::Check,
     failure::{Failure, NodeRefusal},
+    system::locked,
 };
 use allod_platform::{disk, file::canonical, home::replace_file};
-use allod_protocol::model::refusal::Fact;
+use allod_protocol::model::refusal::{Code, Fact};
 use rand_core::Rng;
 
 use super::{
@@ -35,7 +36,7 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
         return Ok(BackupsJson { before_restore: before.map(|one| one.path.display().to_string()), ..shown });
     };
     shown.holds_until = schedule::holds_until(&api).await.map(Time);
-    shown.problem = api.kept::<Work>().failure.lock().unwrap_or_else(PoisonError::into_inner).clone();
+    shown.problem = locked(&api.kept::<Work>().failure).clone();
     let home = api.home().to_owned();
     let look = move || {
         let file = |saved: SavedBackup| BackupFileJson {
@@ -51,7 +52,7 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
         shown.same_disk = disk::is_same(&folder.path, &home);
         Ok(shown)
     };
-    Ok(blocking(look).await?)
+    blocking(look).await
 }
 
 /// Checks that there is a recent backup. A home that was set up today has none yet, which is said but passes.
@@ -59,8 +60,7 @@ pub async fn examine(api: &Api) -> Option<Check> {
     let last = api.row::<Schedule>().await.ok().filter(|_| api.node().shard.is_none())?.last;
     let shown = backups_show(api.clone(), ShowBackups::new()).await.ok()?;
     if let Some((folder, why)) = shown.folder.zip(shown.problem) {
-        let facts = vec![("folder", Fact::Text(folder)), ("why", Fact::Text(why))];
-        return Some(Check { name: "backup", ok: false, id: "node-backup-folder", facts });
+        return Some(Check::bad("backup", "node-backup-folder").text("folder", folder).text("why", why));
     }
     let settings = api.home().join(allod_home::config::FILE).metadata().and_then(|file| file.modified());
     let is_new = settings.is_ok_and(|at| at.elapsed().is_ok_and(|age| age < DAY));
@@ -75,16 +75,20 @@ pub async fn examine(api: &Api) -> Option<Check> {
 async fn backups_set(api: Api, request: ScheduleBackups) -> Reply<BackupsJson> {
     let keep_days = request.keep.unwrap_or(BACKUP_KEEP_DAYS);
     if !(1..=BACKUP_KEEP_DAYS_MAX).contains(&keep_days) {
-        return Err(bad_parameter("keep", "is not between 1 and 90").into());
+        return Err(bad_parameter("keep", "is not between 1 and 90"));
     }
     if request.folder.trim().is_empty() {
-        return Err(bad_parameter("folder", "is empty").into());
+        return Err(bad_parameter("folder", "is empty"));
     }
-    let refused = |why: &str| NodeRefusal::BackupFolder { folder: request.folder.clone(), why: why.to_owned() };
+    // Naming a wrong folder is the caller's mistake, unlike a folder that fails when it is written to.
+    let refused = |why: &str| Failure {
+        code: Code::Usage,
+        ..NodeRefusal::BackupFolder { folder: request.folder.clone(), why: why.to_owned() }.into()
+    };
     let path = Some(Path::new(&request.folder)).filter(|path| path.is_absolute() && path.is_dir());
     let path = path.and_then(|path| canonical(path).ok()).ok_or_else(|| refused("missing"))?;
     if canonical(api.home()).is_ok_and(|home| path.starts_with(home)) {
-        return Err(refused("inside").into());
+        return Err(refused("inside"));
     }
     let choose = |own: Api| async move {
         let (api, work) = (&own, own.kept::<Work>());

@@ -12,7 +12,7 @@ use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
     limits::BACKUPS_MAX,
-    system::reached,
+    system::locked,
 };
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
@@ -113,10 +113,7 @@ pub async fn keep_saving(api: Api) {
             }
         }
     };
-    tokio::select! {
-        () = saving => {}
-        () = reached(api.stopping()) => {}
-    }
+    api.until_stopped(saving).await;
 }
 
 /// Looks at the folder now, as after unlocking.
@@ -167,5 +164,5 @@ pub async fn in_folder<T: Send + 'static>(
 }
 
 pub fn remember(api: &Api, why: Option<&str>) {
-    *api.kept::<Work>().failure.lock().unwrap_or_else(std::sync::PoisonError::into_inner) = why.map(str::to_owned);
+    *locked(&api.kept::<Work>().failure) = why.map(str::to_owned);
 }

@@ -91,7 +91,7 @@ async fn refusal(node: &Node) -> Failure {
     // The command line prompts only if it sees an assistant's folder. This has the folder recreated if somebody deleted
     // it.
     node.gate.agents.send_modify(|_| ());
-    match node.engine().store().await {
+    match node.engine.store().await {
         Some(store) if store.locked => Refusal::Locked {}.into(),
         _ => NodeRefusal::AgentGate {}.into(),
     }

@@ -70,9 +70,8 @@ impl Socket {
     /// holds the home's lock.
     pub fn bind(path: &Path) -> Result<Self, Failure> {
         allod_home::init::confirm_socket_path(path)?;
-        let shown = || path.display().to_string();
-        let listener =
-            Listener::bind(path).map_err(|error| NodeRefusal::HomeIo { path: shown(), detail: error.to_string() })?;
+
+        let listener = Listener::bind(path).map_err(|error| Failure::io(path, &error))?;
         Ok(Self { listener, gone: Arc::default() })
     }
 

@@ -10,8 +10,8 @@ use std::io::{self, Read, Seek};
 use zip::ZipArchive;
 
 use super::{
-    LooksLike,
-    detect::{self, WORKBOOK},
+    LooksLike, detect,
+    detect::WORKBOOK,
     health,
     limits::{ARCHIVE_MAX_BYTES, FILE_MAX_BYTES, RATIO_MAX, SNIFF_MAX_BYTES},
     mail::Survey,
@@ -64,7 +64,7 @@ impl UnpackBudget {
                 Err(_) => LooksLike::Damaged,
             }),
             None if health::is_medical_record(&name) => Some(LooksLike::MedicalRecord),
-            None if health::is_export(&bytes, &name) => {
+            None if detect::is_health_export(&bytes, &name) => {
                 let condensed = health::condense(&mut bytes.chain(&mut file));
                 // The checksum is compared at the member's end.
                 match condensed.and_then(|condensed| io::copy(&mut file, &mut io::sink()).map(|_| condensed)) {

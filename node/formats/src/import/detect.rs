@@ -4,7 +4,7 @@ use std::{io::Cursor, path::Path};
 
 use zip::ZipArchive;
 
-use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, paper, text, vcard};
+use super::{Format, LooksLike, limits::SNIFF_MAX_BYTES, paper, signature::signature, text, vcard};
 
 /// The part that makes a ZIP archive a workbook.
 pub(super) const WORKBOOK: &str = "xl/workbook.xml";
@@ -73,28 +73,6 @@ fn sample(bytes: &[u8]) -> String {
     text.trim_start_matches('\u{feff}').to_owned()
 }
 
-pub(super) fn signature(bytes: &[u8]) -> Option<LooksLike> {
-    const KNOWN: [(&[u8], LooksLike); 8] = [
-        (b"%PDF", LooksLike::Pdf),
-        (b"PK\x03\x04", LooksLike::Zip),
-        (b"\x1f\x8b", LooksLike::Gzip),
-        (b"\x89PNG", LooksLike::Picture),
-        (b"\xff\xd8\xff", LooksLike::Picture),
-        (b"GIF8", LooksLike::Picture),
-        (b"SQLite format 3", LooksLike::Sqlite),
-        (b"\xd0\xcf\x11\xe0", LooksLike::OldOffice),
-    ];
-    if bytes.iter().all(u8::is_ascii_whitespace) {
-        return Some(LooksLike::Empty);
-    }
-    if let Some((_, what)) = KNOWN.iter().find(|(magic, _)| bytes.starts_with(magic)) {
-        return Some(*what);
-    }
-    let utf_16 = !text::encoding(bytes).0.is_ascii_compatible();
-    let head = &bytes[..bytes.len().min(SNIFF_MAX_BYTES)];
-    (!utf_16 && head.contains(&0)).then_some(LooksLike::Binary)
-}
-
 fn prefix(text: &str) -> Option<LooksLike> {
     const KNOWN: [(&str, LooksLike); 2] = [("ALLOD:", LooksLike::Invitation), ("<", LooksLike::Markup)];
     if text.starts_with("From ") && text.contains("\nFrom:") {
@@ -106,6 +84,12 @@ fn prefix(text: &str) -> Option<LooksLike> {
 
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {
     ZipArchive::new(Cursor::new(bytes)).is_ok_and(|archive| archive.index_for_name(WORKBOOK).is_some())
+}
+
+/// Whether a file that begins like this is the XML of an export of Apple Health.
+pub(super) fn is_health_export(beginning: &[u8], name: &str) -> bool {
+    let beginning = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
+    super::health::may_be_export(beginning, name) && format(beginning, "") == Ok(Format::AppleHealth)
 }
 
 #[cfg(test)]

@@ -26,9 +26,7 @@ pub use self::{
     merge::merge,
     series::{Device, KIND, Series},
 };
-use super::{
-    Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason, budget::label, limits::SNIFF_MAX_BYTES,
-};
+use super::{Collected, Encoded, Format, Hints, ImportError, Notes, Position, Reason, budget::label};
 
 /// How a condensed export begins. It passes only between processes of one program, and is never stored.
 const CONDENSED: &[u8] = b"\0Allod: condensed health 1\0";
@@ -66,13 +64,9 @@ pub(super) fn is_condensed(bytes: &[u8]) -> bool {
     bytes.starts_with(CONDENSED)
 }
 
-/// Whether a file that begins like this is the XML of an export. A document's original is never taken for one.
-pub(super) fn is_export(beginning: &[u8], name: &str) -> bool {
-    let beginning = &beginning[..beginning.len().min(SNIFF_MAX_BYTES)];
-    !is_condensed(beginning)
-        && !crate::export::is_original(name)
-        && export::root(beginning).is_some()
-        && super::detect::format(beginning, "") == Ok(Format::AppleHealth)
+/// Whether a file that begins like this may be the XML of an export. A document's original is never taken for one.
+pub(super) fn may_be_export(beginning: &[u8], name: &str) -> bool {
+    !is_condensed(beginning) && !crate::export::is_original(name) && export::root(beginning).is_some()
 }
 
 /// Whether a member of an archive is an electrocardiogram or a clinic's record, which look like any table or JSON.

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     Archive, LooksLike, Member,
     archive::{arriving, unreadable},
-    health,
+    detect, health,
     limits::{FILE_MAX_BYTES, MEMBER_NAME_MAX_BYTES, OPENING, SENDER_MAX_BYTES, SENDERS_MAX, SNIFF_MAX_BYTES},
     mail::{self, Sender, Survey},
 };
@@ -148,7 +148,7 @@ fn work(parent: &Parent) -> io::Result<()> {
         };
         return parent.send_json(&Look::Mail).and_then(|()| send_survey(parent, &survey));
     }
-    if what.is_none() && health::is_export(&beginning, &name) {
+    if what.is_none() && detect::is_health_export(&beginning, &name) {
         let Ok(bytes) = health::condense(&mut beginning.chain(file)) else {
             return parent.send_json(&Look::Plain(Some(LooksLike::Damaged)));
         };

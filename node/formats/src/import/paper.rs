@@ -25,8 +25,8 @@ pub use self::confined::*;
 pub(super) use self::invoice::{is_cii, is_ubl};
 pub use super::limits::PAPER_MAX_BYTES;
 use super::{
-    Encoded, Format, Hints, ImportError, ImportItem, Imported, LooksLike, Notes, budget::label, detect,
-    limits::PAPER_TEXT_MAX_BYTES, words::is_code,
+    Encoded, Format, Hints, ImportError, ImportItem, Imported, LooksLike, Notes, budget::label,
+    limits::PAPER_TEXT_MAX_BYTES, signature::signature, words::is_code,
 };
 use crate::text::{plain, plain_lines};
 
@@ -229,7 +229,7 @@ fn imported(bytes: &[u8], paper: Option<Paper>) -> Result<Encoded, ImportError> 
         return Err(ImportError::PaperTooLarge { bytes: bytes.len() });
     }
     let Some(paper) = paper else {
-        let looks_like = detect::signature(bytes).unwrap_or(LooksLike::NoInvoice);
+        let looks_like = signature(bytes).unwrap_or(LooksLike::NoInvoice);
         return Err(ImportError::NothingFound { looks_like, skipped: Vec::new() });
     };
     let records = [paper.item()].into_iter().collect();

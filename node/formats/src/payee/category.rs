@@ -1,8 +1,4 @@
-//! The categories of spending, and how those that a bank's file gives translate into them.
-
-use std::sync::LazyLock;
-
-use super::trades::{self, Keywords};
+//! The categories of spending, and how merchant category codes translate into them.
 
 /// What money can be spent on.
 pub const ALL: [&str; 19] = [
@@ -33,23 +29,10 @@ pub const CARD: &str = "card";
 /// A payment about which nothing is known.
 pub const OTHER: &str = "other";
 
-static HEADINGS: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/headings.txt")));
-
 /// The category with exactly this id: one of [`ALL`], [`TRANSFERS`], [`CARD`] or [`OTHER`].
 #[must_use]
 pub fn named(id: &str) -> Option<&'static str> {
     ALL.into_iter().chain([TRANSFERS, CARD, OTHER]).find(|category| *category == id)
-}
-
-/// The category for a bank's or a person's own heading, such as `Lebensmittel`, or for a merchant category code.
-#[must_use]
-pub fn of_heading(text: &str) -> Option<&'static str> {
-    match text.trim() {
-        "" => None,
-        code if code.len() == 4 && code.bytes().all(|byte| byte.is_ascii_digit()) => of_code(code.parse().ok()?),
-        id if ALL.contains(&id) => named(id),
-        text => HEADINGS.find(text).map_or_else(|| trades::of_purpose(text), |found| found.category),
-    }
 }
 
 /// The category for a merchant category code of ISO 18245. Codes for transfers and for "anything else" have none.
@@ -81,6 +64,7 @@ pub fn of_code(code: u16) -> Option<&'static str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::payee::trades::of_heading;
 
     #[test]
     fn codes_and_headings_lead_to_known_categories() {

@@ -154,7 +154,7 @@ impl Guess {
             .or(at_terminal.filter(|_| cut.sort == Sort::Name && told == Some(Means::Card)));
         let is_sent = is_transfer || cut.sort == Sort::Person;
         let fallback = if is_sent && !cut.is_firm { category::TRANSFERS } else { category::OTHER };
-        let category = category::of_heading(texts.heading).or(guessed).unwrap_or(fallback);
+        let category = trades::of_heading(texts.heading).or(guessed).unwrap_or(fallback);
         let payee = kind(&cut, told, is_field, texts.has_account)
             .filter(|_| !cut.name.is_empty() || cut.brand.is_some())
             .map(|kind| {

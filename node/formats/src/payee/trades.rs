@@ -20,6 +20,20 @@ const STREET_AFTER: [&str; 9] = ["street", "road", "rd", "lane", "ave", "blvd", 
 
 static TRADES: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/trades.txt")));
 static PURPOSES: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/purposes.txt")));
+static HEADINGS: LazyLock<Keywords> = LazyLock::new(|| Keywords::read(include_str!("trades/headings.txt")));
+
+/// The category for a bank's or a person's own heading, such as `Lebensmittel`, or for a merchant category code.
+#[must_use]
+pub fn of_heading(text: &str) -> Option<&'static str> {
+    match text.trim() {
+        "" => None,
+        code if code.len() == 4 && code.bytes().all(|byte| byte.is_ascii_digit()) => {
+            category::of_code(code.parse().ok()?)
+        }
+        id if category::ALL.contains(&id) => category::named(id),
+        text => HEADINGS.find(text).map_or_else(|| of_purpose(text), |found| found.category),
+    }
+}
 
 /// The category of the trade that a name mentions. Streets and the towns that are known are passed over.
 #[must_use]

@@ -18,7 +18,8 @@ pub fn examine(home: &Path, settings: &Settings) -> Vec<Check> {
     let Some(postgres) = &settings.store.postgres else { return Vec::new() };
     let open = database::open_to_others(&postgres.url_file, &postgres.secret_file);
     let open = open.iter().map(|path| Check::bad("vault", "doctor-file-open").text("path", path.to_string_lossy()));
-    let found = examine_database(home, settings, postgres).unwrap_or_else(|failure| vec![failed("postgres", failure)]);
+    let found =
+        examine_database(home, settings, postgres).unwrap_or_else(|failure| vec![Check::failed("postgres", failure)]);
     open.chain(found).collect()
 }
 
@@ -42,7 +43,7 @@ fn examine_database(home: &Path, settings: &Settings, postgres: &PostgresSetting
             _ => Ok(Check::ok("shard", "doctor-shard-ok").number("shard", number.into())),
         }
     };
-    let own = own().unwrap_or_else(|failure| failed("shard", failure));
+    let own = own().unwrap_or_else(|failure| Check::failed("shard", failure));
     let (back, rest): (Vec<_>, Vec<_>) = rows.iter().cloned().partition(went_back);
     let listed = |id, rows: Vec<ShardRow>| {
         let numbers = Vec::from_iter(rows.iter().map(|row| row.shard.to_string()));
@@ -82,10 +83,6 @@ fn replicas(Replicas { following, synchronous, is_waited_for, is_synced }: Repli
         _ => Check::bad(NAME, "doctor-replicas-behind"),
     };
     check.number("count", following.unsigned_abs())
-}
-
-fn failed(name: &'static str, failure: Failure) -> Check {
-    Check { name, ok: false, id: failure.id, facts: failure.facts }
 }
 
 #[cfg(test)]

@@ -1,10 +1,5 @@
 //! Opens and closes boxes, posts to them and reads them.
 
-use std::{
-    collections::HashMap,
-    sync::{Arc, Mutex},
-};
-
 use allod_core::market::json::{ANSWER_BODIES_BYTES, BoxPage, Item, Mail};
 use allod_protocol::{
     model::{market::BoxName, time::Timestamp},
@@ -15,7 +10,6 @@ use allod_protocol::{
 };
 use data_encoding::{BASE64, HEXLOWER};
 use rusqlite::params;
-use tokio::sync::Notify;
 
 use super::ledger::{Ledger, millis, registered};
 use crate::{
@@ -24,7 +18,7 @@ use crate::{
         RESERVED_SLOTS, SHORT_FRAME_BYTES, SLOTS_A_BOX, WEIGHT_MIN_BYTES,
     },
     notice::claim,
-    quota::{Address, locked},
+    quota::Address,
     refusal::{Answer, Refusal},
 };
 
@@ -279,41 +273,4 @@ impl Room {
 
 pub(super) fn item(id: [u8; 16], body: &[u8]) -> Item {
     Item { id: HEXLOWER.encode(&id), body: BASE64.encode(body) }
-}
-
-/// The reads that wait, by the boxes that they watch.
-#[derive(Clone, Default)]
-pub(crate) struct Watchers(Arc<Mutex<HashMap<BoxName, Vec<Arc<Notify>>>>>);
-
-/// One waiting read. Dropping it ends the watching.
-pub(crate) struct Watch {
-    watchers: Watchers,
-    names: Vec<BoxName>,
-    pub(crate) woken: Arc<Notify>,
-}
-
-impl Watchers {
-    pub(crate) fn watch(&self, names: Vec<BoxName>) -> Watch {
-        let (woken, mut all) = (Arc::<Notify>::default(), locked(&self.0));
-        names.iter().for_each(|name| all.entry(*name).or_default().push(Arc::clone(&woken)));
-        Watch { watchers: self.clone(), names, woken }
-    }
-
-    /// This may come before the commit, since the reads that it causes run on the same thread afterwards.
-    fn wake(&self, name: BoxName) {
-        locked(&self.0).get(&name).into_iter().flatten().for_each(|woken| woken.notify_one());
-    }
-}
-
-impl Drop for Watch {
-    fn drop(&mut self) {
-        let mut all = locked(&self.watchers.0);
-        for name in &self.names {
-            let Some(waiting) = all.get_mut(name) else { continue };
-            waiting.retain(|other| !Arc::ptr_eq(other, &self.woken));
-            if waiting.is_empty() {
-                all.remove(name);
-            }
-        }
-    }
 }

@@ -9,7 +9,6 @@ use std::{
 
 use allod_protocol::model::{market::BoxName, time::Timestamp};
 
-use super::ledger::micros;
 use crate::{
     limits::{BOX_BYTES, FRAME_BYTES, FRAME_LIFE, SENDER_FRAME_BYTES, SENDER_FRAMES, WEIGHT_MIN_BYTES},
     quota::{Address, Pool, Share},
@@ -95,4 +94,8 @@ impl Frames {
     pub(super) fn of(&self, name: BoxName, now: Timestamp) -> impl Iterator<Item = &Frame> {
         self.boxes.get(&name).into_iter().flatten().filter(move |frame| frame.until > now)
     }
+}
+
+pub(super) fn micros(time: Timestamp) -> i64 {
+    i64::try_from(time.as_millis()).unwrap_or(i64::MAX).saturating_mul(1_000)
 }

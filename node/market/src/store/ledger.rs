@@ -19,7 +19,10 @@ use rand_core::Rng as _;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params, types::FromSql};
 use tokio::sync::Notify;
 
-use super::{boxes::Watchers, frames::Frames};
+use super::{
+    frames::{Frames, micros},
+    watchers::Watchers,
+};
 use crate::{
     limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS, WEIGHT_MIN_BYTES},
     outside::Outside,
@@ -267,10 +270,6 @@ fn create(db: &Connection, url: &MarketUrl) -> rusqlite::Result<()> {
 
 pub(super) fn millis(time: Timestamp) -> i64 {
     i64::try_from(time.as_millis()).unwrap_or(i64::MAX)
-}
-
-pub(super) fn micros(time: Timestamp) -> i64 {
-    millis(time).saturating_mul(1_000)
 }
 
 pub(super) fn timestamp(millis: i64) -> Timestamp {

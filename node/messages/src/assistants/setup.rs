@@ -1,7 +1,7 @@
 //! The settings and commands that make an assistant's program start `allod mcp`.
 
 use allod_api::AgentJson;
-use serde_json::json;
+use serde_json::Value;
 
 use crate::for_shell;
 
@@ -9,7 +9,11 @@ use crate::for_shell;
 /// the command for Claude Code, and the command for Codex.
 pub fn snippets(agent: &AgentJson) -> [String; 4] {
     let file = |top: &str, kind: &str| {
-        let server = format!("{kind}\"command\": {},\n      \"args\": {}", json!(agent.command), json!(agent.args));
+        let server = format!(
+            "{kind}\"command\": {},\n      \"args\": {}",
+            Value::from(&*agent.command),
+            Value::from(&*agent.args)
+        );
         format!("{{\n  \"{top}\": {{\n    \"allod\": {{\n      {server}\n    }}\n  }}\n}}")
     };
     let words = Vec::from_iter(std::iter::once(&agent.command).chain(&agent.args).map(|word| for_shell(word)));

@@ -9,7 +9,6 @@ use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
 
-use super::period::Period;
 use crate::{
     locale::{Locale, bdi},
     plain,
@@ -204,15 +203,6 @@ pub fn comparison(locale: &Locale, meter: &MeterJson) -> Option<(String, String)
     Some((locale.text(title), locale.text(line)))
 }
 
-/// Returns a sentence such as "You used 212 kWh of electricity in December 2026".
-pub fn used(locale: &Locale, group: &str, amount: String, day: jiff::civil::Date) -> String {
-    if let Some(so_far) = Period::month(day).so_far(locale, group, &amount) {
-        return so_far;
-    }
-    let (what, month) = (group_name(locale, group), month(locale, day));
-    locale.text(msg!("insights-used", group, what, amount, month))
-}
-
 /// Returns a text such as "You have paid €26.99 a month since 5 January. Before, it was €23.99."
 pub fn rise(locale: &Locale, contract: &ContractJson) -> Option<String> {
     Some(locale.text(msg!(
@@ -262,7 +252,7 @@ pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Lang;
+    use crate::{Lang, insights::period::used};
 
     #[test]
     fn the_running_month_is_told_as_unfinished() {

@@ -131,3 +131,12 @@ impl Period {
 pub fn opens(payments: &Url, figure: impl Render) -> Markup {
     html! { a.figure href=(payments.as_str()) { (figure) } }
 }
+
+/// Returns a sentence such as "You used 212 kWh of electricity in December 2026".
+pub fn used(locale: &Locale, group: &str, amount: String, day: Date) -> String {
+    if let Some(so_far) = Period::month(day).so_far(locale, group, &amount) {
+        return so_far;
+    }
+    let (what, month) = (group_name(locale, group), month(locale, day));
+    locale.text(msg!("insights-used", group, what, amount, month))
+}

@@ -129,7 +129,7 @@ pub fn questions(law: Law, right: RightWord) -> &'static [String] {
 }
 
 pub fn authority(law: Law, right: RightWord, country_name: &str) -> &'static Authority {
-    let national = country(country_name).filter(|country| country.law == law && right.family() == "data");
+    let national = country(country_name).filter(|country| country.law == law && !right.is_about_contract());
     national.and_then(|country| country.authority.as_ref()).unwrap_or(&rules(law).authorities[right.family()])
 }
 

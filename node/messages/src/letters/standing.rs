@@ -178,7 +178,7 @@ pub fn allows(proceeding: &Proceeding, step: &LetterStep, today: Day) -> Result<
             LetterRefusal::NotLate { id, peer: proceeding.who.clone() }
         }
         (StepKind::Complaint, _)
-            if proceeding.family() == "contract" && proceeding.last_posted(StepKind::Reminder).is_none() =>
+            if proceeding.is_about_contract() && proceeding.last_posted(StepKind::Reminder).is_none() =>
         {
             LetterRefusal::RemindFirst { id }
         }

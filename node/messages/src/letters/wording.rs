@@ -118,7 +118,7 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
     let (messages, proceeding) = (Messages::of(lang), &view.proceeding);
     let is_unreachable = step.address.is_empty() && step.letter.iter().all(|letter| letter.email.is_empty());
     let is_misplaced =
-        proceeding.family() == "contract" && step.letter.iter().any(|letter| is_privacy_mailbox(&letter.email));
+        proceeding.is_about_contract() && step.letter.iter().any(|letter| is_privacy_mailbox(&letter.email));
     let consequence = match proceeding.move_notice() {
         Some(moving) => format!("letter-warn-move-{}", moving.role.word()),
         None if proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_tenancy()) => {
@@ -219,8 +219,7 @@ pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
 
 /// One of a request's questions, or a path that it names, in the reader's words.
 pub fn question(lang: Lang, asked: &str) -> String {
-    let (messages, id) = (Messages::of(lang), format!("letter-question-{asked}"));
-    if messages.has(&id) { messages.text(&id) } else { label(asked, lang) }
+    Messages::of(lang).find(&format!("letter-question-{asked}")).unwrap_or_else(|| label(asked, lang))
 }
 
 /// What happened to a file of an answer.

@@ -24,8 +24,8 @@ use maud::{Markup, html};
 use self::shown::{goes_to, may_keep, passphrase, path, when, wrong};
 use crate::{
     framework::{
-        Choice, Field, FormData, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company_path, get,
-        get_post, go, marked, mention_own, post, time,
+        Choice, Field, FormData, Page, PageContext, PageError, PageResult, Tab, bdi, company_path, get, get_post, go,
+        marked, mention_own, parts::*, post, time,
     },
     server::auth::ASSISTANTS,
 };
@@ -49,7 +49,7 @@ pub async fn all(context: &PageContext) -> Result<Vec<AgentJson>, PageError> {
 /// Finds an assistant by name. If it was removed, redirects to its history under Companies.
 async fn named(context: &PageContext, name: &str) -> Result<AgentJson, PageError> {
     let found = all(context).await?.into_iter().find(|agent| agent.agent == name);
-    found.ok_or_else(|| go(&company_path(name)).into())
+    found.ok_or_else(|| go(company_path(name)).into())
 }
 
 /// What an assistant has now, and what it read in the last seven days. The reads are those of
@@ -73,13 +73,13 @@ impl Week {
         BTreeSet::from_iter(self.reads.iter().map(|read| &read.path)).len()
     }
 
-    fn holding(&self, locale: &Locale) -> Markup {
-        let until = self.until.map(|until| when(locale, until)).unwrap_or_default();
-        locale.say(msg!("agent-has", count = self.has.len(), until))
+    fn holding(&self) -> Markup {
+        let until = self.until.map(when).unwrap_or_default();
+        say(msg!("agent-has", count = self.has.len(), until))
     }
 
     /// Returns a line for each ask under which the assistant read and for each declined ask, newest first.
-    fn days(&self, locale: &Locale, asks: &[AskJson]) -> Vec<(Timestamp, Markup)> {
+    fn days(&self, asks: &[AskJson]) -> Vec<(Timestamp, Markup)> {
         let mut by_grant: BTreeMap<&str, Vec<&UsedJson>> = BTreeMap::new();
         self.reads.iter().for_each(|read| by_grant.entry(&read.grant).or_default().push(read));
         let line = |ask: &AskJson| {
@@ -92,9 +92,9 @@ impl Week {
                 }
                 None => return None,
             };
-            let things = Vec::from_iter(paths.into_iter().map(|path| mention_own(locale, &[path])));
-            let said = locale.say(msg!(id, things = locale.list(&things), count));
-            let reason = locale.say(msg!("agent-quoted", reason = ask.reason.as_text()));
+            let things = Vec::from_iter(paths.into_iter().map(|path| mention_own(&[path])));
+            let said = msg!(id, things = locale().list(&things), count);
+            let reason = msg!("agent-quoted", reason = ask.reason.as_text());
             let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
             Some((at, html! { (said) " " span.soft { (reason) } }))
         };
@@ -106,93 +106,81 @@ impl Week {
 
 /// The part of Companies that lists assistants.
 pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Markup, PageError> {
-    let locale = &context.locale;
     let weeks = futures::future::try_join_all(agents.iter().map(|agent| Week::of(context, agent))).await?;
     Ok(html! {
         section.part {
-            h2 { (locale.say("agent-yours")) }
+            (subheading("agent-yours"))
             @if !agents.is_empty() {
                 ul.ledger {
                     @for (agent, week) in agents.iter().zip(&weeks) {
                         li {
-                            h3.name { a href=(path(&agent.agent, "")) { (bdi(&agent.agent)) } }
+                            h3.name { (name_link(path(&agent.agent, ""), &agent.agent)) }
                             p {
-                                (locale.say(msg!("agent-read", peer = &agent.agent, count = week.things_read())))
+                                (msg!("agent-read", peer = &agent.agent, count = week.things_read()))
                                 ". "
-                                (week.holding(locale))
+                                (week.holding())
                             }
                         }
                     }
                 }
             }
-            p { (locale.link(ASSISTANTS, "agent-connect")) }
+            (link_line(ASSISTANTS, "agent-connect"))
         }
     })
 }
 
 /// The part of Settings that leads to connecting an assistant.
-pub fn setting(locale: &Locale) -> Markup {
+pub fn setting() -> Markup {
     html! {
         section.part {
-            h2 { (locale.say("agent-yours")) }
-            p { (locale.say("agent-connect-lead")) }
-            p { (locale.link(ASSISTANTS, "agent-connect")) }
+            (subheading("agent-yours"))
+            (paragraph("agent-connect-lead"))
+            (link_line(ASSISTANTS, "agent-connect"))
         }
     }
 }
 
 async fn new(context: PageContext) -> PageResult {
-    let (locale, name) = (&context.locale, context.locale.text("agent-my"));
+    let name = say_text("agent-my");
     // Without the passphrase this request connects nothing. Its error shows whether this home can have an assistant.
     let tried = context.try_call(AddAgent::new(&name, RUNS_HERE)).await;
     let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
         return Ok(form(&context, &FormData::of(&[("name", &name)]), None));
     };
     let content = html! {
-        (back("/companies", locale.say("page-place-companies")))
-        div.top { h1 { (locale.say("agent-not-yet")) } p.lead { (wrong(&context, &error)?) } }
-        div.actions { a.button href="/settings" { (locale.say("page-place-settings")) } }
+        (back("/companies", "page-place-companies"))
+        (heading("agent-not-yet", wrong(&context, &error)?))
+        (action_to("/settings", "page-place-settings"))
     };
-    Ok(context.question(Tab::Companies, &locale.text("agent-connect"), &content))
+    Ok(context.question(Tab::Companies, "agent-connect", &content))
 }
 
 fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> Response {
-    let locale = &context.locale;
-    let field = |name, label| Field::text(name, label, sent.one(name));
+    let place = |place| Choice::radio("where", place, place).required(true).checked(sent.one("where") == place);
     let content = html! {
-        (back("/companies", locale.say("page-place-companies")))
+        (back("/companies", "page-place-companies"))
         form.stack data-still method="post" action=(context.to(ASSISTANTS)) {
             div.part {
-                (locale.heading("agent-connect", "agent-connect-lead"))
-                (field("name", locale.say("agent-name")))
+                (heading("agent-connect", "agent-connect-lead"))
+                (Field::text("name", "agent-name", sent.one("name")))
             }
             fieldset.part {
-                legend { (locale.say("agent-where")) }
+                (legend("agent-where"))
                 div.choices {
-                    @for (place, title, hint) in [
-                        ("here", "agent-here", "agent-here-means"),
-                        ("there", "agent-there", "agent-there-means"),
-                    ] {
-                        (Choice::new("radio", "where", place, place)
-                            .required(true)
-                            .checked(sent.one("where") == place)
-                            .titled(locale.say(title), locale.say(hint)))
-                    }
+                    (place("here").titled("agent-here", "agent-here-means"))
+                    (place("there").titled("agent-there", "agent-there-means"))
                 }
-                (field(
-                    "whose",
-                    locale.hinted("agent-whose", "agent-whose-why"),
-                ))
+                (Field::text("whose", hinted("agent-whose", "agent-whose-why"), sent.one("whose")))
             }
             section.part {
-                h2 { (locale.say("agent-more-often")) }
-                p { (locale.say("agent-more-often-when")) }
-                (passphrase(locale, None, mistake))
+                (subheading("agent-more-often"))
+                (paragraph("agent-more-often-when"))
+                (passphrase("page-passphrase", mistake))
             }
-            (locale.submit_or("page-go-on", "/companies", "page-not-now"))
+            (submit_or("page-go-on", "/companies", "page-not-now"))
         }
     };
-    context.question(Tab::Companies, &locale.text("agent-connect"), &content)
+    context.question(Tab::Companies, "agent-connect", &content)
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
@@ -200,115 +188,113 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     match context.call_proved(AddAgent::new(sent.one("name"), runs_at), sent.exact("pass")).await {
         Ok(added) => {
             context.wake();
-            Ok(go(&path(&added.agent, "/lines")))
+            Ok(go(path(&added.agent, "/lines")))
         }
         Err(error) => Ok(form(&context, &sent, Some(wrong(&context, &error)?))),
     }
 }
 
 async fn lines(context: PageContext, name: String) -> PageResult {
-    let (agent, locale) = (named(&context, &name).await?, &context.locale);
+    let agent = named(&context, &name).await?;
     let [file, code, claude, codex] = allod_messages::assistants::setup::snippets(&agent);
     let block = |lines: &str| html! { pre.code tabindex="0" { (lines) } };
     let content = html! {
-        (back(&path(&name, ""), bdi(&name)))
-        (locale.heading("agent-lines", "agent-lines-lead"))
+        (back(path(&name, ""), bdi(&name)))
+        (heading("agent-lines", "agent-lines-lead"))
         section.part {
-            h2 { (locale.say("agent-lines-file")) }
+            (subheading("agent-lines-file"))
             (block(&file))
             details {
-                summary { (locale.say("agent-lines-where")) }
+                (summary_line("agent-lines-where"))
                 div.opened {
-                    p { (locale.say("agent-lines-where-is")) } p { (locale.say("agent-lines-code")) } (block(&code))
+                    (paragraph("agent-lines-where-is")) (paragraph("agent-lines-code")) (block(&code))
                 }
             }
             details {
-                summary { (locale.say("agent-lines-typed")) }
-                div.opened { p { (locale.say("agent-lines-terminal")) } (block(&claude)) (block(&codex)) }
+                (summary_line("agent-lines-typed"))
+                div.opened { (paragraph("agent-lines-terminal")) (block(&claude)) (block(&codex)) }
             }
         }
         ol.way aria-live="polite" {
             li {
-                b { (locale.say("agent-ready")) }
-                span.soft { (locale.moment(agent.since.0)) }
+                (bold("agent-ready"))
+                span.soft { (locale().moment(agent.since.0)) }
             }
             @if !agent.seen {
                 li.now data-wait {
-                    b { (locale.about("agent-waiting", &name)) } span.soft { (locale.say("agent-lines-restart")) }
+                    b { (say_about("agent-waiting", &name)) } (soft("agent-lines-restart"))
                 }
             }
             li.ahead[!agent.seen] {
-                b { (locale.say("agent-connected")) } span.soft { (locale.say("agent-connected-then")) }
+                (bold("agent-connected")) (soft("agent-connected-then"))
             }
         }
         div.actions {
             @if agent.seen {
-                a.button href=(path(&name, "")) { (locale.say("page-go-on")) }
+                (button_to(path(&name, ""), "page-go-on"))
             } @else {
-                a.button href=(path(&name, "/lines")) { (locale.say("page-look-again")) }
-                (locale.link(path(&name, ""), "page-not-now"))
+                (button_to(path(&name, "/lines"), "page-look-again"))
+                (link_to(path(&name, ""), "page-not-now"))
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("agent-lines"), &content))
+    Ok(context.question(Tab::Companies, "agent-lines", &content))
 }
 
 async fn one(context: PageContext, name: String) -> PageResult {
-    let (agent, locale) = (named(&context, &name).await?, &context.locale);
+    let agent = named(&context, &name).await?;
     let week = Week::of(&context, &agent).await?;
     let mut asks = context.all(ListAsks::new().direction(AskWay::In)).await?;
     asks.retain(|ask| ask.peer == name);
     let has = Vec::from_iter(week.has.iter().map(String::as_str));
     let values = if has.is_empty() { Vec::new() } else { context.preview(&agent.id, &has).await? };
-    let days = week.days(locale, &asks);
+    let days = week.days(&asks);
     let content = html! {
-        (back("/companies", locale.say("page-place-companies")))
+        (back("/companies", "page-place-companies"))
         div.top {
-            h1 { (locale.say(msg!("agent-read", peer = &name, count = week.things_read()))) }
-            p.lead { (week.holding(locale)) " " (goes_to(locale, &agent.runs_at)) }
+            h1 { (msg!("agent-read", peer = &name, count = week.things_read())) }
+            p.lead { (week.holding()) " " (goes_to(&agent.runs_at)) }
             @for ask in asks.iter().filter(|ask| ask.state == AskState::Open) {
                 p {
-                    b { (locale.say(msg!("page-company-asks", peer = &name, count = ask.selectors.len()))) ". " }
-                    a href={ "/asks/" (ask.ask) } { (locale.say("page-ask-see")) }
+                    b { (msg!("page-company-asks", peer = &name, count = ask.selectors.len())) ". " }
+                    (link_to(format!("/asks/{}", ask.ask), "page-ask-see"))
                 }
             }
         }
-        @if let Some(why) = &agent.cut_off { p.note.bad { (locale.say(why)) } }
+        @if let Some(why) = &agent.cut_off { p.note.bad { (say(why)) } }
         @if !week.has.is_empty() {
             section.part {
                 dl.record {
                     @for value in &values {
                         @let reads = Vec::from_iter(week.reads.iter().filter(|read| read.path == value.path));
-                        @let last = reads.last().map(|read| locale.moment(read.at.0)).unwrap_or_default();
+                        @let last = reads.last().map(|read| locale().moment(read.at.0)).unwrap_or_default();
                         div {
-                            dt { (bdi(&selector_label(locale, &value.path))) }
-                            dd.value { (marked(shown::value(locale, value))) }
-                            dd.small.soft { (locale.say(msg!("agent-read-at", count = reads.len(), when = last))) }
+                            dt { (bdi(&selector_label(&locale(), &value.path))) }
+                            dd.value { (marked(shown::value(value))) }
+                            dd.small.soft { (msg!("agent-read-at", count = reads.len(), when = last)) }
                         }
                     }
                 }
-                form.actions method="post" action=(context.to(&path(&name, "/take-back"))) {
-                    button.second { (locale.say(msg!("agent-take-back", count = week.has.len()))) }
+                form.actions method="post" action=(context.to(path(&name, "/take-back"))) {
+                    button.second { (msg!("agent-take-back", count = week.has.len())) }
                 }
             }
         }
         @if !days.is_empty() {
             section.part {
-                h2 { (locale.say("agent-days")) }
+                (subheading("agent-days"))
                 ul.happened {
                     @for (at, line) in &days {
-                        li { time datetime=(time_text::rfc3339(*at)) { (locale.moment(*at)) } div { p { (line) } } }
+                        li { time datetime=(time_text::rfc3339(*at)) { (locale().moment(*at)) } div { p { (line) } } }
                     }
                 }
             }
         }
-        p { (locale.link(path(&name, "/lines"), "agent-lines-again")) }
+        (link_line(path(&name, "/lines"), "agent-lines-again"))
         section.note {
-            h2 { (locale.about("agent-end", &name)) }
-            p { (locale.say("agent-end-means")) " " (may_keep(locale, &agent.runs_at)) }
-            form method="post" action=(context.to(&path(&name, "/end"))) {
-                button.second { (locale.say("agent-end-do")) }
-            }
+            h2 { (say_about("agent-end", &name)) }
+            p { (say("agent-end-means")) " " (may_keep(&agent.runs_at)) }
+            (context.post_button("", "second", path(&name, "/end"), "agent-end-do"))
         }
     };
     Ok(context.screen(Tab::Companies, &name, &content))
@@ -316,10 +302,10 @@ async fn one(context: PageContext, name: String) -> PageResult {
 
 async fn take_back(context: PageContext, name: String) -> PageResult {
     context.call(RevokePeer::new(&name)).await?;
-    Ok(context.done(&path(&name, ""), context.locale.say("agent-taken-back")))
+    Ok(context.done(path(&name, ""), "agent-taken-back"))
 }
 
 async fn end(context: PageContext, name: String) -> PageResult {
     context.call(RemoveAgent::new(&name)).await?;
-    Ok(context.done("/companies", context.locale.about("agent-removed", &name)))
+    Ok(context.done("/companies", say_about("agent-removed", &name)))
 }

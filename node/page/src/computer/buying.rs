@@ -13,12 +13,11 @@ mod tariff;
 mod visits;
 
 use allod_api::{CancelChoice, CloseWish, ListWishes, ShowWish};
-use allod_messages::buying;
 use axum::Router;
 use maud::html;
 
-use self::parts::{path, standing};
-use crate::framework::{Page, PageContext, PageResult, Tab, back, bdi, get, get_post, post};
+use self::parts::{category_and_end, path, standing};
+use crate::framework::{Page, PageContext, PageResult, Tab, bdi, get, get_post, parts::*, post};
 
 pub fn routes() -> Router<Page> {
     Router::new()
@@ -40,56 +39,48 @@ pub fn routes() -> Router<Page> {
 async fn all(context: PageContext) -> PageResult {
     let mut wishes = context.items(ListWishes::new()).await?;
     wishes.sort_by_key(|wish| !wish.is_open());
-    let (locale, open) = (&context.locale, wishes.iter().filter(|wish| wish.is_open()).count());
+    let open = wishes.iter().filter(|wish| wish.is_open()).count();
     let content = html! {
-        (locale.heading(msg!("wishes-page-title", count = open), "wishes-page-lead"))
+        (heading(msg!("wishes-page-title", count = open), "wishes-page-lead"))
         @if !wishes.is_empty() {
-            ul.ledger {
-                @for wish in context.paged(&wishes) {
-                    li {
-                        div.row {
-                            h2.name { a href=(path(&wish.intent).as_str()) { (bdi(&wish.text)) } }
-                            p.end.until {
-                                (buying::category(locale.lang(), wish.category.as_str()))
-                                @if wish.is_open() { ", " (locale.until(wish.until.known())) }
-                            }
-                        }
-                        p { (standing(locale, wish)) }
-                    }
+            (ledger(context.paged(&wishes), |wish| html! {
+                div.row {
+                    h2.name { (name_link(path(&wish.intent), &wish.text)) }
+                    p.end.until { (category_and_end(wish)) }
                 }
-            }
+                p { (standing(wish)) }
+            }))
         }
         (context.pager(wishes.len()))
         div.actions {
-            a.button href="/buy/new" { (locale.say("wishes-page-new")) }
-            (locale.link("/buy/sources", "wishes-page-sources"))
+            (button_to("/buy/new", "wishes-page-new"))
+            (link_to("/buy/sources", "wishes-page-sources"))
         }
     };
-    Ok(context.screen(Tab::Buy, &locale.text("page-place-buy"), &content))
+    Ok(context.screen(Tab::Buy, "page-place-buy", &content))
 }
 
 async fn cancel(context: PageContext, id: String) -> PageResult {
     context.call(CancelChoice::new(&id)).await?;
-    Ok(context.done(path(&id).as_str(), context.locale.say("wishes-cancelled")))
+    Ok(context.done(path(&id), "wishes-cancelled"))
 }
 
 async fn close_first(context: PageContext, id: String) -> PageResult {
-    let (wish, locale, home) = (context.call(ShowWish::new(&id)).await?, &context.locale, path(&id));
+    let (wish, home) = (context.call(ShowWish::new(&id)).await?, path(&id));
     let content = html! {
-        (back(home.as_str(), bdi(&wish.text)))
+        (back(&home, bdi(&wish.text)))
         div.top {
-            h1 { (locale.say("wishes-page-close-title")) }
-            p.lead { (locale.say("wishes-page-close-what")) }
-            @if !wish.sent_to.is_empty() || !wish.markets.is_empty() { p { (locale.say("wishes-page-close-told")) } }
-            @if wish.is_waiting() { p { b { (locale.say("wishes-page-close-choice")) } } }
+            h1 { (say("wishes-page-close-title")) }
+            (lead_line("wishes-page-close-what"))
+            @if !wish.sent_to.is_empty() || !wish.markets.is_empty() { (paragraph("wishes-page-close-told")) }
+            @if wish.is_waiting() { (bold_line("wishes-page-close-choice")) }
         }
-        @let (action, yes) = (path(&id).word("close"), locale.say("wishes-page-close"));
-        (context.confirm(action.as_str(), &[], yes, home.as_str(), "page-not-now"))
+        (context.confirm(path(&id).word("close"), &[], "wishes-page-close", home, "page-not-now"))
     };
-    Ok(context.question(Tab::Buy, &locale.text("wishes-page-close-title"), &content))
+    Ok(context.question(Tab::Buy, "wishes-page-close-title", &content))
 }
 
 async fn close(context: PageContext, id: String) -> PageResult {
     context.call(CloseWish { id }).await?;
-    Ok(context.done("/buy", context.locale.say("wishes-closed")))
+    Ok(context.done("/buy", "wishes-closed"))
 }

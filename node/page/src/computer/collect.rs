@@ -2,14 +2,14 @@
 
 use std::path::PathBuf;
 
-use allod_api::{AddFolder, CollectWaitingJson, ListFolders, RemoveFolder, RetryFile};
+use allod_api::{AddFolder, CollectWaitingJson, CollectedJson, ListFolders, RemoveFolder, RetryFile};
 use allod_client::{ClientError, Typed};
 use allod_platform::{file::canonical, shell::typed_path};
 use axum::Router;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, FormData, Item, Locale, Page, PageContext, PageError, PageResult, Rank, Reader, bdi, go, post,
+    Field, FormData, Item, Page, PageContext, PageError, PageResult, Rank, Reader, bdi, go, parts::*, post,
 };
 
 /// A browser cannot tell a page the path of a folder, so the usual ones are offered where they exist.
@@ -36,75 +36,64 @@ fn last_part(path: &str) -> &str {
     path.rsplit(std::path::is_separator).next().unwrap_or_default()
 }
 
-fn why(locale: &Locale, waiting: &CollectWaitingJson) -> Markup {
+fn why(waiting: &CollectWaitingJson) -> Markup {
     let name = last_part(&waiting.file);
     let inside = waiting.inside.as_deref().filter(|_| waiting.why.is_given_up());
     let name = inside.map_or_else(|| name.to_owned(), |inside| format!("{name} ({inside})"));
-    locale.say(msg!(waiting.why.message(), file = name))
+    say(msg!(waiting.why.message(), file = name))
 }
 
 pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
-    let (folders, locale) = (context.items(ListFolders::new()).await?, &context.locale);
+    let folders = context.items(ListFolders::new()).await?;
     let is_new = |path: PathBuf| folders.iter().all(|known| Some(known.folder.as_str()) != path.to_str());
     let offered = USUAL.iter().filter(|(path, _)| canonical(&typed_path(path)).is_ok_and(is_new));
     Ok(html! {
         section.part #folders {
-            h2 { (locale.say("page-collect-title")) }
-            p { (locale.say("page-collect-lead")) }
-            @if !folders.is_empty() {
-                ul.ledger {
-                    @for folder in &folders {
-                        li {
-                            @let path = &folder.folder;
-                            div.row {
-                                span.yours { (bdi(path)) }
-                                form.end method="post" action=(context.to("/collect/remove")) {
-                                    button.plain name="folder" value=(path) {
-                                        (locale.say("page-collect-stop")) span.unseen { " " (path) }
-                                    }
-                                }
-                            }
-                            @if !folder.readable {
-                                p.late { (locale.say(msg!("collect-unreadable", folder = path))) }
-                            }
-                            @let day = locale.day(&folder.last);
-                            p.soft { (locale.say(msg!("page-collect-brought", count = folder.records, day))) }
-                            @for waiting in &folder.waiting {
-                                @if waiting.why.is_given_up() {
-                                    @let file = &waiting.file;
-                                    p { b { (why(locale, waiting)) } " " (locale.say("page-collect-given-up")) }
-                                    form.actions method="post" action=(context.to("/collect/retry")) {
-                                        button.second name="file" value=(file) {
-                                            (locale.say("page-collect-retry")) span.unseen { " " (last_part(file)) }
-                                        }
-                                    }
-                                } @else {
-                                    p { b { (why(locale, waiting)) } " " (locale.say("page-collect-by-hand")) }
-                                }
-                            }
-                        }
-                    }
-                }
-            }
+            (subheading("page-collect-title"))
+            (paragraph("page-collect-lead"))
+            @if !folders.is_empty() { (ledger(&folders, |folder| row(context, folder))) }
             @let is_for_mail = context.query.one("for") == "mail";
             details open[is_for_mail] {
-                summary.button.second { (locale.say("page-collect-add")) }
+                summary.button.second { (say("page-collect-add")) }
                 div.opened {
-                    @if is_for_mail { p { (locale.say("page-mailbox-thunderbird-folder")) } }
+                    @if is_for_mail { (paragraph("page-mailbox-thunderbird-folder")) }
                     @for (path, id) in offered {
                         form.actions method="post" action=(context.to("/collect")) {
-                            button.second name="folder" value=(path) { (locale.say(id)) }
+                            (value_button("folder", path, *id))
                             span.soft.small { (format!("~/{path}").replace('/', std::path::MAIN_SEPARATOR_STR)) }
                         }
                     }
                     form.part method="post" action=(context.to("/collect")) {
-                        (Field::text("folder", locale.say("page-collect-which"), ""))
-                        (locale.submit("page-collect-do"))
+                        (Field::text("folder", "page-collect-which", ""))
+                        (submit("page-collect-do"))
                     }
                 }
             }
         }
     })
+}
+
+fn row(context: &PageContext, folder: &CollectedJson) -> Markup {
+    let path = &folder.folder;
+    html! {
+        div.row {
+            span.yours { (bdi(path)) }
+            (context.remove_button("/collect/remove", "folder", path, "page-collect-stop"))
+        }
+        @if !folder.readable { p.late { (msg!("collect-unreadable", folder = path)) } }
+        (aside(msg!("page-collect-brought", count = folder.records, day = locale().day(&folder.last))))
+        @for waiting in &folder.waiting {
+            @let advice = if waiting.why.is_given_up() { "page-collect-given-up" } else { "page-collect-by-hand" };
+            p { b { (why(waiting)) } " " (say(advice)) }
+            @if waiting.why.is_given_up() {
+                form.actions method="post" action=(context.to("/collect/retry")) {
+                    button.second name="file" value=(waiting.file) {
+                        (with_unseen("page-collect-retry", last_part(&waiting.file)))
+                    }
+                }
+            }
+        }
+    }
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
@@ -117,26 +106,22 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
 
 async fn retry(context: PageContext, sent: FormData) -> PageResult {
     let file = sent.exact("file");
-    let asked = context.try_call(RetryFile::new(file)).await;
-    asked.map_err(|error| context.refused("/import", &error))?;
-    Ok(context.tell("/import", context.locale.say(msg!("collect-retried", file = last_part(file)))))
+    context.call_or_back(RetryFile::new(file), "/import").await?;
+    Ok(context.tell("/import", msg!("collect-retried", file = last_part(file))))
 }
 
 async fn change<R: Typed>(context: &PageContext, sent: &FormData, request: fn(String) -> R, done: &str) -> PageResult {
-    let folder = typed_path(sent.one("folder")).display().to_string();
-    if !sent.one("folder").is_empty() {
-        let changed = context.try_call(request(folder.clone())).await;
-        changed.map_err(|error| context.refused("/import", &error))?;
-        context.say_next(html! { span.best { (context.locale.say(msg!(done, folder))) } });
-    }
-    Ok(go("/import"))
+    let Some(typed) = sent.some("folder") else { return Ok(go("/import")) };
+    let folder = typed_path(typed).display().to_string();
+    context.call_or_back(request(folder.clone()), "/import").await?;
+    Ok(context.done("/import", msg!(done, folder)))
 }
 
 /// Returns a news item for the files that wait. A stray file is not worth a notification.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (folders, locale) = (reader.items(ListFolders::new()).await?, &reader.locale);
+    let folders = reader.items(ListFolders::new()).await?;
     let waiting: Vec<_> = folders.iter().flat_map(|folder| &folder.waiting).collect();
-    let title = locale.say(msg!("page-collect-waits", count = waiting.len()));
-    let item = |first| Item::new(Rank::Waits, title, "/import#folders".to_owned(), why(locale, first));
+    let title = msg!("page-collect-waits", count = waiting.len());
+    let item = |first| Item::new(Rank::Waits, title, "/import#folders", why(first));
     Ok(Vec::from_iter(waiting.first().copied().map(item)))
 }

@@ -10,13 +10,15 @@ mod labels;
 mod leak;
 mod terms;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{
     AskJson, AskWay, DealingsJson, FieldJson, GrantDirection, GrantJson, ListGrants, OptionalWord, PeerJson, ReadLent,
     ReadLentJson, RequestState, ShowDealings, ShowPeer,
 };
+use allod_formats::time_text::now;
 use allod_messages::{
+    customers::purpose_name,
     rights,
     things::{self, kind_label, of_fields, parts},
 };
@@ -27,8 +29,8 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company_path,
-        concerns, covers, customer_path, get, get_post, go, lent::is_running, lent_row, marked, mention_theirs,
+        Choice, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Tab, bdi, company_path, concerns,
+        covers, customer_path, get, get_post, go, lent::is_running, lent_row, marked, mention_theirs, parts::*,
         record_path, take_back_path, texts, time,
     },
     peers,
@@ -59,7 +61,7 @@ pub async fn instead_of_company(context: &PageContext, name: &str) -> Result<Opt
     let peer = context.call_or_none(ShowPeer::new(name)).await?;
     Ok(peer.filter(|peer| peer.kind.is(NodeKind::Person)).map(|peer| {
         context.said.iter().for_each(|said| context.say_next(said.clone()));
-        go(&customer_path(&peer.id))
+        go(customer_path(&peer.id))
     }))
 }
 
@@ -68,11 +70,37 @@ fn for_a_company(context: &PageContext) -> Result<(), PageError> {
     if context.is_company() { Ok(()) } else { Err(go("/").into()) }
 }
 
+/// The button that sent a form which reaches many customers.
+#[derive(PartialEq)]
+enum Step {
+    Count,
+    Change,
+    Send,
+}
+
+impl Step {
+    fn of(sent: &FormData) -> Self {
+        match sent.one("step") {
+            "send" => Self::Send,
+            "change" => Self::Change,
+            _ => Self::Count,
+        }
+    }
+
+    /// The buttons of the confirmation. The message `send` gets the number of customers.
+    fn buttons(send: &str, count: usize) -> Markup {
+        html! {
+            @if count > 0 { button name="step" value="send" { (msg!(send, count)) } }
+            (value_button("step", "change", "page-change-it"))
+        }
+    }
+}
+
 /// Fetches a customer, and words the screen for them.
-async fn open(context: &mut PageContext, id: &str) -> Result<PeerJson, PageError> {
+async fn open(context: &PageContext, id: &str) -> Result<PeerJson, PageError> {
     for_a_company(context)?;
     let peer = context.peer(id).await?;
-    context.locale.of_person = !peer.kind.is(NodeKind::Vendor);
+    Locale::set_of_person(!peer.kind.is(NodeKind::Vendor));
     Ok(peer)
 }
 
@@ -82,26 +110,24 @@ fn below(peer: &PeerJson, screen: &str) -> String {
 }
 
 fn back_to(peer: &PeerJson) -> Markup {
-    back(&customer_path(&peer.id), bdi(&peer.peer))
+    back(customer_path(&peer.id), bdi(&peer.peer))
 }
 
 /// Says who this is. Every screen with a decision about a customer shows it.
-fn who(locale: &Locale, peer: &PeerJson) -> Markup {
+fn who(peer: &PeerJson) -> Markup {
     html! {
-        @if let Some(number) = &peer.customer { (locale.say(msg!("page-serve-number", number))) " " }
-        @if let Some(account) = &peer.account {
-            (locale.say(msg!("page-company-account", account))) " "
-        }
+        @if let Some(number) = &peer.customer { (msg!("page-serve-number", number)) " " }
+        @if let Some(account) = &peer.account { (msg!("page-company-account", account)) " " }
         @if peer.self_named {
-            (identity(locale, peer))
+            (identity(peer))
         } @else if peer.customer.is_none() && peer.account.is_none() {
-            (locale.say("page-serve-named"))
+            (say("page-serve-named"))
         }
     }
 }
 
-fn purpose(locale: &Locale, purpose: &str) -> Markup {
-    bdi(&allod_messages::customers::purpose_name(locale, purpose))
+fn purpose(purpose: &str) -> Markup {
+    bdi(&purpose_name(&locale(), purpose))
 }
 
 /// All grants between the company and a customer, newest first.
@@ -120,42 +146,42 @@ fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
 }
 
 async fn to_customer(_: PageContext, id: String) -> PageResult {
-    Ok(go(&customer_path(&id)))
+    Ok(go(customer_path(&id)))
 }
 
-async fn one(mut context: PageContext, id: String) -> PageResult {
-    let peer = open(&mut context, &id).await?;
+async fn one(context: PageContext, id: String) -> PageResult {
+    let peer = open(&context, &id).await?;
     let dealings = context.call(ShowDealings::new(&peer.id)).await?;
-    let (grants, locale, name) = (grants(&context, &peer).await?, &context.locale, &peer.peer);
+    let (grants, name) = (grants(&context, &peer).await?, &peer.peer);
     let held = Vec::from_iter(
         grants.iter().filter(|grant| grant.direction == GrantDirection::Held && grant.mode != Mode::Give),
     );
     let loans = Vec::from_iter(held.iter().copied().filter(|grant| is_running(grant)));
     let lent = BTreeSet::from_iter(loans.iter().flat_map(|loan| texts(&loan.selectors)));
-    let count = things::of_selectors(locale, &Vec::from_iter(lent)).len();
-    let heard = locale.when(&peer.last_seen.unwrap_or(peer.since));
+    let count = things::of_selectors(&locale(), &Vec::from_iter(lent)).len();
+    let heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
     let content = html! {
-        (back("/customers", locale.say("page-place-customers")))
+        (back("/customers", "page-place-customers"))
         div.top {
-            h1 { (locale.say(msg!("page-serve-title", peer = name, count))) }
-            p.lead { (who(locale, &peer)) }
-            p.soft { (locale.say(msg!("page-company-since", since = peer.since, heard))) }
+            h1 { (msg!("page-serve-title", peer = name, count)) }
+            p.lead { (who(&peer)) }
+            (aside(msg!("page-company-since", since = peer.since, heard)))
             (peers::notes(&context, &peer))
             (standing(&context, &peer))
-            @if peer.via.is(Via::Market) { (crate::markets::way(locale, &peer)) }
+            @if peer.via.is(Via::Market) { (crate::markets::way(&peer)) }
             @if peer.state == PeerState::Paired {
                 div.actions {
-                    a.button.second href=(below(&peer, "ask")) { (locale.say("page-serve-ask")) }
-                    a.button.second href=(below(&peer, "invoice")) { (locale.say("page-serve-invoice")) }
+                    (second_button_to(below(&peer, "ask"), "page-serve-ask"))
+                    (second_button_to(below(&peer, "invoice"), "page-serve-invoice"))
                 }
             }
         }
-        (requests(locale, &dealings))
+        (requests(&dealings))
         (lends(&context, &peer, &loans))
-        (ended(locale, name, &held, &dealings.waits_for))
+        (ended(name, &held, &dealings.waits_for))
         (asked(&context, &peer, &dealings.asks))
-        (records(locale, &dealings, &grants))
-        (given(locale, &peer, &grants))
+        (records(&dealings, &grants))
+        (given(&peer, &grants))
         (labels::section(&context, &peer, dealings.sharing_number))
     };
     Ok(context.screen(Tab::Customers, name, &content))
@@ -163,17 +189,13 @@ async fn one(mut context: PageContext, id: String) -> PageResult {
 
 /// Describes the relationship's state if it is unusual. That a customer is offline is not.
 fn standing(context: &PageContext, peer: &PeerJson) -> Markup {
-    let locale = &context.locale;
-    let said = concerns::standing(locale, peer, concerns::about(locale, peer));
     html! {
-        @if let Some(said) = said {
+        @if let Some(said) = concerns::standing(peer, concerns::about(peer)) {
             div.note {
                 p { (said) }
                 @if peer.state == PeerState::Restored {
                     @let resume = format!("{}/resume", company_path(&peer.peer));
-                    form.actions method="post" action=(context.to(&resume)) {
-                        button { (locale.say("page-serve-resume")) }
-                    }
+                    (context.post_button("actions", "", resume, "page-serve-resume"))
                 }
             }
         }
@@ -181,24 +203,24 @@ fn standing(context: &PageContext, peer: &PeerJson) -> Markup {
 }
 
 /// The customer's requests about their data, and their terms.
-fn requests(locale: &Locale, dealings: &DealingsJson) -> Markup {
+fn requests(dealings: &DealingsJson) -> Markup {
     html! {
         @if !dealings.requests.is_empty() || !dealings.proposals.is_empty() {
             section.part #requests {
-                h2 { (locale.say("page-serve-requests")) }
+                (subheading("page-serve-requests"))
                 ul.ledger {
                     @for request in dealings.requests.iter().filter(|request| !request.is_ours()) {
                         li {
-                            (locale.link(rights::path(&request.request), request.right.message("right")))
+                            (link_to(rights::path(&request.request), say(request.right.message("right"))))
                             p.late[request.state == RequestState::Overdue] {
-                                (crate::rights::queue::standing(locale, request))
+                                (crate::rights::queue::standing(request))
                             }
                         }
                     }
                     @for one in &dealings.proposals {
                         li {
-                            (locale.link(crate::terms::path(&one.proposal), "page-serve-their-terms"))
-                            p { (locale.about(&one.standing(), &one.who)) }
+                            (link_to(crate::terms::path(&one.proposal), "page-serve-their-terms"))
+                            p { (say_about(&one.standing(), &one.who)) }
                         }
                     }
                 }
@@ -209,51 +231,45 @@ fn requests(locale: &Locale, dealings: &DealingsJson) -> Markup {
 
 /// The running loans, and the form that shows their values.
 fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup {
-    let (locale, now) = (&context.locale, allod_formats::time_text::now());
     let mut purposes = BTreeSet::from_iter(loans.iter().map(|loan| loan.purpose.as_str()));
-    purposes.retain(|purpose| locale.has(&format!("purpose-{purpose}")));
+    purposes.retain(|purpose| locale().has(&format!("purpose-{purpose}")));
     html! {
         @if !loans.is_empty() {
             section.part #lent {
-                h2 { (locale.say("page-serve-lends")) }
-                ul.ledger {
-                    @for loan in loans.iter().take(LINES) {
-                        li {
-                            div.row {
-                                span { (marked(mention_theirs(locale, &texts(&loan.selectors)))) }
-                                span.end.until {
-                                    @match time(&loan.until) {
-                                        None => (locale.say("page-serve-no-end")),
-                                        until => (locale.until(until)),
-                                    }
-                                }
-                            }
-                            p.soft {
-                                (purpose(locale, &loan.purpose)) ". "
-                                (locale.say(format!("page-serve-mode-{}", loan.mode)))
-                            }
-                            @if time(&loan.lease_until).is_some_and(|until| until < now) {
-                                p.late { (locale.about("page-serve-unheard", &peer.peer)) }
+                (subheading("page-serve-lends"))
+                (ledger(loans.iter().take(LINES), |loan| html! {
+                    div.row {
+                        span { (marked(mention_theirs(&texts(&loan.selectors)))) }
+                        span.end.until {
+                            @match time(&loan.until) {
+                                None => (say("page-serve-no-end")),
+                                until => (locale().until(until)),
                             }
                         }
                     }
-                }
+                    p.soft {
+                        (purpose(&loan.purpose)) ". "
+                        (say(format!("page-serve-mode-{}", loan.mode)))
+                    }
+                    @if time(&loan.lease_until).is_some_and(|until| until < now()) {
+                        (late_line(say_about("page-serve-unheard", &peer.peer)))
+                    }
+                }))
                 @if !purposes.is_empty() {
-                    form.part method="post" action=(context.to(&below(peer, "values"))) {
+                    form.part method="post" action=(context.to(below(peer, "values"))) {
                         fieldset {
-                            legend.label { (locale.say("page-serve-show-for")) }
+                            legend.label { (say("page-serve-show-for")) }
                             @for one in &purposes {
-                                (Choice::new("radio", "purpose", one, one).required(true).label(purpose(locale, one)))
+                                (Choice::radio("purpose", one, one).required(true).label(purpose(one)))
                             }
                         }
                         div.field {
                             label for="reason" {
-                                (locale.say("page-serve-show-why")) " "
-                                span.hint { (locale.about("page-serve-show-counts", &peer.peer)) }
+                                (hinted("page-serve-show-why", say_about("page-serve-show-counts", &peer.peer)))
                             }
                             input #reason type="text" name="reason" autocomplete="off" maxlength="60";
                         }
-                        (locale.submit("page-serve-show"))
+                        (submit("page-serve-show"))
                     }
                 }
             }
@@ -262,83 +278,75 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
 }
 
 /// Shows what is lent for one purpose. The answer to a form is never refreshed, so it counts once.
-async fn show_values(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let peer = open(&mut context, &id).await?;
-    let (locale, here) = (&context.locale, customer_path(&peer.id));
+async fn show_values(context: PageContext, id: String, sent: FormData) -> PageResult {
+    let peer = open(&context, &id).await?;
+    let here = customer_path(&peer.id);
     let Some(wanted) = sent.some("purpose") else {
-        return Ok(context.tell(&here, locale.say("page-asking-no-purpose")));
+        return Ok(context.tell(&here, "page-asking-no-purpose"));
     };
-    let read = context.try_call(ReadLent::new(&peer.id, wanted).reason(sent.one("reason"))).await;
-    let ReadLentJson { values, live, is_cut } = read.map_err(|error| context.refused(&here, &error))?;
+    let ReadLentJson { values, live, is_cut } =
+        context.call_or_back(ReadLent::new(&peer.id, wanted).reason(sent.one("reason")), &here).await?;
     let is_cut = is_cut || values.len() > VALUES_SHOWN;
-    let (mut fields, mut lent_once) = (Vec::new(), std::collections::BTreeMap::<_, Vec<String>>::new());
+    let (mut fields, mut lent_once) = (Vec::new(), BTreeMap::<_, Vec<String>>::new());
     for one in values.into_iter().take(VALUES_SHOWN) {
         if let Some(at) = one.as_of.as_ref().and_then(time) {
             lent_once.entry(at).or_default().push(one.path.clone());
         }
         fields.push(FieldJson { path: one.path, r#type: one.r#type, value: one.value, ..FieldJson::default() });
     }
-    let things = of_fields(locale, &things::in_order(&fields));
+    let things = of_fields(&locale(), &things::in_order(&fields));
     let content = html! {
         (back_to(&peer))
         div.top data-still {
-            h1 { (locale.about("page-serve-values", &peer.peer)) }
-            p.lead { (locale.say(msg!("page-serve-values-only", purpose = purpose(locale, wanted)))) }
+            h1 { (say_about("page-serve-values", &peer.peer)) }
+            (lead_line(msg!("page-serve-values-only", purpose = purpose(wanted))))
         }
         @if things.is_empty() {
-            p { (locale.say("page-serve-values-none")) }
+            (paragraph("page-serve-values-none"))
         } @else {
             dl.record { @for thing in &things { (lent_row(&thing.label, &things::shortened(&thing.value))) } }
             @for (at, paths) in &lent_once {
-                @let things = mention_theirs(locale, &texts(paths));
-                p { (locale.say(msg!("page-serve-values-as-of", things, day = *at))) }
+                p { (msg!("page-serve-values-as-of", things = mention_theirs(&texts(paths)), day = *at)) }
             }
-            @if fields.iter().any(|field| parts(&field.path).0 == "answer") { p { (locale.say("answers-held")) } }
-            p { (locale.about("page-serve-values-counted", &peer.peer)) }
+            @if fields.iter().any(|field| parts(&field.path).0 == "answer") { (paragraph("answers-held")) }
+            p { (say_about("page-serve-values-counted", &peer.peer)) }
         }
-        @if is_cut { p { (locale.say("page-serve-values-cut")) } }
-        @if !live.is_empty() {
-            p { (locale.say(msg!("page-serve-values-live", things = mention_theirs(locale, &texts(&live))))) }
-        }
-        div.actions { a.button href=(here) { span { (locale.about("page-back-company", &peer.peer)) } } }
+        @if is_cut { (paragraph("page-serve-values-cut")) }
+        @if !live.is_empty() { p { (msg!("page-serve-values-live", things = mention_theirs(&texts(&live)))) } }
+        div.actions { a.button href=(here) { span { (say_about("page-back-company", &peer.peer)) } } }
     };
     Ok(context.question(Tab::Customers, &peer.peer, &content))
 }
 
 /// What was taken back or has run out, and whether the customer was told that the copies are dropped.
-fn ended(locale: &Locale, name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
+fn ended(name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
     let ended = Vec::from_iter(held.iter().filter(|grant| !is_running(grant) || !grant.taken_back.is_empty()));
-    let systems = locale.list(&Vec::from_iter(waits_for.iter().map(|system| bdi(system))));
-    let waiting = msg!("page-serve-waits", peer = name, systems, count = waits_for.len());
+    let waiting = msg!("page-serve-waits", peer = name, systems = all_names(waits_for), count = waits_for.len());
     html! {
         @if !ended.is_empty() || !waits_for.is_empty() {
             section.part #ended {
-                h2 { (locale.say("page-serve-ended")) }
-                @if !waits_for.is_empty() { div.note { p { (locale.say(waiting)) } } }
-                ul.ledger {
-                    @for grant in ended.iter().take(LINES) {
-                        @let gone = if is_running(grant) { &grant.taken_back } else { &grant.selectors };
-                        @let how = match grant.state.known() {
-                            Some(GrantState::Expired) => "page-serve-expired",
-                            _ if grant.given_back => "page-serve-given-back",
-                            _ => "page-serve-taken-back",
-                        };
-                        li {
-                            div.row {
-                                span { (mention_theirs(locale, &texts(gone))) }
-                                span.end.until { (locale.day(&grant.ended_at)) }
-                            }
-                            p.soft {
-                                (purpose(locale, &grant.purpose)) ". " (locale.say(how)) " "
-                                @match grant.purge.known() {
-                                    Some(Purge::Confirmed) => (locale.say("page-serve-dropped")),
-                                    Some(Purge::Awaited) => (locale.say("page-serve-dropping")),
-                                    _ => {},
-                                }
-                            }
+                (subheading("page-serve-ended"))
+                @if !waits_for.is_empty() { (remark(waiting)) }
+                (ledger(ended.iter().take(LINES), |grant| html! {
+                    @let gone = if is_running(grant) { &grant.taken_back } else { &grant.selectors };
+                    @let how = match grant.state.known() {
+                        Some(GrantState::Expired) => "page-serve-expired",
+                        _ if grant.given_back => "page-serve-given-back",
+                        _ => "page-serve-taken-back",
+                    };
+                    div.row {
+                        span { (mention_theirs(&texts(gone))) }
+                        span.end.until { (locale().day(&grant.ended_at)) }
+                    }
+                    p.soft {
+                        (purpose(&grant.purpose)) ". " (say(how)) " "
+                        @match grant.purge.known() {
+                            Some(Purge::Confirmed) => (say("page-serve-dropped")),
+                            Some(Purge::Awaited) => (say("page-serve-dropping")),
+                            _ => {},
                         }
                     }
-                }
+                }))
             }
         }
     }
@@ -346,64 +354,55 @@ fn ended(locale: &Locale, name: &str, held: &[&GrantJson], waits_for: &[String])
 
 /// What the company asked for, and what the customer asks of it.
 fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
-    let locale = &context.locale;
     let (ours, mut theirs): (Vec<_>, Vec<_>) = asks.iter().cloned().partition(|ask| ask.direction == AskWay::Out);
     theirs.retain(|ask| ask.state == AskState::Open);
     html! {
-        @if !theirs.is_empty() { (crate::asks::needs(locale, &theirs)) }
+        @if !theirs.is_empty() { (crate::asks::needs(&theirs)) }
         @if !ours.is_empty() {
             section.part #asked {
-                h2 { (locale.say("page-serve-asked")) }
-                ul.ledger {
-                    @for ask in &ours {
-                        @let selectors = Vec::from_iter(ask.selectors.iter().map(|one| one.selector.as_str()));
-                        @let things = mention_theirs(locale, &selectors);
-                        li {
-                            div.row { span { (things) } span.end.until { (locale.day(&ask.at)) } }
-                            p.soft {
-                                (purpose(locale, &ask.purpose)) ". "
-                                (locale.say(format!("page-serve-ask-{}", ask.state)))
-                                @if let Some(why) = &ask.declined_because { " " q { (bdi(&things::shortened(why))) } }
-                            }
-                            @if ask.state == AskState::Open {
-                                form method="post" action=(context.to(&below(peer, "withdraw"))) {
-                                    button.plain name="ask" value=(ask.ask) {
-                                        (locale.say("page-serve-withdraw")) span.unseen { " " (things) }
-                                    }
-                                }
+                (subheading("page-serve-asked"))
+                (ledger(&ours, |ask| html! {
+                    @let selectors = Vec::from_iter(ask.selectors.iter().map(|one| one.selector.as_str()));
+                    @let things = mention_theirs(&selectors);
+                    div.row { span { (things) } span.end.until { (locale().day(&ask.at)) } }
+                    p.soft {
+                        (purpose(&ask.purpose)) ". "
+                        (say(format!("page-serve-ask-{}", ask.state)))
+                        @if let Some(why) = &ask.declined_because { " " (quoted(&things::shortened(why))) }
+                    }
+                    @if ask.state == AskState::Open {
+                        form method="post" action=(context.to(below(peer, "withdraw"))) {
+                            button.plain name="ask" value=(ask.ask) {
+                                (with_unseen("page-serve-withdraw", things))
                             }
                         }
                     }
-                }
+                }))
             }
         }
     }
 }
 
 /// The company's own records about the customer.
-fn records(locale: &Locale, dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
+fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
     html! {
         @if dealings.record_count > 0 {
             section.part #records {
-                h2 { (locale.say("page-serve-records")) }
-                ul.ledger {
-                    @for fields in dealings.records.iter().filter(|fields| !fields.is_empty()) {
-                        @let (kind, id, _) = parts(&fields[0].path);
-                        @let shown = of_fields(locale, &things::in_order(fields));
-                        @let values = shown.iter().take(RECORD_VALUES_SHOWN).map(|one| things::shortened(&one.value));
-                        li {
-                            div.row {
-                                a href=(record_path(&format!("{kind}/{id}"))) {
-                                    (bdi(&kind_label(locale, kind))) " · " (bdi(id))
-                                }
-                                @if is_given(grants, fields) { span.end.until { (locale.say("page-serve-given")) } }
-                            }
-                            p.yours { (bdi(&Vec::from_iter(values).join(" · "))) }
+                (subheading("page-serve-records"))
+                (ledger(dealings.records.iter().filter(|fields| !fields.is_empty()), |fields| html! {
+                    @let (kind, id, _) = parts(&fields[0].path);
+                    @let shown = of_fields(&locale(), &things::in_order(fields));
+                    @let values = shown.iter().take(RECORD_VALUES_SHOWN).map(|one| things::shortened(&one.value));
+                    div.row {
+                        a href=(record_path(&format!("{kind}/{id}"))) {
+                            (bdi(&kind_label(&locale(), kind))) " · " (bdi(id))
                         }
+                        @if is_given(grants, fields) { span.end.until { (say("page-serve-given")) } }
                     }
-                }
+                    p.yours { (bdi(&Vec::from_iter(values).join(" · "))) }
+                }))
                 @if dealings.record_count > dealings.records.len() as u64 {
-                    p.soft { (locale.say(msg!("page-serve-records-more", count = dealings.records.len()))) }
+                    (aside(msg!("page-serve-records-more", count = dealings.records.len())))
                 }
             }
         }
@@ -411,36 +410,30 @@ fn records(locale: &Locale, dealings: &DealingsJson, grants: &[GrantJson]) -> Ma
 }
 
 /// What the company lends or gives, while changes go to the customer or where the customer refused it.
-fn given(locale: &Locale, peer: &PeerJson, grants: &[GrantJson]) -> Markup {
+fn given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
     let ours = grants.iter().filter(|grant| grant.direction == GrantDirection::Given);
     let shown = Vec::from_iter(ours.filter(|grant| is_running(grant) || grant.given_back).take(LINES));
     html! {
         @if !shown.is_empty() {
             section.part #given {
-                h2 { (locale.say("page-serve-gives")) }
-                ul.ledger {
-                    @for grant in shown {
-                        @let kinds = BTreeSet::from_iter(grant.selectors.iter().map(|selector| parts(selector).0));
-                        @let kinds = locale.list(&Vec::from_iter(kinds.iter().map(|it| bdi(&kind_label(locale, it)))));
-                        li {
-                            div.row {
-                                span { (kinds) }
-                                @if is_running(grant) {
-                                    a.end href=(take_back_path(&peer.peer, &grant.selectors)) {
-                                        (locale.say("page-serve-stop")) span.unseen { " " (kinds) }
-                                    }
-                                }
-                            }
-                            p.soft {
-                                (locale.say(match grant.mode.known() {
-                                    _ if grant.given_back => "page-serve-refused",
-                                    Some(Mode::Give) => "page-serve-gift",
-                                    _ => "page-serve-loan",
-                                }))
+                (subheading("page-serve-gives"))
+                (ledger(shown, |grant| html! {
+                    @let kinds = BTreeSet::from_iter(grant.selectors.iter().map(|selector| parts(selector).0));
+                    @let kinds = all_names(kinds.iter().map(|kind| kind_label(&locale(), kind)));
+                    div.row {
+                        span { (kinds) }
+                        @if is_running(grant) {
+                            a.end href=(take_back_path(&peer.peer, &grant.selectors)) {
+                                (with_unseen("page-serve-stop", kinds))
                             }
                         }
                     }
-                }
+                    (aside(match grant.mode.known() {
+                        _ if grant.given_back => "page-serve-refused",
+                        Some(Mode::Give) => "page-serve-gift",
+                        _ => "page-serve-loan",
+                    }))
+                }))
             }
         }
     }

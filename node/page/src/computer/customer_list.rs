@@ -14,8 +14,8 @@ use maud::{Markup, html};
 use crate::{
     domain::identity,
     framework::{
-        Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, company_places,
-        customer_path, get, get_post, go, indexed, post, record_path, search_form,
+        Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Tab, bdi, company_places,
+        customer_path, get, get_post, go, indexed, parts::*, post, record_path, search_form,
     },
 };
 
@@ -31,10 +31,10 @@ pub fn routes() -> Router<Page> {
 }
 
 /// One sentence about how a record stands, with a link to its customer.
-fn standing(locale: &Locale, link: &RecordLinkJson) -> Markup {
+fn standing(link: &RecordLinkJson) -> Markup {
     let customer = link.person.as_ref().zip(link.who.as_ref());
-    let customer = html! { @if let Some((id, name)) = customer { a href=(customer_path(id)) { (bdi(name)) } } };
-    locale.say(msg!(format!("customer-list-is-{}", link.state), peer = customer))
+    let customer = html! { @if let Some((id, name)) = customer { (name_link(customer_path(id), name)) } };
+    say(msg!(format!("customer-list-is-{}", link.state), peer = customer))
 }
 
 /// The button that links a record to the customer whose number it carries. `then` is `list` or `record`.
@@ -42,10 +42,8 @@ fn offer(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson
     html! {
         @if let Some(person) = link.person.as_ref().filter(|_| link.state == RecordLinkState::Offered) {
             form method="post" action=(context.to(LINK)) {
-                @for (name, value) in [("record", record), ("customer", person), ("then", then)] {
-                    input type="hidden" name=(name) value=(value);
-                }
-                button.second { (context.locale.say("customer-list-link")) span.unseen { " " (bdi(title)) } }
+                (hidden_field("record", record)) (hidden_field("customer", person)) (hidden_field("then", then))
+                (second_button(with_unseen("customer-list-link", bdi(title))))
             }
         }
     }
@@ -58,80 +56,74 @@ async fn list(context: PageContext, asked: FormData) -> PageResult {
     let are_linked = asked.one("show") == "linked";
     let request = ShowCustomerList::new().linked(are_linked).limit(LINES).after(context.skipped().to_string());
     let CustomerListJson { linked, unlinked, page } = indexed(&context, request).await?;
-    let locale = &context.locale;
     let title = match linked + unlinked {
-        0 => locale.say("customer-list-empty"),
-        all => locale.say(msg!("customer-list-title", count = linked, all)),
+        0 => say("customer-list-empty"),
+        all => say(msg!("customer-list-title", count = linked, all)),
     };
     let sides = [(false, LIST, "unlinked", unlinked), (true, "/customer-list?show=linked", "linked", linked)];
     let content = html! {
-        div.top { h1 { (title) } (company_places(locale, LIST)) p.lead { (locale.say("customer-list-lead")) } }
+        div.top { h1 { (title) } (company_places(LIST)) (lead_line("customer-list-lead")) }
         (context.shard_places("page-shards-list", LIST))
-        div.actions { a.button.second[linked + unlinked > 0] href="/import" { (locale.say("customer-list-bring")) } }
+        div.actions { a.button.second[linked + unlinked > 0] href="/import" { (say("customer-list-bring")) } }
         @if unlinked > 0 {
             form.part method="post" action=(context.to("/customer-list/link-all")) {
-                p { (locale.say("customer-list-later")) }
-                (locale.submit("customer-list-link-all"))
+                (paragraph("customer-list-later"))
+                (submit("customer-list-link-all"))
             }
         }
         @if linked + unlinked > 0 {
-            (search_form(locale, "/data", ["customer-list-search", "customer-list-search-for"], ""))
+            (search_form("/data", ["customer-list-search", "customer-list-search-for"], ""))
             section.part {
-                nav.local aria-label=(locale.text("customer-list-rows")) {
+                nav.local aria-label=(say_text("customer-list-rows")) {
                     @for (side, path, word, count) in sides {
                         a href=(path) aria-current=[(side == are_linked).then_some("true")] {
-                            (locale.say(msg!(format!("customer-list-show-{word}"), count)))
+                            (msg!(format!("customer-list-show-{word}"), count))
                         }
                     }
                 }
-                ul.ledger {
-                    @for row in &page.items {
-                        @let title = record_title(locale, &row.record, &row.fields);
-                        li {
-                            h2.name { a href=(record_path(&row.record)) { (bdi(&title)) } }
-                            p.yours { (bdi(&telling_values(locale, &row.fields))) }
-                            @if row.link.state != RecordLinkState::Unlinked { p { (standing(locale, &row.link)) } }
-                            (offer(&context, &row.record, &title, &row.link, "list"))
-                        }
-                    }
-                }
+                (ledger(&page.items, |row| html! {
+                    @let title = record_title(&locale(), &row.record, &row.fields);
+                    h2.name { (name_link(record_path(&row.record), &title)) }
+                    p.yours { (bdi(&telling_values(&locale(), &row.fields))) }
+                    @if row.link.state != RecordLinkState::Unlinked { p { (standing(&row.link)) } }
+                    (offer(&context, &row.record, &title, &row.link, "list"))
+                }))
                 (context.pager((if are_linked { linked } else { unlinked }) as usize))
             }
         }
     };
-    Ok(context.screen(Tab::Customers, &locale.text("page-place-customer-list"), &content))
+    Ok(context.screen(Tab::Customers, "page-place-customer-list", &content))
 }
 
 async fn link_all(context: PageContext) -> PageResult {
     let LinkedJson { linked } = context.call(LinkByNumber::new()).await?;
-    Ok(context.tell(LIST, context.locale.say(msg!("customer-list-linked-now", count = linked))))
+    Ok(context.tell(LIST, msg!("customer-list-linked-now", count = linked)))
 }
 
 /// The part of a company's record that says whom it is linked to, and changes that.
 pub async fn section(context: &PageContext, record: &str, title: &str) -> Result<Markup, PageError> {
     let link = context.call(ShowRecordLink::new(record)).await?;
-    let locale = &context.locale;
     Ok(html! {
         section.part #link {
-            p { (standing(locale, &link)) }
+            p { (standing(&link)) }
             (offer(context, record, title, &link, "record"))
             @if matches!(link.state.known(), Some(RecordLinkState::Linked | RecordLinkState::Everybody)) {
                 (context.drawer(
-                    locale.say("customer-list-unlink"),
+                    "customer-list-unlink",
                     "/customer-list/unlink",
                     "customer-list-unlink-do",
                     html! {
-                        input type="hidden" name="record" value=(record);
-                        p { (locale.say("customer-list-unlink-what")) }
+                        (hidden_field("record", record))
+                        (paragraph("customer-list-unlink-what"))
                     },
                 ))
             } @else {
                 details {
-                    summary.button.second { (locale.say("customer-list-choose")) }
+                    summary.button.second { (say("customer-list-choose")) }
                     form.opened action=(LINK) {
-                        input type="hidden" name="record" value=(record);
-                        (Field::text("who", locale.say("customer-list-who"), ""))
-                        (locale.submit("page-go-on"))
+                        (hidden_field("record", record))
+                        (Field::text("who", "customer-list-who", ""))
+                        (submit("page-go-on"))
                     }
                 }
             }
@@ -139,51 +131,50 @@ pub async fn section(context: &PageContext, record: &str, title: &str) -> Result
     })
 }
 
-/// Shows who was meant before anything is linked, since anybody can give himself any name.
-async fn confirm(mut context: PageContext, asked: FormData) -> PageResult {
-    context.locale.of_person = true;
-    let (locale, record, who) = (&context.locale, asked.one("record"), asked.one("who"));
+/// Shows who was meant before anything is linked, since anybody can choose any name.
+async fn confirm(context: PageContext, asked: FormData) -> PageResult {
+    Locale::set_of_person(true);
+    let (record, who) = (asked.one("record"), asked.one("who"));
     let (fields, up) = (context.fields_or_none(record).await?, record_path(record));
     if who.is_empty() {
-        return Ok(context.tell(&up, locale.say("customer-list-type-who")));
+        return Ok(context.tell(&up, "customer-list-type-who"));
     }
-    let peer = context.try_call(ShowPeer::new(who)).await.map_err(|error| context.refused(&up, &error))?;
-    let values = Vec::from_iter(things::in_order(&fields).iter().map(|field| things::value(locale, field)));
+    let peer = context.call_or_back(ShowPeer::new(who), &up).await?;
+    let values = Vec::from_iter(things::in_order(&fields).iter().map(|field| things::value(&locale(), field)));
     let content = html! {
-        (back(&up, locale.say("customer-list-back")))
+        (back(&up, "customer-list-back"))
         div.top {
-            h1 { (locale.about("customer-list-confirm", &peer.peer)) }
+            h1 { (say_about("customer-list-confirm", &peer.peer)) }
             p.lead.yours { (bdi(&things::shortened(&values.join(" · ")))) }
             p {
-                (locale.say(msg!("customer-list-since", day = locale.day(&peer.since)))) " "
-                (identity(locale, &peer))
+                (msg!("customer-list-since", day = locale().day(&peer.since))) " "
+                (identity(&peer))
             }
         }
         section.note {
-            @if peer.self_named && who == peer.peer { p { b { (locale.say("customer-list-own-name")) } } }
-            p { (locale.say("customer-list-link-what")) }
+            @if peer.self_named && who == peer.peer { (bold_line("customer-list-own-name")) }
+            (paragraph("customer-list-link-what"))
         }
         (context.confirm(
             LINK,
             &[("record", record), ("customer", &peer.id)],
-            locale.say("customer-list-link"),
+            "customer-list-link",
             &up,
             "page-not-now",
         ))
     };
-    Ok(context.question(Tab::Data, &locale.text("customer-list-choose"), &content))
+    Ok(context.question(Tab::Data, "customer-list-choose", &content))
 }
 
 async fn link(context: PageContext, sent: FormData) -> PageResult {
     let then = if sent.one("then") == "list" { LIST.to_owned() } else { record_path(sent.one("record")) };
-    let linked = context.try_call(LinkRecord::new(sent.one("record"), sent.one("customer"))).await;
-    linked.map_err(|error| context.refused(&then, &error))?;
-    Ok(context.done(&then, context.locale.say("customer-list-linked-one")))
+    context.call_or_back(LinkRecord::new(sent.one("record"), sent.one("customer")), &then).await?;
+    Ok(context.done(&then, "customer-list-linked-one"))
 }
 
 async fn unlink(context: PageContext, sent: FormData) -> PageResult {
     let record = sent.one("record");
     let item = SetItemJson { path: record.to_owned(), about: Some("nobody".to_owned()), ..SetItemJson::default() };
     context.call(SetFields::new(vec![item])).await?;
-    Ok(context.done(&record_path(record), context.locale.say("customer-list-unlinked-one")))
+    Ok(context.done(record_path(record), "customer-list-unlinked-one"))
 }

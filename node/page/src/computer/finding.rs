@@ -1,8 +1,8 @@
 //! Screens that add companies to the register from mail and payments, from the public list, or by hand.
 
 use allod_api::{
-    AddCompany, CNIL, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory, SetFields, SetItemJson,
-    ShowDirectoryLists, Text, UpdateDirectory, Url,
+    AddCompany, CNIL, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory, ShowDirectoryLists, Text,
+    UpdateDirectory, Url,
 };
 use allod_client::{ClientError, imports::survey::send_survey};
 use allod_protocol::model::refusal::Code;
@@ -11,14 +11,14 @@ use axum::{
     extract::{DefaultBodyLimit, Request},
     response::Response,
 };
-use maud::{Markup, html};
+use maud::{Render, html};
 
 use super::importing::Brought;
 use crate::{
-    computer::{companies, search::hits},
+    computer::{companies, places::back_to_companies, search::hits},
     framework::{
-        Choice, Field, FormData, Page, PageContext, PageResult, Tab, back, bdi, company_path, get, get_post, go, late,
-        locked, own_details,
+        Choice, Field, FormData, Page, PageContext, PageResult, Tab, TextArea, bdi, company_path, get, get_post, go,
+        late, locked, own_detail, own_details, parts::*, set_own_detail,
     },
     server::Upload,
 };
@@ -37,28 +37,28 @@ pub fn routes() -> Router<Page> {
 async fn find(context: PageContext) -> PageResult {
     let kinds = context.items(ListKinds::new()).await?;
     let payments = kinds.iter().find(|kind| kind.kind == "transaction").map_or(0, |kind| kind.records);
-    let (locale, title) = (&context.locale, context.locale.text("page-find-title"));
+    let title = say_text("page-find-title");
     let content = html! {
-        (back("/companies", locale.say("page-place-companies")))
+        (back_to_companies())
         form.stack method="post" enctype="multipart/form-data" action=(context.to("/companies/find")) {
             div.part {
-                div.top { h1 { (title) } p.lead { (locale.say("page-find-lead")) } }
+                (heading(title.render(), "page-find-lead"))
                 div.field {
-                    label for="file" { (locale.say("page-find-mail")) }
+                    label for="file" { (say("page-find-mail")) }
                     input type="file" id="file" name="file" multiple aria-describedby="only";
                     p.hint #only {
-                        (locale.say("page-find-only")) " " (locale.link("/import/how/mail", "page-find-how"))
+                        (say("page-find-only")) " " (link_to("/import/how/mail", "page-find-how"))
                     }
                 }
                 p {
                     @if payments > 0 {
-                        (locale.say(msg!("page-find-payments", count = payments)))
+                        (msg!("page-find-payments", count = payments))
                     } @else {
-                        (locale.link("/import/how/bank", "page-find-no-payments"))
+                        (link_to("/import/how/bank", "page-find-no-payments"))
                     }
                 }
             }
-            (locale.submit_or("page-find-do", "/companies/search", "page-find-by-name"))
+            (submit_or("page-find-do", "/companies/search", "page-find-by-name"))
         }
     };
     Ok(context.question(Tab::Companies, &title, &content))
@@ -70,13 +70,13 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
         send_survey(context.page.client(), &name, &survey, None, false)
             .await
             .map_err(|error| context.trouble(&error))?;
-        context.say_next(context.locale.say(msg!("companies-mail-read", count = survey.mails)));
+        context.say_next(msg!("companies-mail-read", count = survey.mails));
         *locked(&context.page.kept::<Brought>().people) = survey.people;
     } else if !files.is_empty() && stopped.is_empty() {
-        return Ok(context.tell("/companies/find", late(context.locale.say("page-find-no-mail"))));
+        return Ok(context.tell("/companies/find", late(say("page-find-no-mail"))));
     }
     if let Some((name, why)) = stopped.first() {
-        return Ok(context.tell("/companies/find", late(context.locale.stopped(name, *why).0)));
+        return Ok(context.tell("/companies/find", late(locale().stopped(name, *why))));
     }
     Ok(go("/companies/found"))
 }
@@ -85,61 +85,61 @@ async fn found(context: PageContext) -> PageResult {
     let all =
         companies::without_allod(&context).await?.into_iter().filter(|one| one.bank.is_some() || !one.mail.is_empty());
     let (paid, mut writing): (Vec<_>, Vec<_>) = all.filter(|one| !one.shop).partition(|one| one.bank.is_some());
-    let (locale, count) = (&context.locale, paid.len() + writing.len());
-    // A company with a note of the person is certain, and unticking it would remove the note.
+    let count = paid.len() + writing.len();
+    // A company with a note of the user is certain, and unticking it would remove the note.
     writing.retain(|one| one.known_by == [KnownBy::Mail]);
     writing.sort_by_key(|one| std::cmp::Reverse(one.mails()));
-    let people: Vec<Markup> = locked(&context.page.kept::<Brought>().people).iter().map(|name| bdi(name)).collect();
-    let title = locale.text(msg!("page-found-companies", count));
+    let people = locked(&context.page.kept::<Brought>().people).clone();
+    let title = say_text(msg!("page-found-companies", count));
     let content = html! {
-        (back("/companies", locale.say("page-place-companies")))
+        (back_to_companies())
         div.top {
             h1 { (title) }
             @if count > 0 {
-                p.lead { (locale.say("page-found-companies-lead")) }
+                (lead_line("page-found-companies-lead"))
             } @else {
-                p { (locale.link("/companies/find", "page-register-find")) }
+                (link_line("/companies/find", "page-register-find"))
             }
         }
         @if !paid.is_empty() && context.skipped() == 0 {
             section.part {
-                h2 { (locale.say("page-found-paid")) }
-                (companies::ledger(locale, &paid[..paid.len().min(PAID_SHOWN)], &[]))
+                (subheading("page-found-paid"))
+                (companies::company_list(&paid[..paid.len().min(PAID_SHOWN)], &[]))
                 @if paid.len() > PAID_SHOWN {
-                    p { (locale.link("/companies", msg!("page-all-companies", count))) }
+                    (link_line("/companies", msg!("page-all-companies", count)))
                 }
             }
         }
         @if !context.paged(&writing).is_empty() {
             form.stack method="post" action=(context.to("/companies/found")) {
                 fieldset.part {
-                    legend { (locale.say("page-found-writing")) }
-                    p { (locale.say("page-found-untick")) }
+                    (legend("page-found-writing"))
+                    (paragraph("page-found-untick"))
                     div.choices {
                         @for (place, one) in context.paged(&writing).iter().enumerate() {
-                            (Choice::new("checkbox", "kept", &format!("c{place}"), &one.who.handle)
+                            (Choice::checkbox("kept", &format!("c{place}"), &one.who.handle)
                                 .checked(true)
-                                .titled(bdi(&one.who.company), companies::summary(locale, one)))
+                                .titled(bdi(&one.who.company), companies::summary(one)))
                         }
                     }
                 }
-                @for one in context.paged(&writing) { input type="hidden" name="shown" value=(one.who.handle); }
+                @for one in context.paged(&writing) { (hidden_field("shown", &one.who.handle)) }
                 @if context.skipped() + context.paged(&writing).len() < writing.len() {
-                    input type="hidden" name="skipped" value=(context.skipped());
+                    (hidden_field("skipped", context.skipped()))
                 }
                 div.actions {
-                    button { (locale.say("page-found-keep")) }
-                    button.second name="none" value="true" { (locale.say("page-found-keep-none")) }
+                    button { (say("page-found-keep")) }
+                    (value_button("none", "true", "page-found-keep-none"))
                 }
             }
         }
         (context.pager(writing.len()))
         @if !people.is_empty() {
             details {
-                summary { (locale.say(msg!("page-found-people", count = people.len()))) }
+                summary { (msg!("page-found-people", count = people.len())) }
                 div.opened {
-                    p { span.yours { (locale.some_of(&people)) } ". " (locale.say("page-found-people-why")) }
-                    p { (locale.link("/companies/add", "page-found-people-add")) }
+                    p { span.yours { (some_names(&people)) } ". " (say("page-found-people-why")) }
+                    (link_line("/companies/add", "page-found-people-add"))
                 }
             }
         }
@@ -152,9 +152,9 @@ async fn keep(context: PageContext, sent: FormData) -> PageResult {
     for name in sent.all("shown").into_iter().filter(|name| !kept.contains(name)) {
         context.call(RemoveCompany::new(name)).await?;
     }
-    context.say_next(html! { span.best { (context.locale.say(msg!("page-found-kept", count = kept.len()))) } });
+    context.say_next(succeeded(msg!("page-found-kept", count = kept.len())));
     let Ok(skipped) = sent.one("skipped").parse::<u32>() else { return Ok(go("/companies")) };
-    Ok(go(&format!("/companies/found?skip={}", skipped as usize + kept.len())))
+    Ok(go(format!("/companies/found?skip={}", skipped as usize + kept.len())))
 }
 
 /// Passes on `q`, which is searched in the public list, and `name`, the company of the register whose address is looked
@@ -166,44 +166,38 @@ fn with_search(context: &PageContext, path: &str) -> Url {
 async fn search(context: PageContext, wanted: FormData) -> PageResult {
     let (words, name) = (wanted.exact("q"), wanted.exact("name"));
     let list = context.call(SearchDirectory::new().q(words)).await?;
-    let (locale, listed) = (&context.locale, list.companies);
+    let listed = list.companies;
     let title = match listed == 0 || words.trim().is_empty() {
-        true => locale.text("page-directory-search"),
-        false => locale.text(msg!("page-companies-found", count = list.found, words)),
+        true => say_text("page-directory-search"),
+        false => say_text(msg!("page-companies-found", count = list.found, words)),
     };
-    let (day, lists) = (locale.day(&list.date), context.call(ShowDirectoryLists::new()).await?);
+    let (day, lists) = (locale().day(&list.date), context.call(ShowDirectoryLists::new()).await?);
     let card = own_details(&context).await?;
-    let country =
-        card.iter().find(|field| field.path == "contact/me/country").map_or("", |field| field.value.as_text());
+    let country = own_detail(&card, "country");
     let may_be_french = country.is_empty() || allod_core::country::code(country) == Some("fr");
     let content = html! {
-        (back("/companies", locale.say("page-place-companies")))
-        div.top { h1 { (title) } }
-        @if lists.lost.contains(&true) { p.note { (locale.say("page-directory-lost-why")) } }
+        (back_to_companies())
+        (headline(title.render()))
+        @if lists.lost.contains(&true) { p.note { (say("page-directory-lost-why")) } }
         @if listed > 0 {
             form.search role="search" {
-                input type="search" name="q" value=(words) aria-label=(locale.text("page-companies-search"));
-                button { (locale.say("page-search")) }
-                input type="hidden" name="name" value=(name);
+                input type="search" name="q" value=(words) aria-label=(say_text("page-companies-search"));
+                button { (say("page-search")) }
+                (hidden_field("name", name))
             }
         }
         @if !list.items.is_empty() {
             ul.ledger {
                 @for (place, one) in (context.skipped()..).zip(context.paged(&list.items)) {
                     @let known = one.known_as.as_deref();
-                    @let pick =
-                        with_search(&context, "/companies/add").with("pick", &place.to_string()).as_str().to_owned();
+                    @let pick = with_search(&context, "/companies/add").with("pick", &place.to_string());
                     li {
                         div.row {
-                            a href=(known.filter(|_| name.is_empty()).map_or(pick, company_path)) {
+                            a href=(known.filter(|_| name.is_empty()).map_or(pick.as_str().into(), company_path)) {
                                 bdi { (hits(&one.company, words)) }
                             }
                             p.end.until {
-                                (locale.say(if known.is_some() {
-                                    "page-directory-known"
-                                } else {
-                                    "page-directory-unknown"
-                                }))
+                                (say(if known.is_some() { "page-directory-known" } else { "page-directory-unknown" }))
                             }
                         }
                         @let ways: Vec<&str> =
@@ -214,43 +208,41 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
             }
         }
         (context.pager(list.items.len()))
-        form.part method="post" action=(context.to(with_search(&context, "/companies/search").as_str())) {
+        form.part method="post" action=(context.to(with_search(&context, "/companies/search"))) {
             @if listed > 0 {
-                p.soft { (locale.say(msg!("companies-updated", count = listed, day))) }
+                (aside(msg!("companies-updated", count = listed, day)))
             }
             @if country.is_empty() {
-                @let label = locale.hinted("page-register-country", "page-directory-country");
-                (Field { name: "country", label, kind: "text", complete: "country-name", value: "" })
+                (Field::country(hinted("page-register-country", "page-directory-country")))
             }
             @let [has_general, has_french] = [0, 1].map(|list| lists.here.get(list) == Some(&true));
-            @if !has_general { p { (locale.say("page-directory-none")) } }
+            @if !has_general { (paragraph("page-directory-none")) }
             div.actions {
                 button.second[has_general] {
-                    (locale.say(if has_general { "page-directory-newest" } else { "page-directory-fetch" }))
+                    (say(if has_general { "page-directory-newest" } else { "page-directory-fetch" }))
                 }
             }
             @if may_be_french || lists.lost.get(1) == Some(&true) {
-                @if !has_french { p { (locale.say("page-directory-cnil")) } }
+                @if !has_french { (paragraph("page-directory-cnil")) }
                 div.actions {
                     @let id = if has_french { "page-directory-cnil-newest" } else { "page-directory-cnil-fetch" };
-                    button.second name="from" value=(CNIL) { (locale.say(id)) }
+                    (value_button("from", CNIL, id))
                 }
             }
         }
-        p { (locale.link(with_search(&context, "/companies/add").as_str(), "page-directory-by-hand")) }
+        (link_line(with_search(&context, "/companies/add"), "page-directory-by-hand"))
     };
     Ok(context.screen(Tab::Companies, &title, &content))
 }
 
 async fn update(context: PageContext, sent: FormData) -> PageResult {
     if let Some(country) = sent.some("country") {
-        context.call(SetFields::new(vec![SetItemJson::new("contact/me/country", country)])).await?;
+        context.call(set_own_detail("country", country)).await?;
     }
     let from = sent.some("from").filter(|from| *from == CNIL);
     let back = with_search(&context, "/companies/search");
-    let fetched = context.try_call(UpdateDirectory::new().from(from)).await;
-    fetched.map_err(|error| context.refused(back.as_str(), &error))?;
-    Ok(go(back.as_str()))
+    context.call_or_back(UpdateDirectory::new().from(from), &back).await?;
+    Ok(go(back))
 }
 
 async fn add_first(context: PageContext, wanted: FormData) -> PageResult {
@@ -277,44 +269,37 @@ async fn add_first(context: PageContext, wanted: FormData) -> PageResult {
 
 /// The form for a new company, or for the address of the one in `known`.
 fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> Response {
-    let (locale, known) = (&context.locale, sent.one("known"));
-    let field = |name, id, kind| {
-        Field { name, label: locale.say(id), kind, complete: "off", value: sent.one(name) }.checked(name == wrong)
-    };
+    let known = sent.one("known");
+    let field = |name, id, kind| Field { kind, ..Field::text(name, id, sent.one(name)) }.checked(name == wrong);
     let shown = sent.some("name").unwrap_or(known);
     let (title, up) = match known {
-        "" => (locale.text("page-register-add-title"), "/companies".to_owned()),
-        name => (locale.text(msg!("page-register-write", name = shown)), company_path(name)),
+        "" => (say_text("page-register-add-title"), "/companies".to_owned()),
+        name => (say_text(msg!("page-register-write", name = shown)), company_path(name)),
     };
     let content = html! {
-        (back(&up, if known.is_empty() { locale.say("page-place-companies") } else { bdi(shown) }))
+        (back(&up, if known.is_empty() { say("page-place-companies") } else { bdi(shown) }))
         form.stack method="post" action=(context.to("/companies/add")) {
             div.part {
-                div.top { h1 { (title) } }
+                (headline(title.render()))
                 @if known.is_empty() {
                     (field("name", "page-register-add-name", "text"))
-                    div.field {
-                        label for="has" { (locale.hinted("page-register-add-has", "page-register-add-has-how")) }
-                        textarea #has name="has" { (sent.one("has")) }
-                    }
+                    @let label = hinted("page-register-add-has", "page-register-add-has-how");
+                    (TextArea::new("has", label, sent.one("has")))
                 }
             }
             fieldset.part {
-                legend { (locale.say("page-register-where")) }
-                p { (locale.say("page-register-where-how")) }
+                (legend("page-register-where"))
+                (paragraph("page-register-where-how"))
                 (field("email", "companies-thing-email", "email"))
                 div.field {
-                    label for="address" { (locale.say("companies-thing-address")) }
+                    label for="address" { (say("companies-thing-address")) }
                     textarea #address name="address" autocomplete="off" { (sent.one("address")) }
                 }
                 (field("web", "page-register-add-web", "text"))
             }
-            div.actions {
-                button { (locale.say(if known.is_empty() { "page-register-add-do" } else { "page-save" })) }
-                a href=(up) { (locale.say("page-not-now")) }
-            }
-            input type="hidden" name="known" value=(known);
-            @if !known.is_empty() { input type="hidden" name="name" value=(shown); }
+            (submit_or(if known.is_empty() { "page-register-add-do" } else { "page-save" }, &up, "page-not-now"))
+            (hidden_field("known", known))
+            @if !known.is_empty() { (hidden_field("name", shown)) }
         }
     };
     context.question(Tab::Companies, &title, &content)
@@ -334,7 +319,7 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
     match added.map(|added| added.who) {
         Ok(added) => {
             let (name, id) = (&added.company, if is_new { "companies-added" } else { "companies-noted" });
-            Ok(context.done(&company_path(&added.handle), context.locale.say(msg!(id, name))))
+            Ok(context.done(company_path(&added.handle), msg!(id, name)))
         }
         Err(ClientError::Answered(error)) if error.code == Code::Usage => {
             context.said = Some(late(context.reason(&error)));

@@ -12,7 +12,7 @@ use allod_api::{ShowStatus, StatusJson};
 use allod_client::first_visit::START_WITHIN;
 use allod_core::failure::Failure;
 use allod_home::{InitOptions, RestoreOptions, init, restore::read_backup};
-use allod_messages::{Facts, Lang, Messages};
+use allod_messages::{Lang, Messages};
 use allod_protocol::step::command::NodeKind;
 use allod_store::EngineName;
 use axum::{
@@ -29,8 +29,9 @@ use zeroize::Zeroizing;
 use crate::{
     computer::daily_backups,
     framework::{
-        Field, FormData, Locale, Page, PageContext, PageResult, back, document::bare, get, get_post, go, late, post,
+        Field, FormData, Locale, Page, PageContext, PageResult, document::bare, get, get_post, go, late, parts::*, post,
     },
+    screens::settings::words_field,
     server::first_visit::Stage,
 };
 
@@ -52,27 +53,35 @@ pub fn routes() -> Router<Page> {
 }
 
 impl PageContext {
-    fn step(&self, title: &str, content: &Markup) -> Response {
-        bare(&self.locale, StatusCode::OK, title, content)
-    }
-
     /// Renders the status message of the previous step.
     fn said_first(&self) -> Markup {
         html! { @if let Some(said) = &self.said { p.said #said role="status" { (said) } } }
     }
-
-    fn failed(&self, failure: &Failure) -> Markup {
-        let facts: Facts = failure.facts.clone().into();
-        late(Messages::of(self.locale.lang()).two_lines(msg!(failure.id, ..facts)).0)
-    }
 }
 
-fn step(locale: &Locale, number: u64) -> Markup {
-    html! { p.soft { (locale.say(msg!("page-first-step", number))) } }
+fn screen(title: impl Title, content: &Markup) -> Response {
+    bare(StatusCode::OK, title, content)
+}
+
+fn step(number: u64) -> Markup {
+    aside(msg!("page-first-step", number))
+}
+
+fn step_heading(number: u64, title: impl Phrase, lead: impl Phrase) -> Markup {
+    html! { div.top { (step(number)) h1 { (title.markup()) } (lead_line(lead)) } }
+}
+
+fn why_failed(failure: Failure) -> Markup {
+    late(Messages::of(lang()).text(msg!(failure.id, ..failure.facts.into())))
+}
+
+/// Whether the home is still to be made.
+fn is_asking(context: &PageContext) -> bool {
+    matches!(*context.page.first().stage(), Stage::Asking { .. })
 }
 
 async fn language(context: PageContext) -> Response {
-    if !matches!(*context.page.first().stage(), Stage::Asking { .. }) {
+    if !is_asking(&context) {
         return go("/first/words");
     }
     let part = |lang: Lang| {
@@ -90,13 +99,12 @@ async fn language(context: PageContext) -> Response {
             }
         }
     };
-    let (english, french) = (Locale::new(Lang::English), Locale::new(Lang::French));
     let content = html! {
         div.top { h1 { "Hello. " span lang="fr" { "Bonjour." } } }
         form.sides.even method="post" action=(context.to("/first")) { (part(Lang::English)) (part(Lang::French)) }
         form #before.soft method="post" action=(context.to("/first")) {
-            input type="hidden" name="restore" value="yes";
-            @for locale in [english, french] {
+            (hidden_field("restore", "yes"))
+            @for locale in Lang::ALL.map(Locale::new) {
                 @let lang = locale.lang().as_str();
                 p lang=(lang) {
                     (locale.say("page-first-before")) " "
@@ -105,35 +113,34 @@ async fn language(context: PageContext) -> Response {
             }
         }
     };
-    context.step("Allod", &content)
+    screen("Allod".to_owned(), &content)
 }
 
 async fn speak(context: PageContext, sent: FormData) -> Response {
-    context.page.host().speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
+    context.page.host().speak(sent.lang());
     go(if sent.one("restore").is_empty() { "/first/who" } else { "/first/restore" })
 }
 
 async fn who(context: PageContext) -> Response {
-    if !matches!(*context.page.first().stage(), Stage::Asking { .. }) {
+    if !is_asking(&context) {
         return go("/first/words");
     }
-    let locale = &context.locale;
     let content = html! {
-        (back("/first", locale.say("page-first-language-word")))
-        div.top { h1 { (locale.say("page-first-who")) } }
+        (back("/first", "page-first-language-word"))
+        (headline("page-first-who"))
         form.sides.even method="post" action=(context.to("/first/who")) {
             @for kind in ["person", "company"] {
                 div.part {
-                    p.lead { (locale.say(format!("page-first-who-{kind}-how"))) }
+                    (lead_line(say(format!("page-first-who-{kind}-how"))))
                     div.actions {
-                        button name="kind" value=(kind) { (locale.say(format!("page-first-who-{kind}-do"))) }
+                        button name="kind" value=(kind) { (say(format!("page-first-who-{kind}-do"))) }
                     }
                 }
             }
         }
-        p.soft { (locale.say("page-first-who-final")) }
+        (aside("page-first-who-final"))
     };
-    context.step(&locale.text("page-first-who"), &content)
+    screen("page-first-who", &content)
 }
 
 async fn answered(context: PageContext, sent: FormData) -> Response {
@@ -150,32 +157,31 @@ async fn name(context: PageContext) -> Response {
         Stage::Words { .. } => return go("/first/words"),
         Stage::Over => return go("/"),
     };
-    let locale = &context.locale;
     let content = html! {
-        (back("/first/who", locale.say("page-first-who")))
+        (back("/first/who", "page-first-who"))
         (context.said_first())
         form.stack method="post" action=(context.to("/first/name")) {
             div.part {
-                div.top { (step(locale, 1)) h1 { label for="name" { (locale.say("page-first-name")) } } }
+                div.top { (step(1)) h1 { label for="name" { (say("page-first-name")) } } }
                 div.field {
                     input #name name="name" autocomplete=(if context.is_company() { "organization" } else { "name" })
                         required
                         aria-describedby=(if context.said.is_some() { "said where" } else { "where" })
                         autofocus[context.said.is_some()] value=(known);
-                    span.hint #where { (locale.say("page-first-name-where")) }
+                    span.hint #where { (say("page-first-name-where")) }
                 }
             }
-            (locale.submit("page-go-on"))
+            (submit("page-go-on"))
             @if !context.is_company() {
                 section.note {
-                    h2 { (locale.say("page-first-try-offer")) }
-                    p { (locale.say("page-first-try-how")) }
-                    p { button.second name="try" value="yes" { (locale.say("page-first-try-do")) } }
+                    (subheading("page-first-try-offer"))
+                    (paragraph("page-first-try-how"))
+                    p { button.second name="try" value="yes" { (say("page-first-try-do")) } }
                 }
             }
         }
     };
-    context.step(&locale.text("page-first-name"), &content)
+    screen("page-first-name", &content)
 }
 
 async fn named(context: PageContext, sent: FormData) -> Response {
@@ -183,52 +189,45 @@ async fn named(context: PageContext, sent: FormData) -> Response {
         allod_home::config::own_name(sent.one("name")).filter(|name| allod_protocol::peer::petname::is_own_name(name));
     match (&mut *context.page.first().stage(), typed) {
         (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
-        (Stage::Asking { .. }, None) => {
-            return context.tell("/first/name", context.locale.say("page-first-name-none"));
-        }
+        (Stage::Asking { .. }, None) => return context.tell("/first/name", "page-first-name-none"),
         _ => {}
     }
     go(if sent.some("try").is_some() { "/first/try" } else { "/first/passphrase" })
 }
 
 async fn passphrase(context: PageContext) -> Response {
-    if !matches!(*context.page.first().stage(), Stage::Asking { .. }) {
+    if !is_asking(&context) {
         return go("/first/words");
     }
-    let locale = &context.locale;
     let content = html! {
-        (back("/first/name", locale.say("page-first-your-name")))
+        (back("/first/name", "page-first-your-name"))
         (context.said_first())
         form.stack method="post" action=(context.to("/first/passphrase")) {
             div.part {
-                div.top {
-                    (step(locale, 2))
-                    h1 { (locale.say("page-first-passphrase")) }
-                    p.lead { (locale.say("page-first-passphrase-how")) }
-                }
-                (Field::new_passphrase(locale, "page-passphrase", context.said.is_some()))
+                (step_heading(2, "page-first-passphrase", "page-first-passphrase-how"))
+                (Field::new_passphrase("page-passphrase", context.said.is_some()))
             }
             section.part {
-                h2 { (locale.say("page-restart-title")) }
-                p { (locale.say("page-restart-what")) }
-                (super::restart::choice(locale, false))
+                (subheading("page-restart-title"))
+                (paragraph("page-restart-what"))
+                (super::restart::choice(false))
             }
-            (locale.submit("page-go-on"))
+            (submit("page-go-on"))
         }
     };
-    context.step(&locale.text("page-first-passphrase"), &content)
+    screen("page-first-passphrase", &content)
 }
 
 async fn chosen(context: PageContext, sent: FormData) -> Response {
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return context.tell("/first/passphrase", context.locale.say(wrong)),
+        Err(wrong) => return context.tell("/first/passphrase", wrong),
     };
     let page = context.page.clone();
     let made = tokio::task::spawn_blocking(move || make(&page, typed, sent.one("auto") == "yes")).await;
     match made {
         Ok(Ok(())) => go("/first/words"),
-        Ok(Err(failure)) => context.tell("/first/passphrase", context.failed(&failure)),
+        Ok(Err(failure)) => context.tell("/first/passphrase", why_failed(failure)),
         Err(_) => go("/first/passphrase"),
     }
 }
@@ -271,16 +270,13 @@ async fn words(context: PageContext) -> Response {
         Stage::Asking { .. } => return go("/first"),
         Stage::Over => return go("/"),
     };
-    let locale = &context.locale;
     let content = html! {
-        div.top {
-            (step(locale, 3)) h1 { (locale.say("page-first-words")) } p.lead { (locale.say("page-first-words-why")) }
-        }
+        (step_heading(3, "page-first-words", "page-first-words-why"))
         ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } }
-        (locale.note("page-first-words-once", "page-first-words-care"))
-        form.actions action="/first/check" { button { (locale.say("page-first-words-done")) } }
+        (note("page-first-words-once", "page-first-words-care"))
+        form.actions action="/first/check" { button { (say("page-first-words-done")) } }
     };
-    context.step(&locale.text("page-first-words"), &content)
+    screen("page-first-words", &content)
 }
 
 async fn check(context: PageContext) -> Response {
@@ -289,22 +285,17 @@ async fn check(context: PageContext) -> Response {
         Stage::Asking { .. } => return go("/first"),
         Stage::Over => return go("/"),
     };
-    let locale = &context.locale;
     let [one, two, three] = asked.map(|place| place + 1);
     let content = html! {
-        (back("/first/words", locale.say("page-first-words-again")))
+        (back("/first/words", "page-first-words-again"))
         (context.said_first())
         form.stack method="post" action=(context.to("/first/check")) {
             div.part {
-                div.top {
-                    (step(locale, 4))
-                    h1 { (locale.say(msg!("page-first-check", one, two, three))) }
-                    p.lead { (locale.say("page-first-check-why")) }
-                }
+                (step_heading(4, msg!("page-first-check", one, two, three), "page-first-check-why"))
                 @for place in asked {
                     @let name = format!("w{}", place + 1);
                     div.field {
-                        label for=(name) { (locale.say(msg!("page-first-word", number = place + 1))) }
+                        label for=(name) { (msg!("page-first-word", number = place + 1)) }
                         input id=(name) name=(name) autofocus[context.said.is_some() && place == asked[0]]
                             aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off"
                             autocapitalize="none" spellcheck="false";
@@ -312,14 +303,14 @@ async fn check(context: PageContext) -> Response {
                 }
             }
             section.part {
-                h2 { (locale.say("backups-first-title")) }
-                p { (locale.say("backups-first-why")) }
-                (Field::text("folder", locale.say("backups-first-which"), &folder))
+                (subheading("backups-first-title"))
+                (paragraph("backups-first-why"))
+                (Field::text("folder", "backups-first-which", &folder))
             }
-            (locale.submit("page-check"))
+            (submit("page-check"))
         }
     };
-    context.step(&locale.text("page-words-word"), &content)
+    screen("page-words-word", &content)
 }
 
 async fn checked(context: PageContext, sent: FormData) -> Response {
@@ -332,10 +323,10 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
         right.then(|| std::mem::take(&mut *stage))
     };
     let Some(Stage::Words { home, passphrase, made, keyring, .. }) = passed else {
-        return context.tell("/first/check", context.locale.say("page-first-check-wrong"));
+        return context.tell("/first/check", "page-first-check-wrong");
     };
     if let Err(failure) = home.finish() {
-        return context.step("Allod", &context.failed(&failure));
+        return screen("Allod".to_owned(), &why_failed(failure));
     }
     start(&context, made, Some(passphrase.clone())).await;
     let failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
@@ -345,11 +336,11 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
     };
     let backups = daily_backups::begin(&context, sent.some("folder")).await;
     context.say_next(html! {
-        (context.locale.say("page-first-check-right"))
+        (say("page-first-check-right"))
         (backups)
-        @if brought == Some(true) { " " (context.locale.say("page-first-try-kept")) }
-        @if brought == Some(false) { " " (late(context.locale.say("page-first-try-not-in"))) }
-        @if failed { " " span.late { (context.locale.say("page-keyring-failed")) } }
+        @if brought == Some(true) { " " (say("page-first-try-kept")) }
+        @if brought == Some(false) { " " (late(say("page-first-try-not-in"))) }
+        @if failed { " " (late(say("page-keyring-failed"))) }
     });
     go(match brought {
         _ if context.is_company() => "/",
@@ -375,62 +366,51 @@ async fn start(
 
 async fn details(context: PageContext) -> PageResult {
     let StatusJson { name, .. } = context.call(ShowStatus::new()).await?;
-    let locale = &context.locale;
-    let field = |name, id, kind, complete, value| Field { name, label: locale.say(id), kind, complete, value };
+    let field = |name, id, kind, complete, value| Field { name, label: say(id), kind, complete, value };
     let content = html! {
         (context.said_first())
         form.stack method="post" action=(context.to("/me")) {
             div.part {
-                div.top {
-                    (step(locale, 5))
-                    h1 { (locale.say("page-first-details")) }
-                    p.lead { (locale.say("page-first-details-why")) }
-                }
+                (step_heading(5, "page-first-details", "page-first-details-why"))
                 (field("name", "page-field-name", "text", "name", &name))
-                (crate::screens::today::address_fields(locale, ["", "", ""]))
+                (crate::screens::today::address_fields(["", "", ""]))
                 (field("phone", "page-field-phone", "tel", "tel", ""))
                 (field("email", "page-field-email", "email", "email", ""))
             }
-            (locale.submit_or("page-first-details-keep", "/", "page-later"))
+            (submit_or("page-first-details-keep", "/", "page-later"))
         }
     };
-    Ok(context.step(&locale.text("page-first-details"), &content))
+    Ok(screen("page-first-details", &content))
 }
 
 async fn restore_first(context: PageContext) -> Response {
     if !context.page.first().is_under_way() {
         return go("/");
     }
-    let locale = &context.locale;
     let content = html! {
-        (back("/first", locale.say("page-first-language-word")))
+        (back("/first", "page-first-language-word"))
         (context.said_first())
         form.stack method="post" enctype="multipart/form-data" action=(context.to("/first/restore")) {
             div.part {
-                (locale.heading("page-restore-title", "page-restore-lead"))
+                (heading("page-restore-title", "page-restore-lead"))
                 div.field {
-                    label for="file" { (locale.say("page-restore-file")) }
+                    label for="file" { (say("page-restore-file")) }
                     input #file type="file" name="file" required;
                 }
-                div.field {
-                    label for="words" { (locale.say("page-restore-words")) }
-                    textarea #words name="words" autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
-                        required
-                    {}
-                }
-                (Field::new_passphrase(locale, "page-restore-passphrase", false))
+                (words_field("", false))
+                (Field::new_passphrase("page-restore-passphrase", false))
             }
-            (locale.submit("page-restore-do"))
+            (submit("page-restore-do"))
         }
     };
-    context.step(&locale.text("page-restore-title"), &content)
+    screen("page-restore-title", &content)
 }
 
 async fn restore(context: PageContext, form: Multipart) -> Response {
     let (sent, mut files) = FormData::with_files(form).await.unwrap_or_default();
     let typed = match sent.new_passphrase() {
         Ok(typed) => Zeroizing::new(typed.to_owned()),
-        Err(wrong) => return context.tell("/first/restore", context.locale.say(wrong)),
+        Err(wrong) => return context.tell("/first/restore", wrong),
     };
     let (home, passphrase) = (context.page.home().to_owned(), Some(typed.clone()));
     let work = move || {
@@ -444,9 +424,9 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
             if let Stage::Asking { made, .. } = stage {
                 start(&context, made, Some(typed)).await;
             }
-            context.tell("/", context.locale.say("page-restored"))
+            context.tell("/", "page-restored")
         }
-        Ok(Err(failure)) => context.tell("/first/restore", context.failed(&failure)),
+        Ok(Err(failure)) => context.tell("/first/restore", why_failed(failure)),
         Err(_) => go("/first/restore"),
     }
 }

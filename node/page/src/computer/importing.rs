@@ -20,14 +20,14 @@ use axum::{
     extract::{DefaultBodyLimit, Request},
 };
 use http_body_util::{BodyExt, Full};
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use serde_json::Value;
 
 use crate::{
-    computer::places::data_places,
+    computer::{collect, mailboxes, places::data_places},
     framework::{
-        FormData, Locale, Page, PageContext, PageResult, Tab, back, bdi, get, get_post, go, is_refusal, locked, marked,
-        post,
+        Choice, FormData, Page, PageContext, PageResult, Select, Tab, bdi, get, get_post, go, is_refusal, locked,
+        marked, parts::*, post,
     },
     server::Upload,
 };
@@ -95,27 +95,25 @@ impl Outcome {
 async fn choose(context: PageContext) -> PageResult {
     let mut brought = context.items(ListImports::new().limit(20)).await?;
     brought.retain(|import| import.new + import.changed > 0 && import.from_mailbox.is_none());
-    let folders = crate::computer::collect::section(&context).await?;
-    let mailboxes = crate::computer::mailboxes::section(&context).await?;
-    let locale = &context.locale;
+    let folders = collect::section(&context).await?;
+    let mailboxes = mailboxes::section(&context).await?;
     let content = html! {
         div.top {
-            h1 { (locale.say("page-import-title")) }
-            (data_places(locale, "/import"))
-            p.lead { (locale.say("page-import-lead")) }
+            h1 { (say("page-import-title")) }
+            (data_places("/import"))
+            (lead_line("page-import-lead"))
             (context.one_shard_note("page-shards-import"))
         }
         (file_form(&context))
         @if context.is_company() {
-            p { (locale.say("page-import-customers")) }
+            (paragraph("page-import-customers"))
         } @else {
             (mailboxes)
             section.part {
-                h2 { (locale.say("page-import-where")) }
+                (subheading("page-import-where"))
                 ul.ledger {
                     @for export in EXPORTS {
-                        @let from = locale.say(format!("import-from-{export}"));
-                        li { h3 { a href={ "/import/how/" (export) } { (from) } } }
+                        li { h3 { a href={ "/import/how/" (export) } { (say(format!("import-from-{export}"))) } } }
                     }
                 }
             }
@@ -123,30 +121,26 @@ async fn choose(context: PageContext) -> PageResult {
         (folders)
         @if !brought.is_empty() {
             section.part {
-                h2 { (locale.say("page-import-brought")) }
-                ul.ledger {
-                    @for import in &brought {
-                        li {
-                            div.row {
-                                span.yours { (bdi(&files_of(locale, import))) }
-                                span.end.soft {
-                                    (locale.when(&import.at)) " "
-                                    @if import.undone.is_none() {
-                                        a href={ "/import/" (import.import) "/undo" } {
-                                            (locale.say("page-undo")) span.unseen { " " (files_of(locale, import)) }
-                                        }
-                                    } @else {
-                                        (locale.say("page-undone"))
-                                    }
+                (subheading("page-import-brought"))
+                (ledger(&brought, |import| html! {
+                    div.row {
+                        span.yours { (bdi(&files_of(import))) }
+                        span.end.soft {
+                            (locale().when(&import.at)) " "
+                            @if import.undone.is_none() {
+                                a href={ "/import/" (import.import) "/undo" } {
+                                    (with_unseen("page-undo", files_of(import)))
                                 }
+                            } @else {
+                                (say("page-undone"))
                             }
                         }
                     }
-                }
+                }))
             }
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-import-title"), &content))
+    Ok(context.screen(Tab::Data, "page-import-title", &content))
 }
 
 /// How to get one export, step by step.
@@ -154,45 +148,32 @@ async fn how(context: PageContext, export: String) -> PageResult {
     if !EXPORTS.contains(&export.as_str()) {
         return Ok(go("/import"));
     }
-    let locale = &context.locale;
-    let (title, steps) = (locale.text(format!("import-from-{export}")), locale.text(format!("import-how-{export}")));
+    let (title, steps) = (say_text(format!("import-from-{export}")), say_text(format!("import-how-{export}")));
     let content = html! {
-        (back("/import", locale.say("page-import-title")))
+        (back("/import", "page-import-title"))
         div.top { h1 { (title) } }
         ol.way {
             @for (step, more) in steps.lines().map(|line| line.split_once(". ").unwrap_or((line, ""))) {
                 li.ahead { b { (step) } span.soft { (more) } }
             }
         }
-        @if export == "mail" && !context.is_company() {
-            div.actions { a.button href="/mail" { (locale.say("page-mailbox-add")) } }
-        }
+        @if export == "mail" && !context.is_company() { (action_to("/mail", "page-mailbox-add")) }
         (file_form(&context))
     };
     Ok(context.question(Tab::Data, &title, &content))
 }
 
 fn file_form(context: &PageContext) -> Markup {
-    let locale = &context.locale;
+    let kinds = KINDS.map(|kind| (kind, things::kind_label(&locale(), kind).render()));
+    let kind = Select::new("kind", "page-import-kind-what").option("", "page-import-kind-self").options(kinds);
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.to("/import")) {
             div.field {
-                label for="file" { (locale.hinted("page-import-choose", "page-import-several")) }
+                label for="file" { (hinted("page-import-choose", "page-import-several")) }
                 input type="file" id="file" name="file" multiple required;
             }
-            details {
-                summary { (locale.say("page-import-kind")) }
-                div.opened {
-                    div.field {
-                        label for="kind" { (locale.say("page-import-kind-what")) }
-                        select #kind name="kind" {
-                            option value="" { (locale.say("page-import-kind-self")) }
-                            @for kind in KINDS { option value=(kind) { (things::kind_label(locale, kind)) } }
-                        }
-                    }
-                }
-            }
-            (locale.submit("page-import-read"))
+            (folded("page-import-kind", kind))
+            (submit("page-import-read"))
         }
     }
 }
@@ -230,14 +211,14 @@ fn next_of(outcomes: &[Outcome]) -> ImportFile {
 async fn bring_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
     let mut outcomes = Vec::new();
     for (name, why) in upload.stopped {
-        let read = Err(context.locale.stopped(&name, why).0);
+        let read = Err(locale().stopped(&name, why));
         outcomes.push(Outcome::new(name, read));
     }
     for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
             Ok(bytes) => bring(context, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,
             Err(looks_like) => {
-                let why = context.locale.text(msg!("node-import-unknown", looks_like = looks_like.as_str()));
+                let why = say_text(msg!("node-import-unknown", looks_like = looks_like.as_str()));
                 Outcome::new(name, Err(why))
             }
         };
@@ -274,15 +255,15 @@ async fn send(context: &PageContext, request: ImportFile, name: String, bytes: B
         Err(error) => return Err(error),
     };
     let table = understood.map(|understood| Table { bytes, understood });
-    Ok(Outcome { name, read, is_packed: false, table, list: None })
+    Ok(Outcome { table, ..Outcome::new(name, read) })
 }
 
 /// The names of an import's files.
-fn files_of(locale: &Locale, import: &ImportJson) -> String {
+fn files_of(import: &ImportJson) -> String {
     match &import.files[..] {
-        [] => locale.text("page-import-unnamed"),
+        [] => say_text("page-import-unnamed"),
         [first, others @ ..] if others.len() > 2 => {
-            locale.text(msg!("import-names-more", names = first, count = others.len()))
+            say_text(msg!("import-names-more", names = first, count = others.len()))
         }
         files => files.join(", "),
     }
@@ -311,10 +292,7 @@ fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
             match all.iter_mut().find(|known| known.path == path) {
                 Some(known) if known.peers.contains(&peer) => {}
                 Some(known) => known.peers.push(peer),
-                None => {
-                    let (now, then) = (&one.now, &one.then);
-                    all.push(Held { path, now, then, peers: vec![peer], file: &outcome.name });
-                }
+                None => all.push(Held { path, now: &one.now, then: &one.then, peers: vec![peer], file: &outcome.name }),
             }
         }
     }
@@ -327,64 +305,52 @@ fn last_outcomes(context: &PageContext) -> Vec<Outcome> {
 
 async fn held(context: PageContext) -> PageResult {
     let outcomes = last_outcomes(&context);
-    let (all, locale) = (waiting(&outcomes), &context.locale);
+    let all = waiting(&outcomes);
     let Some(first) = all.first() else { return Ok(go("/import")) };
-    let mut peers: Vec<&str> = all.iter().flat_map(|held| &held.peers).copied().collect();
-    peers.sort_unstable();
-    peers.dedup();
+    let peers = Vec::from_iter(BTreeSet::from_iter(all.iter().flat_map(|held| &held.peers).copied()));
     let content = html! {
-        (back("/import/done", locale.say("page-import-title")))
-        div.top {
-            h1 { (locale.about_all("page-held-title", &peers)) }
-            p.lead { (locale.say(msg!("page-held-lead", file = first.file))) }
-        }
+        (back("/import/done", "page-import-title"))
+        (heading(locale().about_all("page-held-title", &peers), msg!("page-held-lead", file = first.file)))
         form.stack method="post" action=(context.to("/import/held")) {
             @for (place, held) in all.iter().enumerate() {
                 fieldset.part {
-                    legend { (things::selector_label(locale, held.path)) }
+                    legend { (things::selector_label(&locale(), held.path)) }
                     div.asked {
-                        (choice(locale, held, &format!("a{place}"), true))
-                        (choice(locale, held, &format!("b{place}"), false))
+                        (choice(held, &format!("a{place}"), true))
+                        (choice(held, &format!("b{place}"), false))
                     }
                 }
             }
             div.part {
-                p { (locale.say("page-held-until")) }
-                (locale.submit_or("page-held-keep", "/import/done", "page-ask-later"))
+                (paragraph("page-held-until"))
+                (submit_or("page-held-keep", "/import/done", "page-ask-later"))
             }
         }
     };
-    Ok(context.question(Tab::Data, &locale.text("page-import-title"), &content))
+    Ok(context.question(Tab::Data, "page-import-title", &content))
 }
 
 /// One of two values to choose from. The current one is preselected.
-fn choice(locale: &Locale, held: &Held<'_>, id: &str, is_now: bool) -> Markup {
+fn choice(held: &Held<'_>, id: &str, is_now: bool) -> Markup {
     let (value, what, who) = if is_now {
         (held.now, "page-held-now", "page-held-have")
     } else {
         (held.then, "page-held-file", "page-held-get")
     };
-    let shown = things::read(locale, value);
-    html! {
-        div.item {
-            input type="radio" id=(id) name=(held.path) value=(if is_now { "now" } else { "then" }) checked[is_now];
-            label for=(id) {
-                span.what { span { (locale.say(msg!(what, file = held.file))) } } " "
-                span.value {
-                    @if shown.is_empty() { span.soft { (locale.say("page-value-none")) } } @else { (marked(&shown)) }
-                }
-                " "
-                span.small { (locale.about_all(who, &held.peers)) }
-            }
-        }
-    }
+    let shown = things::read(&locale(), value);
+    Choice::radio(held.path, id, if is_now { "now" } else { "then" }).checked(is_now).item(html! {
+        span.what { span { (msg!(what, file = held.file)) } } " "
+        span.value { @if shown.is_empty() { (soft("page-value-none")) } @else { (marked(&shown)) } } " "
+        span.small { (locale().about_all(who, &held.peers)) }
+    })
 }
 
 /// A value that was chosen from a file counts as typed by the person; all others stay as they are.
 async fn choose_values(context: PageContext, sent: FormData) -> PageResult {
     let outcomes = last_outcomes(&context);
-    let chosen: Vec<Held<'_>> = waiting(&outcomes).into_iter().filter(|held| sent.one(held.path) == "then").collect();
-    let (gone, new): (Vec<&Held<'_>>, Vec<&Held<'_>>) = chosen.iter().partition(|held| held.then.is_null());
+    let mut chosen = waiting(&outcomes);
+    chosen.retain(|held| sent.one(held.path) == "then");
+    let (gone, new): (Vec<_>, Vec<_>) = chosen.iter().partition(|held| held.then.is_null());
     if !new.is_empty() {
         let items: Vec<_> = new.iter().map(|held| SetItemJson::new(held.path, held.then.clone())).collect();
         context.call(SetFields::new(items)).await?;
@@ -397,7 +363,7 @@ async fn choose_values(context: PageContext, sent: FormData) -> PageResult {
             answer.held_back.clear();
         }
     }
-    Ok(context.tell("/import/done", context.locale.say(msg!("page-held-kept", count = chosen.len()))))
+    Ok(context.tell("/import/done", msg!("page-held-kept", count = chosen.len())))
 }
 
 async fn done(context: PageContext) -> PageResult {
@@ -408,72 +374,34 @@ async fn done(context: PageContext) -> PageResult {
     if let Some((place, waiting)) = outcomes.iter().enumerate().find(|(_, outcome)| outcome.list.is_some()) {
         return Ok(list::ask(&context, place, waiting));
     }
-    let locale = &context.locale;
-    let read = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count();
-    let new: u64 = outcomes.iter().filter_map(|outcome| outcome.read.as_ref().ok()).map(|answer| answer.new).sum();
+    let answers = || outcomes.iter().flat_map(|outcome| &outcome.read);
+    let (read, new) = (answers().count(), answers().map(|answer| answer.new).sum::<u64>());
     let (passed_over, shown): (Vec<_>, Vec<_>) =
         outcomes.iter().enumerate().partition(|(_, one)| one.is_packed && one.read.is_err() && !one.waits());
     let (originals, shown): (Vec<_>, Vec<_>) =
         shown.into_iter().partition(|(_, one)| one.read.as_ref().is_ok_and(|answer| answer.originals.is_some()));
-    let title = match &outcomes[..] {
-        [only] if only.waits() => locale.say(msg!("page-table-waits", file = &only.name)),
-        [Outcome { name, read: Err(_), .. }] => locale.say(msg!("page-import-nothing", file = name)),
-        [_] => locale.say(msg!("page-import-new", count = new)),
-        several => locale.say(msg!("page-import-files", read, count = several.len())),
-    };
-    let has_payments = outcomes.iter().flat_map(|outcome| &outcome.read).any(ImportedJson::has_payments);
-    let formats = outcomes.iter().flat_map(|outcome| &outcome.read).map(|answer| Format::parse(&answer.format));
-    let papers = formats.flatten().filter(|format| format.is_paper()).count();
-    let top = match has_payments && !context.is_company() {
-        true => contracts::top(&context, &title).await,
-        false => {
-            html! { div.top { h1 { (title) } @if read > 0 { p.lead { (locale.say("page-import-only-here")) } } } }
-        }
+    let title = say(match &outcomes[..] {
+        [only] if only.waits() => msg!("page-table-waits", file = &only.name),
+        [Outcome { name, read: Err(_), .. }] => msg!("page-import-nothing", file = name),
+        [_] => msg!("page-import-new", count = new),
+        several => msg!("page-import-files", read, count = several.len()),
+    });
+    let papers = answers().filter(|answer| Format::parse(&answer.format).is_some_and(Format::is_paper)).count();
+    let top = if answers().any(ImportedJson::has_payments) && !context.is_company() {
+        contracts::top(&context, title).await
+    } else if read > 0 {
+        heading(title, "page-import-only-here")
+    } else {
+        headline(title)
     };
     let content = html! {
-        (back("/import", locale.say("page-import-title")))
+        (back("/import", "page-import-title"))
         (top)
-        @for (place, outcome) in &shown {
-            section.part {
-                h2 { span.yours { (bdi(&outcome.name)) } }
-                @match &outcome.read {
-                    Err(why) if outcome.waits() => {
-                        p { (why) }
-                        div.actions {
-                            a.button href={ "/import/table/" (place) } { (locale.say("page-table-answer")) }
-                        }
-                    }
-                    Err(why) => {
-                        div.note.bad role="alert" { p { b { (why) } " " (locale.say("page-trouble-safe")) } }
-                    }
-                    Ok(answer) => {
-                        (file(locale, answer))
-                        @if answer.other_papers.is_some() && !outcome.is_packed {
-                            p { (locale.link("/import/how/bank", "page-import-pdf")) }
-                        }
-                        @if let Some(read) = &answer.table {
-                            @if !read.rows.is_empty() {
-                                h3 {
-                                    (locale.say(if read.remembered {
-                                        "page-table-read-as-before"
-                                    } else {
-                                        "page-table-read"
-                                    }))
-                                }
-                                (table::payments(locale, read))
-                            }
-                            @if outcome.table.is_some() {
-                                p { a href={ "/import/table/" (place) } { (locale.say("page-table-correct")) } }
-                            }
-                        }
-                    }
-                }
-            }
-        }
-        @if !originals.is_empty() { p { (locale.say(msg!("files-returned", count = originals.len()))) } }
+        @for (place, outcome) in &shown { (outcome_section(*place, outcome)) }
+        @if !originals.is_empty() { p { (msg!("files-returned", count = originals.len())) } }
         @if !passed_over.is_empty() {
             details {
-                summary { (locale.say(msg!("page-import-passed-over", count = passed_over.len()))) }
+                summary { (msg!("page-import-passed-over", count = passed_over.len())) }
                 ul.opened { @for (_, one) in passed_over.iter().take(FILES_SHOWN) {
                     li { span.yours { (bdi(&one.name)) } " " @if let Err(why) = &one.read { span.soft { (why) } } }
                 } }
@@ -483,20 +411,45 @@ async fn done(context: PageContext) -> PageResult {
             (file_form(&context))
         } @else if read > 0 {
             div.actions {
-                @if papers < read { a.button href="/data" { (locale.say("page-import-see")) } }
-                @if papers > 0 { a.button.second[papers < read] href="/documents" { (locale.say("documents-see")) } }
-                (locale.link("/import", "page-import-more"))
+                @if papers < read { (button_to("/data", "page-import-see")) }
+                @if papers > 0 { a.button.second[papers < read] href="/documents" { (say("documents-see")) } }
+                (link_to("/import", "page-import-more"))
                 @if let Some(id) = import_of(&outcomes) {
-                    a href={ "/import/" (id) "/undo" } { (locale.say("page-undo-this")) }
+                    a href={ "/import/" (id) "/undo" } { (say("page-undo-this")) }
                 }
             }
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-import-title"), &content))
+    Ok(context.screen(Tab::Data, "page-import-title", &content))
+}
+
+fn outcome_section(place: usize, outcome: &Outcome) -> Markup {
+    html! {
+        section.part {
+            h2 { span.yours { (bdi(&outcome.name)) } }
+            @match &outcome.read {
+                Err(why) if outcome.waits() => { p { (why) } (action_to(table::path(place), "page-table-answer")) }
+                Err(why) => div.note.bad role="alert" { p { b { (why) } " " (say("page-trouble-safe")) } },
+                Ok(answer) => {
+                    (file(answer))
+                    @if answer.other_papers.is_some() && !outcome.is_packed {
+                        (link_line("/import/how/bank", "page-import-pdf"))
+                    }
+                    @if let Some(read) = &answer.table {
+                        @if !read.rows.is_empty() {
+                            h3 { (say(if read.remembered { "page-table-read-as-before" } else { "page-table-read" })) }
+                            (table::payments(read))
+                        }
+                        @if outcome.table.is_some() { (link_line(table::path(place), "page-table-correct")) }
+                    }
+                }
+            }
+        }
+    }
 }
 
 /// Renders the result of a file that was read.
-fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
+fn file(answer: &ImportedJson) -> Markup {
     let skipped = &answer.skipped;
     let first = answer.brought.first().map_or("", |first| &first.record);
     let held = held_for_a_yes(answer).map(|held| &held.path).collect::<BTreeSet<_>>().len();
@@ -505,49 +458,44 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
         let mut names: Vec<Markup> =
             brought.filter_map(|record| record.name.as_deref()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
         if count > 4 && !names.is_empty() {
-            names.push(locale.say(msg!("page-others", count = count - names.len() as u64)));
+            names.push(say(msg!("page-others", count = count - names.len() as u64)));
         }
         let kind = first.split_once('/').filter(|_| state == Some(BroughtState::New));
         html! {
-            @if !names.is_empty() { p.yours { (locale.list(&names)) } }
-            @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(locale, kind)) } }
+            @if !names.is_empty() { p.yours { (locale().list(&names)) } }
+            @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(&locale(), kind)) } }
         }
     };
     let line = |id: &str, state: Option<BroughtState>, count: u64| {
         html! {
             @if count > 0 {
                 li {
-                    div.row { h3.name { (locale.say(id)) } p.end { (locale.amount(&count.to_string())) } }
+                    div.row { h3.name { (say(id)) } p.end { (locale().amount(&count.to_string())) } }
                     (names(state, count))
                 }
             }
         }
     };
-    let has_payments = answer.has_payments();
     html! {
-        (list::numbered(locale, answer))
-        @if has_payments && !locale.for_company {
-            p { (locale.link("/insights", "page-import-spending")) }
-        }
-        @if answer.is_health() && !locale.for_company {
-            p { (locale.link("/insights/health", "insights-health-see")) }
-        }
-        @if !locale.for_company && (answer.format == "mail" || has_payments) {
-            p {
-                @if let Some(mails) = answer.mails {
-                    (locale.say(msg!("companies-mail-read", count = mails))) " "
+        (list::numbered(answer))
+        @if !locale().for_company {
+            @if answer.has_payments() { (link_line("/insights", "page-import-spending")) }
+            @if answer.is_health() { (link_line("/insights/health", "insights-health-see")) }
+            @if answer.format == "mail" || answer.has_payments() {
+                p {
+                    @if let Some(count) = answer.mails { (msg!("companies-mail-read", count)) " " }
+                    (link_to("/companies/found", "page-found-see"))
                 }
-                (locale.link("/companies/found", "page-found-see"))
             }
         }
         @if held > 0 {
             div.note {
                 p {
-                    b { (locale.say(msg!("page-import-held", count = held))) }
+                    b { (msg!("page-import-held", count = held)) }
                     " "
-                    (locale.say("page-import-held-how"))
+                    (say("page-import-held-how"))
                 }
-                div.actions { a.button href="/import/held" { (locale.say("page-import-held-see")) } }
+                (action_to("/import/held", "page-import-held-see"))
             }
         }
         ul.ledger {
@@ -556,9 +504,9 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
             (line("page-import-before", None, answer.unchanged))
             @if !skipped.is_empty() {
                 li {
-                    div.row { h3.name { (locale.say("page-import-left-out")) } p.end { (skipped.len()) } }
+                    div.row { h3.name { (say("page-import-left-out")) } p.end { (skipped.len()) } }
                     ul.tight {
-                        @for part in skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(locale, part)) } }
+                        @for part in skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(part)) } }
                     }
                 }
             }
@@ -567,11 +515,11 @@ fn file(locale: &Locale, answer: &ImportedJson) -> Markup {
 }
 
 /// Returns where and why a part was skipped, in the reader's language.
-fn left_out(locale: &Locale, part: &SkippedJson) -> String {
+fn left_out(part: &SkippedJson) -> String {
     let id = &part.id;
-    if locale.has(id) {
-        let (place, why) = allod_messages::skipped(locale.lang(), id, &Facts::of_map(&part.facts));
-        return locale.text(msg!("import-where-why", place, why));
+    if locale().has(id) {
+        let (place, why) = allod_messages::skipped(lang(), id, &Facts::of_map(&part.facts));
+        return say_text(msg!("import-where-why", place, why));
     }
     format!("{}: {}", part.r#where, part.why)
 }

@@ -1,5 +1,6 @@
 //! Screens for the year's spending, renewals, a company's charges, energy use compared with last year, and health.
 
+pub(crate) mod amounts;
 mod cancelled;
 pub(crate) mod chart;
 pub(crate) mod found;
@@ -15,27 +16,27 @@ use allod_formats::import::health::KIND;
 use allod_messages::insights::{
     figures::{
         Series, comparison, day, expected, group_name, hint, measure, month, month_name, months_before, number,
-        payments_url, price, renews_within, rise, used,
+        payments_url, price, renews_within, rise,
     },
     found::{Found, RISE_DAYS},
-    period::{Period, opens},
+    period::{Period, opens, used},
 };
 use axum::Router;
 use maud::{Markup, Render, html};
 
 use self::{
-    chart::{Chart, Column, table},
+    chart::{Chart, Column, short_month, table, twelve_months},
     news::KEPT,
     spending::Spending,
 };
 use crate::{
     computer::{
         corrections::{correct_link, not_a_contract_button, unknown_payees},
-        places::data_places,
+        places::{data_places, payee_path},
     },
     framework::{
-        FormData, Item, Locale, Page, PageContext, PageResult, Tab, back, bdi, charges_path, company_path, get,
-        get_post, indexed,
+        FormData, Item, Page, PageContext, PageResult, Tab, bdi, charges_path, company_path, get, get_post, indexed,
+        parts::*,
     },
 };
 
@@ -51,8 +52,8 @@ pub fn routes() -> Router<Page> {
         .route("/insights/{name}", get(charges))
 }
 
-fn titles(locale: &Locale, columns: &[&str]) -> Vec<String> {
-    columns.iter().map(|column| locale.text(format!("insights-column-{column}"))).collect()
+fn titles(columns: &[&str]) -> Vec<String> {
+    columns.iter().map(|column| say_text(format!("insights-column-{column}"))).collect()
 }
 
 async fn year(context: PageContext) -> PageResult {
@@ -62,159 +63,138 @@ async fn year(context: PageContext) -> PageResult {
     measured.extend(context.items(ListSums::new().of("steps")).await?);
     let kinds = context.items(ListKinds::new()).await?;
     let has_health = kinds.iter().any(|known| [KIND, "steps", "sleep"].contains(&known.kind.as_str()));
-    let (locale, here) = (&context.locale, context.here.to_string());
-    let unknown = unknown_payees(&context, &here).await?;
-    let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
+    let unknown = unknown_payees(&context).await?;
+    let rises = news::rises(&context, &contracts, RISE_DAYS);
     let dearer = rises.len();
     let content = html! {
         div.top {
-            h1 { (locale.say("insights-title")) }
-            (data_places(locale, "/insights"))
-            p.lead { (locale.say("insights-lead")) }
+            h1 { (say("insights-title")) }
+            (data_places("/insights"))
+            (lead_line("insights-lead"))
         }
         @if !contracts.is_empty() {
             ul.ledger { li { div.row {
-                a href="/insights/renews" { (renews_title(locale, &contracts)) }
-                @if dearer > 0 { span.end.soft { (locale.say(msg!("insights-dearer-count", count = dearer))) } }
+                a href="/insights/renews" { (renews_title(&contracts)) }
+                @if dearer > 0 { span.end.soft { (msg!("insights-dearer-count", count = dearer)) } }
             } } }
         }
         @if has_health {
-            ul.ledger { li { div.row { (locale.link(health::HERE, "insights-health-see")) } } }
+            ul.ledger { li { div.row { (link_to(health::HERE, "insights-health-see")) } } }
         }
         (spending.render(&context, &unknown))
-        (became_dearer(locale, rises))
-        @for series in Series::by_group(&measured) { (usage(locale, &series)) }
-        (too_many(locale, skipped))
+        (became_dearer(rises))
+        @for series in Series::by_group(&measured) { (usage(&series)) }
+        (too_many(skipped))
         @if spending.is_empty() && measured.is_empty() && !has_health {
-            (nothing_yet(locale, "insights-empty"))
+            (nothing_yet("insights-empty"))
         } @else {
-            p.soft { (locale.say("insights-missing")) " " (locale.link("/import", "page-data-import")) }
+            p.soft { (say("insights-missing")) " " (link_to("/import", "page-data-import")) }
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("insights-place"), &content))
+    Ok(context.screen(Tab::Data, "insights-place", &content))
 }
 
-fn became_dearer(locale: &Locale, rises: Vec<Item>) -> Markup {
+fn became_dearer(rises: Vec<Item>) -> Markup {
     html! {
         @if !rises.is_empty() {
-            section.part { h2 { (locale.say("insights-dearer-title")) } ul.ledger { @for rise in rises { (rise) } } }
+            section.part { (subheading("insights-dearer-title")) ul.ledger { @for rise in rises { (rise) } } }
         }
     }
 }
 
-fn too_many(locale: &Locale, skipped: u64) -> Markup {
-    html! { @if skipped > 0 { p { (locale.say(msg!("insights-skipped", count = skipped))) } } }
+fn too_many(skipped: u64) -> Markup {
+    html! { @if skipped > 0 { p { (msg!("insights-skipped", count = skipped)) } } }
 }
 
-fn nothing_yet(locale: &Locale, id: &str) -> Markup {
-    html! { p { (locale.say(id)) } div.actions { a.button href="/import" { (locale.say("page-data-import")) } } }
+fn nothing_yet(id: &'static str) -> Markup {
+    html! { (paragraph(id)) (action_to("/import", "page-data-import")) }
 }
 
-/// The last twelve months, or as many as there are.
-fn months(locale: &Locale, series: &Series<'_>) -> Vec<Column> {
-    let periods = series.periods();
-    let firsts = (0..12).rev().map(|ago| months_before(series.last(), ago));
-    let column = |first| Column {
-        short: month_name(locale, "insights-months", first),
-        long: month(locale, first),
-        values: vec![periods.get(&first).copied()],
-    };
-    firsts.skip_while(|first| !periods.contains_key(first)).map(column).collect()
-}
-
-fn usage(locale: &Locale, series: &Series<'_>) -> Markup {
-    let written = |amount| measure(locale, amount, series.unit);
+fn usage(series: &Series<'_>) -> Markup {
+    let (periods, last) = (series.periods(), series.last());
+    let is_steps = series.group == "steps";
+    let written = |amount| measure(&locale(), amount, series.unit);
     let chart = Chart {
-        caption: locale.text(msg!("insights-used-by-month", what = group_name(locale, series.group))),
-        titles: titles(locale, &["month", "amount"]),
-        columns: months(locale, series),
+        caption: say_text(msg!("insights-used-by-month", what = group_name(&locale(), series.group))),
+        titles: titles(&["month", "amount"]),
+        columns: twelve_months(last, &periods).map(|first| Column::month(first, &periods)).collect(),
         average: None,
         note: None,
         written: &written,
     };
     html! {
         section.part {
-            h2 { (used(locale, series.group, written(series.periods()[&series.last()]), series.last())) }
-            @if series.group != "steps" { p { (locale.link("/insights/energy", "insights-beside")) } }
-            (chart.draw(locale))
-            @if series.group == "steps" { p.soft.small { (locale.say("insights-how-steps")) } }
+            h2 { (used(&locale(), series.group, written(periods[&last]), last)) }
+            @if !is_steps { (link_line("/insights/energy", "insights-beside")) }
+            (chart.draw())
+            @if is_steps { (footnote("insights-how-steps")) }
         }
     }
 }
 
-fn running(contracts: &[ContractJson]) -> usize {
-    contracts.iter().filter(|contract| contract.cancelled.is_none()).count()
-}
-
-fn renews_title(locale: &Locale, contracts: &[ContractJson]) -> String {
-    match contracts.iter().filter(|contract| renews_within(locale, contract, AHEAD)).count() {
-        0 => locale.text(msg!("insights-contracts", count = running(contracts))),
-        soon => locale.text(msg!("insights-renew-soon", count = soon)),
+fn renews_title(contracts: &[ContractJson]) -> String {
+    let running = contracts.iter().filter(|contract| contract.cancelled.is_none()).count();
+    match contracts.iter().filter(|contract| renews_within(&locale(), contract, AHEAD)).count() {
+        0 => say_text(msg!("insights-contracts", count = running)),
+        soon => say_text(msg!("insights-renew-soon", count = soon)),
     }
 }
 
 async fn renews(context: PageContext) -> PageResult {
-    let (InsightsJson { contracts, cancelled, .. }, locale) =
-        (indexed(&context, ShowInsights::new()).await?, &context.locale);
-    let ending = cancelled::news(locale, &cancelled);
-    let soon: Vec<_> = contracts.iter().filter(|contract| renews_within(locale, contract, AHEAD)).collect();
-    let (title, here) = (renews_title(locale, &contracts), context.here.to_string());
-    let rises = news::rises(&context, &contracts, RISE_DAYS, &here);
+    let InsightsJson { contracts, cancelled, .. } = indexed(&context, ShowInsights::new()).await?;
+    let ending = cancelled::news(&cancelled);
+    let soon: Vec<_> = contracts.iter().filter(|contract| renews_within(&locale(), contract, AHEAD)).collect();
+    let title = renews_title(&contracts);
+    let rises = news::rises(&context, &contracts, RISE_DAYS);
     let actions = |contract: &ContractJson| {
         html! {
-            (news::end_it(locale, contract))
-            (not_a_contract_button(&context, &contract.group, &contract.value, &here))
+            (news::end_it(contract))
+            (not_a_contract_button(&context, contract))
         }
     };
     let content = html! {
-        (back("/insights", locale.say("insights-place")))
-        div.top { h1 { (title) } p.lead { (locale.say("insights-renews-lead")) } }
+        (back("/insights", "insights-place"))
+        (heading(title.render(), "insights-renews-lead"))
         @if !soon.is_empty() {
             ul.needs {
-                @for contract in soon { (news::renewal(locale, contract).actions(actions(contract))) }
+                @for contract in soon { (news::renewal(contract).actions(actions(contract))) }
             }
         }
         @if !ending.is_empty() { ul.needs { @for item in ending { (item) } } }
-        (became_dearer(locale, rises))
-        @if let Some(found) = Found::of(locale, &contracts) {
+        (became_dearer(rises))
+        @if let Some(found) = Found::of(&locale(), &contracts) {
             (all_contracts(&context, &found))
         } @else {
-            (nothing_yet(locale, "insights-none-renews"))
+            (nothing_yet("insights-none-renews"))
         }
     };
     Ok(context.screen(Tab::Data, &title, &content))
 }
 
 fn all_contracts(context: &PageContext, found: &Found<'_>) -> Markup {
-    let (locale, here) = (&context.locale, context.here.to_string());
     let rows = context.paged(&found.contracts).iter().map(|contract| {
-        let payments = payments_url(contract);
         let name = html! {
             a.yours href=(charges_path(&contract.group)) { (bdi(&contract.group)) }
             (hint(contract))
             div.meta {
-                a href=(payments.as_str()) { (price(locale, contract)) }
-                (not_a_contract_button(context, &contract.group, &contract.value, &here))
+                a href=(payments_url(contract).as_str()) { (price(&locale(), contract)) }
+                (not_a_contract_button(context, contract))
             }
         };
-        let yearly = locale.money(contract.yearly(&contract.value), &contract.unit);
-        (name, vec![expected(locale, contract), yearly])
+        let yearly = locale().money(contract.yearly(&contract.value), &contract.unit);
+        (name, vec![expected(&locale(), contract), yearly])
     });
     html! {
         section.part {
-            h2 { (locale.say("insights-all-title")) }
-            p { (locale.say(msg!("insights-all-cost", count = found.contracts.len(), amount = found.monthly()))) }
-            (table(
-                &locale.text("insights-all-caption"),
-                &titles(locale, &["company", "next", "yearly"]),
-                rows.collect(),
-            ))
+            (subheading("insights-all-title"))
+            p { (msg!("insights-all-cost", count = found.contracts.len(), amount = found.monthly())) }
+            (table("insights-all-caption", &titles(&["company", "next", "yearly"]), rows.collect()))
             (context.pager(found.contracts.len()))
         }
     }
 }
 
-/// Notes that the person wants one renewal, so that Today stops showing it.
+/// Notes that the user wants one renewal, so that Today stops showing it.
 async fn keep(context: PageContext, sent: FormData) -> PageResult {
     let (name, date) = (sent.one("name"), sent.one("date"));
     let record = format!("{KEPT}/{}", allod_formats::import::record_name(&format!("{date} {name}")));
@@ -223,7 +203,7 @@ async fn keep(context: PageContext, sent: FormData) -> PageResult {
         ..SetItemJson::new(format!("{record}/{field}"), text)
     });
     context.call(SetFields::new(Vec::from(fields))).await?;
-    Ok(context.tell("/", context.locale.say(msg!("insights-kept", name))))
+    Ok(context.tell("/", msg!("insights-kept", name)))
 }
 
 async fn charges(context: PageContext, name: String) -> PageResult {
@@ -231,34 +211,37 @@ async fn charges(context: PageContext, name: String) -> PageResult {
     let paid = context.items(ListSums::new().payee(&name).by(SumPeriod::Year)).await?;
     contracts.retain(|contract| paid.iter().any(|sum| sum.group == contract.group));
     let is_registered = context.call(ShowCompany::new(&name)).await.is_ok();
-    let (locale, all) = (&context.locale, Series::by_unit(&paid));
+    let all = Series::by_unit(&paid);
     let total = |series: &Series<'_>| {
-        opens(&Period::default().payments(series.unit).with("payee", &name), locale.money(series.total(), series.unit))
+        opens(
+            &Period::default().payments(series.unit).with("payee", &name),
+            locale().money(series.total(), series.unit),
+        )
     };
     let totals: Vec<Markup> = all.iter().map(total).collect();
     let since = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();
     let content = html! {
-        (back("/insights/renews", locale.say("insights-all-title")))
+        (back("/insights/renews", "insights-all-title"))
         div.top {
-            h1 { (locale.say(msg!("insights-charged", name = &name, amount = locale.list(&totals), year = since))) }
+            h1 { (msg!("insights-charged", name = &name, amount = locale().list(&totals), year = since)) }
             (regular(&context, &contracts, paid.iter().map(|sum| sum.count).sum::<u64>()))
         }
-        @for series in Series::by_group(&paid) { section.part { (by_year(locale, &series, &contracts)) } }
+        @for series in Series::by_group(&paid) { section.part { (by_year(&series, &contracts)) } }
         section.part {
-            h2 { (locale.say("insights-can-do")) }
+            (subheading("insights-can-do"))
             ul.ledger {
-                li { (locale.link(Url::new("/payments").with("payee", &name).as_str(), "insights-see-payments")) }
+                li { (link_to(payee_path(&name), "insights-see-payments")) }
                 @if let [series] = &Series::by_group(&paid)[..] {
-                    li { (correct_link(locale, series.group, "/insights")) }
+                    li { (correct_link(series.group, "/insights")) }
                 }
                 @if is_registered {
-                    li { (locale.link(company_path(&name), msg!("insights-see-company", name = &name))) }
+                    li { (link_to(company_path(&name), msg!("insights-see-company", name = &name))) }
                 }
             }
             @for contract in &contracts {
                 div.actions {
-                    @if contracts.len() > 1 { span { b { (price(locale, contract)) } (hint(contract)) } }
-                    (news::end_it(locale, contract)) (news::compare(locale, contract))
+                    @if contracts.len() > 1 { span { b { (price(&locale(), contract)) } (hint(contract)) } }
+                    (news::end_it(contract)) (news::compare(contract))
                 }
             }
         }
@@ -268,38 +251,37 @@ async fn charges(context: PageContext, name: String) -> PageResult {
 
 /// Renders a payee's contracts, and says so if they are only some of its `count` payments.
 fn regular(context: &PageContext, contracts: &[ContractJson], count: u64) -> Markup {
-    let (locale, here) = (&context.locale, context.here.to_string());
     let counted: u64 = contracts.iter().map(|contract| contract.count).sum();
     let is_part = counted > 0 && counted < count;
     let id = if is_part || contracts.len() > 1 { "insights-one-regular" } else { "insights-you-pay" };
     let said = |contract: &ContractJson| {
-        rise(locale, contract).unwrap_or_else(|| locale.text(msg!(id, price = price(locale, contract))))
+        rise(&locale(), contract).unwrap_or_else(|| say_text(msg!(id, price = price(&locale(), contract))))
     };
     html! {
         @if is_part {
-            p { (locale.say(msg!("insights-among-others", regular = counted, all = count))) }
+            p { (msg!("insights-among-others", regular = counted, all = count)) }
         }
         @for contract in contracts {
             p.lead { (said(contract)) (hint(contract)) }
             div.meta {
-                (locale.link(payments_url(contract).as_str(), "insights-see-these"))
-                (not_a_contract_button(context, &contract.group, &contract.value, &here))
+                (link_to(payments_url(contract), "insights-see-these"))
+                (not_a_contract_button(context, contract))
             }
         }
     }
 }
 
 /// Draws each year's total. With a contract, a table counts the payments, since a year that has only begun looks cheap.
-fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> Markup {
+fn by_year(series: &Series<'_>, contracts: &[ContractJson]) -> Markup {
     let is_contract = contracts.iter().any(|contract| contract.group == series.group && contract.unit == series.unit);
-    let written = |amount| locale.money(amount, series.unit);
+    let written = |amount| locale().money(amount, series.unit);
     let year = |sum: &SumJson| day(&sum.from).year().to_string();
     let column = |sum: &&SumJson| Column { short: year(sum), long: year(sum), values: vec![Some(number(&sum.value))] };
-    let caption = locale.text(msg!("insights-total-by-year", name = series.group));
+    let caption = say_text(msg!("insights-total-by-year", name = series.group));
     let chart = Chart {
         note: Some(caption.clone()),
         caption: caption.clone(),
-        titles: titles(locale, &["year", "spent"]),
+        titles: titles(&["year", "spent"]),
         columns: series.sums.iter().map(column).collect(),
         average: None,
         written: &written,
@@ -308,12 +290,12 @@ fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> 
     let links: Vec<Url> = series.sums.iter().map(link).collect();
     let rows =
         series.sums.iter().zip(&links).map(|(sum, link)| {
-            (html! { (year(sum)) }, vec![sum.count.render(), opens(link, written(number(&sum.value)))])
+            (year(sum).render(), vec![sum.count.render(), opens(link, written(number(&sum.value)))])
         });
     html! {
-        (chart.draw_linked(locale, &links, &|place| place + 1 == links.len()))
+        (chart.draw_linked(&links, &|place| place + 1 == links.len()))
         @if is_contract {
-            (table(&caption, &titles(locale, &["year", "payments", "spent"]), rows.collect()))
+            (table(&caption, &titles(&["year", "payments", "spent"]), rows.collect()))
         }
     }
 }
@@ -321,60 +303,52 @@ fn by_year(locale: &Locale, series: &Series<'_>, contracts: &[ContractJson]) -> 
 async fn energy(context: PageContext) -> PageResult {
     let InsightsJson { meters, skipped, .. } = indexed(&context, ShowInsights::new()).await?;
     let measured = context.items(ListSums::new().of("energy")).await?;
-    let locale = &context.locale;
     let content = html! {
-        (back("/insights", locale.say("insights-place")))
+        (back("/insights", "insights-place"))
         @if measured.is_empty() {
-            div.top { h1 { (locale.say("page-kind-consumption")) } } (nothing_yet(locale, "insights-no-readings"))
+            (headline("page-kind-consumption")) (nothing_yet("insights-no-readings"))
         }
         @for (place, series) in Series::by_group(&measured).iter().enumerate() {
             @if let Some(meter) = meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit) {
-                @let (title, line) = comparison(locale, meter)
-                    .unwrap_or_else(|| (group_name(locale, series.group), locale.text("insights-one-year")));
+                @let (title, line) = comparison(&locale(), meter)
+                    .unwrap_or_else(|| (group_name(&locale(), series.group), say_text("insights-one-year")));
                 div.top { @if place == 0 { h1 { (title) } } @else { h2 { (title) } } p.lead { (line) } }
-                (two_years(locale, series, meter))
+                (two_years(series, meter))
             }
         }
-        (too_many(locale, skipped))
+        (too_many(skipped))
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-kind-consumption"), &content))
+    Ok(context.screen(Tab::Data, "page-kind-consumption", &content))
 }
 
-fn two_years(locale: &Locale, series: &Series<'_>, meter: &MeterJson) -> Markup {
+fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {
     let (periods, december) = (series.periods(), series.last().last_of_year().first_of_month());
     let [before, year] = [december.year() - 1, december.year()].map(|year| year.to_string());
     let column = |first| Column {
-        short: month_name(locale, "insights-months", first),
-        long: month_name(locale, "page-months", first),
+        short: short_month(first),
+        long: month_name(&locale(), "page-months", first),
         values: [months_before(first, 12), first].iter().map(|first| periods.get(first).copied()).collect(),
     };
-    let written = |amount| measure(locale, amount, series.unit);
+    let written = |amount| measure(&locale(), amount, series.unit);
     let chart = Chart {
-        caption: locale.text(msg!("insights-used-by-month", what = group_name(locale, series.group))),
-        note: Some(locale.text(msg!("insights-pairs", before = &before, year = &year))),
-        titles: vec![locale.text("insights-column-month"), before, year],
+        caption: say_text(msg!("insights-used-by-month", what = group_name(&locale(), series.group))),
+        note: Some(say_text(msg!("insights-pairs", before = &before, year = &year))),
+        titles: vec![say_text("insights-column-month"), before, year],
         columns: (0..12).rev().map(|ago| column(months_before(december, ago))).collect(),
         average: None,
         written: &written,
     };
     html! {
-        section.part { (chart.draw(locale)) }
+        section.part { (chart.draw()) }
         section.part {
-            h2 { (locale.say("insights-sources")) }
-            ul.ledger {
-                @for one in &meter.sources {
-                    li {
-                        div.row {
-                            span.yours {
-                                (one.source
-                                    .split_once(':')
-                                    .map_or_else(|| locale.say("page-source-typed"), |(_, name)| bdi(name)))
-                            }
-                            span.end.soft { (month(locale, day(&one.from))) " – " (month(locale, day(&one.to))) }
-                        }
-                    }
+            (subheading("insights-sources"))
+            (ledger(&meter.sources, |one| html! {
+                div.row {
+                    @let name = one.source.split_once(':').map(|(_, name)| bdi(name));
+                    span.yours { (name.unwrap_or_else(|| say("page-source-typed"))) }
+                    span.end.soft { (month(&locale(), day(&one.from))) " – " (month(&locale(), day(&one.to))) }
                 }
-            }
+            }))
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Screen that shows the progress of a request by letter, and files its answer.
 
 mod choosing;
+mod draft;
 mod mail;
 pub(crate) mod moving;
 pub mod news;
@@ -29,9 +30,12 @@ use axum::{
 };
 use maud::{Markup, Render, html};
 
-use crate::framework::{
-    Choice, Field, FormData, Page, PageContext, PageError, PageResult, Tab, back, bdi, chosen, get, go, late,
-    nothing_there, post,
+use crate::{
+    framework::{
+        Choice, Field, FormData, Page, PageContext, PageError, PageResult, Tab, bdi, chosen, get, go, late,
+        nothing_there, parts::*, post,
+    },
+    rights::new::request_path,
 };
 
 /// The limit for all files of one answer together.
@@ -52,17 +56,17 @@ pub fn routes() -> Router<Page> {
 
 async fn load(context: &PageContext, id: &str) -> Result<LetterJson, PageError> {
     let request = context.call(ShowRight::new(id)).await?;
-    request.letter.ok_or_else(|| go(&path(id)).into())
+    request.letter.ok_or_else(|| go(path(id)).into())
 }
 
 /// The step that a form describes.
-fn step_of(context: &PageContext, id: &str, sent: &FormData) -> AddLetterStep {
+fn step_of(id: &str, sent: &FormData) -> AddLetterStep {
     let covers = sent.all("covers").into_iter().map(str::to_owned).collect();
     AddLetterStep::new(id, chosen::<StepKind>(sent.one("what")).unwrap_or_default())
         .by(chosen::<Medium>(sent.one("by")).ok())
         .found(AnswerContents { covers, ..AnswerContents::default() })
         .named(!sent.one("named").is_empty())
-        .lang(context.locale.lang().as_str())
+        .lang(lang().as_str())
         .on(sent.one("on"))
         .received(sent.one("received"))
         .ends(sent.one("ends"))
@@ -70,57 +74,72 @@ fn step_of(context: &PageContext, id: &str, sent: &FormData) -> AddLetterStep {
         .text(sent.one("text"))
 }
 
-/// The target of the forms that add a step.
-fn step_action(context: &PageContext, view: &LetterJson) -> String {
-    context.to(&format!("{}/step", path(&view.proceeding.request)))
+/// The target of one of the request's forms.
+fn action(context: &PageContext, view: &LetterJson, word: &str) -> String {
+    context.to(format!("{}/{word}", path(&view.proceeding.request)))
+}
+
+/// Renders an unfolded form that adds the step `what`.
+fn step_form(context: &PageContext, view: &LetterJson, what: StepKind, button: impl Phrase, fields: Markup) -> Markup {
+    html! {
+        form.opened method="post" action=(action(context, view, "step")) {
+            (fields)
+            div.actions { (value_button("what", &what.word(), button)) }
+        }
+    }
+}
+
+/// Renders the link to a file that came with an answer.
+fn file_link(id: &str, name: &str) -> Markup {
+    link_to(Url::new("/requests/file").part(id), with_unseen("letter-open-file", name))
 }
 
 async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (step, home) = (step_of(&context, &id, &sent), path(&id));
+    let (step, home) = (step_of(&id, &sent), path(&id));
     let sending = Url::new(&home).word("sent").with("by", sent.one("by"));
     let before = if step.what == StepKind::Sent { sending.as_str() } else { &home };
-    context.try_call(&step).await.map_err(|error| context.refused(before, &error))?;
+    context.call_or_back(&step, before).await?;
     if !step.what.is_letter() {
         return Ok(go(&home));
     }
     let view = load(&context, &id).await?;
-    let is_mailed = sent.one("by") == "email" && view.outgoing.is_some_and(|outgoing| !outgoing.from.is_empty());
+    let is_mailed = step.by == Some(Medium::Email) && view.outgoing.is_some_and(|outgoing| !outgoing.from.is_empty());
     let letter = format!("{home}/letter/{}", view.proceeding.newest());
     Ok(go(if is_mailed { &letter } else { sending.as_str() }))
 }
 
 async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipart) -> PageResult {
     let view = load(&context, &id).await?;
-    let broken = |_| context.tell(&path(&id), late(context.locale.say("letter-upload-failed")));
+    let broken = |_| context.tell(path(&id), late(say("letter-upload-failed")));
     let (sent, files) = FormData::with_files(form).await.map_err(broken)?;
-    let step = step_of(&context, &id, &sent);
+    let step = step_of(&id, &sent);
     let filed = letters::file(context.page.client(), &view.proceeding, step, files).await;
-    filed.map_err(|error| context.refused(&path(&id), &error))?;
-    Ok(go(&path(&id)))
+    filed.map_err(|error| context.refused(path(&id), &error))?;
+    Ok(go(path(&id)))
 }
 
 async fn calendar(context: PageContext, id: String) -> PageResult {
     let view = load(&context, &id).await?;
-    let Some(event) = wording::ics(&view, context.locale.lang()) else { return Ok(nothing_there(context).await) };
+    let Some(event) = wording::ics(&view, lang()) else { return Ok(nothing_there(context).await) };
     Ok(attachment(&format!("{}.ics", view.proceeding.reference()), "text/calendar; charset=utf-8", event))
 }
 
 /// Sends a kept file as a download. A company wrote it, so the browser must never show it as one of our screens.
 async fn kept_file(context: PageContext, id: String) -> PageResult {
-    let kept = letters::kept(context.page.client(), &format!("{}/{id}", ANSWER_FILE_KIND)).await;
+    let kept = letters::kept(context.page.client(), &format!("{ANSWER_FILE_KIND}/{id}")).await;
     let (name, bytes) = kept.map_err(|error| context.trouble(&error))?;
     Ok(attachment(&name, "application/octet-stream", bytes))
 }
 
 /// Links to a reminder and to a complaint.
-pub fn follow_ups(context: &PageContext, id: &str, complaint_first: bool) -> Markup {
+pub fn follow_ups(id: &str, complaint_first: bool) -> Markup {
     html! {
         div.actions {
             a.button.second[complaint_first] href={ (path(id)) "/write?what=reminder" } {
-                (context.locale.say("letter-do-remind"))
+                (say("letter-do-remind"))
             }
             a.button.second[!complaint_first] href={ (path(id)) "/write?what=complaint" } {
-                (context.locale.say("letter-do-complain"))
+                (say("letter-do-complain"))
             }
         }
     }
@@ -128,24 +147,24 @@ pub fn follow_ups(context: &PageContext, id: &str, complaint_first: bool) -> Mar
 
 /// The screen of one request. For a draft, that is its letter.
 pub fn one(context: &PageContext, view: &LetterJson) -> Response {
-    let (LetterJson { proceeding, standing, .. }, locale, lang) = (view, &context.locale, context.locale.lang());
+    let (LetterJson { proceeding, standing, .. }, lang) = (view, lang());
     let (home, state) = (path(&proceeding.request), standing.state.clone());
     if state == RequestState::Draft {
         return writing::stored(context, view, 0);
     }
-    let (asked, say) = (standing::asked(proceeding), |id| wording::say(view, lang, id, standing.due));
+    let (asked, worded) = (standing::asked(proceeding), |id| wording::say(view, lang, id, standing.due));
     let is_compared = matches!(state.known(), Some(RequestState::Answered | RequestState::Partly)) && !asked.is_empty();
     let has_reply = proceeding.replies.iter().any(|reply| proceeding.is_open(reply));
     let today = if has_reply { "letter-reply-today" } else { "page-request-today" };
     let clock = wording::clock_notes(view, lang).join(" ");
     let found = asked.len() - standing.missing.len();
     let title = if is_compared && found > 0 && asked.len() > 1 {
-        locale.text(msg!("letter-compared", peer = &proceeding.who, found, count = asked.len()))
+        say_text(msg!("letter-compared", peer = &proceeding.who, found, count = asked.len()))
     } else {
         wording::title(view, lang)
     };
     let content = html! {
-        (back("/requests", locale.say("page-requests")))
+        (back("/requests", "page-requests"))
         div.top { h1 { (title) } p.lead { (wording::subject(view, lang)) } }
         (mail::mishap(context, view))
         (ending(context, view))
@@ -155,35 +174,35 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
                 li {
                     b { (what) }
                     span.soft { (long_date(day.0, lang)) }
-                    @if let Some(place) = place { (details(context, view, place)) }
+                    @if let Some(place) = place { (details(view, place)) }
                 }
             }
             @if state.is_running() {
-                li.now { b { (say(today)) } span.soft { (say("letter-days-left")) } }
-                li.ahead { b { (say("page-request-last-day")) } span.soft { (clock) } }
+                li.now { b { (worded(today)) } span.soft { (worded("letter-days-left")) } }
+                li.ahead { b { (worded("page-request-last-day")) } span.soft { (clock) } }
             } @else if state == RequestState::Paused {
-                li.now { b { (say("page-request-today")) } span.soft { (clock) } }
+                li.now { b { (worded("page-request-today")) } span.soft { (clock) } }
             } @else if state == RequestState::Overdue {
-                li.now { b { (say(today)) } span.late { (say("letter-days-late")) } }
+                li.now { b { (worded(today)) } span.late { (worded("letter-days-late")) } }
             }
             @if let Some(advice) = wording::advice(view, lang) { li.ahead { b { (advice) } } }
         }
         @if standing.next == NextStep::Send {
-            div.actions { a.button href={ (home) "/letter/" (proceeding.newest()) } { (say("letter-read")) } }
+            div.actions { a.button href={ (home) "/letter/" (proceeding.newest()) } { (worded("letter-read")) } }
         } @else if state.is_unsatisfied() || standing.next == NextStep::Complain {
-            (follow_ups(context, &proceeding.request, standing.next == NextStep::Complain))
+            (follow_ups(&proceeding.request, standing.next == NextStep::Complain))
         }
         @if standing.next != NextStep::Nothing && standing.next != NextStep::Send {
             div.actions {
                 @if state != RequestState::Paused && !view.is_time() {
-                    a href={ (home) "/calendar" } { (say("letter-do-calendar")) }
+                    a href={ (home) "/calendar" } { (worded("letter-do-calendar")) }
                 }
-                a href={ (home) "/sent" } { (say("letter-do-dates")) }
+                a href={ (home) "/sent" } { (worded("letter-do-dates")) }
             }
         }
         (mail::replies(context, view))
         @if standing.next != NextStep::Nothing {
-            section.part { h2 { (say("letter-did-it-answer")) } (answer_form(context, view)) }
+            section.part { h2 { (worded("letter-did-it-answer")) } (answer_form(context, view)) }
             @if state == RequestState::Paused {
                 (drawer(context, view, StepKind::Resumed))
             } @else if standing.next == NextStep::Remind && standing::clock(proceeding).pauses {
@@ -191,7 +210,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
             }
             @if wording::ending(view, lang).is_none() { (drawer(context, view, StepKind::Withdrawn)) }
         } @else if state != RequestState::Withdrawn {
-            details { summary { (say("letter-answered-again")) } div.opened { (answer_form(context, view)) } }
+            details { summary { (worded("letter-answered-again")) } div.opened { (answer_form(context, view)) } }
         }
     };
     context.screen(Tab::Companies, &title, &content)
@@ -199,53 +218,41 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
 
 /// The last day of a cancelled contract, with the forms that correct it.
 fn ending(context: &PageContext, view: &LetterJson) -> Markup {
-    let (locale, proceeding) = (&context.locale, &view.proceeding);
-    let Some(ending) = wording::ending(view, locale.lang()) else { return html! {} };
-    let action = step_action(context, view);
+    let proceeding = &view.proceeding;
+    let Some(ending) = wording::ending(view, lang()) else { return html! {} };
     let day = standing::last_day(proceeding, view.standing.today).map(String::from).unwrap_or_default();
     html! {
         section.part {
-            p { b { (ending) } " " (locale.say("letter-ends-watched")) }
+            p { b { (ending) } " " (say("letter-ends-watched")) }
             details {
-                summary { (locale.say("letter-ends-correct")) }
-                form.opened method="post" action=(action) {
-                    @let label = hinted(context, "letter-ends");
-                    (Field { name: "ends", label, kind: "date", complete: "off", value: &day })
-                    div.actions { button.second name="what" value="checked" { (locale.say("letter-note-it")) } }
-                }
+                (summary_line("letter-ends-correct"))
+                @let field = Field::date("ends", hinted_label("letter-ends"), &day);
+                (step_form(context, view, StepKind::Checked, "letter-note-it", field.render()))
             }
             details {
-                summary { (locale.say("letter-goes-on")) }
-                form.opened method="post" action=(action) {
-                    p { (locale.about("letter-goes-on-hint", &proceeding.who)) }
-                    div.actions { button.second name="what" value="withdrawn" { (locale.say("letter-close")) } }
-                }
+                (summary_line("letter-goes-on"))
+                @let hint = paragraph(say_about("letter-goes-on-hint", &proceeding.who));
+                (step_form(context, view, StepKind::Withdrawn, "letter-close", hint))
             }
         }
     }
 }
 
 /// The letter of a step, or the company's words and files.
-fn details(context: &PageContext, view: &LetterJson, place: usize) -> Markup {
-    let (LetterStep { letter, ground, text, told, found, .. }, locale) =
-        (&view.proceeding.steps[place], &context.locale);
+fn details(view: &LetterJson, place: usize) -> Markup {
+    let LetterStep { letter, ground, text, told, found, .. } = &view.proceeding.steps[place];
     html! {
         @if letter.is_some() {
-            p { a href={ (path(&view.proceeding.request)) "/letter/" (place) } { (locale.say("letter-read")) } }
+            p { a href={ (path(&view.proceeding.request)) "/letter/" (place) } { (say("letter-read")) } }
         }
-        @for words in [ground, text] { @if !words.is_empty() { p { q { (bdi(words)) } } } }
-        @if !told.is_empty() { p { (locale.say("rights-column-passed")) " " (bdi(&told.join(", "))) } }
+        @for words in [ground, text] { @if !words.is_empty() { p { (quoted(words)) } } }
+        @if !told.is_empty() { p { (say("rights-column-passed")) " " (bdi(&told.join(", "))) } }
         @for file in &found.files {
             p {
-                (locale.terminal(wording::filed(file)).unwrap_or_default())
-                @if file.would_leave { " " (locale.say("node-import-would-leave")) }
-                @if let Some(why) = letters::stopped(file) { " " (locale.stopped(&file.name, why).0) }
-                @if let Some((_, id)) = file.kept.split_once('/') {
-                    " "
-                    a href=(Url::new("/requests/file").part(id).as_str()) {
-                        (locale.say("letter-open-file")) span.unseen { " " (file.name) }
-                    }
-                }
+                (locale().terminal(wording::filed(file)).unwrap_or_default())
+                @if file.would_leave { " " (say("node-import-would-leave")) }
+                @if let Some(why) = letters::stopped(file) { " " (locale().stopped(&file.name, why)) }
+                @if let Some((_, id)) = file.kept.split_once('/') { " " (file_link(id, &file.name)) }
             }
         }
     }
@@ -253,86 +260,78 @@ fn details(context: &PageContext, view: &LetterJson, place: usize) -> Markup {
 
 /// Each question of the request, and whether an answer deals with it.
 fn compared(context: &PageContext, view: &LetterJson) -> Markup {
-    let (proceeding, missing, locale) = (&view.proceeding, &view.standing.missing, &context.locale);
+    let (proceeding, missing) = (&view.proceeding, &view.standing.missing);
     let (home, asked) = (path(&proceeding.request), standing::asked(proceeding));
     let things: Vec<&str> = proceeding.steps.iter().flat_map(|step| &step.found.things).map(String::as_str).collect();
     html! {
-        ul.ledger {
-            @for one in &asked {
-                li {
-                    div.row {
-                        h2.name { (question(locale.lang(), one)) }
-                        p.end {
-                            @if missing.contains(one) {
-                                b { (locale.say("letter-question-open")) }
-                            } @else {
-                                span.best { (locale.say("letter-question-found")) }
-                            }
-                        }
-                    }
-                    @if one == "copy" && !things.is_empty() {
-                        p {
-                            (locale.say(msg!("letter-things", things = html! { mark { (things.join(", ")) } })))
-                            " "
-                            (locale.link("/data", "page-place-data"))
-                        }
+        (ledger(&asked, |one| html! {
+            div.row {
+                h2.name { (question(lang(), one)) }
+                p.end {
+                    @if missing.contains(one) {
+                        (bold("letter-question-open"))
+                    } @else {
+                        (succeeded("letter-question-found"))
                     }
                 }
             }
-        }
+            @if one == "copy" && !things.is_empty() {
+                p {
+                    (msg!("letter-things", things = html! { mark { (things.join(", ")) } }))
+                    " "
+                    (link_to("/data", "page-place-data"))
+                }
+            }
+        }))
         details open[missing.len() == asked.len()] {
-            summary { (locale.say("letter-correct")) }
-            form.opened method="post" action=(step_action(context, view)) {
+            (summary_line("letter-correct"))
+            (step_form(context, view, StepKind::Checked, "letter-note-it", html! {
                 fieldset.part {
-                    legend { (locale.say("letter-correct-which")) }
-                    p { (locale.say("letter-correct-why")) }
+                    (legend("letter-correct-which"))
+                    (paragraph("letter-correct-why"))
                     div.choices {
                         @for (place, one) in asked.iter().enumerate() {
-                            (Choice::new("checkbox", "covers", &format!("q{place}"), one)
+                            (Choice::checkbox("covers", &format!("q{place}"), one)
                                 .checked(!missing.contains(one))
-                                .label(question(locale.lang(), one).render()))
+                                .label(question(lang(), one).render()))
                         }
                     }
                 }
-                div.actions { button.second name="what" value="checked" { (locale.say("letter-note-it")) } }
-            }
+            }))
         }
         @if view.standing.next == NextStep::Nothing {
             div.actions {
                 @if !missing.is_empty() {
-                    a.button href={ (home) "/write?what=reminder" } { (locale.say("letter-do-missing")) }
+                    a.button href={ (home) "/write?what=reminder" } { (say("letter-do-missing")) }
                 }
-                @let erase = Url::new("/requests/new").with("who", &proceeding.addressee()).with("right", "erase");
-                a.button.second href=(erase.as_str()) { (locale.say("letter-do-erase")) }
-                (locale.link("/requests", "letter-enough"))
+                (second_button_to(request_path(&proceeding.addressee(), "erase"), "letter-do-erase"))
+                (link_to("/requests", "letter-enough"))
             }
         }
     }
 }
 
 /// A button for each thing that an answer can be.
-fn outcomes(context: &PageContext, view: &LetterJson) -> Markup {
+fn outcomes(view: &LetterJson) -> Markup {
     let extended = view.standing.extendable_to.map(|_| "extended");
     html! {
         @for what in ["answered", "partly", "refused"].into_iter().chain(extended) {
-            button.second name="what" value=(what) { (context.locale.say(format!("letter-it-{what}"))) }
+            (value_button("what", what, say(format!("letter-it-{what}"))))
         }
     }
 }
 
 fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
-    let (locale, today) = (&context.locale, String::from(view.standing.today));
+    let today = String::from(view.standing.today);
     html! {
-        form.part method="post" enctype="multipart/form-data"
-            action=(context.to(&format!("{}/answer", path(&view.proceeding.request))))
-        {
+        form.part method="post" enctype="multipart/form-data" action=(action(context, view, "answer")) {
             div.field {
-                label for="file" { (hinted(context, "letter-answer-file")) }
+                label for="file" { (hinted_label("letter-answer-file")) }
                 input type="file" id="file" name="file" multiple;
             }
-            (Field { name: "on", label: locale.say("letter-answer-on"), kind: "date", complete: "off", value: &today })
-            (Field::text("ground", hinted(context, "letter-answer-ground"), ""))
-            div.actions { (outcomes(context, view)) }
+            (Field::date("on", "letter-answer-on", &today))
+            (Field::text("ground", hinted_label("letter-answer-ground"), ""))
+            div.actions { (outcomes(view)) }
         }
     }
 }
@@ -340,29 +339,23 @@ fn answer_form(context: &PageContext, view: &LetterJson) -> Markup {
 /// Renders a collapsed form for a rare step, with an explanation.
 fn drawer(context: &PageContext, view: &LetterJson, what: StepKind) -> Markup {
     let (word, today) = (what.word(), view.standing.today);
-    let say = |id: &str| wording::say(view, context.locale.lang(), id, today);
-    html! {
-        details {
-            summary { (say(&format!("letter-if-{word}"))) }
-            form.opened method="post" action=(step_action(context, view)) {
-                p { (say(&format!("letter-if-{word}-hint"))) }
-                @if what != StepKind::Withdrawn {
-                    div.field {
-                        label for=(word) { (say("letter-which-day")) }
-                        input type="date" id=(word) name="on" value=(String::from(today));
-                    }
-                }
-                div.actions {
-                    button.second name="what" value=(word) {
-                        (say(if what == StepKind::Withdrawn { "letter-close" } else { "letter-note-it" }))
-                    }
-                }
+    let worded = |id: &str| wording::say(view, lang(), id, today).render();
+    let button = worded(if what == StepKind::Withdrawn { "letter-close" } else { "letter-note-it" });
+    let fields = html! {
+        p { (worded(&format!("letter-if-{word}-hint"))) }
+        @if what != StepKind::Withdrawn {
+            div.field {
+                label for=(word) { (worded("letter-which-day")) }
+                input type="date" id=(word) name="on" value=(String::from(today));
             }
         }
+    };
+    html! {
+        details { summary { (worded(&format!("letter-if-{word}"))) } (step_form(context, view, what, button, fields)) }
     }
 }
 
 /// A label with its hint.
-fn hinted(context: &PageContext, id: &str) -> Markup {
-    html! { (context.locale.hinted(id, format!("{id}-hint"))) }
+fn hinted_label(id: &'static str) -> Markup {
+    hinted(id, say(format!("{id}-hint")))
 }

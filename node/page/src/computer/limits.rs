@@ -4,13 +4,12 @@ use allod_api::{LimitJson, ListLimits};
 use allod_client::ClientError;
 use maud::html;
 
-use crate::framework::{Item, Rank, Reader};
+use crate::framework::{Item, Rank, Reader, parts::*};
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let locale = &reader.locale;
     let item = |one: LimitJson| {
-        let line = locale.terminal(msg!(one.message(), name = &one.name)).unwrap_or_default();
-        Item::new(Rank::Waits, locale.say("limits-title"), "/settings/check".to_owned(), html! { (line) })
+        let line = locale().terminal(msg!(one.message(), name = &one.name)).unwrap_or_default();
+        Item::new(Rank::Waits, "limits-title", "/settings/check", html! { (line) })
     };
     Ok(reader.items(ListLimits::new()).await?.into_iter().map(item).collect())
 }

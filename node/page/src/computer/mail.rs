@@ -9,7 +9,7 @@ use maud::html;
 
 use crate::{
     computer::mailboxes::HERE,
-    framework::{FormData, Page, PageContext, go, post},
+    framework::{FormData, Page, PageContext, go, parts::*, post},
 };
 
 /// How long the page waits for a reading. A longer one goes on, and a later screen says what it brought.
@@ -21,19 +21,18 @@ pub fn routes() -> Router<Page> {
 
 async fn check(context: PageContext, sent: FormData) -> Response {
     let mailbox = sent.one("mailbox").to_owned();
-    context.say_next(context.locale.say(msg!("page-mailbox-checking", mailbox = &mailbox)));
-    let _ = tokio::time::timeout(AWAITED, tokio::spawn(read_and_tell(context, mailbox))).await;
+    context.say_next(msg!("page-mailbox-checking", mailbox = &mailbox));
+    let _ = tokio::time::timeout(AWAITED, tokio::spawn(locale().scope(read_and_tell(context, mailbox)))).await;
     go(HERE)
 }
 
 async fn read_and_tell(context: PageContext, mailbox: String) {
-    let locale = &context.locale;
     match context.client.call_within(SyncMail::new().mailbox(mailbox), IMPORT_DEADLINE).await {
         Ok(synced) => context.say_next(html! {
             @for MailSyncedJson { mailbox, new, skipped } in &synced.items {
-                @let id = if *new == MailNewJson::default() { "reading-nothing" } else { "reading-new" };
-                (locale.say(msg!(id, mailbox, mails = new.mails)))
-                @for one in skipped { br; (locale.say(msg!(one.why.message(), where = &one.place))) }
+                @let is_nothing = *new == MailNewJson::default();
+                (msg!(if is_nothing { "reading-nothing" } else { "reading-new" }, mailbox, mails = new.mails))
+                @for one in skipped { br; (msg!(one.why.message(), where = &one.place)) }
             }
         }),
         // The next screen says why, so this one is not needed.

@@ -13,8 +13,8 @@ use axum::{Router, response::Response};
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, FormData, Item, Locale, Page, PageContext, PageError, PageResult, Rank, Reader, Tab, back, bdi, get_post,
-    go, late, post, time,
+    Field, FormData, Item, Page, PageContext, PageError, PageResult, Rank, Reader, Tab, TextArea, bdi, get_post, go,
+    late, parts::*, post, time,
 };
 
 pub const HERE: &str = "/mail";
@@ -28,17 +28,17 @@ pub fn routes() -> Router<Page> {
 
 /// The entry on the import screen.
 pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
-    let (mailboxes, locale) = (context.items(ListMailboxes::new()).await?, &context.locale);
+    let mailboxes = context.items(ListMailboxes::new()).await?;
     let names: Vec<_> = mailboxes.iter().map(|one| bdi(&one.mailbox)).collect();
     Ok(html! {
         section.part {
-            h2 { (locale.say("page-mailbox-title")) }
+            (subheading("page-mailbox-title"))
             @if names.is_empty() {
-                p { (locale.say("page-mailbox-lead")) }
-                div.actions { a.button.second href=(HERE) { (locale.say("page-mailbox-add")) } }
+                (paragraph("page-mailbox-lead"))
+                (second_action_to(HERE, "page-mailbox-add"))
             } @else {
-                p { (locale.say(msg!("page-mailbox-connected", mailboxes = locale.list(&names)))) }
-                p { (locale.link(HERE, "page-mailbox-see")) }
+                p { (msg!("page-mailbox-connected", mailboxes = locale().list(&names))) }
+                (link_line(HERE, "page-mailbox-see"))
             }
         }
     })
@@ -50,78 +50,74 @@ async fn list(context: PageContext, asked: FormData) -> PageResult {
 
 /// The list, with the form for an address. `wrong` says why the one that was typed is refused.
 async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> PageResult {
-    let (mailboxes, locale) = (context.items(ListMailboxes::new()).await?, &context.locale);
-    let label = locale.say("page-mailbox-address");
+    let mailboxes = context.items(ListMailboxes::new()).await?;
+    let label = say("page-mailbox-address");
     let address = Field { name: "mailbox", label, kind: "email", complete: "email", value: typed };
+    let (lead, add) = if mailboxes.is_empty() {
+        ("page-mailbox-lead", "page-mailbox-add")
+    } else {
+        ("page-mailbox-lead-after", "page-mailbox-another")
+    };
     let content = html! {
-        (back("/import", locale.say("page-data-import")))
-        div.top {
-            h1 { (locale.say("page-mailbox-title")) }
-            p.lead { (locale.say(if mailboxes.is_empty() { "page-mailbox-lead" } else { "page-mailbox-lead-after" })) }
-        }
-        @if !mailboxes.is_empty() { ul.ledger { @for one in &mailboxes { (row(context, one)) } } }
+        (back("/import", "page-data-import"))
+        (heading("page-mailbox-title", lead))
+        @if !mailboxes.is_empty() { (ledger(&mailboxes, |one| row(context, one))) }
         form.part method="post" action=(context.to(HERE)) {
-            h2 { (locale.say(if mailboxes.is_empty() { "page-mailbox-add" } else { "page-mailbox-another" })) }
+            (subheading(add))
             @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
             (address.checked(wrong.is_some()))
-            p.soft { (locale.say("page-mailbox-looks-up")) }
-            (locale.submit("page-mailbox-next"))
+            (aside("page-mailbox-looks-up"))
+            (submit("page-mailbox-next"))
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-mailbox-title"), &content))
+    Ok(context.screen(Tab::Data, "page-mailbox-title", &content))
 }
 
 fn row(context: &PageContext, one: &MailboxJson) -> Markup {
-    let (locale, address) = (&context.locale, &one.mailbox);
-    let button = |to: &str, label: &str| {
+    let address = &one.mailbox;
+    let button = |to, label| {
         html! {
             form.actions method="post" action=(context.to(to)) {
-                button.second name="mailbox" value=(address) { (locale.say(label)) span.unseen { " " (address) } }
+                button.second name="mailbox" value=(address) { (with_unseen(label, address)) }
             }
         }
     };
     html! {
-        li {
-            div.row {
-                h2.name.yours { (bdi(address)) }
-                form.end method="post" action=(context.to("/mail/remove")) {
-                    button.plain name="mailbox" value=(address) {
-                        (locale.say("page-mailbox-remove")) span.unseen { " " (address) }
-                    }
-                }
-            }
-            @if one.state.is_failing() { p.late { (why(locale, one)) } }
-            @if one.state == MailboxState::Reading { p data-wait { (locale.say("page-mailbox-reading")) } }
-            @if let Some(last) = time(&one.last) {
-                p.soft { (locale.say(msg!("page-mailbox-read", count = one.mails, when = when(locale, last)))) }
-            }
-            @if one.state.is_failing() { (button(HERE, "page-mailbox-again")) }
-            // A refused password is not sent again, since providers lock an account for that.
-            @if !matches!(one.state, MailboxState::Reading | MailboxState::LoginRefused) {
-                (button("/mail/check", "page-mailbox-check"))
-            }
+        div.row {
+            h2.name.yours { (bdi(address)) }
+            (context.remove_button("/mail/remove", "mailbox", address, "page-mailbox-remove"))
+        }
+        @if one.state.is_failing() { p.late { (why(one)) } }
+        @if one.state == MailboxState::Reading { p data-wait { (say("page-mailbox-reading")) } }
+        @if let Some(last) = time(&one.last) {
+            (aside(msg!("page-mailbox-read", count = one.mails, when = when(last))))
+        }
+        @if one.state.is_failing() { (button(HERE, "page-mailbox-again")) }
+        // A refused password is not sent again, since providers lock an account for that.
+        @if !matches!(one.state, MailboxState::Reading | MailboxState::LoginRefused) {
+            (button("/mail/check", "page-mailbox-check"))
         }
     }
 }
 
-fn when(locale: &Locale, at: Timestamp) -> String {
-    locale.text(msg!("page-mailbox-when", day = locale.date(at), time = locale.clock(at)))
+fn when(at: Timestamp) -> String {
+    say_text(msg!("page-mailbox-when", day = at, time = locale().clock(at)))
 }
 
-fn why(locale: &Locale, one: &MailboxJson) -> Markup {
-    locale.say(msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))
+fn why(one: &MailboxJson) -> Markup {
+    say(msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))
 }
 
 /// Why the node refused, and what can be done about it on the page.
 fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
-    let (why, locale) = (context.refusal(error)?, &context.locale);
+    let why = context.refusal(error)?;
     let has = |code: Code| matches!(error, ClientError::Answered(error) if error.code == code);
     Ok(html! {
-        @if has(Code::LoginRefused) { p { b { (locale.say("page-mailbox-mistyped")) } } }
+        @if has(Code::LoginRefused) { p { (bold("page-mailbox-mistyped")) } }
         p { (late(why)) }
         @if has(Code::NeedsOauth) {
-            p { (locale.say("page-mailbox-thunderbird-folder")) }
-            p { (locale.link("/import?for=mail#folders", "page-collect-mail")) }
+            (paragraph("page-mailbox-thunderbird-folder"))
+            (link_line("/import?for=mail#folders", "page-collect-mail"))
         }
     })
 }
@@ -139,52 +135,46 @@ async fn look_up(context: PageContext, sent: FormData) -> PageResult {
 }
 
 fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wrong: Option<Markup>) -> Response {
-    let (locale, smtp) = (&context.locale, servers.smtp.as_deref().unwrap_or_default());
+    let smtp = servers.smtp.as_deref().unwrap_or_default();
     let named = [Server::parse(&servers.imap, Service::Imap), Server::parse(smtp, Service::Smtp)];
     let is_known = named[0].is_some();
     let mut hosts: Vec<_> = named.into_iter().flatten().map(|server| server.host).collect();
     hosts.dedup();
-    let hosts = locale.list(&Vec::from_iter(hosts.iter().map(|host| html! { b { (bdi(host)) } })));
-    let label = locale.say(if servers.app_password { "page-mailbox-app-password" } else { "page-mailbox-password" });
+    let hosts = locale().list(&Vec::from_iter(hosts.iter().map(|host| bold(bdi(host)))));
+    let label = say(if servers.app_password { "page-mailbox-app-password" } else { "page-mailbox-password" });
     let password = Field { name: "password", label, kind: "password", complete: "off", value: "" };
     let settings = html! {
-        (Field::text("imap", locale.say("page-mailbox-imap"), &servers.imap))
-        (Field::text("smtp", locale.say("page-mailbox-smtp"), smtp))
-        (Field::text("user", locale.say("page-mailbox-user"), &servers.user))
+        (Field::text("imap", "page-mailbox-imap", &servers.imap))
+        (Field::text("smtp", "page-mailbox-smtp", smtp))
+        (Field::text("user", "page-mailbox-user", &servers.user))
     };
-    let authority = html! {
-        div.field { label for="ca" { (locale.say("page-mailbox-ca")) } textarea #ca name="ca" rows="3" { (ca) } }
-    };
+    let authority = TextArea::new("ca", "page-mailbox-ca", ca).rows(3);
     let content = html! {
-        (back(HERE, locale.say("page-mailbox-title")))
+        (back(HERE, "page-mailbox-title"))
         div.top {
-            h1 { (locale.say(msg!("page-mailbox-connect-title", mailbox = &servers.mailbox))) }
+            h1 { (msg!("page-mailbox-connect-title", mailbox = &servers.mailbox)) }
             @if is_known {
-                p.lead { (locale.say(msg!("page-mailbox-goes-to", hosts))) }
+                (lead_line(msg!("page-mailbox-goes-to", hosts)))
             } @else {
-                @let correct = Url::new(HERE).with("mailbox", &servers.mailbox);
-                p.lead { (locale.say("page-mailbox-is-right")) }
-                p { (locale.link(correct.as_str(), "page-mailbox-correct")) }
-                p { (locale.say("page-mailbox-unknown")) }
+                (lead_line("page-mailbox-is-right"))
+                (link_line(Url::new(HERE).with("mailbox", &servers.mailbox), "page-mailbox-correct"))
+                (paragraph("page-mailbox-unknown"))
             }
         }
         form.part method="post" action=(context.to("/mail/connect")) {
             @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
-            input type="hidden" name="mailbox" value=(servers.mailbox);
-            @if servers.app_password { input type="hidden" name="app" value="yes"; }
+            (hidden_field("mailbox", &servers.mailbox))
+            @if servers.app_password { (hidden_field("app", "yes")) }
             @if servers.connected { input type="hidden" name="connected" value={ (servers.imap) " " (smtp) }; }
             @if !is_known { (settings) }
-            @if servers.app_password { p { (locale.say("mailbox-app-password")) } }
+            @if servers.app_password { (paragraph("mailbox-app-password")) }
             (password.checked(wrong.is_some()))
-            details {
-                summary { (locale.say("page-mailbox-settings")) }
-                div.opened { @if is_known { (settings) } (authority) }
-            }
-            p { (locale.say("mailbox-promise")) }
-            (locale.submit_or("page-mailbox-do", HERE, "page-mailbox-no"))
+            (folded("page-mailbox-settings", html! { @if is_known { (settings) } (authority) }))
+            (paragraph("mailbox-promise"))
+            (submit_or("page-mailbox-do", HERE, "page-mailbox-no"))
         }
     };
-    context.question(Tab::Data, &locale.text("page-mailbox-add"), &content)
+    context.question(Tab::Data, "page-mailbox-add", &content)
 }
 
 async fn connect(context: PageContext, sent: FormData) -> PageResult {
@@ -199,7 +189,7 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
     let error = match context.try_call(request).await {
         Ok(saved) => {
             let id = if saved.last.is_some() { "mailbox-added-again" } else { "mailbox-added" };
-            return Ok(context.done(HERE, context.locale.say(msg!(id, mailbox))));
+            return Ok(context.done(HERE, msg!(id, mailbox)));
         }
         Err(error) => error,
     };
@@ -216,23 +206,24 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let mailbox = sent.one("mailbox");
-    let removed = context.try_call(RemoveMailbox::new(mailbox)).await;
-    removed.map_err(|error| context.refused(HERE, &error))?;
-    Ok(context.done(HERE, context.locale.say(msg!("mailbox-removed", mailbox))))
+    context.call_or_back(RemoveMailbox::new(mailbox), HERE).await?;
+    Ok(context.done(HERE, msg!("mailbox-removed", mailbox)))
 }
 
 /// One item for each mailbox that fails. A server that can't be reached is usually back soon, so it is not notified.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mailboxes, locale) = (reader.items(ListMailboxes::new()).await?, &reader.locale);
+    let mailboxes = reader.items(ListMailboxes::new()).await?;
     let item = |one: &MailboxJson| {
-        let title = locale.say(msg!("page-mailbox-fails", mailbox = &one.mailbox));
-        let last = time(&one.last).map(|at| locale.say(msg!("page-mailbox-last", when = when(locale, at))));
-        let line = html! { (why(locale, one)) @if let Some(last) = last { " " (last) } };
-        let item = Item::new(Rank::Mail, title, HERE.to_owned(), line);
+        let title = msg!("page-mailbox-fails", mailbox = &one.mailbox);
+        let line = html! {
+            (why(one))
+            @if let Some(at) = time(&one.last) { " " (msg!("page-mailbox-last", when = when(at))) }
+        };
+        let item = Item::new(Rank::Mail, title, HERE, line);
         if one.state == MailboxState::Unreachable {
             return item;
         }
-        item.notice(locale.text("page-mailbox-notice"), locale.text("page-mailbox-notice-line"))
+        item.notice("page-mailbox-notice", "page-mailbox-notice-line")
     };
     Ok(mailboxes.iter().filter(|one| one.state.is_failing()).map(item).collect())
 }

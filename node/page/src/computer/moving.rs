@@ -1,6 +1,6 @@
 //! Screens that change the person's address, and show which companies have received it.
 
-use allod_api::{FieldJson, ReadFields, Text};
+use allod_api::{FieldJson, PeerJson, ReadFields, Text};
 use allod_messages::{
     rights::correct_path,
     things::{self, ME, of_fields},
@@ -11,8 +11,8 @@ use maud::{Markup, html};
 use crate::{
     computer::letters::moving,
     framework::{
-        FormData, Holding, Lent, Page, PageContext, PageError, PageResult, Tab, back, bdi, company, covers, get,
-        get_post, go, own_details, take_back_path, time,
+        FormData, Holding, Lent, Page, PageContext, PageError, PageResult, Tab, bdi, company, covers, get, get_post,
+        go, own_details, parts::*, take_back_path, texts, time,
     },
     screens::{editing::write, today::address_fields},
 };
@@ -38,9 +38,9 @@ async fn moved(context: &PageContext, mine: &[FieldJson]) -> Result<Vec<String>,
 }
 
 /// The address as one line.
-fn address(context: &PageContext, mine: &[FieldJson]) -> String {
+fn address(mine: &[FieldJson]) -> String {
     let fields = mine.iter().filter(|field| paths().contains(&field.path));
-    of_fields(&context.locale, fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
+    of_fields(&locale(), fields).into_iter().map(|thing| thing.value).next().unwrap_or_default()
 }
 
 fn country(mine: &[FieldJson]) -> &str {
@@ -52,15 +52,14 @@ fn holders(lent: &Lent, paths: &[String]) -> Vec<Holding> {
     lent.having(|selector| paths.iter().any(|path| covers(selector, path)))
 }
 
-/// Says which companies have the address and are not kept up to date.
-fn keep_the_old(context: &PageContext, lent: &Lent, paths: &[String], following: &[Holding]) -> Markup {
-    let is_left = |holding: &&Holding| following.binary_search_by(|other| other.peer.cmp(&holding.peer)).is_err();
-    let left: Vec<Markup> = holders(lent, paths).iter().filter(is_left).map(|holding| bdi(&holding.peer)).collect();
-    html! {
-        @if !left.is_empty() {
-            p { (context.locale.say(msg!("page-move-old", peers = context.locale.some_of(&left), count = left.len()))) }
-        }
-    }
+/// The companies that have the address and are not kept up to date.
+fn left_behind(lent: &Lent, paths: &[String], following: &[Holding]) -> Vec<String> {
+    let peers = holders(lent, paths).into_iter().map(|holding| holding.peer);
+    peers.filter(|peer| following.binary_search_by(|other| other.peer.cmp(peer)).is_err()).collect()
+}
+
+fn keep_the_old(peers: &[String]) -> Markup {
+    html! { @if !peers.is_empty() { p { (locale().about_all("page-move-old", &texts(peers))) } } }
 }
 
 async fn first(context: PageContext) -> PageResult {
@@ -69,47 +68,46 @@ async fn first(context: PageContext) -> PageResult {
 
 async fn form(context: &PageContext, sent: &FormData) -> PageResult {
     let (mine, lent) = (own_details(context).await?, Lent::all(context).await?);
-    let locale = &context.locale;
     let paths = moved(context, &mine).await?;
-    let (now, holders) = (address(context, &mine), holders(&lent.following(), &paths));
+    let (now, holders) = (address(&mine), holders(&lent.following(), &paths));
     let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
     let by_letter = moving::choices(context, &following, country(&mine), sent).await?;
     let content = html! {
-        (back("/", locale.say("page-place-today")))
+        (back("/", "page-place-today"))
         div.top {
-            h1 { (locale.say("page-move-title")) }
+            h1 { (say("page-move-title")) }
             p.lead hidden[now.is_empty()] {
-                (locale.say("page-move-now")) " "
+                (say("page-move-now")) " "
                 @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } }
             }
         }
         form.stack method="post" action=(context.to("/move")) {
-            div.part { (address_fields(locale, FIELDS.map(|name| sent.one(name)))) (moving::day(context, sent)) }
+            div.part { (address_fields(FIELDS.map(|name| sent.one(name)))) (moving::day(sent)) }
             section.part hidden[self::holders(&lent, &paths).is_empty()] {
-                h2 { (locale.say(msg!("page-move-who", count = holders.len()))) }
+                h2 { (msg!("page-move-who", count = holders.len())) }
                 ul.ledger {
                     @for holding in context.paged(&holders) {
                         li {
-                            div.row { span { (bdi(&holding.peer)) } span.end.until { (locale.until(holding.until)) } }
+                            div.row { span { (bdi(&holding.peer)) } span.end.until { (locale().until(holding.until)) } }
                         }
                     }
                 }
                 (context.pager(holders.len()))
-                (keep_the_old(context, &lent, &paths, &holders))
+                (keep_the_old(&left_behind(&lent, &paths, &holders)))
                 @if let Some(holding) = holders.first() {
                     @let path = if holders.len() == 1 {
                         take_back_path(&holding.peer, &paths)
                     } else {
                         "/companies".to_owned()
                     };
-                    p { (locale.say("page-move-not-know")) " " a href=(path) { (locale.say("page-move-take-back")) } }
+                    p { (say("page-move-not-know")) " " (link_to(path, "page-move-take-back")) }
                 }
             }
             (by_letter)
-            (locale.submit_or("page-move-do", "/", "page-not-now"))
+            (submit_or("page-move-do", "/", "page-not-now"))
         }
     };
-    Ok(context.question(Tab::Today, &locale.text("page-move-title"), &content))
+    Ok(context.question(Tab::Today, "page-move-title", &content))
 }
 
 async fn change(mut context: PageContext, sent: FormData) -> PageResult {
@@ -118,11 +116,11 @@ async fn change(mut context: PageContext, sent: FormData) -> PageResult {
         paths.iter().map(|path| (path.clone(), sent.one(things::parts(path).2))).collect();
     // Half an address would send somebody's parcel to a street in another city.
     if fields.iter().any(|(_, value)| value.is_empty()) {
-        context.said = Some(context.locale.say("page-move-whole"));
+        context.said = Some(say("page-move-whole"));
         return form(&context, &sent).await;
     }
     if moving::lacks_day(&context, &sent).await? {
-        context.said = Some(context.locale.say("letter-move-which-day"));
+        context.said = Some(say("letter-move-which-day"));
         return form(&context, &sent).await;
     }
     write(&context, &fields, "/move/sent").await?;
@@ -133,72 +131,55 @@ async fn change(mut context: PageContext, sent: FormData) -> PageResult {
 async fn sent(context: PageContext) -> PageResult {
     let (mine, lent) = (own_details(&context).await?, Lent::all(&context).await?);
 
-    let locale = &context.locale;
     let paths = moved(&context, &mine).await?;
     let holders = holders(&lent.following(), &paths);
     let names: Vec<&str> = context.paged(&holders).iter().map(|holding| holding.peer.as_str()).collect();
     let peers = crate::peers::views(&context, &names).await?;
-    let view = |name: &str| peers.iter().find(|peer| peer.peer == name);
-    let has_it = |name: &str| view(name).is_some_and(|peer| peer.due == 0 && peer.queued == 0);
-    let old = keep_the_old(&context, &lent, &paths, &holders);
+    let has_it = |peer: &PeerJson| peer.due == 0 && peer.queued == 0;
+    let (now, left) = (address(&mine), left_behind(&lent, &paths, &holders));
     let changed = mine.iter().filter(|field| paths.contains(&field.path)).map(|field| field.at);
     let (by_letter, unaddressed) = moving::rows(&context, changed.max().unwrap_or_default()).await?;
 
     // No event reports that a company has received a value.
-    let is_on_its_way = names.iter().any(|name| !has_it(name) && view(name).is_some_and(|peer| peer.is_within_reach()));
-    let have = names.iter().filter(|name| has_it(name)).count();
+    let is_on_its_way = peers.iter().any(|peer| !has_it(peer) && peer.is_within_reach());
+    let have = peers.iter().filter(|peer| has_it(peer)).count();
     let content = html! {
         div.top {
             @if holders.is_empty() && !by_letter.is_empty() {
-                h1 { (locale.say(msg!("letter-move-title", count = by_letter.len()))) }
+                h1 { (msg!("letter-move-title", count = by_letter.len())) }
             } @else if holders.is_empty() && !unaddressed.is_empty() {
-                h1 { (locale.say("letter-move-saved")) }
+                h1 { (say("letter-move-saved")) }
             } @else {
                 @let id = if names.len() < holders.len() { "page-moved-many" } else { "page-moved-title" };
-                h1 { (locale.say(msg!(id, have, count = holders.len()))) }
+                h1 { (msg!(id, have, count = holders.len())) }
             }
-            p.lead {
-                @if holders.is_empty() {
-                    span.yours { (address(&context, &mine)) }
-                } @else {
-                    mark.yours { (address(&context, &mine)) }
-                }
-            }
+            p.lead { @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } } }
         }
         ul.ledger aria-live="polite" data-wait[is_on_its_way] {
-            @for holding in context.paged(&holders) {
+            @for peer in &peers {
                 li {
                     div.row {
-                        h2.name { (company(&holding.peer)) }
-                        p.end {
-                            @if has_it(&holding.peer) {
-                                span.best { (locale.say("page-moved-has")) }
-                            } @else {
-                                (locale.say("page-moved-waits"))
-                            }
-                        }
+                        h2.name { (company(&peer.peer)) }
+                        p.end { (if has_it(peer) { succeeded("page-moved-has") } else { say("page-moved-waits") }) }
                     }
-                    @if !has_it(&holding.peer) && view(&holding.peer).is_some_and(|peer| !peer.is_within_reach()) {
-                        @let since = view(&holding.peer)
-                            .and_then(|peer| time(&peer.last_seen))
-                            .map(|at| locale.since(at))
-                            .unwrap_or_default();
-                        p { (locale.say(msg!("page-moved-away", since))) }
+                    @if !has_it(peer) && !peer.is_within_reach() {
+                        @let since = time(&peer.last_seen).map(|at| locale().since(at)).unwrap_or_default();
+                        p { (msg!("page-moved-away", since)) }
                     }
                 }
             }
             @for row in unaddressed.iter().chain(&by_letter) { (row) }
         }
-        (context.pager(holders.len())) (old)
-        @let is_left = |one: &&Holding| holders.binary_search_by(|other| other.peer.cmp(&one.peer)).is_err();
-        @for Holding { peer, .. } in self::holders(&lent, &paths).iter().filter(is_left) {
-            p { a href=(correct_path(peer, ME)) { (locale.about("letter-send-details", peer)) } }
+        (context.pager(holders.len()))
+        (keep_the_old(&left))
+        @for peer in &left {
+            (link_line(correct_path(peer, ME), say_about("letter-send-details", peer)))
         }
-        (moving::public_bodies(&context, country(&mine)))
+        (moving::public_bodies(country(&mine)))
         div.actions {
-            a.button href="/" { (locale.say("page-back-today")) }
-            @if have < names.len() { (locale.link("/move/sent", "page-look-again")) }
+            (button_to("/", "page-back-today"))
+            @if have < names.len() { (link_to("/move/sent", "page-look-again")) }
         }
     };
-    Ok(context.question(Tab::Today, &locale.text("page-move-title"), &content))
+    Ok(context.question(Tab::Today, "page-move-title", &content))
 }

@@ -8,21 +8,20 @@ use allod_api::{ListPayments, PaymentJson, PaymentsJson, PaymentsTotalJson, Sort
 use allod_core::finance::sums::{Flow, INCOME, categories};
 use allod_messages::{
     insights::{
-        figures::{group_name, label, number},
+        figures::{group_name, label},
         period::Period,
     },
     record_text::text_in,
 };
 use axum::Router;
 use jiff::civil::Date;
-use maud::{Markup, html};
-use rust_decimal::Decimal;
+use maud::{Markup, Render, html};
 
 use self::table::{ROWS, table};
 use crate::{
-    computer::corrections::correct_link,
+    computer::{corrections::correct_link, insights::amounts::unsigned_list, places::payee_path},
     framework::{
-        Field, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, charges_path, get, indexed, late,
+        Field, Page, PageContext, PageError, PageResult, Select, Tab, charges_path, get, indexed, late, parts::*,
     },
 };
 
@@ -39,7 +38,7 @@ fn address(context: &PageContext, period: Period) -> Url {
 }
 
 async fn payments(context: PageContext) -> PageResult {
-    let (locale, query) = (&context.locale, &context.query);
+    let query = &context.query;
     let end = |name| query.one(name).parse().ok();
     let period = Period { since: end("since"), until: end("until") };
     // After unlocking, this shows the waiting screen until the books are made.
@@ -52,21 +51,21 @@ async fn payments(context: PageContext) -> PageResult {
     };
     let lines = found.totals.iter().map(|total| total.count + total.refunds).sum::<u64>();
     let category = query.some("category").filter(|_| refusal.is_none());
-    let payees: Vec<Markup> = found.payees.iter().map(|name| bdi(name)).collect();
+    let payees = &found.payees;
     let content = html! {
-        (back(period.insights().as_str(), locale.say("insights-place")))
+        (back(period.insights(), "insights-place"))
         div.top {
-            h1 { (title(locale, &found.totals, category, period)) }
+            h1 { (title(&found.totals, category, period)) }
             @if let Some(why) = &refusal { p role="alert" { (late(why)) } }
             @if category.is_some_and(|category| category != INCOME) || !payees.is_empty() {
                 p.lead {
-                    @if let Some(category) = category { b { (group_name(locale, category)) } }
+                    @if let Some(category) = category { b { (group_name(&locale(), category)) } }
                     @if category.is_some() && !payees.is_empty() { " · " }
-                    span.yours { (locale.some_of(&payees)) }
+                    span.yours { (some_names(payees)) }
                 }
             }
             @if query.some("contract").is_some() && !found.items.is_empty() {
-                p { (locale.say("payments-of-contract")) }
+                (paragraph("payments-of-contract"))
             }
             (neighbours(&context, period))
         }
@@ -74,30 +73,28 @@ async fn payments(context: PageContext) -> PageResult {
             div.part {
                 (table(&context, "payments-caption", &found.items, &found.totals))
                 (context.pager_by(usize::try_from(lines).unwrap_or(usize::MAX), ROWS))
-                p.soft.small { (locale.say(note(category))) }
+                (footnote(explanation(category)))
             }
         }
-        @if let [payee] = &found.payees[..] { (about(&context, payee, category, !found.items.is_empty())) }
+        @if let [payee] = &payees[..] { (about(&context, payee, category, !found.items.is_empty())) }
         (choice(&context, found.items.is_empty()))
     };
-    Ok(context.screen(Tab::Data, &locale.text("insights-column-payments"), &content))
+    Ok(context.screen(Tab::Data, "insights-column-payments", &content))
 }
 
-fn title(locale: &Locale, totals: &[PaymentsTotalJson], category: Option<&str>, period: Period) -> Markup {
-    let is_negative = totals.iter().all(|total| number(&total.amount) < Decimal::ZERO);
-    let sign = if is_negative { Decimal::NEGATIVE_ONE } else { Decimal::ONE };
-    let amounts = totals.iter().map(|total| html! { (locale.money(sign * number(&total.amount), &total.currency)) });
-    let (amount, when) = (locale.list(&amounts.collect::<Vec<_>>()), period.words(locale));
+fn title(totals: &[PaymentsTotalJson], category: Option<&str>, period: Period) -> Markup {
+    let (amount, is_negative) = unsigned_list(totals.iter().map(|total| (&total.amount, &total.currency)));
+    let when = period.words(&locale());
     match category.map_or(Flow::Spending, Flow::of) {
-        _ if totals.is_empty() => locale.say("payments-title-none"),
-        Flow::Spending => period.spent(locale, amount, is_negative),
-        Flow::Income => locale.say(msg!("payments-title-income", amount, when)),
-        Flow::LeftOut => locale.say(msg!("payments-title-left-out", amount, when)),
+        _ if totals.is_empty() => say("payments-title-none"),
+        Flow::Spending => period.spent(&locale(), amount, is_negative),
+        Flow::Income => say(msg!("payments-title-income", amount, when)),
+        Flow::LeftOut => say(msg!("payments-title-left-out", amount, when)),
     }
 }
 
 /// The id of the sentence that says how these payments were chosen.
-fn note(category: Option<&str>) -> &'static str {
+fn explanation(category: Option<&str>) -> &'static str {
     match category.map_or(Flow::Spending, Flow::of) {
         Flow::Spending => "payments-note",
         Flow::Income => "payments-note-income",
@@ -107,17 +104,16 @@ fn note(category: Option<&str>) -> &'static str {
 
 /// Renders links to the same payments in the month or the year before and after.
 fn neighbours(context: &PageContext, period: Period) -> Markup {
-    let today = context.locale.day_ahead(0);
+    let today = locale().day_ahead(0);
     let has_begun = |other: &Period| other.since.is_some_and(|first| first <= today);
     let near: Vec<Period> =
         [1, 0, -1].into_iter().filter_map(|steps| period.earlier(steps)).filter(has_begun).collect();
     html! {
         @if near.len() > 1 {
-            nav.local aria-label=(context.locale.text("insights-choose")) {
+            nav.local aria-label=(say_text("insights-choose")) {
                 @for other in near {
-                    a href=(address(context, other).as_str())
-                        aria-current=[(other == period).then_some("page")]
-                    { span.sentence { (other.name(&context.locale).unwrap_or_default()) } }
+                    @let name = html! { span.sentence { (other.name(&locale()).unwrap_or_default()) } };
+                    (nav_link(address(context, other), other == period, name))
                 }
             }
         }
@@ -126,45 +122,38 @@ fn neighbours(context: &PageContext, period: Period) -> Markup {
 
 /// Renders what else there is about one payee.
 fn about(context: &PageContext, payee: &str, category: Option<&str>, has_any: bool) -> Markup {
-    let locale = &context.locale;
-    let income = Url::new("/payments").with("payee", payee).with("category", INCOME);
+    let income = payee_path(payee).with("category", INCOME);
     html! {
         p.actions {
             @if has_any && category.is_none_or(|category| Flow::of(category) == Flow::Spending) {
-                (locale.link(charges_path(payee), "page-register-charges"))
+                (link_to(charges_path(payee), "page-register-charges"))
             } @else if category.is_none() {
-                (locale.link(income.as_str(), msg!("payments-see-income", name = payee)))
+                (link_to(income, msg!("payments-see-income", name = payee)))
             }
-            (correct_link(locale, payee, &context.here.to_string()))
+            (correct_link(payee, &context.here.to_string()))
         }
     }
 }
 
 /// Renders the form that chooses other payments.
 fn choice(context: &PageContext, is_open: bool) -> Markup {
-    let (locale, query) = (&context.locale, &context.query);
-    let day = |name, id| Field { kind: "date", ..Field::text(name, locale.say(id), query.one(name)) };
+    let query = &context.query;
+    let day = |name, id| Field::date(name, id, query.one(name));
+    let category = Select::new("category", "insights-column-category")
+        .option("", "payments-all-spending")
+        .options(categories().map(|category| (category, group_name(&locale(), category).render())))
+        .selected(query.one("category"));
     let who = if query.some("company").is_some() { "company" } else { "payee" };
     html! {
         details open[is_open] {
-            summary { (locale.say("payments-choose")) }
+            (summary_line("payments-choose"))
             form.opened action="/payments" {
                 div.filters {
-                    (Field::text(who, locale.say("payments-column-payee"), query.one(who)))
-                    div.field {
-                        label for="category" { (locale.say("insights-column-category")) }
-                        select #category name="category" {
-                            option value="" { (locale.say("payments-all-spending")) }
-                            @for category in categories() {
-                                option value=(category) selected[query.one("category") == category] {
-                                    (group_name(locale, category))
-                                }
-                            }
-                        }
-                    }
+                    (Field::text(who, "payments-column-payee", query.one(who)))
+                    (category)
                 }
                 div.filters { (day("since", "payments-since")) (day("until", "payments-until")) }
-                (locale.submit("payments-show"))
+                (submit("payments-show"))
             }
         }
     }
@@ -200,16 +189,11 @@ pub async fn of_records(context: &PageContext, records: &[SortedRecordJson]) -> 
 pub async fn of_search(context: &PageContext, words: &str) -> Markup {
     // A search does not wait for books that are still being made.
     const AWAITED: Duration = Duration::from_millis(300);
-    let (locale, request) = (&context.locale, ListPayments::new().payee(words).limit(1));
-    let found = tokio::time::timeout(AWAITED, context.try_call(request)).await.ok().and_then(Result::ok);
+    let request = ListPayments::new().payee(words).limit(1);
+    let found = context.within(AWAITED, context.try_call(request)).await.and_then(Result::ok);
     html! {
         @if let Some(found) = found.filter(|found| !found.items.is_empty()) {
-            @let names = locale.some_of(&found.payees.iter().map(|name| bdi(name)).collect::<Vec<_>>());
-            p {
-                a href=(Url::new("/payments").with("payee", words).as_str()) {
-                    (locale.say(msg!("payments-of-search", name = names)))
-                }
-            }
+            (link_line(payee_path(words), msg!("payments-of-search", name = some_names(found.payees))))
         }
     }
 }

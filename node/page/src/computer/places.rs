@@ -1,11 +1,9 @@
-//! The tabs of a computer's page.
+//! The tabs of a computer's page, and the links that several of its screens share.
 
+use allod_api::Url;
 use maud::Markup;
 
-use crate::framework::{
-    Locale, Tab,
-    frame::{TabLink, local},
-};
+use crate::framework::{Tab, frame::TabLink, local, parts::*};
 
 pub const OF_A_PERSON: &[TabLink] =
     &[Tab::TODAY, Tab::DATA, Tab::COMPANIES, (Tab::Buy, "/buy", "page-place-buy"), Tab::SETTINGS];
@@ -29,8 +27,17 @@ const DATA_PLACES: [(&str, &str); 5] = [
 
 /// Renders the navigation within My data.
 #[must_use]
-pub fn data_places(locale: &Locale, here: &str) -> Markup {
+pub fn data_places(here: &str) -> Markup {
     let [records, .., import] = DATA_PLACES;
     let of_a_company = [records, import];
-    local(locale, "page-place-data", here, if locale.for_company { &of_a_company } else { &DATA_PLACES })
+    local("page-place-data", here, if locale().for_company { &of_a_company } else { &DATA_PLACES })
+}
+
+pub fn back_to_companies() -> Markup {
+    back("/companies", "page-place-companies")
+}
+
+/// The payments to one payee.
+pub fn payee_path(payee: &str) -> Url {
+    Url::new("/payments").with("payee", payee)
 }

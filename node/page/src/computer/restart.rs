@@ -6,35 +6,27 @@ use axum::Router;
 use maud::{Markup, html};
 use zeroize::Zeroizing;
 
-use crate::framework::{Choice, Field, FormData, Locale, Page, PageContext, PageResult, post};
+use crate::{
+    framework::{Choice, Field, FormData, Page, PageContext, PageResult, parts::*, post},
+    screens::settings,
+};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/settings/restart", post(change))
 }
 
 /// Renders the checkbox with its explanation.
-pub fn choice(locale: &Locale, ticked: bool) -> Markup {
-    let hint = html! { (locale.say("page-keyring-means")) " " (locale.say("agent-keyring-means")) };
-    Choice::new("checkbox", "auto", "auto", "yes").checked(ticked).titled(locale.say("page-keyring"), hint)
+pub fn choice(ticked: bool) -> Markup {
+    let hint = html! { (say("page-keyring-means")) " " (say("agent-keyring-means")) };
+    Choice::checkbox("auto", "auto", "yes").checked(ticked).titled("page-keyring", hint)
 }
 
 /// Renders its entry in Settings.
 pub fn setting(context: &PageContext) -> Markup {
-    let (locale, chosen) = (&context.locale, context.page.uses_keyring());
-    html! {
-        li {
-            h3 { (locale.say("page-restart-title")) }
-            p { (locale.say(if chosen { "page-keyring-opens" } else { "page-restart-what" })) }
-            details {
-                summary { (locale.say("page-change-it")) }
-                form.opened method="post" action=(context.to("/settings/restart")) {
-                    (choice(locale, chosen))
-                    @if !chosen { (Field::passphrase("pass", locale.say("page-passphrase"))) }
-                    (locale.submit("page-save"))
-                }
-            }
-        }
-    }
+    let chosen = context.page.uses_keyring();
+    let fields = html! { (choice(chosen)) @if !chosen { (Field::passphrase("pass", "page-passphrase")) } };
+    let form = context.folded_form("page-change-it", "/settings/restart", "page-save", fields);
+    settings::setting("page-restart-title", if chosen { "page-keyring-opens" } else { "page-restart-what" }, form)
 }
 
 async fn change(context: PageContext, sent: FormData) -> PageResult {
@@ -57,7 +49,7 @@ async fn change(context: PageContext, sent: FormData) -> PageResult {
     Ok(context.tell(
         "/settings",
         html! {
-            span.late[wrong.is_some()].best[wrong.is_none()] { (context.locale.say(wrong.unwrap_or("page-saved"))) }
+            span.late[wrong.is_some()].best[wrong.is_none()] { (say(wrong.unwrap_or("page-saved"))) }
         },
     ))
 }

@@ -12,19 +12,19 @@ use crate::{
         payments::{self, table::ROWS},
     },
     framework::{
-        LINES, Lent, Locale, PageContext, PageResult, Tab, back, bdi, beside, indexed, marked, own_details,
-        record_path, search_form,
+        LINES, Lent, PageContext, PageResult, Tab, bdi, beside, indexed, marked, own_details, parts::*, record_path,
+        search_form,
     },
     screens::{data::own_screen, holders::holders_among},
 };
 
-pub fn search_box(locale: &Locale, value: &str) -> Markup {
-    search_form(locale, "/data", ["page-data-search", "page-data-search-for"], value)
+pub fn search_box(value: &str) -> Markup {
+    search_form("/data", ["page-data-search", "page-data-search-for"], value)
 }
 
 pub async fn found(context: &PageContext, words: &str) -> PageResult {
     let answer = indexed(context, Search::new(words).limit(LINES)).await?;
-    let (locale, lent) = (&context.locale, Lent::all(context).await?);
+    let lent = Lent::all(context).await?;
     let (mine, others) = (own_details(context).await?, companies::without_allod(context).await?);
     let elsewhere =
         |path: &str| mine.iter().find(|own| own.path == path).map_or(0, |own| holders_among(&others, own).sure);
@@ -35,47 +35,45 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
     let paid = if has_payments { payments::of_search(context, words).await } else { Markup::default() };
     let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
     let content = html! {
-        (back("/data", locale.say("page-place-data")))
-        div.top {
-            h1 { (locale.say(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words))) }
-        }
+        (back("/data", "page-place-data"))
+        (headline(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words)))
         (context.shard_places("page-shards-records", Url::new("/data").with("q", words).as_str()))
-        (search_box(locale, words))
+        (search_box(words))
         (paid)
         ul.ledger {
-            @for (screen, title) in screens { li { a href=(screen) { (locale.say(title)) } } }
+            @for (screen, title) in screens { li { (link_to(screen, title)) } }
             @for field in found {
                 @let path = &field.path;
                 @let (kind, _, name) = parts(path);
-                @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(locale, &field.beside));
+                @let (holders, beside) = (lent.holders(path).len() + elsewhere(path), beside(&locale(), &field.beside));
                 li {
                     div.row {
                         a.yours href=(record_path(path)) {
-                            @let value = things::written(locale, path, field.r#type.as_str(), &field.value);
+                            @let value = things::written(&locale(), path, field.r#type.as_str(), &field.value);
                             @let shown = hits(&value, words);
                             @if holders > 0 { (marked(shown)) } @else { (shown) }
                         }
                         @if !context.is_company() {
-                            p.end.until { (locale.say(msg!("page-have", count = holders))) }
+                            p.end.until { (msg!("page-have", count = holders)) }
                         }
                     }
                     p.small.soft {
                         @if things::is_mine(path) {
-                            (locale.say("page-about-me"))
+                            (say("page-about-me"))
                         } @else {
-                            (kind_label(locale, kind))
+                            (kind_label(&locale(), kind))
                         }
                         ", "
-                        (field_label(locale, kind, name))
+                        (field_label(&locale(), kind, name))
                         @if let Some(of) = &field.record { ", " (bdi(of)) }
                         @if !beside.is_empty() { ", " (beside) }
                     }
                 }
             }
         }
-        p.soft { (locale.say("page-found-not")) }
+        (aside("page-found-not"))
     };
-    Ok(context.screen(Tab::Data, words, &content))
+    Ok(context.screen(Tab::Data, words.to_owned(), &content))
 }
 
 /// The text with what was searched for in bold.
@@ -94,12 +92,12 @@ pub fn hits(value: &str, words: &str) -> Markup {
 }
 
 pub async fn money(context: &PageContext, records: &[SortedRecordJson]) -> PageResult {
-    let (locale, title) = (&context.locale, kind_label(&context.locale, "transaction"));
+    let title = kind_label(&locale(), "transaction");
     let table = payments::of_records(context, &records[..records.len().min(ROWS)]).await?;
     let content = html! {
-        (back("/data", locale.say("page-place-data")))
-        div.top { h1 { (title) } p { (locale.link("/insights", "page-import-spending")) } }
-        (search_box(locale, ""))
+        (back("/data", "page-place-data"))
+        div.top { h1 { (title) } (link_line("/insights", "page-import-spending")) }
+        (search_box(""))
         div.part { (table) (context.pager_by(context.skipped() + records.len(), ROWS)) }
     };
     Ok(context.screen(Tab::Data, &title, &content))

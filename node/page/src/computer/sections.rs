@@ -15,24 +15,24 @@ use crate::{
         Handover, PageContext, PageError, Section,
         features::{CompanySections, OtherCompanies},
         go,
+        parts::*,
     },
     screens::today::way,
 };
 
 pub async fn render(context: &PageContext, section: Section<'_>) -> Result<Markup, PageError> {
-    let locale = &context.locale;
     Ok(match section {
         Section::WaysToBegin => html! {
-            (way(locale, "/import", "page-now-import", "page-now-import-how"))
+            (way("/import", "page-now-import", "page-now-import-how"))
             @if context.items(ListMailboxes::new()).await?.is_empty() {
-                (way(locale, "/mail", "page-mailbox-title", "page-mailbox-lead"))
+                (way("/mail", "page-mailbox-title", "page-mailbox-lead"))
             }
         },
         Section::BelowNews => daily_backups::reminder(context).await,
-        Section::Uncomputed(selectors) => answers::not_computed(locale, selectors),
-        Section::FollowUps(id) => letters::follow_ups(context, id, false),
-        Section::DataPlaces => places::data_places(locale, "/data"),
-        Section::AboveRecords => search::search_box(locale, ""),
+        Section::Uncomputed(selectors) => answers::not_computed(selectors),
+        Section::FollowUps(id) => letters::follow_ups(id, false),
+        Section::DataPlaces => places::data_places("/data"),
+        Section::AboveRecords => search::search_box(""),
         Section::AboveFields { path, title, is_empty } => html! {
             @if context.is_company() && path != ME && !is_empty {
                 (customer_list::section(context, path, title).await?)
@@ -41,12 +41,12 @@ pub async fn render(context: &PageContext, section: Section<'_>) -> Result<Marku
             (bills::of_record(context, path).await?)
         },
         Section::BelowFields(path) => html! {
-            @if path == ME && !context.is_company() { p { (locale.link("/move", "page-move-link")) } }
+            @if path == ME && !context.is_company() { (link_line("/move", "page-move-link")) }
         },
         Section::Removal => daily_backups::holding(context).await.unwrap_or_default(),
         Section::Settings => settings::sections(context),
         Section::Unlocking => restart::setting(context),
-        Section::Exports => settings::export_link(locale),
+        Section::Exports => settings::export_link(),
     })
 }
 
@@ -57,7 +57,7 @@ pub async fn take_over(context: &PageContext, screen: Handover<'_>) -> Result<()
         Handover::Company(name) => match customer::instead_of_company(context, name).await? {
             Some(customer) => customer,
             None if assistants::all(context).await?.iter().any(|agent| agent.agent == name) => {
-                go(&assistants::shown::path(name, ""))
+                go(assistants::shown::path(name, ""))
             }
             None => return Ok(()),
         },
@@ -98,7 +98,7 @@ pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Compan
     let (entry, is_company) = (companies::read(context, &peer.id).await?, peer.kind.is(NodeKind::Vendor));
     let may_offer = is_company && !context.is_company() && peer.state == PeerState::Paired;
     Ok(CompanySections {
-        notes: html! { @if is_company { (companies::same::namesakes(context, &entry)) } },
+        notes: html! { @if is_company { (companies::same::namesakes(&entry)) } },
         below_loans: html! {
             (companies::besides_loans(context, &entry).await?)
             (bills::of_company(context, &peer.id).await?)

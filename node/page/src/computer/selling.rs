@@ -6,32 +6,31 @@ pub(crate) mod news;
 mod wishes;
 
 use allod_api::{
-    ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson, ShowOwnOffer, ShowSelling, Url,
+    ListOwnOffers, OfferDelivery, OwnOfferJson, PublishOffer, SellingJson, ShowOwnOffer, ShowSelling, Text, Url,
     WithdrawOffer,
 };
+use allod_formats::offer::facts;
 use allod_messages::{
     answers,
     customers::{labels, purpose_name, when},
     selling, things,
 };
 use allod_protocol::model::market::{Category, ComputedAnswer};
-use axum::{
-    Router,
-    http::StatusCode,
-    response::{IntoResponse, Response},
-};
-use maud::{Markup, html};
-use serde_json::Value;
+use axum::{Router, response::Response};
+use maud::{Markup, Render, html};
 
 use self::{
-    draft::{BadHours, Rest},
+    draft::Rest,
     form::{Form, Wrong},
 };
 use crate::{
-    computer::customers::link,
+    computer::{
+        customers::link,
+        offer_file::{Criterion, OfferFile},
+    },
     framework::{
-        Choice, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, frame::local, get,
-        get_post, go, nothing_there, post, time,
+        Choice, FormData, LINES, Page, PageContext, PageError, PageResult, Tab, bad_request_if, bdi, get, get_post, go,
+        local, nothing_there, parts::*, post, time,
     },
 };
 
@@ -52,13 +51,13 @@ pub fn routes() -> Router<Page> {
         .route("/shop/wishes/{id}/reuse", post(wishes::reuse))
 }
 
-fn places(locale: &Locale, here: &str) -> Markup {
+fn places(here: &str) -> Markup {
     let all = [(OFFERS, "offers-place-standing"), (WISHES, "offers-place-wishes"), (ALL, "offers-place-all")];
-    local(locale, "offers-place", here, &all)
+    local("offers-place", here, &all)
 }
 
-fn path(offer: &str) -> String {
-    Url::new(OFFERS).part(offer).as_str().to_owned()
+fn path(offer: &str) -> Url {
+    Url::new(OFFERS).part(offer)
 }
 
 async fn selling(context: &PageContext) -> Result<SellingJson, PageError> {
@@ -73,115 +72,109 @@ fn category_of(offer: &OwnOfferJson) -> Category {
     offer.file["category"].as_str().and_then(Category::parse).unwrap_or(Category::Other)
 }
 
-fn strings(list: &Value) -> Vec<String> {
-    list.as_array().into_iter().flatten().filter_map(Value::as_str).map(str::to_owned).collect()
-}
-
 async fn standing(context: PageContext) -> PageResult {
-    let (selling, locale) = (selling(&context).await?, &context.locale);
+    let selling = selling(&context).await?;
     let content = html! {
         div.top {
-            h1 { (locale.say(msg!("offers-title", count = selling.standing.len()))) }
-            (places(locale, OFFERS))
-            p.lead { (locale.say("offers-lead")) }
-            div.actions { a.button href="/shop/offers/new" { (locale.say("offers-write")) } }
+            h1 { (msg!("offers-title", count = selling.standing.len())) }
+            (places(OFFERS))
+            (lead_line("offers-lead"))
+            (action_to("/shop/offers/new", "offers-write"))
         }
-        ul.ledger { @for offer in selling.standing.iter().rev() { (row(locale, offer)) } }
+        (ledger(selling.standing.iter().rev(), row))
         section.part {
-            h2 { (locale.say("offers-reach")) }
-            p { (locale.say(msg!("offers-reach-followers", count = selling.followers))) }
-            (markets(locale, &selling))
+            (subheading("offers-reach"))
+            p { (msg!("offers-reach-followers", count = selling.followers)) }
+            (markets(&selling))
         }
     };
-    Ok(context.screen(Tab::Offers, &locale.text("offers-place"), &content))
+    Ok(context.screen(Tab::Offers, "offers-place", &content))
 }
 
 /// Says at which markets the company sells, or what it needs for that.
-fn markets(locale: &Locale, selling: &SellingJson) -> Markup {
-    let names = Vec::from_iter(selling.markets.iter().map(|market| bdi(market)));
+fn markets(selling: &SellingJson) -> Markup {
     html! {
-        @if selling.has_domain && !names.is_empty() {
-            p { (locale.say(msg!("offers-reach-markets", markets = locale.list(&names)))) }
+        @if selling.has_domain && !selling.markets.is_empty() {
+            p { (msg!("offers-reach-markets", markets = all_names(&selling.markets))) }
         } @else {
-            p { (locale.say("offers-reach-needs")) }
+            (paragraph("offers-reach-needs"))
             ol.terms {
-                li { (locale.link("/shop/domain", "offers-reach-domain")) }
-                li { (locale.link("/settings/markets", "offers-reach-market")) }
+                li { (link_to("/shop/domain", "offers-reach-domain")) }
+                li { (link_to("/settings/markets", "offers-reach-market")) }
             }
         }
     }
 }
 
-fn row(locale: &Locale, offer: &OwnOfferJson) -> Markup {
-    let lang = locale.lang();
+fn row(offer: &OwnOfferJson) -> Markup {
+    let lang = lang();
     html! {
-        li {
-            div.row {
-                h2.name { a href=(path(&offer.offer)) { (bdi(&offer.name)) } }
-                p.end.until {
-                    (selling::state(lang, offer)) @if offer.ended.is_none() { ", " (locale.until(time(&offer.until))) }
-                }
+        div.row {
+            h2.name { (name_link(path(&offer.offer), &offer.name)) }
+            p.end.until {
+                (selling::state(lang, offer))
+                @if offer.ended.is_none() { ", " (locale().until(time(&offer.until))) }
             }
-            p { (selling::category(lang, category_of(offer).as_str())) " · " (selling::price(lang, &offer.file)) }
-            @match (&offer.peer, &offer.intent) {
-                (Some(peer), _) => p.soft { (locale.about("offers-for-customer", peer)) },
-                (None, Some(_)) => p.soft { (locale.say("offers-for-stranger")) },
-                (None, None) => {},
-            }
-            @if !offer.chosen_by.is_empty() {
-                p { span.best { (locale.say(msg!("offers-chosen-count", count = offer.chosen_by.len()))) } }
-            }
+        }
+        p { (selling::category(lang, category_of(offer).as_str())) " · " (selling::price(lang, &offer.file)) }
+        @match (&offer.peer, &offer.intent) {
+            (Some(peer), _) => (aside(say_about("offers-for-customer", peer))),
+            (None, Some(_)) => (aside("offers-for-stranger")),
+            (None, None) => {},
+        }
+        @if !offer.chosen_by.is_empty() {
+            p { (succeeded(msg!("offers-chosen-count", count = offer.chosen_by.len()))) }
         }
     }
 }
 
 async fn all(context: PageContext, asked: FormData) -> PageResult {
     let request = ListOwnOffers::new().limit(LINES).after(asked.some("after"));
-    let (page, locale) = (context.call(request).await?, &context.locale);
+    let page = context.call(request).await?;
     let content = html! {
         div.top {
-            h1 { (locale.say(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
-            (places(locale, ALL))
-            p.soft { (locale.say("offers-all-how")) }
+            h1 { (say(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
+            (places(ALL))
+            (aside("offers-all-how"))
         }
-        ul.ledger { @for offer in &page.items { (row(locale, offer)) } }
+        (ledger(&page.items, row))
         @if let Some(next) = &page.next {
-            p { a rel="next" href=(Url::new(ALL).with("after", next).as_str()) { (locale.say("page-more")) } }
+            p { a rel="next" href=(Url::new(ALL).with("after", next).as_str()) { (say("page-more")) } }
         }
     };
-    Ok(context.screen(Tab::Offers, &locale.text("offers-place-all"), &content))
+    Ok(context.screen(Tab::Offers, "offers-place-all", &content))
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
-    let (offer, locale) = (fetch(&context, &id).await?, &context.locale);
-    let (here, is_standing) = (path(&offer.offer), offer.followers.is_some());
+    let offer = fetch(&context, &id).await?;
+    let (here, is_standing) = (|| path(&offer.offer), offer.followers.is_some());
     let is_untried = offer.markets.iter().any(|place| place.state == OfferDelivery::Queued && place.problem.is_none());
     let content = html! {
-        @if is_standing { (back(OFFERS, locale.say("offers-place-standing"))) }
-        @else { (back(ALL, locale.say("offers-place-all"))) }
+        @if is_standing { (back(OFFERS, "offers-place-standing")) }
+        @else { (back(ALL, "offers-place-all")) }
         div.top {
             h1 { (bdi(&offer.name)) }
-            p.lead.sentence { (selling::state(locale.lang(), &offer)) }
+            p.lead.sentence { (selling::state(lang(), &offer)) }
             // No event says that a market has taken it, so the screen looks again by itself meanwhile.
-            div.tight data-wait[is_untried] { @for line in selling::places(locale.lang(), &offer) { p { (line) } } }
+            div.tight data-wait[is_untried] { @for line in selling::places(lang(), &offer) { p { (line) } } }
         }
         @if !offer.choices.is_empty() {
             section.part {
-                h2 { (locale.say(msg!("offers-chosen-count", count = offer.choices.len()))) }
+                h2 { (msg!("offers-chosen-count", count = offer.choices.len())) }
                 ul.happened {
                     @for choice in context.paged(&offer.choices) {
-                        li { (when(locale, choice.at)) p { (link(locale, &choice.who)) } }
+                        li { (when(&locale(), choice.at)) p { (link(&choice.who)) } }
                     }
                 }
                 (context.pager(offer.choices.len()))
-                p.small.soft { (locale.say("offers-chosen-how")) }
+                p.small.soft { (say("offers-chosen-how")) }
             }
         }
-        (content(locale, &offer))
+        (content(&offer))
         @if offer.ended.is_none() {
             div.actions {
-                @if is_standing { a.button href={ (here) "/change" } { (locale.say("offers-change")) } }
-                a href={ (here) "/withdraw" } { (locale.say("offers-withdraw")) }
+                @if is_standing { (button_to(here().word("change"), "offers-change")) }
+                (link_to(here().word("withdraw"), "offers-withdraw"))
             }
         }
     };
@@ -189,83 +182,73 @@ async fn one(context: PageContext, id: String) -> PageResult {
 }
 
 /// All that an offer says.
-fn content(locale: &Locale, offer: &OwnOfferJson) -> Markup {
-    let (file, lang) = (&offer.file, locale.lang());
-    let line = |id: &str, said: Markup| html! { div { dt { (locale.say(id)) } dd { (said) } } };
-    let (asks, terms) = (labels(locale, &strings(&file["asks"])), strings(&file["terms"]));
-    let kept = msg!(
-        "offers-kept-for",
-        purpose = purpose_name(locale, file["purpose"].as_str().unwrap_or_default()),
-        span = form::span(locale, file["keeps"].as_str().unwrap_or_default())
-    );
-    let stated = allod_formats::offer::facts::of(category_of(offer)).iter();
-    let criteria = file["requires"].as_array().map(Vec::as_slice).unwrap_or_default();
+fn content(offer: &OwnOfferJson) -> Markup {
+    let file = OfferFile::of(offer);
+    let asks = labels(&locale(), &file.asks);
+    let (purpose, span) = (purpose_name(&locale(), file.purpose.as_text()), form::span(file.keeps.as_text()));
     html! {
         dl.record {
-            (line("offers-column-price", html! { (selling::price(lang, file)) }))
-            (line("offers-form-areas", html! { (strings(&file["areas"]).join(", ")) }))
-            (line("offers-form-valid", html! { (locale.day(&offer.until)) }))
-            @for fact in stated.filter(|fact| !file["facts"][&fact.name].is_null()) {
-                div { dt { (fact.label(lang)) } dd { (bdi(&things::read(locale, &file["facts"][&fact.name]))) } }
+            (detail("offers-column-price", selling::price(lang(), &offer.file)))
+            (detail("offers-form-areas", file.areas_text()))
+            (detail("offers-form-valid", locale().day(&offer.until)))
+            @for fact in facts::of(category_of(offer)) {
+                @if let Some(value) = file.facts.get(&fact.name) {
+                    (detail(fact.label(lang()).render(), bdi(&things::read(&locale(), value))))
+                }
             }
-            (line("offers-who-may", html! {
-                @if offer.followers.is_none() { p { (locale.say("offers-only-wisher")) } }
-                @else if criteria.is_empty() { (locale.say("offers-no-criteria")) }
-                @for one in criteria { p { (criterion(locale, one)) } }
+            (detail("offers-who-may", html! {
+                @if offer.followers.is_none() { (paragraph("offers-only-wisher")) }
+                @else if file.requires.is_empty() { (say("offers-no-criteria")) }
+                @for one in &file.requires { p { (criterion(one)) } }
             }))
-            (line("offers-you-get", html! {
-                @if asks.is_empty() { (locale.say("offers-asks-nothing")) }
-                @else { p { (asks.join(", ")) } p.soft { (locale.say(kept)) } }
+            (detail("offers-you-get", html! {
+                @if asks.is_empty() { (say("offers-asks-nothing")) }
+                @else { p { (asks.join(", ")) } (aside(msg!("offers-kept-for", purpose, span))) }
             }))
-            (line("column-agreement", html! {
-                @if offer.takes_terms { (locale.say("offers-terms-theirs")) }
-                @else if terms.is_empty() { (locale.link("/shop/terms", "offers-terms-none")) }
-                @else { (terms.join(", ")) }
+            (detail("column-agreement", html! {
+                @if offer.takes_terms { (say("offers-terms-theirs")) }
+                @else if file.terms.is_empty() { (link_to("/shop/terms", "offers-terms-none")) }
+                @else { (file.terms.join(", ")) }
             }))
         }
     }
 }
 
-fn criterion(locale: &Locale, one: &Value) -> Markup {
-    let Some(answer) = one["answer"].as_str().and_then(ComputedAnswer::parse) else { return Markup::default() };
-    let bounds = ["min", "max", "is"].into_iter().filter(|bound| !one[bound].is_null()).map(|bound| {
-        let value = if bound == "is" { things::read(locale, &one[bound]) } else { things::money(locale, &one[bound]) };
-        locale.say(msg!(format!("offers-bound-{bound}"), value))
-    });
-    let (label, bounds) = (answers::label(locale.lang(), answer), locale.list(&Vec::from_iter(bounds)));
+fn criterion(one: &Criterion) -> Markup {
+    let Some(answer) = ComputedAnswer::parse(&one.answer) else { return Markup::default() };
+    let bounds = one
+        .bounds()
+        .map(|(bound, number)| (bound, things::money(&locale(), &number.into())))
+        .chain(one.is.iter().map(|is| ("is", things::read(&locale(), is))))
+        .map(|(bound, value)| say(msg!(format!("offers-bound-{bound}"), value)));
+    let (label, bounds) = (answers::label(lang(), answer), locale().list(&Vec::from_iter(bounds)));
     let unit = format!("offers-unit-{}", answers::key(answer));
     html! {
-        (locale.say(msg!("offers-criterion", label, bounds)))
-        @if locale.has(&unit) { " " span.hint { (locale.say(&unit)) } }
+        (msg!("offers-criterion", label, bounds))
+        @if locale().has(&unit) { " " span.hint { (say(&unit)) } }
     }
-}
-
-/// A new form, which begins with the currency and the areas of the newest standing offer.
-fn fresh(locale: &Locale, selling: &SellingJson, name: &str) -> FormData {
-    let last = selling.standing.last().map_or(&Value::Null, |offer| &offer.file);
-    form::empty(locale, name, last["price"]["currency"].as_str().unwrap_or("EUR"), &strings(&last["areas"]).join(", "))
 }
 
 /// Asks for the category first, since each has a form of its own.
 async fn new(context: PageContext, asked: FormData) -> PageResult {
-    let (selling, locale) = (selling(&context).await?, &context.locale);
+    let selling = selling(&context).await?;
     if let Some(category) = Category::parse(asked.one("category")) {
-        return Ok(writing(&context, None, category, &fresh(locale, &selling, ""), None));
+        return Ok(writing(&context, None, category, &form::empty(&selling, ""), None));
     }
     let content = html! {
-        (back(OFFERS, locale.say("offers-place-standing")))
+        (back(OFFERS, "offers-place-standing"))
         form.part action="/shop/offers/new" {
             fieldset {
-                legend { h1 { (locale.say("offers-which-category")) } }
+                legend { h1 { (say("offers-which-category")) } }
                 @for word in Category::ALL.map(Category::as_str) {
-                    (Choice::new("radio", "category", word, word).required(true)
-                        .label(html! { (selling::category(locale.lang(), word)) }))
+                    (Choice::radio("category", word, word).required(true)
+                        .label(html! { (selling::category(lang(), word)) }))
                 }
             }
-            (locale.submit("offers-go-on"))
+            (submit("offers-go-on"))
         }
     };
-    Ok(context.question(Tab::Offers, &locale.text("offers-write"), &content))
+    Ok(context.question(Tab::Offers, "offers-write", &content))
 }
 
 /// The form of a standing offer. `former` is the one that it changes.
@@ -276,31 +259,29 @@ fn writing(
     sent: &FormData,
     wrong: Option<&Wrong>,
 ) -> Response {
-    let locale = &context.locale;
-    let form = Form { locale, category, sent, rest: &rest_of(locale, former), wrong, is_quote: false };
+    let form = Form { category, sent, rest: &rest_of(former), wrong, is_quote: false };
     let (title, action) = match former {
-        Some(former) => ("offers-change", format!("{}/change", path(&former.offer))),
-        None => ("offers-write", "/shop/offers/new".to_owned()),
+        Some(former) => ("offers-change", path(&former.offer).word("change")),
+        None => ("offers-write", path("new")),
     };
     let content = html! {
-        (back(OFFERS, locale.say("offers-place-standing")))
-        div.top { p.soft { (selling::category(locale.lang(), category.as_str())) } h1 { (locale.say(title)) } }
+        (back(OFFERS, "offers-place-standing"))
+        div.top { p.soft { (selling::category(lang(), category.as_str())) } h1 { (say(title)) } }
         (form.alert())
         form.stack method="post" action=(context.to(&action)) data-still {
-            input type="hidden" name="category" value=(category.as_str());
+            (hidden_field("category", category.as_str()))
             (form.controls())
             div.part {
-                p { (locale.say(if former.is_some() { "offers-change-how" } else { "offers-publish-how" })) }
-                (locale.submit("offers-publish"))
+                (paragraph(if former.is_some() { "offers-change-how" } else { "offers-publish-how" }))
+                (submit("offers-publish"))
             }
         }
     };
-    let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
-    (status, context.question(Tab::Offers, &locale.text(title), &content)).into_response()
+    bad_request_if(wrong.is_some(), context.question(Tab::Offers, title, &content))
 }
 
-fn rest_of(locale: &Locale, former: Option<&OwnOfferJson>) -> Rest {
-    former.map(|former| draft::filled(locale, category_of(former), &former.file).1).unwrap_or_default()
+fn rest_of(former: Option<&OwnOfferJson>) -> Rest {
+    former.map(|former| draft::filled(category_of(former), OfferFile::of(former)).1).unwrap_or_default()
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
@@ -310,7 +291,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
 
 async fn edit(context: PageContext, id: String) -> PageResult {
     let former = fetch(&context, &id).await?;
-    let (sent, _) = draft::filled(&context.locale, category_of(&former), &former.file);
+    let (sent, _) = draft::filled(category_of(&former), OfferFile::of(&former));
     Ok(writing(&context, Some(&former), category_of(&former), &sent, None))
 }
 
@@ -325,44 +306,41 @@ async fn publish(
     category: Category,
     sent: &FormData,
 ) -> PageResult {
-    let (locale, name) = (&context.locale, sent.one("name"));
+    let name = sent.one("name");
     let again = |wrong: Wrong| Ok(writing(context, former, category, sent, Some(&wrong)));
     // The same name would replace another offer, which nobody expects of this form.
     let is_renamed = former.is_none_or(|former| former.name != name);
     if is_renamed && selling(context).await?.standing.iter().any(|other| other.name == name) {
-        return again(Wrong::at(locale, "name", "offers-wrong-taken"));
+        return again(Wrong::at("name", "offers-wrong-taken"));
     }
-    let file = match draft::file(locale, category, sent, &rest_of(locale, former)) {
-        Err(BadHours) => return again(Wrong::of(locale, "hours", "")),
-        Ok(file) if file["areas"].is_null() => return again(Wrong::of(locale, "areas", "")),
-        Ok(file) => file,
-    };
-    let offer = match context.try_call(PublishOffer::new(file)).await {
+    let Some(file) = draft::file(category, sent, rest_of(former)) else { return again(Wrong::of("hours", "")) };
+    if file.areas.is_none() {
+        return again(Wrong::of("areas", ""));
+    }
+    let offer = match context.try_call(PublishOffer::new(file.to_json())).await {
         Ok(offer) => offer,
         Err(error) => return again(Wrong::refused(context, &error)?),
     };
     if let Some(former) = former.filter(|former| is_renamed && former.followers.is_some()) {
         context.call(WithdrawOffer::new(&former.offer)).await?;
     }
-    Ok(context.done(&path(&offer.offer), locale.say("offers-saved")))
+    Ok(context.done(path(&offer.offer), "offers-saved"))
 }
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
-    let (offer, locale) = (fetch(&context, &id).await?, &context.locale);
+    let offer = fetch(&context, &id).await?;
     let here = path(&offer.offer);
     let is_strangers = offer.intent.is_some() && offer.peer.is_none();
+    let how = if is_strangers { "offers-withdraw-quote-how" } else { "offers-withdraw-how" };
     let content = html! {
         (back(&here, bdi(&offer.name)))
-        div.top {
-            h1 { (locale.say(msg!("offers-withdraw-title", name = &offer.name))) }
-            p.lead { (locale.say(if is_strangers { "offers-withdraw-quote-how" } else { "offers-withdraw-how" })) }
-        }
-        (context.confirm(&format!("{here}/withdraw"), &[], locale.say("offers-withdraw"), &here, "offers-keep"))
+        (heading(msg!("offers-withdraw-title", name = &offer.name), how))
+        (context.confirm(path(&offer.offer).word("withdraw"), &[], "offers-withdraw", &here, "offers-keep"))
     };
-    Ok(context.question(Tab::Offers, &locale.text("offers-withdraw"), &content))
+    Ok(context.question(Tab::Offers, "offers-withdraw", &content))
 }
 
 async fn withdraw(context: PageContext, id: String) -> PageResult {
     context.call(WithdrawOffer::new(&id)).await?;
-    Ok(context.done(&path(&id), context.locale.say("offers-withdrawn-said")))
+    Ok(context.done(path(&id), "offers-withdrawn-said"))
 }

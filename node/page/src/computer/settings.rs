@@ -7,32 +7,31 @@ use futures::stream;
 use maud::{Markup, html};
 
 use crate::{
-    framework::{Locale, PageContext, PageResult},
+    framework::{PageContext, PageResult, parts::*},
     screens::settings::attached,
 };
 
 pub fn sections(context: &PageContext) -> Markup {
-    let locale = &context.locale;
     html! {
         @if context.is_company() {
             section.part {
-                h2 { (locale.say("page-settings-firm")) }
+                (subheading("page-settings-firm"))
                 ul.ledger {
                     @for name in ["terms", "domain", "leak"] {
                         li {
-                            h3 { a href={ "/shop/" (name) } { (locale.say(format!("page-settings-firm-{name}"))) } }
-                            p { (locale.say(format!("page-settings-firm-{name}-how"))) }
+                            h3 { a href={ "/shop/" (name) } { (say(format!("page-settings-firm-{name}"))) } }
+                            p { (say(format!("page-settings-firm-{name}-how"))) }
                         }
                     }
                 }
             }
         }
-        (super::assistants::setting(locale))
+        (super::assistants::setting())
     }
 }
 
-pub fn export_link(locale: &Locale) -> Markup {
-    html! { p { a href={ "/settings/everything?format=" (ZIP_FORMAT) } { (locale.say("page-leaving-do")) } } }
+pub fn export_link() -> Markup {
+    link_line(format!("/settings/everything?format={ZIP_FORMAT}"), "page-leaving-do")
 }
 
 pub async fn with_originals(context: &PageContext) -> PageResult {

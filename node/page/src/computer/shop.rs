@@ -2,12 +2,12 @@
 
 use allod_api::{NodeReach, ShowAsk, ShowCustomerNews, ShowPeer, ShowStatus};
 use allod_client::Typed;
-use maud::{Markup, html};
+use maud::html;
 
 use crate::{
     asks::ask_items,
-    computer::{collect, customers::news, selling},
-    framework::{Locale, PageContext, PageError, PageResult, Reader, Tab, shards::leading_to},
+    computer::{collect, customers::news, daily_backups, limits, review, selling},
+    framework::{PageContext, PageError, PageResult, Reader, Tab, bdi, parts::*, shards::leading_to},
     peers,
     screens::today::{listed, way},
 };
@@ -16,21 +16,20 @@ const NEEDS_SHOWN: usize = 5;
 const DEEDS_SHOWN: usize = 10;
 
 pub async fn today(context: &PageContext) -> PageResult {
-    let (locale, reader) = (&context.locale, Reader::of(context));
+    let reader = Reader::of(context);
     let status = context.call(ShowStatus::new().brief(true)).await?;
     let known = context.call(ShowCustomerNews::new()).await?;
     let waiting = futures::try_join!(
         news::items(&reader, &known),
         collect::news(&reader),
-        super::daily_backups::news(&reader),
-        super::limits::news(&reader),
-        super::review::news(&reader),
+        daily_backups::news(&reader),
+        limits::news(&reader),
+        review::news(&reader),
         selling::news::today(&reader)
     );
-    let (mut items, mut of_folders, of_backups, of_limits, of_review, (wishes, selling)) =
+    let (mut items, of_folders, of_backups, of_limits, of_review, (wishes, selling)) =
         waiting.map_err(|error| context.trouble(&error))?;
-    of_folders.extend(of_review.into_iter().chain(of_limits).chain(of_backups));
-    let no_backup = super::daily_backups::reminder(context).await;
+    let no_backup = daily_backups::reminder(context).await;
     let (mut asks, mut doubted) = (Vec::new(), Vec::new());
     for id in &known.asks {
         asks.push(from_its_shard(context, id, ShowAsk::new(id)).await?.1.ask);
@@ -39,7 +38,7 @@ pub async fn today(context: &PageContext) -> PageResult {
         doubted.push(from_its_shard(context, id, ShowPeer::new(id)).await?);
     }
     doubted.retain(|(_, peer)| !peer.doubts.is_empty());
-    items.extend(of_folders.into_iter().chain(ask_items(locale, &asks)).chain(wishes));
+    items.extend([of_folders, of_review, of_limits, of_backups, ask_items(&asks)].into_iter().flatten().chain(wishes));
     items.sort_by_key(|item| item.rank);
     let count = items.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
@@ -47,52 +46,54 @@ pub async fn today(context: &PageContext) -> PageResult {
     let content = html! {
         div.top {
             @if is_new {
-                p.soft { (locale.today()) }
-                h1 { (locale.say(msg!("customers-welcome", name = &status.name))) }
-                p.lead { (locale.say("customers-welcome-lead")) }
+                p.soft { (locale().today()) }
+                h1 { (msg!("customers-welcome", name = &status.name)) }
+                (lead_line("customers-welcome-lead"))
             } @else {
-                p.soft { (crate::framework::bdi(&status.name)) " · " (locale.today()) }
-                h1 { (context.counted(count, locale.say(msg!("customers-today", count)))) }
+                p.soft { (bdi(&status.name)) " · " (locale().today()) }
+                h1 { (context.counted(count, msg!("customers-today", count))) }
             }
         }
         @if status.reach == NodeReach::None {
             p.note {
-                @if !status.reachable { (locale.say("customers-unreachable")) " " }
-                (crate::markets::suggestion(locale))
+                @if !status.reachable { (say("customers-unreachable")) " " }
+                (crate::markets::suggestion())
             }
         }
         (no_backup)
         @if is_new {
-            (ways(locale))
+            ul.ledger {
+                (way("/code", "customers-way-code", "customers-way-code-how"))
+                (way("/customer-list", "customers-way-list", "customers-way-list-how"))
+            }
         } @else {
             div.sides {
                 div.stack {
                     @for (shard, peer) in &doubted { (leading_to(*shard, &peers::notes(context, peer))) }
-                    (listed(locale, &items, NEEDS_SHOWN))
+                    (listed(&items, NEEDS_SHOWN))
                     @if known.requests > known.due.len() {
-                        @let all = locale.say(msg!("customers-requests-all", count = known.requests));
-                        p { a href="/requests" { (all) } }
+                        (link_line("/requests", msg!("customers-requests-all", count = known.requests)))
                     }
                     @if let Some(selling) = &selling { (selling) }
                     section.part {
-                        h2 { (locale.say("customers-deeds")) }
-                        @if known.deeds.is_empty() { p { (locale.say("page-happened-nothing")) } }
-                        (news::deeds(locale, &known.deeds[..known.deeds.len().min(DEEDS_SHOWN)]))
+                        (subheading("customers-deeds"))
+                        @if known.deeds.is_empty() { (paragraph("page-happened-nothing")) }
+                        (news::deeds(&known.deeds[..known.deeds.len().min(DEEDS_SHOWN)]))
                         @if known.deeds.len() > DEEDS_SHOWN {
-                            p { (locale.link("/activity", "customers-deeds-more")) }
+                            (link_line("/activity", "customers-deeds-more"))
                         }
                     }
                 }
                 aside.part aria-labelledby="now" {
-                    h2 #now { (locale.say("page-place-customers")) }
-                    p { (locale.say(msg!("customers-counts", count = known.connected, lending = known.lending))) }
-                    p { (locale.link("/customers", "customers-see")) }
-                    p { (locale.link("/code", "page-place-code")) }
+                    h2 #now { (say("page-place-customers")) }
+                    p { (msg!("customers-counts", count = known.connected, lending = known.lending)) }
+                    (link_line("/customers", "customers-see"))
+                    (link_line("/code", "page-place-code"))
                 }
             }
         }
     };
-    Ok(context.screen(Tab::Today, &locale.text("page-place-today"), &content))
+    Ok(context.screen(Tab::Today, "page-place-today", &content))
 }
 
 /// Fetches what has this id, with its shard if that is another than this node's.
@@ -104,14 +105,4 @@ async fn from_its_shard<R: Typed>(
     let (shard, client) = (context.shard_of(id).await?, context.client.afresh());
     shard.into_iter().for_each(|shard| client.keep_to(shard));
     Ok((shard, client.call(request).await.map_err(|error| context.trouble(&error))?))
-}
-
-fn ways(locale: &Locale) -> Markup {
-    html! {
-        ul.ledger {
-            @for (path, id) in [("/code", "customers-way-code"), ("/customer-list", "customers-way-list")] {
-                (way(locale, path, id, &format!("{id}-how")))
-            }
-        }
-    }
 }

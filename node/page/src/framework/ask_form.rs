@@ -4,13 +4,16 @@
 
 use allod_messages::{
     answers,
-    locale::Locale,
     things::{ME, of_selectors},
 };
 use allod_protocol::model::{limits::TEXT_MAX_BYTES, market::ComputedAnswer};
 use maud::{Markup, html};
 
-use super::{form::Choice, form_data::FormData};
+use super::{
+    form::{Choice, Select},
+    form_data::FormData,
+    parts::*,
+};
 
 /// The things that are offered, each with its name in the form and its fields of the person's own details.
 const THINGS: [(&str, &[&str]); 6] = [
@@ -84,8 +87,8 @@ impl Wish {
 
     /// The end of a loan that is asked for today.
     #[must_use]
-    pub fn until(&self, locale: &Locale) -> Option<String> {
-        locale.end_of_day(&locale.day_ahead(self.days?.into()).to_string())
+    pub fn until(&self) -> Option<String> {
+        locale().end_of_day(&locale().day_ahead(self.days?.into()).to_string())
     }
 }
 
@@ -95,64 +98,58 @@ fn selectors(fields: &[&str]) -> Vec<String> {
 
 /// Renders the questions, filled in as `sent` says. With an empty `sent` nothing is asked for.
 #[must_use]
-pub fn fields(locale: &Locale, sent: &FormData) -> Markup {
+pub fn fields(sent: &FormData) -> Markup {
     let offered = offered();
     let (things, answers) = offered.split_at(THINGS.len());
     html! {
         fieldset.part {
-            legend { (locale.say("page-asking-what")) }
-            p.soft { (locale.say("page-asking-what-how")) }
-            div.wanted { @for (name, selectors) in things { (thing(locale, sent, name, selectors)) } }
+            (legend("page-asking-what"))
+            (aside("page-asking-what-how"))
+            div.wanted { @for (name, selectors) in things { (thing(sent, name, selectors)) } }
             details open[answers.iter().any(|(name, _)| matches!(sent.one(name), "needed" | "optional"))] {
-                summary { span { (locale.say("answers-asking")) } }
+                summary { span { (say("answers-asking")) } }
                 div.opened {
-                    p.soft { (locale.say("answers-asking-how")) }
-                    div.wanted { @for (name, selectors) in answers { (thing(locale, sent, name, selectors)) } }
+                    (aside("answers-asking-how"))
+                    div.wanted { @for (name, selectors) in answers { (thing(sent, name, selectors)) } }
                 }
             }
         }
         div.part {
+            (Select::new("purpose", hinted("page-asking-purpose", "page-asking-purpose-how"))
+                .option("", "page-asking-purpose-choose")
+                .options(PURPOSES.map(|purpose| (purpose, say(format!("purpose-{purpose}")))))
+                .selected(sent.one("purpose"))
+                .required())
             div.field {
-                label for="purpose" { (locale.hinted("page-asking-purpose", "page-asking-purpose-how")) }
-                select #purpose name="purpose" required {
-                    option value="" { (locale.say("page-asking-purpose-choose")) }
-                    @for purpose in PURPOSES {
-                        option value=(purpose) selected[sent.one("purpose") == purpose] {
-                            (locale.say(format!("purpose-{purpose}")))
-                        }
-                    }
-                }
-            }
-            div.field {
-                label for="reason" { (locale.hinted("page-asking-reason", "page-asking-reason-how")) }
+                label for="reason" { (hinted("page-asking-reason", "page-asking-reason-how")) }
                 input #reason type="text" name="reason" autocomplete="off" maxlength=(REASON_MAX)
                     value=(sent.one("reason"));
             }
         }
         fieldset.part {
-            legend { (locale.say("page-asking-days")) }
+            (legend("page-asking-days"))
             div.choices {
                 @for days in DAYS {
                     @let (id, value) = (format!("days{days}"), days.to_string());
-                    (Choice::new("radio", "days", &id, &value)
+                    (Choice::radio("days", &id, &value)
                         .checked(sent.some("days").unwrap_or(USUAL_DAYS) == value)
-                        .label(locale.say(format!("page-asking-days-{days}"))))
+                        .label(say(format!("page-asking-days-{days}"))))
                 }
             }
         }
     }
 }
 
-fn thing(locale: &Locale, sent: &FormData, name: &str, selectors: &[String]) -> Markup {
-    let things = of_selectors(locale, selectors);
+fn thing(sent: &FormData, name: &str, selectors: &[String]) -> Markup {
+    let things = of_selectors(&locale(), selectors);
     html! {
         fieldset {
             legend.label { @for thing in &things { (thing.label) } }
             div {
                 @for answer in ["no", "needed", "optional"] {
-                    (Choice::new("radio", name, &format!("{name}_{answer}"), answer)
+                    (Choice::radio(name, &format!("{name}_{answer}"), answer)
                         .checked(sent.some(name).unwrap_or("no") == answer)
-                        .label(locale.say(format!("page-asking-is-{answer}"))))
+                        .label(say(format!("page-asking-is-{answer}"))))
                 }
             }
         }
@@ -164,5 +161,5 @@ fn thing(locale: &Locale, sent: &FormData, name: &str, selectors: &[String]) -> 
 pub fn hidden(sent: &FormData) -> Markup {
     let offered = offered();
     let names = offered.iter().map(|(name, _)| name.as_str()).chain(["purpose", "reason", "days"]);
-    html! { @for name in names { input type="hidden" name=(name) value=(sent.one(name)); } }
+    html! { @for name in names { (hidden_field(name, sent.one(name))) } }
 }

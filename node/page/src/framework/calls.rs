@@ -6,15 +6,20 @@ use allod_client::{Client, ClientError, Pending, Typed, read};
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use serde::de::DeserializeOwned;
 
-use super::{context::PageContext, frame::PageError};
+use super::{Locale, context::PageContext, frame::PageError, parts::*};
 
 impl PageContext {
     pub fn try_call<R: Typed>(&self, request: R) -> Pending<'static, R::Answer> {
-        send(self.client.clone().speaking(self.locale.lang()), request.to_call())
+        send(self.client.clone().speaking(lang()), request.to_call())
     }
 
     pub async fn call<R: Typed>(&self, request: R) -> Result<R::Answer, PageError> {
         self.try_call(request).await.map_err(|error| self.trouble(&error))
+    }
+
+    /// If the node refuses, the screen at `back` says why.
+    pub async fn call_or_back<R: Typed>(&self, request: R, back: impl AsRef<str>) -> Result<R::Answer, PageError> {
+        self.try_call(request).await.map_err(|error| self.refused(back, &error))
     }
 
     pub async fn try_call_or_none<R: Typed>(&self, request: R) -> Result<Option<R::Answer>, ClientError> {
@@ -84,8 +89,8 @@ impl PageContext {
     }
 
     /// Adapts the context to a screen about this peer, so that a person is not called "it".
-    pub async fn about(mut self, peer: &str) -> Self {
-        self.locale.of_person = self.peer(peer).await.is_ok_and(|peer| peer.kind.is(NodeKind::Person));
+    pub async fn about(self, peer: &str) -> Self {
+        Locale::set_of_person(self.peer(peer).await.is_ok_and(|peer| peer.kind.is(NodeKind::Person)));
         self
     }
 

@@ -1,31 +1,32 @@
 //! Wording for a company's state, its problems and its unconfirmed purges.
 
 use allod_api::{GrantJson, PeerJson};
-use allod_messages::locale::Locale;
 use allod_protocol::step::command::{PeerState, Unconfirmed};
 use maud::{Markup, html};
 
+use super::parts::*;
+
 /// Renders a company's problems that do not stop the relationship.
-pub fn about(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
+pub fn about(peer: &PeerJson) -> Option<Markup> {
     let sentences = peer
         .concerns
         .iter()
-        .filter_map(|concern| locale.terminal(msg!(concern.id, count = concern.count, peer = &peer.peer)));
+        .filter_map(|concern| locale().terminal(msg!(concern.id, count = concern.count, peer = &peer.peer)));
     (!peer.concerns.is_empty()).then(|| html! { (sentences.collect::<Vec<_>>().join(" ")) })
 }
 
 /// Explains why the company has not confirmed a purge of one of these grants, unless it simply was not reached.
-pub fn unconfirmed(locale: &Locale, grants: &[GrantJson]) -> Option<Markup> {
+pub fn unconfirmed(grants: &[GrantJson]) -> Option<Markup> {
     let (id, grant) = grants.iter().find_map(|grant| match grant.unconfirmed.as_ref()?.known()? {
         Unconfirmed::Heard => Some(("purge-unconfirmed-heard", grant)),
         Unconfirmed::Lost => Some(("purge-unconfirmed-lost", grant)),
         Unconfirmed::Untold => None,
     })?;
-    Some(html! { (locale.terminal(msg!(id, peer = &grant.peer))?) })
+    Some(html! { (locale().terminal(msg!(id, peer = &grant.peer))?) })
 }
 
 /// Describes a relationship that is frozen, paused, ended or not yet confirmed. Of any other, it says `otherwise`.
-pub fn standing(locale: &Locale, peer: &PeerJson, otherwise: Option<Markup>) -> Option<Markup> {
+pub fn standing(peer: &PeerJson, otherwise: Option<Markup>) -> Option<Markup> {
     let id = match peer.state.known() {
         Some(PeerState::Frozen) if !peer.doubts.is_empty() => return None,
         Some(PeerState::Frozen) => "page-company-frozen",
@@ -34,5 +35,5 @@ pub fn standing(locale: &Locale, peer: &PeerJson, otherwise: Option<Markup>) -> 
         Some(PeerState::Pending) => "page-company-pending",
         Some(PeerState::Paired) | None => return otherwise,
     };
-    Some(locale.about(id, &peer.peer))
+    Some(say_about(id, &peer.peer))
 }

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use allod_api::Url;
 use allod_client::Client;
-use allod_messages::locale::Locale;
 use axum::{
     extract::FromRequestParts,
     http::{HeaderMap, Method, Uri, request::Parts},
@@ -17,6 +16,7 @@ use super::{
     document::come_in_first,
     form_data::FormData,
     host::Visit,
+    parts::*,
     shards::{OnShard, on_shard},
 };
 
@@ -28,7 +28,6 @@ const BY_ITSELF: &str = "x-by-itself";
 /// Request context of a signed-in user, which every screen receives.
 pub struct PageContext {
     pub page: Page,
-    pub locale: Locale,
     pub token: String,
     /// The status message that the previous action left.
     pub said: Option<Markup>,
@@ -47,16 +46,16 @@ impl PageContext {
         let headers = &parts.headers;
         let Visit { token, said, is_asleep } = page.host().visit(headers, headers.contains_key(BY_ITSELF))?;
         let here = if parts.method == Method::GET { parts.uri.clone() } else { Uri::default() };
-        let (locale, query) = (page.locale(), FormData::of_query(&parts.uri));
+        let query = FormData::of_query(&parts.uri);
         let (shard, client) = (parts.extensions.get().map(|OnShard(shard)| *shard), page.client().afresh());
         shard.into_iter().for_each(|shard| client.keep_to(shard));
         let (page, headers) = (page.clone(), headers.clone());
-        Some((Self { page, locale, query, token, said, headers, here, shard, client }, is_asleep))
+        Some((Self { page, query, token, said, headers, here, shard, client }, is_asleep))
     }
 
     /// Whether this is a company's page.
     pub fn is_company(&self) -> bool {
-        self.locale.for_company
+        locale().for_company
     }
 
     /// Whether the script asks, to refresh a screen that is open. Such a request must not count as a use.
@@ -75,8 +74,8 @@ impl PageContext {
     }
 
     /// Stores a status message for the next screen.
-    pub fn say_next(&self, said: Markup) {
-        self.page.host().say_next(&self.headers, said);
+    pub fn say_next(&self, said: impl Phrase) {
+        self.page.host().say_next(&self.headers, said.markup());
     }
 
     /// Unlocks the session after the passphrase was accepted.
@@ -90,7 +89,7 @@ impl FromRequestParts<Page> for PageContext {
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
         match Self::find(page, parts) {
-            None => Err(come_in_first(page)),
+            None => Err(come_in_first()),
             Some((context, true)) => Err(Redirect::to(&context.opening()).into_response()),
             Some((context, false)) => context.settled(&parts.uri).await,
         }
@@ -104,6 +103,6 @@ impl FromRequestParts<Page> for Sleeper {
     type Rejection = Response;
 
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
-        PageContext::find(page, parts).map(|(context, _)| Self(context)).ok_or_else(|| come_in_first(page))
+        PageContext::find(page, parts).map(|(context, _)| Self(context)).ok_or_else(come_in_first)
     }
 }

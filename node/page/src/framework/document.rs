@@ -1,13 +1,13 @@
 //! The HTML document around a screen, and the screens for a visitor who is not signed in.
 
-use allod_messages::{Lang, locale::Locale, plain};
+use allod_messages::plain;
 use axum::{
     http::{StatusCode, header::CONTENT_TYPE},
     response::{IntoResponse, Response},
 };
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-use super::Page;
+use super::parts::*;
 
 pub const LOGO: &str = concat!(
     r#"<svg viewBox="0 0 24 24" aria-hidden="true"><path class="lent" d="M12.6 2.5 21.5 4l-.9 7.6-9.1-1.2z"/>"#,
@@ -15,39 +15,38 @@ pub const LOGO: &str = concat!(
 );
 
 /// Wraps `body` in a complete HTML document.
-pub fn document(status: StatusCode, lang: Lang, title: &str, body_class: &str, body: &Markup) -> Response {
+pub fn document(status: StatusCode, title: impl Title, body_class: &str, body: &Markup) -> Response {
+    let title = title.text();
     let page = html! {
         (DOCTYPE)
-        html lang=(lang.as_str()) {
+        html lang=(lang().as_str()) {
             head {
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1, viewport-fit=cover";
-                title { @if title != "Allod" { (plain(title)) " · " } "Allod" }
+                title { @if title != "Allod" { (plain(&title)) " · " } "Allod" }
                 link rel="stylesheet" href="/style.css";
                 link rel="icon" href="/icon.svg" type="image/svg+xml";
             }
-            body class=(body_class) { (body) }
+            body class=(body_class) { a.skip href="#page" { (say("page-skip")) } (body) }
         }
     };
     (status, [(CONTENT_TYPE, "text/html; charset=utf-8")], page.into_string()).into_response()
 }
 
 /// Renders a screen without navigation, for the first visit, a locked node, or a visitor without a session.
-pub fn bare(locale: &Locale, status: StatusCode, title: &str, content: &Markup) -> Response {
+pub fn bare(status: StatusCode, title: impl Title, content: &Markup) -> Response {
     let body = html! {
-        a.skip href="#page" { (locale.say("page-skip")) }
         header.rail { span.brand { (PreEscaped(LOGO)) "Allod" } }
         main #page tabindex="-1" { (content) }
     };
-    document(status, locale.lang(), title, "frame asking", &body)
+    document(status, title, "frame asking", &body)
 }
 
 /// Answers a request without a session. It explains how to sign in, and shows nothing personal.
-pub fn come_in_first(page: &Page) -> Response {
-    let locale = Locale::new(page.lang());
+pub fn come_in_first() -> Response {
     let content = html! {
-        (locale.heading("page-come-in", "page-come-in-how"))
+        (heading("page-come-in", "page-come-in-how"))
         pre.code { "allod open" }
     };
-    bare(&locale, StatusCode::FORBIDDEN, &locale.text("page-come-in"), &content)
+    bare(StatusCode::FORBIDDEN, "page-come-in", &content)
 }

@@ -1,17 +1,16 @@
 //! Shared form controls.
 
-use allod_messages::locale::Locale;
 use maud::{Markup, Render, html};
 
-use super::context::PageContext;
+use super::{context::PageContext, parts::*};
 
 /// A form that searches the list at `path`.
-pub fn search_form(locale: &Locale, path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
+pub fn search_form(path: &str, [label, example]: [&str; 2], value: &str) -> Markup {
     html! {
         form.search role="search" action=(path) {
-            input type="search" name="q" value=(value) aria-label=(locale.text(label))
-                placeholder=(locale.text(example));
-            button { (locale.say("page-search")) }
+            input type="search" name="q" value=(value) aria-label=(say_text(label))
+                placeholder=(say_text(example));
+            button { (say("page-search")) }
         }
     }
 }
@@ -29,23 +28,31 @@ pub struct Field<'f> {
 
 impl<'f> Field<'f> {
     /// A line of text that the browser does not complete.
-    pub fn text(name: &'f str, label: Markup, value: &'f str) -> Self {
-        Self { name, label, kind: "text", complete: "off", value }
+    pub fn text(name: &'f str, label: impl Phrase, value: &'f str) -> Self {
+        Self { name, label: label.markup(), kind: "text", complete: "off", value }
+    }
+
+    pub fn date(name: &'f str, label: impl Phrase, value: &'f str) -> Self {
+        Self { kind: "date", ..Self::text(name, label, value) }
+    }
+
+    /// An empty field for the user's country.
+    pub fn country(label: impl Phrase) -> Self {
+        Self { complete: "country-name", ..Self::text("country", label, "") }
     }
 
     /// A field for the current passphrase.
-    pub fn passphrase(name: &'f str, label: Markup) -> Self {
-        Self { name, label, kind: "password", complete: "current-password", value: "" }
+    pub fn passphrase(name: &'f str, label: impl Phrase) -> Self {
+        Self { kind: "password", complete: "current-password", ..Self::text(name, label, "") }
     }
 
     /// Renders the fields `p1` and `p2`, which [`FormData::new_passphrase`](super::FormData::new_passphrase) reads.
-    pub fn new_passphrase(locale: &Locale, label: &str, is_wrong: bool) -> Markup {
-        let field =
-            |name, id| Field { name, label: locale.say(id), kind: "password", complete: "new-password", value: "" };
+    pub fn new_passphrase(label: impl Phrase, is_wrong: bool) -> Markup {
+        let field = |name, label| Field { complete: "new-password", ..Field::passphrase(name, label) };
         let words = allod_core::passphrase::suggestion();
         html! {
-            (field("p1", label).checked(is_wrong)) (field("p2", "page-passphrase-again"))
-            p.soft { (locale.say("page-passphrase-suggestion")) " " b lang="en" { (words) } }
+            (field("p1", label.markup()).checked(is_wrong)) (field("p2", say("page-passphrase-again")))
+            p.soft { (say("page-passphrase-suggestion")) " " b lang="en" { (words) } }
         }
     }
 
@@ -68,6 +75,85 @@ impl Render for Field<'_> {
     }
 }
 
+/// A field for several lines.
+pub struct TextArea<'t> {
+    field: Field<'t>,
+    rows: Option<u8>,
+    max_length: Option<u16>,
+}
+
+impl<'t> TextArea<'t> {
+    pub fn new(name: &'t str, label: impl Phrase, value: &'t str) -> Self {
+        Self { field: Field::text(name, label, value), rows: None, max_length: None }
+    }
+
+    pub fn max_length(self, letters: u16) -> Self {
+        Self { max_length: Some(letters), ..self }
+    }
+
+    pub fn rows(self, rows: u8) -> Self {
+        Self { rows: Some(rows), ..self }
+    }
+}
+
+impl Render for TextArea<'_> {
+    fn render(&self) -> Markup {
+        let Field { name, label, value, .. } = &self.field;
+        let area = html! { textarea id=(name) name=(name) rows=[self.rows] maxlength=[self.max_length] { (value) } };
+        labelled(name, label, area)
+    }
+}
+
+/// A list to choose one value from.
+pub struct Select<'s> {
+    name: &'s str,
+    label: Markup,
+    options: Vec<(String, Markup)>,
+    selected: Option<String>,
+    is_required: bool,
+}
+
+impl<'s> Select<'s> {
+    pub fn new(name: &'s str, label: impl Phrase) -> Self {
+        Self { name, label: label.markup(), options: Vec::new(), selected: None, is_required: false }
+    }
+
+    pub fn option(mut self, value: impl ToString, text: impl Phrase) -> Self {
+        self.options.push((value.to_string(), text.markup()));
+        self
+    }
+
+    pub fn options(self, options: impl IntoIterator<Item = (impl ToString, impl Phrase)>) -> Self {
+        options.into_iter().fold(self, |select, (value, text)| select.option(value, text))
+    }
+
+    /// Marks the option with this value. An empty value marks none, so that the browser shows the first.
+    pub fn selected(self, value: impl ToString) -> Self {
+        Self { selected: Some(value.to_string()).filter(|value| !value.is_empty()), ..self }
+    }
+
+    pub fn required(self) -> Self {
+        Self { is_required: true, ..self }
+    }
+}
+
+impl Render for Select<'_> {
+    fn render(&self) -> Markup {
+        let select = html! {
+            select id=(self.name) name=(self.name) required[self.is_required] {
+                @for (value, text) in &self.options {
+                    option value=(value) selected[self.selected.as_ref() == Some(value)] { (text) }
+                }
+            }
+        };
+        labelled(self.name, &self.label, select)
+    }
+}
+
+fn labelled(id: &str, label: &Markup, control: Markup) -> Markup {
+    html! { div.field { label for=(id) { (label) } (control) } }
+}
+
 /// A radio button or a checkbox.
 pub struct Choice<'c> {
     kind: &'c str,
@@ -83,6 +169,14 @@ impl<'c> Choice<'c> {
         Self { kind, name, id, value, is_checked: false, is_required: false }
     }
 
+    pub fn radio(name: &'c str, id: &'c str, value: &'c str) -> Self {
+        Self::new("radio", name, id, value)
+    }
+
+    pub fn checkbox(name: &'c str, id: &'c str, value: &'c str) -> Self {
+        Self::new("checkbox", name, id, value)
+    }
+
     pub fn checked(self, is_checked: bool) -> Self {
         Self { is_checked, ..self }
     }
@@ -91,40 +185,93 @@ impl<'c> Choice<'c> {
         Self { is_required, ..self }
     }
 
-    pub fn label(self, label: Markup) -> Markup {
+    pub fn label(self, label: impl Phrase) -> Markup {
+        self.with_class("choice", label)
+    }
+
+    /// Renders it as a line of a `div.asked`.
+    pub fn item(self, label: Markup) -> Markup {
+        self.with_class("item", label)
+    }
+
+    fn with_class(self, class: &str, label: impl Phrase) -> Markup {
         html! {
-            div.choice {
+            div class=(class) {
                 input type=(self.kind) id=(self.id) name=(self.name) value=(self.value) checked[self.is_checked]
                     required[self.is_required];
-                label for=(self.id) { (label) }
+                label for=(self.id) { (label.markup()) }
             }
         }
     }
 
-    pub fn titled(self, title: Markup, hint: Markup) -> Markup {
-        self.label(html! { b { (title) } " " span.hint { (hint) } })
+    pub fn titled(self, title: impl Phrase, hint: impl Phrase) -> Markup {
+        self.label(hinted(html! { b { (title.markup()) } }, hint))
     }
 }
 
 impl PageContext {
-    /// Renders a button that unfolds a form. `button` is the message id of the submit button.
-    pub fn drawer(&self, summary: Markup, action: &str, button: &str, fields: Markup) -> Markup {
+    /// Renders a form of one button. An empty class is left out.
+    pub fn post_button(
+        &self,
+        form_class: &str,
+        button_class: &str,
+        action: impl AsRef<str>,
+        text: impl Phrase,
+    ) -> Markup {
+        let [form, button] = [form_class, button_class].map(|class| (!class.is_empty()).then_some(class));
+        html! { form class=[form] method="post" action=(self.to(action)) { button class=[button] { (text.markup()) } } }
+    }
+
+    /// Renders the button at the end of a row that removes it. A screen reader also says which `value` it sends.
+    pub fn remove_button(&self, action: &str, name: &str, value: &str, text: impl Phrase) -> Markup {
+        html! {
+            form.end method="post" action=(self.to(action)) {
+                button.plain name=(name) value=(value) { (text.markup()) span.unseen { " " (value) } }
+            }
+        }
+    }
+
+    /// Renders a button that unfolds a form.
+    pub fn drawer(&self, summary: impl Phrase, action: impl AsRef<str>, button: impl Phrase, fields: Markup) -> Markup {
         html! {
             details {
-                summary.button.second { (summary) }
+                summary.button.second { (summary.markup()) }
                 form.opened method="post" action=(self.to(action)) {
-                    (fields) (self.locale.submit(button))
+                    (fields) (submit(button))
                 }
             }
         }
     }
 
-    /// Renders a confirmation's buttons: one that submits `hidden`, and a link to `back` with the message id `no`.
-    pub fn confirm(&self, action: &str, hidden: &[(&str, &str)], yes: Markup, back: &str, no: &str) -> Markup {
+    /// Renders a plain line that unfolds a form.
+    pub fn folded_form(
+        &self,
+        summary: impl Phrase,
+        action: impl AsRef<str>,
+        button: impl Phrase,
+        fields: Markup,
+    ) -> Markup {
+        html! {
+            details {
+                (summary_line(summary))
+                form.opened method="post" action=(self.to(action)) { (fields) (submit(button)) }
+            }
+        }
+    }
+
+    /// Renders a confirmation's buttons: one that submits `hidden`, and a link to `back`.
+    pub fn confirm(
+        &self,
+        action: impl AsRef<str>,
+        hidden: &[(&str, &str)],
+        yes: impl Phrase,
+        back: impl AsRef<str>,
+        no: impl Phrase,
+    ) -> Markup {
         html! {
             form.actions method="post" action=(self.to(action)) {
-                @for (name, value) in hidden { input type="hidden" name=(name) value=(value); }
-                button { (yes) } a href=(back) { (self.locale.say(no)) }
+                @for (name, value) in hidden { (hidden_field(name, value)) }
+                button { (yes.markup()) } (link_to(back, no))
             }
         }
     }

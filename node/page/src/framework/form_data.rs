@@ -3,7 +3,7 @@
 use allod_api::Url;
 use allod_client::ClientError;
 use allod_core::failure::NodeRefusal;
-use allod_messages::failure::error_json;
+use allod_messages::{Lang, failure::error_json};
 use axum::{
     body::Bytes,
     extract::{Form, FromRequest, Multipart, Query, Request, multipart::MultipartError},
@@ -28,6 +28,10 @@ impl FormData {
         Self(pairs.iter().map(|&(name, value)| (name.into(), value.into())).collect())
     }
 
+    pub fn push(&mut self, name: impl Into<String>, value: impl Into<String>) {
+        self.0.push((name.into(), value.into()));
+    }
+
     pub fn of_query(uri: &Uri) -> Self {
         Query::try_from_uri(uri).map(|query| Self(query.0)).unwrap_or_default()
     }
@@ -47,6 +51,11 @@ impl FormData {
     /// The value of a field, unless it is empty.
     pub fn some(&self, name: &str) -> Option<&str> {
         Some(self.one(name)).filter(|value| !value.is_empty())
+    }
+
+    /// Whether a field is filled in or ticked.
+    pub fn has(&self, name: &str) -> bool {
+        self.some(name).is_some()
     }
 
     /// The trimmed value of a field, or an empty string if it is missing.
@@ -72,6 +81,11 @@ impl FormData {
             typed if typed != self.exact("p2") => Err("page-passphrase-differs"),
             typed => Ok(typed),
         }
+    }
+
+    /// The language that was chosen.
+    pub fn lang(&self) -> Lang {
+        if self.one("lang") == Lang::French.as_str() { Lang::French } else { Lang::English }
     }
 
     /// All values of a name, such as the ticked checkboxes.

@@ -1,11 +1,8 @@
 //! The frame around each screen, error screens, and small pieces of shared markup.
 
-use allod_api::{ErrorBody, Url};
+use allod_api::ErrorBody;
 use allod_client::ClientError;
-use allod_messages::{
-    Facts,
-    locale::{Locale, bdi},
-};
+use allod_messages::{Facts, locale::bdi};
 use allod_protocol::model::refusal::Code;
 use axum::{
     http::{
@@ -14,17 +11,16 @@ use axum::{
     },
     response::{IntoResponse, Redirect, Response},
 };
-use maud::{Markup, PreEscaped, Render, html};
+use maud::{Markup, PreEscaped, html};
 
 use super::{
     context::{IDLE_MAX, PageContext},
     document::{LOGO, document},
     late,
+    parts::*,
+    places::company_path,
     shards::{AWAY, leading_to},
 };
-
-/// The names below `/companies` that are screens, and not companies.
-const SCREENS: [&str; 4] = ["find", "found", "search", "add"];
 
 /// The tabs of the main navigation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -70,17 +66,15 @@ pub type PageResult = Result<Response, PageError>;
 
 /// Renders the "not found" screen.
 pub async fn nothing_there(context: PageContext) -> Response {
-    let locale = &context.locale;
     let content = html! {
-        div.top { h1 { (locale.say("page-nothing-there")) } }
-        div.actions { a.button href="/" { (locale.say("page-back-today")) } }
+        (headline("page-nothing-there"))
+        (action_to("/", "page-back-today"))
     };
-    (StatusCode::NOT_FOUND, context.screen(Tab::Today, &locale.text("page-nothing-there"), &content)).into_response()
+    (StatusCode::NOT_FOUND, context.screen(Tab::Today, "page-nothing-there", &content)).into_response()
 }
 
 impl PageContext {
-    fn framed(&self, room: Tab, class: &str, title: &str, content: &Markup) -> Response {
-        let locale = &self.locale;
+    fn framed(&self, room: Tab, class: &str, title: String, content: &Markup) -> Response {
         let tabs = self.page.features().tabs(self.is_company());
         let room = match room {
             _ if !self.is_company() => room,
@@ -89,21 +83,18 @@ impl PageContext {
             _ => room,
         };
         let body = html! {
-            a.skip href="#page" { (locale.say("page-skip")) }
             header.rail {
-                a.brand href="/" aria-label=(locale.text("page-home")) { (PreEscaped(LOGO)) "Allod" }
-                nav.places aria-label=(locale.text("page-places")) {
+                a.brand href="/" aria-label=(say_text("page-home")) { (PreEscaped(LOGO)) "Allod" }
+                nav.places aria-label=(say_text("page-places")) {
                     ul {
                         @for &(each, path, id) in tabs {
-                            li { a href=(path) aria-current=[(each == room).then_some("page")] { (locale.say(id)) } }
+                            li { (nav_link(path, each == room, say(id))) }
                         }
                     }
                 }
-                @if !self.page.host().is_of_shard() {
-                    form.lock method="post" action=(self.to("/lock")) { button.plain { (locale.say("page-lock")) } }
-                }
+                @if !self.page.host().is_of_shard() { (self.post_button("lock", "plain", "/lock", "page-lock")) }
             }
-            main #page tabindex="-1" data-stopped=(locale.text("page-stopped")) {
+            main #page tabindex="-1" data-stopped=(say_text("page-stopped")) {
                 @if let Some(said) = &self.said { div.said #said role="status" { (said) } }
                 (self.missing_note())
                 (leading_to(self.shard, content))
@@ -112,43 +103,41 @@ impl PageContext {
         };
         // This makes the browser leave the screen when the session times out, even with scripts off.
         let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, self.opening());
-        ([(REFRESH, closes)], document(StatusCode::OK, locale.lang(), title, class, &body)).into_response()
+        ([(REFRESH, closes)], document(StatusCode::OK, title, class, &body)).into_response()
     }
 
     /// Renders a screen with the main navigation.
-    pub fn screen(&self, room: Tab, title: &str, content: &Markup) -> Response {
-        self.framed(room, "frame", title, content)
+    pub fn screen(&self, room: Tab, title: impl Title, content: &Markup) -> Response {
+        self.framed(room, "frame", title.text(), content)
     }
 
     /// Renders a screen that asks one thing. On a phone, the navigation is hidden.
-    pub fn question(&self, room: Tab, title: &str, content: &Markup) -> Response {
-        self.framed(room, "frame asking", title, content)
+    pub fn question(&self, room: Tab, title: impl Title, content: &Markup) -> Response {
+        self.framed(room, "frame asking", title.text(), content)
     }
 
     /// Returns a form's action, with the session's token that every change requires.
     #[must_use]
-    pub fn to(&self, path: &str) -> String {
+    pub fn to(&self, path: impl AsRef<str>) -> String {
+        let path = path.as_ref();
         format!("{path}{}token={}", if path.contains('?') { '&' } else { '?' }, self.token)
     }
 
     /// Redirects to a screen that begins with this sentence.
-    pub fn tell(&self, path: &str, said: Markup) -> Response {
+    pub fn tell(&self, path: impl AsRef<str>, said: impl Phrase) -> Response {
         self.say_next(said);
         go(path)
     }
 
     /// Redirects to a screen that begins by saying what succeeded.
-    pub fn done(&self, path: &str, said: Markup) -> Response {
-        self.tell(path, html! { span.best { (said) } })
+    pub fn done(&self, path: impl AsRef<str>, said: impl Phrase) -> Response {
+        self.tell(path, succeeded(said))
     }
 
     /// Renders an error screen that says what went wrong, what is safe, and what to do.
     pub fn trouble(&self, error: &ClientError) -> PageError {
-        let locale = &self.locale;
         let (id, status, why) = match error {
-            ClientError::Answered(error) if error.code == Code::Locked => {
-                return go(&self.opening()).into();
-            }
+            ClientError::Answered(error) if error.code == Code::Locked => return go(self.opening()).into(),
             ClientError::Answered(error) if error.id == AWAY => return self.shard_away(error),
             ClientError::Answered(error) => {
                 let code = error.code.known().unwrap_or(Code::Failed);
@@ -162,9 +151,7 @@ impl PageContext {
                 // The title is enough for something that is gone. The terminal's sentence would only add ids.
                 (id, allod_messages::failure::status(code), (code != Code::NotFound).then(|| self.reason(error)))
             }
-            ClientError::NotRunning if self.page.host().is_first_visit() => {
-                return go("/first").into();
-            }
+            ClientError::NotRunning if self.page.host().is_first_visit() => return go("/first").into(),
             ClientError::NotRunning | ClientError::Refused(_) => {
                 ("page-trouble-stopped", StatusCode::BAD_GATEWAY, None)
             }
@@ -177,37 +164,37 @@ impl PageContext {
             _ => Some("page-trouble-safe"),
         };
         let content = html! {
-            div.top { h1 { (locale.say(id)) } }
+            (headline(id))
             div.note.bad role="alert" {
-                @if let Some(why) = why { p { b { (bdi(&why)) } } }
-                @if let Some(outcome) = outcome { p { (locale.say(outcome)) } }
+                @if let Some(why) = why { (bold_line(bdi(&why))) }
+                @if let Some(outcome) = outcome { (paragraph(outcome)) }
             }
-            div.actions { a.button href="/" { (locale.say("page-back-today")) } }
+            (action_to("/", "page-back-today"))
         };
-        (status, self.screen(Tab::Today, &locale.text(id), &content)).into_response().into()
+        (status, self.screen(Tab::Today, id, &content)).into_response().into()
     }
 
     /// Renders the screen of a customer whose shard does not answer. It looks again by itself.
     fn shard_away(&self, error: &ErrorBody) -> PageError {
-        let (locale, shard) = (&self.locale, error.facts.get("shard").and_then(serde_json::Value::as_u64));
+        let shard = error.facts.get("shard").and_then(serde_json::Value::as_u64);
         let shards = Vec::from_iter(shard.and_then(|shard| u8::try_from(shard).ok()));
         let content = html! {
-            div.top { h1 { (locale.say("page-shards-away")) } }
+            (headline("page-shards-away"))
             div.note.bad role="alert" {
-                p { b { (locale.say("page-shards-away-why")) } " " (self.tell_operator(&shards)) }
+                p { (bold("page-shards-away-why")) " " (self.tell_operator(&shards)) }
                 // The shard may have gone in the middle of a form.
-                @if self.here == Uri::default() { p { (locale.say("page-shards-away-unsure")) } }
+                @if self.here == Uri::default() { (paragraph("page-shards-away-unsure")) }
             }
-            div.actions { a.button href="/customers" { (locale.say("customers-see")) } }
+            (action_to("/customers", "customers-see"))
         };
-        let screen = self.screen(Tab::Customers, &locale.text("page-shards-away"), &content);
+        let screen = self.screen(Tab::Customers, "page-shards-away", &content);
         (StatusCode::SERVICE_UNAVAILABLE, screen).into_response().into()
     }
 
     /// Returns the first of the terminal's two error lines, which says what happened.
     #[must_use]
     pub fn reason(&self, error: &ErrorBody) -> String {
-        let known = self.locale.terminal(msg!(error.id, ..Facts::of_map(&error.facts)));
+        let known = locale().terminal(msg!(error.id, ..Facts::of_map(&error.facts)));
         known.unwrap_or_else(|| error.message.clone())
     }
 
@@ -220,7 +207,7 @@ impl PageContext {
     }
 
     /// Redirects to a screen that begins by saying why the node refused.
-    pub fn refused(&self, path: &str, error: &ClientError) -> PageError {
+    pub fn refused(&self, path: impl AsRef<str>, error: &ClientError) -> PageError {
         self.refusal(error).map_or_else(|trouble| trouble, |why| self.tell(path, late(why)).into())
     }
 }
@@ -238,25 +225,14 @@ fn may_have_changed(error: &ErrorBody) -> bool {
     )
 }
 
+/// Gives a form's screen the status 400 if it shows a mistake.
+pub fn bad_request_if(is_wrong: bool, screen: Response) -> Response {
+    (if is_wrong { StatusCode::BAD_REQUEST } else { StatusCode::OK }, screen).into_response()
+}
+
 /// Redirects to a screen.
-pub fn go(path: &str) -> Response {
-    IntoResponse::into_response(Redirect::to(path))
-}
-
-/// Renders the link back to the previous screen.
-pub fn back(path: &str, name: impl Render) -> Markup {
-    html! { a.back href=(path) { (name) } }
-}
-
-/// Renders the navigation within one tab.
-pub fn local(locale: &Locale, label: &str, here: &str, places: &[(&str, &str)]) -> Markup {
-    html! {
-        nav.local aria-label=(locale.text(label)) {
-            @for (path, id) in places {
-                a href=(path) aria-current=[(*path == here).then_some("page")] { (locale.say(id)) }
-            }
-        }
-    }
+pub fn go(path: impl AsRef<str>) -> Response {
+    Redirect::to(path.as_ref()).into_response()
 }
 
 /// A row of a `dl.record` with a value that a company has or would get.
@@ -271,25 +247,12 @@ pub fn tally(count: usize) -> Markup {
 
 /// A company's name as a link to its page.
 pub fn company(peer: &str) -> Markup {
-    html! { a href=(company_path(peer)) { (bdi(peer)) } }
+    name_link(company_path(peer), peer)
 }
 
-/// The page of a company.
-#[must_use]
-pub fn company_path(peer: &str) -> String {
-    // A browser treats `.` and `..` as path steps, and a few names are screens. These get a leading space, which no
-    // name has and which `route` removes again.
-    let is_taken = matches!(peer, "." | "..") || SCREENS.contains(&peer);
-    let name = if is_taken { format!(" {peer}") } else { peer.to_owned() };
-    Url::new("/companies").part(&name).as_str().to_owned()
-}
-
-/// The page of what one payee charged. Some names get a leading space, as in [`company_path`].
-#[must_use]
-pub fn charges_path(payee: &str) -> String {
-    let is_taken = matches!(payee, "." | ".." | "renews" | "energy");
-    let name = if is_taken { format!(" {payee}") } else { payee.to_owned() };
-    Url::new("/insights").part(&name).as_str().to_owned()
+/// The link back to a company's page.
+pub fn back_to_company(peer: &str) -> Markup {
+    back(company_path(peer), bdi(peer))
 }
 
 /// Serves the stylesheet, the script and the icon, which contain nothing personal.

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{EntryJson, ListUses, Text, Time, UsedJson};
 use allod_messages::{
-    locale::{Locale, bdi, marked},
-    things::{self, texts},
+    locale::{bdi, marked},
+    things::{self, Thing, texts},
 };
 use allod_protocol::model::market::ComputedAnswer;
 use axum::Router;
@@ -16,9 +16,11 @@ use super::{
     context::PageContext,
     form::search_form,
     form_data::FormData,
-    frame::{PageError, PageResult, Tab, back, company_path},
+    frame::{PageError, PageResult, Tab},
     overview::LATEST,
     paging::LINES,
+    parts::*,
+    places::company_path,
     route::get,
     usual,
 };
@@ -30,7 +32,6 @@ pub fn routes() -> Router<Page> {
 /// One thing that happened.
 pub struct Event {
     pub at: Time,
-    pub when: String,
     pub said: Markup,
     /// The company, if this event reports that it used something.
     used_by: Option<String>,
@@ -42,8 +43,7 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
         Some(_) => context.latest(peer, 0, LINES).await?,
         None => context.overview().await?.latest.clone(),
     };
-    let locale = &context.locale;
-    let mut events: Vec<Event> = events(locale, &entries).take(most).collect();
+    let mut events: Vec<Event> = events(&entries).take(most).collect();
     // A company's own page already shows unusual use beside its chart.
     let mut judged: Vec<String> = peer.map(str::to_owned).into_iter().collect();
     let uses = name_downloads(context, &mut events).await?;
@@ -54,8 +54,8 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
             event.said = html! {
                 (event.said) br;
                 span.small {
-                    (locale.say(msg!("page-used-unusual", count = usual))) " "
-                    a href={ (company_path(&peer)) "#used" } { (locale.say("page-used-see")) }
+                    (msg!("page-used-unusual", count = usual)) " "
+                    a href={ (company_path(&peer)) "#used" } { (say("page-used-see")) }
                 }
             };
         }
@@ -69,7 +69,7 @@ async fn name_downloads(
     context: &PageContext,
     events: &mut [Event],
 ) -> Result<BTreeMap<String, Vec<UsedJson>>, PageError> {
-    let (locale, mut uses) = (&context.locale, BTreeMap::<String, Vec<UsedJson>>::new());
+    let mut uses = BTreeMap::<String, Vec<UsedJson>>::new();
     for event in events {
         let Some(peer) = &event.used_by else { continue };
         if !uses.contains_key(peer) {
@@ -78,23 +78,22 @@ async fn name_downloads(
         let downloaded = uses[peer].iter().filter(|used| used.downloaded && used.at == event.at);
         let paths = Vec::from_iter(downloaded.map(|used| used.path.as_str()));
         if !paths.is_empty() {
-            event.said = locale.say(msg!("page-happened-downloaded", peer, things = mention(locale, &paths)));
+            event.said = say(msg!("page-happened-downloaded", peer, things = mention(&paths)));
         }
     }
     Ok(uses)
 }
 
-fn events(locale: &Locale, entries: &[std::sync::Arc<EntryJson>]) -> impl Iterator<Item = Event> {
+fn events(entries: &[std::sync::Arc<EntryJson>]) -> impl Iterator<Item = Event> {
     entries.iter().filter_map(|entry| {
-        let said = tell(locale, entry)?;
-        let when = locale.when(&entry.at);
+        let said = tell(entry)?;
         let used_by = entry.summary_of.id.starts_with("log-used").then(|| entry.peer.to_owned());
-        Some(Event { at: entry.at, when, said, used_by })
+        Some(Event { at: entry.at, said, used_by })
     })
 }
 
 /// Words an entry as a sentence. Returns `None` for entries that only concern the nodes.
-fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
+fn tell(entry: &EntryJson) -> Option<Markup> {
     let ours = entry.direction == "sent";
     let facts = &entry.summary_of.facts;
     let fact = |name: &str| facts.get(name).map_or("", Text::as_text);
@@ -140,25 +139,22 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
     let id = if is_use && selectors.is_empty() { "page-happened-used-unknown" } else { id };
     let is_held = is_use || matches!(id, "page-happened-lent" | "page-happened-rule-lent");
     let things = if is_held {
-        mention(locale, &selectors)
+        mention(&selectors)
     } else if id == "page-happened-took-back" {
-        let things = things::of_selectors(locale, &selectors);
-        let name = |thing: &things::Thing| match thing.selectors.iter().all(|selector| things::is_mine(selector)) {
-            true => bdi(&things::theirs(locale, &thing.label)),
-            false => bdi(&thing.label),
-        };
-        locale.some_of(&Vec::from_iter(things.iter().map(name)))
+        list_things(&selectors, |thing| {
+            if is_own(thing) { bdi(&things::theirs(&locale(), &thing.label)) } else { bdi(&thing.label) }
+        })
     } else if matches!(id, "page-happened-lent-you" | "page-happened-you-gave-back") {
-        mention_theirs(locale, &selectors)
+        mention_theirs(&selectors)
     } else if id == "page-happened-gift" && selectors.iter().all(|selector| things::parts(selector).1 == "*") {
         // A standing gift names each column of a kind.
         let kinds = BTreeSet::from_iter(selectors.iter().map(|selector| things::parts(selector).0));
-        locale.some_of(&Vec::from_iter(kinds.into_iter().map(|kind| bdi(&things::kind_label(locale, kind)))))
+        locale().some_of(&Vec::from_iter(kinds.into_iter().map(|kind| bdi(&things::kind_label(&locale(), kind)))))
     } else {
-        mention_own(locale, &selectors)
+        mention_own(&selectors)
     };
     let purpose = format!("page-for-{}", fact("purpose"));
-    let purpose = if locale.has(&purpose) { locale.text(&purpose) } else { String::new() };
+    let purpose = if locale().has(&purpose) { say_text(&purpose) } else { String::new() };
     // A report counts each field, but reading a whole address is one use.
     let count = (facts.get("count").and_then(serde_json::Value::as_u64).unwrap_or_default()
         / selectors.len().max(1) as u64)
@@ -166,40 +162,43 @@ fn tell(locale: &Locale, entry: &EntryJson) -> Option<Markup> {
     let peer = &entry.peer;
     let kept = Vec::from_iter(fact("kept").split(", ").filter(|text| is_use && !text.is_empty()));
     Some(html! {
-        (locale.say(msg!(id, peer, things, purpose, count, text = fact("text"))))
-        @if !kept.is_empty() { " " (locale.say(msg!("page-happened-kept", peer, things = mention(locale, &kept)))) }
+        (msg!(id, peer, things, purpose, count, text = fact("text")))
+        @if !kept.is_empty() { " " (msg!("page-happened-kept", peer, things = mention(&kept))) }
     })
 }
 
 /// Names things that a company has, highlighted, such as "your address and your name".
 #[must_use]
-pub fn mention(locale: &Locale, selectors: &[&str]) -> Markup {
-    let named: Vec<Markup> = named(locale, selectors).into_iter().map(marked).collect();
-    locale.some_of(&named)
+pub fn mention(selectors: &[&str]) -> Markup {
+    list_things(selectors, |thing| marked(own_name(thing)))
 }
 
 /// Works like [`mention`], without the highlight.
 #[must_use]
-pub fn mention_own(locale: &Locale, selectors: &[&str]) -> Markup {
-    locale.some_of(&named(locale, selectors))
+pub fn mention_own(selectors: &[&str]) -> Markup {
+    list_things(selectors, own_name)
 }
 
 /// Names the other side's things, such as "Phone and Address".
 #[must_use]
-pub fn mention_theirs(locale: &Locale, selectors: &[&str]) -> Markup {
-    let things = things::of_selectors(locale, selectors);
-    locale.some_of(&things.iter().map(|thing| bdi(&thing.label)).collect::<Vec<_>>())
+pub fn mention_theirs(selectors: &[&str]) -> Markup {
+    list_things(selectors, |thing| bdi(&thing.label))
 }
 
-fn named(locale: &Locale, selectors: &[&str]) -> Vec<Markup> {
-    let things = things::of_selectors(locale, selectors);
-    let own = |thing: &things::Thing| thing.selectors.iter().all(|selector| things::is_mine(selector));
-    let name = |thing: &things::Thing| match thing.selectors.first().and_then(|path| ComputedAnswer::parse(path)) {
-        Some(answer) => allod_messages::answers::mention(locale.lang(), answer).render(),
-        None if own(thing) => things::yours(locale, &thing.label).render(),
+fn list_things(selectors: &[&str], name: fn(&Thing) -> Markup) -> Markup {
+    locale().some_of(&Vec::from_iter(things::of_selectors(&locale(), selectors).iter().map(name)))
+}
+
+fn is_own(thing: &Thing) -> bool {
+    thing.selectors.iter().all(|selector| things::is_mine(selector))
+}
+
+fn own_name(thing: &Thing) -> Markup {
+    match thing.selectors.first().and_then(|path| ComputedAnswer::parse(path)) {
+        Some(answer) => allod_messages::answers::mention(lang(), answer).render(),
+        None if is_own(thing) => things::yours(&locale(), &thing.label).render(),
         None => bdi(&thing.label),
-    };
-    things.iter().map(name).collect()
+    }
 }
 
 /// The list of what happened.
@@ -207,45 +206,45 @@ fn named(locale: &Locale, selectors: &[&str]) -> Vec<Markup> {
 pub fn list(events: &[Event]) -> Markup {
     html! {
         ul.happened {
-            @for event in events { li { time datetime=(event.at) { (event.when) } p { (event.said) } } }
+            @for event in events { li { time datetime=(event.at) { (locale().when(&event.at)) } p { (event.said) } } }
         }
     }
 }
 
 async fn all(context: PageContext, asked: FormData) -> PageResult {
     let peer = asked.some("peer");
-    let (locale, skipped, overview) = (&context.locale, context.skipped(), context.overview().await?);
+    let (skipped, overview) = (context.skipped(), context.overview().await?);
     let words = asked.one("q").to_lowercase();
     let (mut shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
         let escaped = html! { (words) }.0;
         let found: Vec<Event> =
-            events(locale, &overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)).collect();
+            events(&overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)).collect();
         let lines = found.len();
         (found.into_iter().skip(skipped).take(LINES).collect(), lines)
     } else if peer.is_none() && skipped + LINES < LATEST {
-        (events(locale, context.paged(&overview.latest)).collect(), overview.latest.len())
+        (events(context.paged(&overview.latest)).collect(), overview.latest.len())
     } else {
         let entries = context.latest(peer, skipped, LINES + 1).await?;
-        (events(locale, &entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
+        (events(&entries[..entries.len().min(LINES)]).collect(), skipped + entries.len())
     };
     name_downloads(&context, &mut shown).await?;
-    let month = |event: &Event| locale.month(event.at.0);
+    let month = |event: &Event| locale().month(event.at.0);
     let content = html! {
-        (peer.map_or_else(|| back("/", locale.say("page-place-today")), |peer| back(&company_path(peer), bdi(peer))))
-        (locale.heading("page-happened-title", "page-happened-same"))
-        (search_form(locale, "/happened", ["page-happened-search", "page-happened-search-for"], asked.exact("q")))
+        (peer.map_or_else(|| back("/", "page-place-today"), |peer| back(company_path(peer), bdi(peer))))
+        (heading("page-happened-title", "page-happened-same"))
+        (search_form("/happened", ["page-happened-search", "page-happened-search-for"], asked.exact("q")))
         @if shown.is_empty() && words.is_empty() {
-            p { (locale.say("page-happened-nothing")) }
+            (paragraph("page-happened-nothing"))
         } @else if shown.is_empty() {
-            p { (locale.say(msg!("page-found-title", count = 0_u64, words = asked.exact("q")))) }
+            p { (msg!("page-found-title", count = 0_u64, words = asked.exact("q"))) }
         }
         @for of_month in shown.chunk_by(|one, next| month(one) == month(next)) {
             section.part { h2.sentence { (month(&of_month[0])) } (list(of_month)) }
         }
         (context.pager(lines))
-        @if !words.is_empty() && overview.latest.len() == LATEST { p.soft { (locale.say("page-happened-searched")) } }
+        @if !words.is_empty() && overview.latest.len() == LATEST { (aside("page-happened-searched")) }
     };
-    Ok(context.screen(Tab::Today, &locale.text("page-happened-title"), &content))
+    Ok(context.screen(Tab::Today, "page-happened-title", &content))
 }
 
 /// Returns the text of a sentence in lowercase, still escaped.

@@ -25,7 +25,7 @@ pub fn routes() -> Router<Page> {
 
 async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {
     if !page.host().is_known(&headers) {
-        return come_in_first(&page);
+        return come_in_first();
     }
     let Ok(events) = page.0.client.watch(None).await else {
         return axum::http::StatusCode::SERVICE_UNAVAILABLE.into_response();

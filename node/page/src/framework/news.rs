@@ -7,11 +7,10 @@ use std::time::Duration;
 
 use allod_api::{Items, Request, Url};
 use allod_client::{Client, ClientError, Pending, Typed};
-use allod_messages::locale::Locale;
 use maud::{Markup, Render, html};
 use serde::de::DeserializeOwned;
 
-use super::{Page, context::PageContext};
+use super::{Page, context::PageContext, parts::*};
 
 /// A deadline is near from this long before it.
 pub const NEAR: Duration = Duration::from_secs(3 * 86_400);
@@ -65,13 +64,14 @@ pub struct Item {
 
 impl Item {
     /// A title that links to a screen, and a line below it.
-    pub fn new(rank: Rank, title: Markup, link: String, line: Markup) -> Self {
+    pub fn new(rank: Rank, title: impl Phrase, link: impl AsRef<str>, line: impl Phrase) -> Self {
+        let (title, link, line) = (title.markup(), link.as_ref().to_owned(), line.markup());
         Self { rank, link, notice: None, title, line, end: None, actions: None }
     }
 
     /// Sets the text at the end of the title's row, such as a day or an amount.
-    pub fn end(self, end: Markup) -> Self {
-        Self { end: Some(end), ..self }
+    pub fn end(self, end: impl Phrase) -> Self {
+        Self { end: Some(end.markup()), ..self }
     }
 
     /// Buttons, links or forms below the line.
@@ -80,8 +80,8 @@ impl Item {
     }
 
     /// Sets the item's notification. Others may see the screen, so it must hold no value and name nothing sensitive.
-    pub fn notice(self, title: String, line: String) -> Self {
-        Self { notice: Some((title, line)), ..self }
+    pub fn notice(self, title: impl Title, line: impl Title) -> Self {
+        Self { notice: Some((title.text(), line.text())), ..self }
     }
 }
 
@@ -100,7 +100,6 @@ impl Render for Item {
 
 /// Context of a news source. Notifications are made without a browser, so it has less than a [`PageContext`].
 pub struct Reader {
-    pub locale: Locale,
     page: Page,
     client: Client,
     token: String,
@@ -109,11 +108,11 @@ pub struct Reader {
 impl Reader {
     pub fn of(context: &PageContext) -> Self {
         let (page, client) = (context.page.clone(), context.client.clone());
-        Self { locale: context.locale.clone(), page, client, token: context.token.clone() }
+        Self { page, client, token: context.token.clone() }
     }
 
     pub fn unattended(page: &Page) -> Self {
-        Self { locale: page.locale(), page: page.clone(), client: page.client().afresh(), token: String::new() }
+        Self { page: page.clone(), client: page.client().afresh(), token: String::new() }
     }
 
     pub const fn page(&self) -> &Page {
@@ -142,7 +141,7 @@ impl Reader {
     }
 
     /// Where a form is sent, with its token.
-    pub fn to(&self, path: &str) -> String {
-        Url::new(path).with("token", &self.token).as_str().to_owned()
+    pub fn to(&self, path: impl AsRef<str>) -> String {
+        Url::new(path.as_ref()).with("token", &self.token).as_str().to_owned()
     }
 }

@@ -85,8 +85,7 @@ impl PageContext {
         // Nothing can be lent in a relationship that has ended.
         let is_over = |ask: &AskJson| overview.companies.get(&ask.peer).is_some_and(|company| company.is_closed);
         if overview.asks.iter().any(is_over) {
-            let waiting: Arc<[AskJson]> = overview.asks.iter().filter(|ask| !is_over(ask)).cloned().collect();
-            overview.asks = waiting;
+            overview.asks = overview.asks.iter().filter(|ask| !is_over(ask)).cloned().collect();
         }
         overview.revision = changes.revision;
         Ok(Arc::clone(cached.insert(Arc::new(overview))))

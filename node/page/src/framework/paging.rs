@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 
-use super::context::PageContext;
+use super::{context::PageContext, parts::*};
 
 /// Lines of one page: with the longest names they stay below 100 KB.
 pub const LINES: usize = 50;
@@ -34,11 +34,11 @@ impl PageContext {
                 p.actions {
                     @if skipped > 0 {
                         a rel="prev" href={ "?" (others) "skip=" (skipped.saturating_sub(each)) } {
-                            (self.locale.say("page-previous"))
+                            (say("page-previous"))
                         }
                     }
                     @if skipped + each < lines {
-                        a rel="next" href={ "?" (others) "skip=" (skipped + each) } { (self.locale.say("page-more")) }
+                        a rel="next" href={ "?" (others) "skip=" (skipped + each) } { (say("page-more")) }
                     }
                 }
             }

@@ -1,10 +1,10 @@
 //! The addresses of screens that many others link to, and the tabs between them.
 
 use allod_api::Url;
-use allod_messages::{locale::Locale, things::parts};
-use maud::Markup;
+use allod_messages::things::parts;
+use maud::{Markup, html};
 
-use super::frame::local;
+use super::parts::*;
 
 const COMPANY_PLACES: &[(&str, &str)] = &[
     ("/companies", "page-companies-all"),
@@ -25,11 +25,11 @@ const CUSTOMER_PLACES: &[(&str, &str)] = &[
 
 /// Renders the navigation within Companies, or within Customers on a company's page. Its Requests have none.
 #[must_use]
-pub fn company_places(locale: &Locale, here: &str) -> Markup {
+pub fn company_places(here: &str) -> Markup {
     match here {
-        _ if !locale.for_company => local(locale, "page-place-companies", here, COMPANY_PLACES),
+        _ if !locale().for_company => local("page-place-companies", here, COMPANY_PLACES),
         "/requests" => Markup::default(),
-        _ => local(locale, "page-place-customers", here, CUSTOMER_PLACES),
+        _ => local("page-place-customers", here, CUSTOMER_PLACES),
     }
 }
 
@@ -68,4 +68,34 @@ pub fn take_back_path(peer: &str, selectors: &[String]) -> String {
 pub fn record_path(record: &str) -> String {
     let (kind, id, _) = parts(record);
     Url::new("/data").part(kind).part(id).as_str().to_owned()
+}
+
+/// The page of a company.
+#[must_use]
+pub fn company_path(peer: &str) -> String {
+    named_path("/companies", peer, &["find", "found", "search", "add"])
+}
+
+/// The page of what one payee charged.
+#[must_use]
+pub fn charges_path(payee: &str) -> String {
+    named_path("/insights", payee, &["renews", "energy"])
+}
+
+/// A browser treats `.` and `..` as path steps, and a few names are `screens`. These get a leading space, which no
+/// name has and which `route` removes again.
+fn named_path(below: &str, name: &str, screens: &[&str]) -> String {
+    let space = if matches!(name, "." | "..") || screens.contains(&name) { " " } else { "" };
+    Url::new(below).part(&format!("{space}{name}")).as_str().to_owned()
+}
+
+/// Renders the navigation within one tab.
+pub fn local(label: &str, here: &str, places: &[(&str, &str)]) -> Markup {
+    html! {
+        nav.local aria-label=(say_text(label)) {
+            @for (path, id) in places {
+                (nav_link(path, *path == here, say(id)))
+            }
+        }
+    }
 }

@@ -1,6 +1,6 @@
 //! Fetches the user's own records for several screens.
 
-use allod_api::FieldJson;
+use allod_api::{FieldJson, SetFields, SetItemJson, Text};
 use allod_client::Typed;
 use allod_messages::things::{self, ME};
 use maud::html;
@@ -8,6 +8,7 @@ use maud::html;
 use super::{
     context::PageContext,
     frame::{PageError, Tab},
+    parts::*,
     places::record_path,
 };
 
@@ -18,19 +19,27 @@ const INDEX_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 /// returns a waiting screen instead.
 pub async fn indexed<R: Typed>(context: &PageContext, request: R) -> Result<R::Answer, PageError> {
     context.within(INDEX_AWAITED, context.call(request)).await.unwrap_or_else(|| {
-        let locale = &context.locale;
         let content = html! {
-            (locale.heading("page-data-reading", "page-data-reading-how"))
+            (heading("page-data-reading", "page-data-reading-how"))
             div.actions data-wait {
-                a.button href=(context.here.to_string()) { (locale.say("page-look-again")) }
-                (locale.link(record_path(ME), "page-about-me"))
+                (button_to(context.here.to_string(), "page-look-again"))
+                (link_to(record_path(ME), "page-about-me"))
             }
         };
-        Err(context.screen(Tab::Data, &locale.text("page-place-data"), &content).into())
+        Err(context.screen(Tab::Data, "page-place-data", &content).into())
     })
 }
 
 /// The person's own details, by field name; empty where there are none.
 pub async fn own_details(context: &PageContext) -> Result<Vec<FieldJson>, PageError> {
     Ok(things::in_order(&context.fields_or_none(ME).await?))
+}
+
+/// The text of one of those details, which is empty if it is missing.
+pub fn own_detail<'c>(card: &'c [FieldJson], name: &str) -> &'c str {
+    card.iter().find(|field| field.path == format!("{ME}/{name}")).map_or("", |field| field.value.as_text())
+}
+
+pub fn set_own_detail(name: &str, value: &str) -> SetFields {
+    SetFields::new(vec![SetItemJson::new(format!("{ME}/{name}"), value)])
 }

@@ -11,6 +11,7 @@ use maud::{Markup, html};
 use super::{
     context::PageContext,
     frame::PageError,
+    parts::*,
     shards::{id_in, on_shard},
 };
 
@@ -36,8 +37,8 @@ impl PageContext {
     }
 
     /// The title that gives a count. That there is nothing is not said while a shard is missing.
-    pub fn counted(&self, count: usize, title: Markup) -> Markup {
-        if count > 0 || self.is_complete() { title } else { self.locale.say("page-shards-incomplete") }
+    pub fn counted(&self, count: usize, title: impl Phrase) -> Markup {
+        if count > 0 || self.is_complete() { title.markup() } else { say("page-shards-incomplete") }
     }
 
     /// Says that customers are left out, if a shard is missing.
@@ -46,7 +47,7 @@ impl PageContext {
         html! {
             @if !missing.is_empty() {
                 p.note #missing role="status" {
-                    b { (self.locale.say("page-shards-missing")) } " " (self.tell_operator(&missing))
+                    (bold("page-shards-missing")) " " (self.tell_operator(&missing))
                 }
             }
         }
@@ -54,14 +55,14 @@ impl PageContext {
 
     /// The sentence that names these shards for whoever can bring them back.
     pub fn tell_operator(&self, shards: &[u8]) -> Markup {
-        self.locale.say(msg!("page-shards-operator", count = shards.len(), shards = listed(shards)))
+        say(msg!("page-shards-operator", count = shards.len(), shards = listed(shards)))
     }
 
     /// Says with this message that a screen covers one shard only, if there are others.
     pub fn one_shard_note(&self, id: &str) -> Markup {
         html! {
             @if let Some((own, _)) = self.page.host().several_shards() {
-                p.soft { (self.locale.say(msg!(id, shard = self.shard.unwrap_or(own)))) }
+                (aside(msg!(id, shard = self.shard.unwrap_or(own))))
             }
         }
     }
@@ -73,10 +74,10 @@ impl PageContext {
         html! {
             div.tight {
                 (self.one_shard_note(id))
-                nav.local aria-label=(self.locale.text("page-shards-groups")) {
+                nav.local aria-label=(say_text("page-shards-groups")) {
                     @for shard in all {
                         a href=(on_shard(Some(shard), path)) aria-current=[(shard == current).then_some("true")] {
-                            (self.locale.say(msg!("page-shards-group", shard)))
+                            (msg!("page-shards-group", shard))
                         }
                     }
                 }

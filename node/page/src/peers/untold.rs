@@ -7,7 +7,7 @@ use allod_client::ClientError;
 use allod_formats::time_text;
 use maud::{Markup, html};
 
-use crate::framework::{Item, LINES, Locale, Rank, Reader, company_path, mention, mention_own, texts, time};
+use crate::framework::{Item, LINES, Rank, Reader, company_path, mention, mention_own, parts::*, texts, time};
 
 /// How long Today keeps showing it after the peer's time to read has run out.
 const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
@@ -16,16 +16,15 @@ fn access(untold: &UntoldJson) -> CopyAccess {
     CopyAccess::at(time_text::now(), untold.readable_until)
 }
 
-fn title(locale: &Locale, peer: &str, untold: &UntoldJson) -> Markup {
+fn title(peer: &str, untold: &UntoldJson) -> Markup {
     let selectors = texts(&untold.selectors);
-    let things =
-        if access(untold) == CopyAccess::Over { mention_own(locale, &selectors) } else { mention(locale, &selectors) };
-    locale.say(msg!("page-untold-title", peer, things))
+    let things = if access(untold) == CopyAccess::Over { mention_own(&selectors) } else { mention(&selectors) };
+    say(msg!("page-untold-title", peer, things))
 }
 
-fn line(locale: &Locale, peer: &str, untold: &UntoldJson) -> Markup {
-    let (since, until) = (locale.since(untold.since.0), locale.until(time(&untold.readable_until)));
-    locale.say(msg!("page-untold-line", peer, since, until, reading = access(untold).as_str().to_owned()))
+fn line(peer: &str, untold: &UntoldJson) -> Markup {
+    let (since, until) = (locale().since(untold.since.0), locale().until(time(&untold.readable_until)));
+    say(msg!("page-untold-line", peer, since, until, reading = access(untold).as_str().to_owned()))
 }
 
 /// The screen that looks for a peer at the addresses of a new code.
@@ -35,34 +34,33 @@ pub fn moved_path(peer: &str) -> String {
 }
 
 /// Renders the sentence for lists, if a revocation has not reached the peer.
-pub fn short(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
-    Some(html! { b { (title(locale, &peer.peer, peer.untold.as_ref()?)) } })
+pub fn short(peer: &PeerJson) -> Option<Markup> {
+    Some(bold(title(&peer.peer, peer.untold.as_ref()?)))
 }
 
 /// Renders the note for a company's page, if a revocation has not reached it.
-pub fn note(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
+pub fn note(peer: &PeerJson) -> Option<Markup> {
     let (name, untold) = (&peer.peer, peer.untold.as_ref()?);
     Some(html! {
         div.note #untold {
-            p { b { (title(locale, name, untold)) } }
-            p { (line(locale, name, untold)) }
-            p { (locale.about("page-untold-do", name)) }
-            p { a href=(moved_path(name)) { (locale.about("page-relocated-link", name)) } }
+            p { b { (title(name, untold)) } }
+            p { (line(name, untold)) }
+            p { (say_about("page-untold-do", name)) }
+            (link_line(moved_path(name), say_about("page-relocated-link", name)))
         }
     })
 }
 
 /// Returns a news item for each peer that a revocation has not reached.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (all, locale, now) = (reader.items(ListUntold::new()).await?, &reader.locale, time_text::now());
+    let (all, now) = (reader.items(ListUntold::new()).await?, time_text::now());
     let is_news = |one: &UntoldPeerJson| one.untold.readable_until.is_none_or(|until| now < until.0.after(SHOWN_AFTER));
     let item = |UntoldPeerJson { peer, untold }| {
         let rank = if access(&untold) == CopyAccess::Over { Rank::Ends } else { Rank::Overdue };
-        let what_to_do = html! { a href={ (company_path(&peer)) "#untold" } { (locale.say("page-untold-what")) } };
-        let notice = locale.text(msg!("page-untold-notice", peer = &peer));
-        Item::new(rank, title(locale, &peer, &untold), company_path(&peer), line(locale, &peer, &untold))
-            .actions(what_to_do)
-            .notice(notice, locale.text("page-untold-notice-then"))
+        let path = company_path(&peer);
+        Item::new(rank, title(&peer, &untold), &path, line(&peer, &untold))
+            .actions(link_to(path + "#untold", "page-untold-what"))
+            .notice(msg!("page-untold-notice", peer = &peer), "page-untold-notice-then")
     };
     Ok(all.into_iter().filter(is_news).take(LINES).map(item).collect())
 }

@@ -7,26 +7,31 @@ use maud::{Markup, html};
 
 use crate::{
     domain::identity,
-    framework::{Choice, Field, FormData, PageContext, PageResult, Tab, back, bdi},
+    framework::{Choice, Field, FormData, PageContext, PageResult, Tab, TextArea, parts::*},
 };
 
+/// The screen that begins a request for this right.
+pub fn request_path(who: &str, right: &str) -> Url {
+    Url::new("/requests/new").with("who", who).with("right", right)
+}
+
 pub async fn choose_company(context: &PageContext) -> PageResult {
-    let (locale, companies) = (&context.locale, context.page.features().addressees(context).await?);
+    let companies = context.page.features().addressees(context).await?;
     let content = html! {
-        (back("/requests", locale.say("page-requests")))
-        div.top { h1 { (locale.say("page-request-who")) } }
+        (back("/requests", "page-requests"))
+        (headline("page-request-who"))
         form.part action="/requests/new" {
-            (Field::text("who", locale.hinted("letter-company", "letter-company-hint"), ""))
-            (locale.submit("page-go-on"))
+            (Field::text("who", hinted("letter-company", "letter-company-hint"), ""))
+            (submit("page-go-on"))
         }
         ul.ledger {
             @for (handle, name) in context.paged(&companies) {
-                li { a href=(Url::new("/requests/new").with("who", handle).as_str()) { (bdi(name)) } }
+                li { (name_link(Url::new("/requests/new").with("who", handle), name)) }
             }
         }
         (context.pager(companies.len()))
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-request-new"), &content))
+    Ok(context.question(Tab::Companies, "page-request-new", &content))
 }
 
 /// The request goes to `peer`. Without one, `otherwise` has the fields of another way to send it.
@@ -37,56 +42,47 @@ pub fn choose_right(
     peer: Option<&PeerJson>,
     otherwise: &Markup,
 ) -> Response {
-    let locale = &context.locale;
     let choices = |rights: &[&str]| {
         html! {
             div.choices {
                 @for right in rights {
-                    @let choice = Choice::new("radio", "right", right, right)
-                        .checked(*right == chosen.some("right").unwrap_or("access"));
-                    (choice.titled(locale.say(format!("right-{right}")), locale.say(format!("letter-hint-{right}"))))
+                    (Choice::radio("right", right, right)
+                        .checked(*right == chosen.some("right").unwrap_or("access"))
+                        .titled(say(format!("right-{right}")), say(format!("letter-hint-{right}"))))
                 }
             }
         }
     };
     let content = html! {
-        (back("/requests", locale.say("page-requests")))
+        (back("/requests", "page-requests"))
         form.stack method="post" action=(context.to("/requests")) data-still {
-            input type="hidden" name="who" value=(addressee);
+            (hidden_field("who", addressee))
             (hidden(chosen, &["draft", "path", "on"]))
             fieldset.part {
-                legend { h1 { (locale.about("page-request-what", who)) } }
-                @if chosen.one("right") != "undo" { p { (locale.say("page-request-law")) } }
+                legend { h1 { (say_about("page-request-what", who)) } }
+                @if chosen.one("right") != "undo" { (paragraph("page-request-law")) }
                 (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
             }
             fieldset.part {
-                legend { (locale.say("letter-or-contract")) }
-                p {
-                    a href=(Url::new("/requests/new").with("who", addressee).with("right", "cancel").as_str()) {
-                        (locale.say("right-cancel"))
-                    }
-                }
+                (legend("letter-or-contract"))
+                (link_line(request_path(addressee, "cancel"), "right-cancel"))
                 (choices(&["undo"]))
             }
-            div.field {
-                label for="text" { (locale.hinted("letter-own-words", "letter-own-words-hint")) }
-                textarea #text name="text" maxlength="1000" { (chosen.one("text")) }
-            }
+            (TextArea::new("text", hinted("letter-own-words", "letter-own-words-hint"), chosen.one("text"))
+                .max_length(1000))
             (otherwise)
             @if let Some(peer) = peer {
-                p { (identity(locale, peer)) }
-                p { (locale.about("letter-direct", who)) }
-                p { a href=(correct_path(&peer.peer, "contact/me")) { (locale.about("letter-send-details", who)) } }
+                p { (identity(peer)) }
+                p { (say_about("letter-direct", who)) }
+                (link_line(correct_path(&peer.peer, "contact/me"), say_about("letter-send-details", who)))
             }
-            div.actions {
-                button { (locale.say(if peer.is_some() { "page-request-send" } else { "letter-show" })) }
-                (locale.link("/requests/new", "page-request-other"))
-            }
+            @let send = if peer.is_some() { "page-request-send" } else { "letter-show" };
+            (submit_or(send, "/requests/new", "page-request-other"))
         }
     };
-    context.question(Tab::Companies, &locale.text("page-request-new"), &content)
+    context.question(Tab::Companies, "page-request-new", &content)
 }
 
 pub fn hidden(chosen: &FormData, names: &[&str]) -> Markup {
-    html! { @for name in names { input type="hidden" name=(name) value=(chosen.one(name)); } }
+    html! { @for name in names { (hidden_field(name, chosen.one(name))) } }
 }

@@ -4,56 +4,56 @@ use allod_api::{GuessesJson, RightWord, UnlinkedJson};
 use allod_messages::record_text::{record_title, telling_values};
 use maud::{Markup, html};
 
-use crate::framework::{Choice, FormData, Locale, bdi, record_path};
+use crate::framework::{Choice, FormData, bdi, parts::*, record_path};
 
 /// Nothing is ticked, unless `typed` is a form in which the company ticked it.
-pub fn fieldset(locale: &Locale, right: RightWord, guesses: &GuessesJson, typed: Option<&FormData>) -> Markup {
+pub fn fieldset(right: RightWord, guesses: &GuessesJson, typed: Option<&FormData>) -> Markup {
     let (ticked, words) = typed.map_or((Vec::new(), ""), |sent| (sent.all("include"), sent.one("q")));
     let GuessesJson { probable, more, found } = guesses;
     let list = |name: &str, records: &[UnlinkedJson]| {
         html! {
             ul.ledger id=(name) {
                 @for (place, one) in records.iter().enumerate() {
-                    li { (record(locale, &format!("{name}{place}"), one, ticked.contains(&one.record.as_str()))) }
+                    li { (record(&format!("{name}{place}"), one, ticked.contains(&one.record.as_str()))) }
                 }
             }
         }
     };
     html! {
         fieldset.part {
-            legend { (locale.say(msg!("page-probable-title", count = probable.len() as u64 + more))) }
-            @if !probable.is_empty() { p { (locale.say("page-probable-guess")) } }
-            p { (locale.say(if right == RightWord::Erase { "page-probable-goes" } else { "page-probable-given" })) }
+            legend { (msg!("page-probable-title", count = probable.len() as u64 + more)) }
+            @if !probable.is_empty() { (paragraph("page-probable-guess")) }
+            (paragraph(if right == RightWord::Erase { "page-probable-goes" } else { "page-probable-given" }))
             @if probable.iter().flat_map(|one| &one.evidence).any(|one| one.own_word) {
-                div.note { p { (locale.say("rights-own-word-warning")) } }
+                (remark("rights-own-word-warning"))
             }
-            @for one in probable { input type="hidden" name="seen" value=(one.record); }
+            @for one in probable { (hidden_field("seen", &one.record)) }
             (list("probable", probable))
-            @if *more > 0 { p { (locale.say(msg!("rights-probable-more", count = *more))) } }
+            @if *more > 0 { p { (msg!("rights-probable-more", count = *more)) } }
             div.field {
-                label for="q" { (locale.hinted("page-probable-search", "page-probable-search-why")) }
+                label for="q" { (hinted("page-probable-search", "page-probable-search-why")) }
                 div.search {
                     input #q type="search" name="q" value=(words) autofocus[!words.is_empty()];
-                    button.second name="search" value="yes" formnovalidate { (locale.say("page-search")) }
+                    button.second name="search" value="yes" formnovalidate { (say("page-search")) }
                 }
             }
-            @if !words.is_empty() && found.is_empty() { p role="status" { (locale.say("page-probable-no-other")) } }
+            @if !words.is_empty() && found.is_empty() { p role="status" { (say("page-probable-no-other")) } }
             (list("found", found))
         }
     }
 }
 
-fn record(locale: &Locale, id: &str, one: &UnlinkedJson, is_ticked: bool) -> Markup {
-    let title = record_title(locale, &one.record, &one.fields);
+fn record(id: &str, one: &UnlinkedJson, is_ticked: bool) -> Markup {
+    let title = record_title(&locale(), &one.record, &one.fields);
     let label = html! {
-        b { (bdi(&title)) } " " span.hint.yours { (bdi(&telling_values(locale, &one.fields))) }
+        b { (bdi(&title)) } " " span.hint.yours { (bdi(&telling_values(&locale(), &one.fields))) }
         @for evidence in &one.evidence {
             @let [same, by] = evidence.messages();
-            " " span.hint { (locale.say(same)) " " span.late[evidence.own_word] { (locale.say(by)) } }
+            " " span.hint { (say(same)) " " span.late[evidence.own_word] { (say(by)) } }
         }
     };
     html! {
-        (Choice::new("checkbox", "include", id, &one.record).checked(is_ticked).label(label))
-        a.small href=(record_path(&one.record)) { (locale.say("page-probable-see")) span.unseen { " " (bdi(&title)) } }
+        (Choice::checkbox("include", id, &one.record).checked(is_ticked).label(label))
+        a.small href=(record_path(&one.record)) { (with_unseen("page-probable-see", bdi(&title))) }
     }
 }

@@ -1,12 +1,12 @@
 //! Screens that list the companies, and show what one of them holds, uses and lends.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{
     AskJson, FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, ListUses, OptionalWord, PeerJson,
     ReadFields, RenamePeer, ResumePeer, ShowPeer, Text, Time, Url, UsedJson,
 };
-use allod_messages::things::{self, gather, of_fields, of_selectors};
+use allod_messages::things::{self, Thing, gather, of_fields, of_selectors};
 use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed};
 use axum::Router;
 use maud::{Markup, html};
@@ -14,9 +14,9 @@ use maud::{Markup, html};
 use crate::{
     asks::{needs, things as asked_things},
     framework::{
-        FormData, Handover, Holding, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi,
-        company, company_path, company_places, concerns, covers, get, get_post, go, happened, lent::is_running, marked,
-        mention_own, nothing_there, post, search_form, take_back_path, tally, texts, time, usual,
+        FormData, Handover, Holding, LINES, Lent, Page, PageContext, PageError, PageResult, Tab, bdi, company,
+        company_path, company_places, concerns, covers, get, get_post, go, happened, lent::is_running, marked,
+        mention_own, nothing_there, parts::*, post, search_form, take_back_path, tally, texts, time, usual,
     },
     grants::values,
     peers::{untold, views},
@@ -34,16 +34,16 @@ pub fn routes() -> Router<Page> {
         .route("/companies/{peer}/end", get_post(end_first, end))
 }
 
-fn count_things(locale: &Locale, holding: &Holding) -> usize {
-    of_selectors(locale, &holding.selectors).len()
+fn count_things(holding: &Holding) -> usize {
+    of_selectors(&locale(), &holding.selectors).len()
 }
 
 /// Renders a tally and a text such as "4 things until 3 March".
-pub fn things_until(locale: &Locale, holding: &Holding) -> Markup {
-    let count = count_things(locale, holding);
+pub fn things_until(holding: &Holding) -> Markup {
+    let count = count_things(holding);
     html! {
         (tally(count))
-        (locale.say(msg!("page-things-until", count, until = locale.until(holding.until))))
+        (msg!("page-things-until", count, until = locale().until(holding.until)))
     }
 }
 
@@ -54,7 +54,6 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     }
     let (overview, lent) = (context.overview().await?, Lent::all(&context).await?);
     let (asks, words) = (&overview.asks, wanted.one("q").to_lowercase());
-    let locale = &context.locale;
     let holdings: BTreeMap<String, Holding> =
         lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)).collect();
     let mut names: Vec<&str> =
@@ -70,21 +69,21 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         |name: &str| overview.companies.get(name)?.grants.iter().filter_map(|grant| time(&grant.last_use)).max();
     let title = if !words.is_empty() {
         let count = names.len() + others.found;
-        locale.say(msg!("page-companies-found", count, words = wanted.exact("q")))
+        msg!("page-companies-found", count, words = wanted.exact("q"))
     } else if names.is_empty() && others.found > 0 {
-        locale.say(msg!("page-register-count", count = others.found))
+        msg!("page-register-count", count = others.found)
     } else {
-        locale.say(msg!("page-companies-title", count = lent_to))
+        msg!("page-companies-title", count = lent_to)
     };
     let content = html! {
         div.top {
             h1 { (title) }
-            (company_places(locale, "/companies"))
+            (company_places("/companies"))
             @if known > LINES || !words.is_empty() {
-                (search_form(locale, "/companies", ["page-companies-search"; 2], wanted.exact("q")))
+                (search_form("/companies", ["page-companies-search"; 2], wanted.exact("q")))
             } @else if known == 0 {
-                p.lead { (locale.say("page-companies-empty")) }
-                div.actions { a.button href="/connect" { (locale.say("page-connect-title")) } }
+                (lead_line("page-companies-empty"))
+                (action_to("/connect", "page-connect-title"))
             }
         }
         @if !peers.is_empty() {
@@ -95,26 +94,23 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
                         div.row {
                             h2.name { (company(name)) }
                             p.end.until {
-                                (holdings.get(name).map_or_else(
-                                    || locale.say("page-has-nothing"),
-                                    |holding| things_until(locale, holding),
-                                ))
+                                (holdings.get(name).map_or_else(|| say("page-has-nothing"), things_until))
                             }
                         }
                         @for ask in asks.iter().filter(|ask| ask.peer == *name).take(1) {
                             p {
-                                @let count = asked_things(locale, ask, &[]).len();
-                                b { (locale.say(msg!("page-company-it-asks", count))) } " "
-                                a href={ "/asks/" (ask.ask) } { (locale.say("page-ask-see")) }
+                                @let count = asked_things(ask, &[]).len();
+                                b { (msg!("page-company-it-asks", count)) } " "
+                                a href={ "/asks/" (ask.ask) } { (say("page-ask-see")) }
                             }
                         }
-                        @let state = crate::peers::first(locale, peer)
-                            .or_else(|| untold::short(locale, peer))
-                            .or_else(|| standing(locale, peer));
+                        @let state = crate::peers::first(peer)
+                            .or_else(|| untold::short(peer))
+                            .or_else(|| standing(peer));
                         @if let Some(state) = state {
                             p { (state) }
                         } @else if let Some(at) = last_use(name) {
-                            p { (locale.say(msg!("page-company-used", when = locale.moment(at)))) }
+                            p { (msg!("page-company-used", when = locale().moment(at))) }
                         }
                     }
                 }
@@ -122,20 +118,20 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         }
         (others.above_pager)
         (context.pager(names.len().max(others.found)))
-        @if known > 0 { div.actions { a.button href="/connect" { (locale.say("page-connect-title")) } } }
+        @if known > 0 { (action_to("/connect", "page-connect-title")) }
         (others.last)
     };
-    Ok(context.screen(Tab::Companies, &locale.text("page-place-companies"), &content))
+    Ok(context.screen(Tab::Companies, "page-place-companies", &content))
 }
 
 /// Describes a company's state if it is unusual.
-fn standing(locale: &Locale, peer: &PeerJson) -> Option<Markup> {
+fn standing(peer: &PeerJson) -> Option<Markup> {
     let otherwise = if peer.is_within_reach() {
-        concerns::about(locale, peer)
+        concerns::about(peer)
     } else {
-        Some(locale.say(msg!("page-company-away", since = locale.since(peer.last_seen.unwrap_or(peer.since).0))))
+        Some(say(msg!("page-company-away", since = locale().since(peer.last_seen.unwrap_or(peer.since).0))))
     };
-    concerns::standing(locale, peer, otherwise)
+    concerns::standing(peer, otherwise)
 }
 
 async fn one(context: PageContext, name: String) -> PageResult {
@@ -146,18 +142,19 @@ async fn one(context: PageContext, name: String) -> PageResult {
         return Ok(nothing_there(context).await);
     };
     if peer.peer != name {
-        return Ok(go(&company_path(&peer.peer)));
+        return Ok(go(company_path(&peer.peer)));
     }
     let added = context.page.features().company_sections(&context, &peer).await?;
     let is_company = peer.kind.is(NodeKind::Vendor);
     let lent = Lent::to(&context, &name).await?;
     let events = happened::of_late(&context, Some(&name), 8).await?;
-    let asks: Vec<AskJson> = context.overview().await?.asks.iter().filter(|ask| ask.peer == name).cloned().collect();
+    let overview = context.overview().await?;
+    let given = overview.companies.get(&name).map_or(&[][..], |company| &company.grants);
+    let asks: Vec<AskJson> = overview.asks.iter().filter(|ask| ask.peer == name).cloned().collect();
     let mut used = context.all(ListUses::new().peer(&name)).await?;
     // That a system keeps something is said only while it is lent.
     let is_lent = |used: &UsedJson| lent.grants.iter().any(|grant| grant.grant == used.grant);
     used.retain(|used| used.direction == GrantDirection::Given && (used.count > 0 || is_lent(used)));
-    let unconfirmed = unconfirmed(&context, &name).await?;
     let may_ask = is_company && !context.is_company();
     let requests = if may_ask {
         super::lending::requests(&context, &peer).await?
@@ -167,122 +164,97 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let held = context.at_least(1_000, ListGrants::new().direction(GrantDirection::Held).peer(&name)).await?;
     let told = told_us(&context, &name, &held).await?;
     let holding = lent.by_company().pop();
-    let ended_early = ended_early(&context, &name, holding.as_ref()).await?;
     let values = values(&context, &lent).await?;
-    let locale = &context.locale;
-    let values = apart_by_age(locale, &lent, &values);
-    let count = values.len();
-    let heard = locale.when(&peer.last_seen);
-    let state = standing(locale, &peer).filter(|_| peer.untold.is_none() || peer.state != PeerState::Paired);
+    let values = apart_by_age(&lent, &values);
+    let (count, here) = (values.len(), company_path(&name));
+    let heard = locale().when(&peer.last_seen);
+    let state = standing(&peer).filter(|_| peer.untold.is_none() || peer.state != PeerState::Paired);
     let content = html! {
-        (back("/companies", locale.say("page-place-companies")))
+        (back("/companies", "page-place-companies"))
         div.top {
-            h1 { (locale.say(msg!("page-company-title", peer = &name, count))) }
-            @if let Some(holding) = &holding { p.lead.sentence { (why(locale, &lent, holding)) } }
+            h1 { (msg!("page-company-title", peer = &name, count)) }
+            @if let Some(holding) = &holding { p.lead.sentence { (why(&lent, holding)) } }
             p.soft {
-                (locale.say(msg!("page-company-since", since = peer.since, heard)))
-                " " (crate::domain::identity(locale, &peer))
+                (msg!("page-company-since", since = peer.since, heard))
+                " " (crate::domain::identity(&peer))
             }
-            (crate::markets::way(locale, &peer))
+            (crate::markets::way(&peer))
             (crate::peers::notes(&context, &peer))
             (added.notes)
-            @if let Some(note) = untold::note(locale, &peer) { (note) }
-            @if let Some(said) = unconfirmed { div.note { p { (said) } } }
-            @if let Some(ended) = ended_early { div.note { p { (ended) } } }
+            @if let Some(note) = untold::note(&peer) { (note) }
+            @if let Some(said) = unconfirmed(&name, given) { (remark(said)) }
+            @if let Some(ended) = ended_early(&name, given, holding.as_ref()) { (remark(ended)) }
             @if let Some(state) = state {
                 div.note {
                     p { (state) }
                     @if is_company && peer.last_problem.is_some() && peer.untold.is_none() {
-                        p { a href=(untold::moved_path(&name)) { (locale.about("page-relocated-link", &name)) } }
+                        (link_line(untold::moved_path(&name), say_about("page-relocated-link", &name)))
                     }
                     @if peer.state == PeerState::Restored {
-                        form.actions method="post" action=(context.to(&format!("{}/resume", company_path(&name)))) {
-                            button { (locale.say("page-resume")) }
-                        }
+                        (context.post_button("actions", "", format!("{here}/resume"), "page-resume"))
                     }
                 }
             }
         }
-        @if !asks.is_empty() { (needs(locale, &asks)) }
+        @if !asks.is_empty() { (needs(&asks)) }
         @if count > 0 {
             section.part {
-                (values_list(locale, &name, &values, &used))
-                div.actions {
-                    a.button.second href=(take_back_path(&name, &[])) { (locale.say("page-take-back-all")) }
-                }
+                (values_list(&name, &values, &used))
+                (second_action_to(take_back_path(&name, &[]), "page-take-back-all"))
             }
         }
-        (crate::grants::downloads(locale, &name, &used))
+        (crate::grants::downloads(&name, &used))
         @if may_ask && peer.state == PeerState::Paired {
-            div.actions { a.button.second href=(super::lending::path(&peer.id)) { (locale.say("page-lend-link")) } }
+            (second_action_to(super::lending::path(&peer.id), "page-lend-link"))
         }
         (added.below_loans)
-        (crate::pairing::six_words(locale, &peer))
-        (uses(locale, &name, &used))
+        (crate::pairing::six_words(&peer))
+        (uses(&name, &used))
         (crate::breaches::why_form(&context, &name, &used))
         @if !told.is_empty() {
             // Each read of these values is counted and reported, so the page does not refresh by itself.
             section.part data-still {
-                h2 { (locale.say("page-company-told")) }
-                ul.ledger {
-                    @for thing in told.iter().take(LINES) {
-                        li {
-                            div.row {
-                                span { (bdi(&thing.label)) } span.end.yours { (bdi(&things::shortened(&thing.value))) }
-                            }
-                        }
-                    }
-                }
+                (subheading("page-company-told"))
+                (ledger(told.iter().take(LINES), |thing| html! {
+                    div.row { span { (bdi(&thing.label)) } span.end.yours { (bdi(&things::shortened(&thing.value))) } }
+                }))
             }
         }
-        (crate::grants::gift::held(locale, &held))
+        (crate::grants::gift::held(&held))
         (requests)
         (added.below_requests)
         @if !events.is_empty() {
             section.part {
-                h2 { (locale.say("page-happened-short")) }
+                (subheading("page-happened-short"))
                 (happened::list(&events))
-                p { (locale.link(Url::new("/happened").with("peer", &name).as_str(), "page-happened-title")) }
+                (link_line(Url::new("/happened").with("peer", &name), "page-happened-title"))
             }
         }
         (added.below_events)
-        @let new_name = crate::peers::name_field(locale, &peer);
-        (context.drawer(
-            locale.say("page-company-rename"),
-            &format!("{}/name", company_path(&name)),
-            "page-save",
-            new_name,
-        ))
+        (context.drawer("page-company-rename", format!("{here}/name"), "page-save", crate::peers::name_field(&peer)))
         section.note {
-            h2 { (locale.about("page-end-short", &name)) }
-            p { (locale.say(msg!("page-end-what", peer = &name, count))) }
-            p { a href={ (company_path(&name)) "/end" } { (locale.say("page-end-link")) } }
+            h2 { (say_about("page-end-short", &name)) }
+            p { (msg!("page-end-what", peer = &name, count)) }
+            (link_line(format!("{here}/end"), "page-end-link"))
         }
     };
     Ok(context.screen(Tab::Companies, &name, &content))
 }
 
 /// Reports the loans that a clock running ahead has ended, unless they were renewed.
-async fn ended_early(
-    context: &PageContext,
-    peer: &str,
-    holding: Option<&Holding>,
-) -> Result<Option<Markup>, PageError> {
-    let overview = context.overview().await?;
-    let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
+fn ended_early(peer: &str, given: &[Arc<GrantJson>], holding: Option<&Holding>) -> Option<Markup> {
     let mut ended: Vec<&str> =
-        grants.filter(|grant| grant.ended_early).flat_map(|grant| texts(&grant.selectors)).collect();
+        given.iter().filter(|grant| grant.ended_early).flat_map(|grant| texts(&grant.selectors)).collect();
     ended.retain(|selector| holding.is_none_or(|holding| holding.selectors.iter().all(|lent| lent != selector)));
-    let things = mention_own(&context.locale, &ended);
-    Ok((!ended.is_empty()).then(|| context.locale.say(msg!("page-ended-early", peer, things))))
+    let things = mention_own(&ended);
+    (!ended.is_empty()).then(|| say(msg!("page-ended-early", peer, things)))
 }
 
 /// Says what the company knows to be taken back, while it has not confirmed that its copies are dropped.
-async fn unconfirmed(context: &PageContext, peer: &str) -> Result<Option<Markup>, PageError> {
-    let overview = context.overview().await?;
-    let grants = overview.companies.get(peer).into_iter().flat_map(|company| &company.grants);
+fn unconfirmed(peer: &str, given: &[Arc<GrantJson>]) -> Option<Markup> {
     let mut taken: Vec<&str> = Vec::new();
-    for grant in grants.filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard)) {
+    for grant in given.iter().filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard))
+    {
         let ended = grant.selectors.iter().filter(|_| !is_running(grant));
         for selector in ended.chain(&grant.taken_back) {
             if !taken.contains(&selector.as_str()) {
@@ -290,24 +262,24 @@ async fn unconfirmed(context: &PageContext, peer: &str) -> Result<Option<Markup>
             }
         }
     }
-    let things = mention_own(&context.locale, &taken);
-    Ok((!taken.is_empty()).then(|| context.locale.say(msg!("page-company-unconfirmed", peer, things))))
+    let things = mention_own(&taken);
+    (!taken.is_empty()).then(|| say(msg!("page-company-unconfirmed", peer, things)))
 }
 
 /// Renders until when and for what purposes the company has its loans.
-fn why(locale: &Locale, lent: &Lent, holding: &Holding) -> Markup {
+fn why(lent: &Lent, holding: &Holding) -> Markup {
     let mut purposes: Vec<Markup> = Vec::new();
-    for purpose in lent.grants.iter().map(|grant| things::purpose(locale, &grant.purpose)) {
+    for purpose in lent.grants.iter().map(|grant| things::purpose(&locale(), &grant.purpose)) {
         if !purposes.iter().any(|known| known.0 == purpose.0) {
             purposes.push(purpose);
         }
     }
-    let until = locale.until(holding.until);
-    locale.say(msg!("page-company-why", until, purposes = locale.list(&purposes)))
+    let until = locale().until(holding.until);
+    say(msg!("page-company-why", until, purposes = locale().list(&purposes)))
 }
 
 /// Gathers the values, but never joins the current part of an address with a part that was lent once.
-fn apart_by_age(locale: &Locale, lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<things::Thing> {
+fn apart_by_age(lent: &Lent, values: &[(String, Option<FieldJson>)]) -> Vec<Thing> {
     let (following, mut groups) = (lent.following(), BTreeMap::<_, Vec<_>>::new());
     for (selector, value) in values {
         let is_fixed = things::is_of_address(selector) && following.holders(selector).is_empty();
@@ -317,17 +289,17 @@ fn apart_by_age(locale: &Locale, lent: &Lent, values: &[(String, Option<FieldJso
         groups.entry(lent_at).or_default().push((selector.as_str(), value.as_ref()));
     }
     let of_group = |(lent_at, fields): (Option<_>, _)| {
-        let label = lent_at.map(|_| locale.text("page-address-as-lent"));
-        let named = move |thing: things::Thing| match label.clone().filter(|_| thing.selectors.len() > 1) {
-            Some(label) => things::Thing { label, ..thing },
+        let label = lent_at.map(|_| say_text("page-address-as-lent"));
+        let named = move |thing: Thing| match label.clone().filter(|_| thing.selectors.len() > 1) {
+            Some(label) => Thing { label, ..thing },
             None => thing,
         };
-        gather(locale, fields).into_iter().map(named)
+        gather(&locale(), fields).into_iter().map(named)
     };
     groups.into_iter().flat_map(of_group).collect()
 }
 
-fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[UsedJson]) -> Markup {
+fn values_list(peer: &str, things: &[Thing], used: &[UsedJson]) -> Markup {
     let month = usual::month_of(Time(allod_formats::time_text::now()));
     let of_month = Vec::from_iter(used.iter().filter(|used| usual::month_of(used.at) == month));
     html! {
@@ -343,19 +315,19 @@ fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Us
                     dt { (bdi(&thing.label)) }
                     dd.value {
                         @if thing.value.is_empty() {
-                            span.soft { (locale.say("page-value-none")) }
+                            (soft("page-value-none"))
                         } @else {
                             (marked(&thing.value))
                         }
                     }
                     dd.row.small {
                         span.soft {
-                            @if times > 0 || !is_kept { (locale.say(msg!("page-used-month", count = times))) }
+                            @if times > 0 || !is_kept { (msg!("page-used-month", count = times)) }
                             @if times > 0 && is_kept { br; }
-                            @if is_kept { (locale.say("page-used-kept")) }
+                            @if is_kept { (say("page-used-kept")) }
                         }
                         a.end href=(take_back_path(peer, &thing.selectors)) {
-                            (locale.say("page-take-back")) span.unseen { " " (thing.label) }
+                            (with_unseen("page-take-back", &thing.label))
                         }
                     }
                 }
@@ -365,7 +337,7 @@ fn values_list(locale: &Locale, peer: &str, things: &[things::Thing], used: &[Us
 }
 
 /// Renders the company's uses by month, and the latest month's uses in a table.
-fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
+fn uses(peer: &str, used: &[UsedJson]) -> Markup {
     let months = usual::by_month(used);
     let Some((&newest, &times)) = months.last_key_value() else {
         return html! {};
@@ -374,20 +346,20 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
     for use_of in used.iter().filter(|used| used.count > 0 && usual::month_of(used.at) == newest) {
         *rows.entry((&use_of.path, &use_of.purpose, use_of.reason.as_text())).or_default() += usual::count(use_of);
     }
-    let month_name = |month| allod_messages::letter_format::month_name(month, locale.lang());
+    let month_name = |month| allod_messages::letter_format::month_name(month, lang());
     let shown: Vec<_> = months.iter().rev().take(11).map(|(month, times)| (*month, *times)).collect();
     let most = shown.iter().map(|(_, times)| *times).max().unwrap_or(1).max(1);
     let step = 100.0 / 11.0;
-    let title = locale.say(msg!("page-used-title", count = times, month = month_name(newest)));
+    let title = msg!("page-used-title", count = times, month = month_name(newest));
     html! {
         section.part #used {
             h2 { (title) }
             @if let Some(usual) = usual::exceeded(used) {
-                p { (locale.say(msg!("page-used-unusual", count = usual))) }
+                p { (msg!("page-used-unusual", count = usual)) }
             }
             @if shown.len() > 1 {
                 figure.chart {
-                    svg height="150" role="img" aria-label=(locale.text("page-used-chart")) {
+                    svg height="150" role="img" aria-label=(say_text("page-used-chart")) {
                         @for (place, (month, times)) in shown.iter().rev().enumerate() {
                             @let height = (*times * 100).div_ceil(most);
                             @let x = step * (place + 11 - shown.len()) as f64;
@@ -401,28 +373,28 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
                         }
                         line.axis x1="0" x2="100%" y1="126" y2="126" {}
                     }
-                    figcaption.soft.small { (locale.about("page-used-counted", peer)) }
+                    figcaption.soft.small { (say_about("page-used-counted", peer)) }
                 }
             }
             details {
-                summary { (locale.say("page-used-see")) }
+                (summary_line("page-used-see"))
                 div.opened.scroll {
                     table {
-                        caption { (locale.say(msg!("page-used-caption", month = month_name(newest)))) }
+                        caption { (msg!("page-used-caption", month = month_name(newest))) }
                         thead {
                             tr {
-                                th scope="col" { (locale.say("page-used-what")) }
-                                th scope="col" { (locale.say("page-used-for")) }
-                                th.number scope="col" { (locale.say("page-used-times")) }
+                                th scope="col" { (say("page-used-what")) }
+                                th scope="col" { (say("page-used-for")) }
+                                th.number scope="col" { (say("page-used-times")) }
                             }
                         }
                         tbody {
                             @for ((path, purpose, reason), times) in &rows {
                                 tr {
-                                    th scope="row" { (things::selector_label(locale, path)) }
+                                    th scope="row" { (things::selector_label(&locale(), path)) }
                                     td {
-                                        (locale.text(format!("purpose-{purpose}")))
-                                        @if !reason.is_empty() { " " q { (bdi(reason)) } }
+                                        (say_text(format!("purpose-{purpose}")))
+                                        @if !reason.is_empty() { " " (quoted(reason)) }
                                     }
                                     td.number { (times) }
                                 }
@@ -436,7 +408,7 @@ fn uses(locale: &Locale, peer: &str, used: &[UsedJson]) -> Markup {
 }
 
 /// What the company lends us.
-async fn told_us(context: &PageContext, peer: &str, held: &[GrantJson]) -> Result<Vec<things::Thing>, PageError> {
+async fn told_us(context: &PageContext, peer: &str, held: &[GrantJson]) -> Result<Vec<Thing>, PageError> {
     let active = held.iter().filter(|grant| {
         grant.state == GrantState::Active && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Once))
     });
@@ -446,7 +418,7 @@ async fn told_us(context: &PageContext, peer: &str, held: &[GrantJson]) -> Resul
     for path in paths {
         // A value that has not arrived yet is left out.
         let fields = context.items_if_any(ReadFields::new([path]).from(peer)).await?;
-        told.extend(of_fields(&context.locale, &fields));
+        told.extend(of_fields(&locale(), &fields));
     }
     Ok(told)
 }
@@ -455,42 +427,38 @@ async fn rename(context: PageContext, name: String, sent: FormData) -> PageResul
     // The field `chosen` starts empty, so even the present name in it was typed. The field `name` starts filled in.
     let to = sent.some("chosen").unwrap_or_else(|| sent.one("name"));
     if to.is_empty() || sent.one("name") == name {
-        return Ok(go(&company_path(&name)));
+        return Ok(go(company_path(&name)));
     }
     context.call(RenamePeer::new(&name, to)).await?;
-    Ok(context.done(&company_path(to), context.locale.about("page-renamed", to)))
+    Ok(context.done(company_path(to), say_about("page-renamed", to)))
 }
 
 async fn resume(context: PageContext, name: String) -> PageResult {
     context.call(ResumePeer::new(&name)).await?;
-    Ok(context.done(&company_path(&name), context.locale.about("page-resumed", &name)))
+    Ok(context.done(company_path(&name), say_about("page-resumed", &name)))
 }
 
 async fn end_first(context: PageContext, name: String) -> PageResult {
     let context = context.about(&name).await;
-    let (lent, locale) = (Lent::to(&context, &name).await?, &context.locale);
-    let count = lent.by_company().first().map_or(0, |holding| count_things(locale, holding));
+    let lent = Lent::to(&context, &name).await?;
+    let count = lent.by_company().first().map_or(0, count_things);
+    let company = company_path(&name);
+    let yes = html! { span { (say_about("page-end-do", &name)) } };
     let content = html! {
-        (back(&company_path(&name), bdi(&name)))
-        div.top { h1 { (locale.about("page-end-title", &name)) } }
+        (back(&company, bdi(&name)))
+        (headline(say_about("page-end-title", &name)))
         ul.terms {
-            li { span { (locale.say(msg!("page-end-takes", peer = &name, count))) } }
-            li { span { (locale.about("page-end-silence", &name)) } }
-            li { span { (locale.about("page-end-lent-you", &name)) } }
-            li { span { (locale.say("page-may-remember")) } }
+            (term_item(msg!("page-end-takes", peer = &name, count)))
+            (term_item(say_about("page-end-silence", &name)))
+            (term_item(say_about("page-end-lent-you", &name)))
+            (term_item("page-may-remember"))
         }
-        (context.confirm(
-            &format!("{}/end", company_path(&name)),
-            &[],
-            html! { span { (locale.about("page-end-do", &name)) } },
-            &company_path(&name),
-            "page-end-not",
-        ))
+        (context.confirm(format!("{company}/end"), &[], yes, &company, "page-end-not"))
     };
-    Ok(context.question(Tab::Companies, &locale.text(msg!("page-end-title", peer = &name)), &content))
+    Ok(context.question(Tab::Companies, msg!("page-end-title", peer = &name), &content))
 }
 
 async fn end(context: PageContext, name: String) -> PageResult {
     context.call(ForgetPeer::new(&name)).await?;
-    Ok(context.done("/companies", context.locale.about("page-ended", &name)))
+    Ok(context.done("/companies", say_about("page-ended", &name)))
 }

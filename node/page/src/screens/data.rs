@@ -9,12 +9,12 @@ use allod_messages::{
 use allod_protocol::model::value::Type;
 use axum::Router;
 use futures::future::try_join_all;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Field, FormData, Handover, LINES, Lent, Locale, Page, PageContext, PageError, PageResult, Section, Tab, back,
-        bdi, beside, company, get, go, indexed, marked, own_details, record_path, take_back_path, tally,
+        Field, FormData, Handover, LINES, Lent, Page, PageContext, PageError, PageResult, Section, Select, Tab, bdi,
+        beside, company, get, go, indexed, marked, own_details, parts::*, record_path, take_back_path, tally,
     },
     screens::holders::{Holders, holders_among},
 };
@@ -53,25 +53,28 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
     let kinds = indexed(&context, ListKinds::new()).await?;
     let mine = own_details(&context).await?;
     let lent = Lent::all(&context).await?;
-    let (locale, others) = (&context.locale, context.page.features().other_holders(&context).await?);
+    let others = context.page.features().other_holders(&context).await?;
     let holders = others.chunks(1).filter(|one| mine.iter().any(|field| holders_among(one, field).sure > 0)).count();
     let is_marked = |path: &String| {
         let mut fields = mine.iter().filter(|field| field.path == *path);
         !lent.holders(path).is_empty() || fields.any(|field| holders_among(&others, field).sure > 0)
     };
+    let addable =
+        ADDED.into_iter().filter(|(kind, _)| !context.is_company() || !matches!(*kind, "identity" | "preference"));
+    let addable = Vec::from_iter(addable.map(|(kind, _)| (kind, say(format!("page-add-{kind}")))));
     let content = html! {
-        div.top { h1 { (locale.say("page-place-data")) } (context.section(Section::DataPlaces).await?) }
+        div.top { h1 { (say("page-place-data")) } (context.section(Section::DataPlaces).await?) }
         (context.shard_places("page-shards-records", "/data"))
         (context.section(Section::AboveRecords).await?)
         ul.ledger {
             li {
                 div.row {
-                    h2.name { (locale.link(record_path(ME), "page-about-me")) }
-                    (who_has_some(locale, lent.having(things::is_mine).len() + holders))
+                    h2.name { (link_to(record_path(ME), "page-about-me")) }
+                    (who_has_some(lent.having(things::is_mine).len() + holders))
                 }
                 p.yours {
-                    @if mine.is_empty() { span.soft { (locale.say("page-value-none")) } }
-                    @for (place, thing) in of_fields(locale, &mine).iter().take(4).enumerate() {
+                    @if mine.is_empty() { (soft("page-value-none")) }
+                    @for (place, thing) in of_fields(&locale(), &mine).iter().take(4).enumerate() {
                         @if place > 0 { ", " }
                         @if thing.selectors.iter().any(is_marked) { (marked(&thing.value)) } @else { (thing.value) }
                     }
@@ -81,49 +84,37 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
                 @let name = &kind.kind;
                 @let others = kind.records.saturating_sub(u64::from(name == "contact" && !mine.is_empty()));
                 @if let Some((screen, title)) = own_screen(name) {
-                    @if !context.is_company() { li { h2.name { a href=(screen) { (locale.say(title)) } } } }
+                    @if !context.is_company() { li { h2.name { (link_to(screen, title)) } } }
                 } @else if others > 0 {
                     li {
                         div.row {
-                            h2.name { a href={ "/data/" (name) } { (kind_label(locale, name)) } }
-                            (who_has_some(
-                                locale,
-                                lent.having(|path| parts(path).0 == name && !things::is_mine(path)).len(),
-                            ))
+                            h2.name { a href={ "/data/" (name) } { (kind_label(&locale(), name)) } }
+                            (who_has_some(lent.having(|path| parts(path).0 == name && !things::is_mine(path)).len()))
                         }
                         @let counted = format!("page-records-{name}");
-                        @let id = if locale.has(&counted) { &counted } else { "page-records" };
-                        p.yours { (locale.say(msg!(id, count = others))) }
+                        @let id = if locale().has(&counted) { &counted } else { "page-records" };
+                        p.yours { (msg!(id, count = others)) }
                     }
                 }
             }
         }
         details {
-            summary.button.second { (locale.say("page-add")) }
+            summary.button.second { (say("page-add")) }
             form.opened action="/add" {
-                div.field {
-                    label for="kind" { (locale.say("page-add-what")) }
-                    select #kind name="kind" {
-                        @for (kind, _) in ADDED {
-                            @if !context.is_company() || !matches!(kind, "identity" | "preference") {
-                                option value=(kind) { (locale.say(format!("page-add-{kind}"))) }
-                            }
-                        }
-                    }
-                }
-                (locale.submit("page-go-on"))
+                (Select::new("kind", "page-add-what").options(addable))
+                (submit("page-go-on"))
             }
         }
     };
-    Ok(context.screen(Tab::Data, &locale.text("page-place-data"), &content))
+    Ok(context.screen(Tab::Data, "page-place-data", &content))
 }
 
 /// Renders "4 companies have some of it", or that it is not lent.
-fn who_has_some(locale: &Locale, count: usize) -> Markup {
-    if locale.for_company {
+fn who_has_some(count: usize) -> Markup {
+    if locale().for_company {
         return Markup::default();
     }
-    html! { p.end.until { (tally(count)) (locale.say(msg!("page-have-some", count))) } }
+    html! { p.end.until { (tally(count)) (msg!("page-have-some", count)) } }
 }
 
 async fn of_kind(context: PageContext, kind: String) -> PageResult {
@@ -136,17 +127,16 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
         return Ok(go("/data"));
     }
     context.hand_over(Handover::Kind(&kind, &records)).await?;
-    let locale = &context.locale;
     let content = html! {
-        (back("/data", locale.say("page-place-data")))
-        div.top { h1 { (kind_label(locale, &kind)) } (context.one_shard_note("page-shards-records")) }
+        (back("/data", "page-place-data"))
+        div.top { h1 { (kind_label(&locale(), &kind)) } (context.one_shard_note("page-shards-records")) }
         (context.section(Section::AboveRecords).await?)
         ul.ledger {
             @for record in records.iter().take(LINES).filter(|record| record.record != ME) {
-                @let (name, more) = row_of(locale, record);
+                @let (name, more) = row_of(record);
                 li {
                     div.row {
-                        h2.name { a href=(record_path(&record.record)) { (bdi(&name)) } }
+                        h2.name { (name_link(record_path(&record.record), &name)) }
                         p.end.soft { (more) }
                     }
                 }
@@ -154,15 +144,15 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
         }
         (context.pager(context.skipped() + records.len()))
     };
-    Ok(context.screen(Tab::Data, &kind_label(locale, &kind), &content))
+    Ok(context.screen(Tab::Data, &kind_label(&locale(), &kind), &content))
 }
 
 /// A record's name in the list of its kind, and what stands beside it.
-fn row_of(locale: &Locale, SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, String) {
-    let value = |name: &str| things::value_named(locale, fields, name);
-    match day_title(locale, parts(record).0, |name| text_in(fields, name)) {
+fn row_of(SortedRecordJson { record, fields }: &SortedRecordJson) -> (String, String) {
+    let value = |name: &str| things::value_named(&locale(), fields, name);
+    match day_title(&locale(), parts(record).0, |name| text_in(fields, name)) {
         Some(title) => (title, things::shortened(&value("source"))),
-        None => (name_of(record, value), beside(locale, fields)),
+        None => (name_of(record, value), beside(&locale(), fields)),
     }
 }
 
@@ -197,16 +187,15 @@ async fn record(context: PageContext, path: String) -> PageResult {
     let following = lent.following();
     let others = if path == ME { context.page.features().other_holders(&context).await? } else { Vec::new() };
     let histories = try_join_all(context.paged(&fields).iter().map(|field| history(&context, field))).await?;
-    let locale = &context.locale;
-    let title = title_of(locale, &path, &fields);
+    let title = title_of(&path, &fields);
     let (up, up_name) = if path == ME || fields.is_empty() {
-        ("/data".to_owned(), locale.text("page-place-data"))
+        ("/data".to_owned(), say_text("page-place-data"))
     } else {
-        (format!("/data/{kind}"), kind_label(locale, &kind))
+        (format!("/data/{kind}"), kind_label(&locale(), &kind))
     };
     let content = html! {
-        (back(&up, up_name))
-        div.top { h1 { (bdi(&title)) } p { (locale.say("page-record-marked")) } }
+        (back(up, up_name.render()))
+        div.top { h1 { (bdi(&title)) } (paragraph("page-record-marked")) }
         (context.section(Section::AboveFields { path: &path, title: &title, is_empty: fields.is_empty() }).await?)
         dl.record {
             @for (place, (field, versions)) in context.paged(&fields).iter().zip(&histories).enumerate() {
@@ -217,38 +206,42 @@ async fn record(context: PageContext, path: String) -> PageResult {
         (context.pager(fields.len()))
         (context.section(Section::BelowFields(&path)).await?)
         details open[fields.is_empty()] {
-            summary.button.second { (locale.say("page-add-line")) }
+            summary.button.second { (say("page-add-line")) }
             form.opened method="post" action=(context.to("/set")) {
-                input type="hidden" name="record" value=(path);
+                (hidden_field("record", &path))
                 div.field {
-                    label for="what" { (locale.say("page-add-what")) }
+                    label for="what" { (say("page-add-what")) }
                     input #what name="what" list="known" required;
                     datalist #known {
                         @for field in things::schema(&kind).iter().flat_map(|schema| &schema.fields) {
-                            option value=(field_label(locale, &kind, field.name.as_str())) {}
+                            option value=(field_label(&locale(), &kind, field.name.as_str())) {}
                         }
                     }
                 }
-                (Field::text("is", locale.say("page-write-down"), ""))
-                (locale.submit("page-keep"))
+                (Field::text("is", "page-write-down", ""))
+                (submit("page-keep"))
             }
         }
         @if path != ME && !fields.is_empty() {
-            p { (locale.link(Url::new("/remove").with("path", &path).as_str(), "page-remove-record")) }
+            (link_line(Url::new("/remove").with("path", &path), "page-remove-record"))
         }
     };
     Ok(context.screen(Tab::Data, &title, &content))
 }
 
-pub fn title_of(locale: &Locale, record: &str, fields: &[FieldJson]) -> String {
+pub fn title_of(record: &str, fields: &[FieldJson]) -> String {
     if record == ME {
-        return locale.text("page-about-me");
+        return say_text("page-about-me");
     }
     let field = |name: &str| fields.iter().rfind(|field| parts(&field.path).2 == name);
-    let stored = |field: &FieldJson| field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned);
-    day_title(locale, parts(record).0, |name| field(name).map(stored).unwrap_or_default()).unwrap_or_else(|| {
-        name_of(record, |name| field(name).map(|field| things::value(locale, field)).unwrap_or_default())
+    day_title(&locale(), parts(record).0, |name| field(name).map(stored).unwrap_or_default()).unwrap_or_else(|| {
+        name_of(record, |name| field(name).map(|field| things::value(&locale(), field)).unwrap_or_default())
     })
+}
+
+/// A value as it is stored, and not as the reader would write it.
+fn stored(field: &FieldJson) -> String {
+    field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned)
 }
 
 async fn history(context: &PageContext, field: &FieldJson) -> Result<Vec<FieldJson>, PageError> {
@@ -274,47 +267,43 @@ fn one_field(
     field: &FieldJson,
     versions: &[FieldJson],
 ) -> Markup {
-    let locale = &context.locale;
     let path = &field.path;
     let (kind, _, name) = parts(path);
-    let (label, value) = (field_label(locale, kind, name), things::value(locale, field));
+    let (label, value) = (field_label(&locale(), kind, name), things::value(&locale(), field));
     let (holders, told) = (lent.holders(path), Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer)));
     let (group, input) = (format!("field{place}"), format!("value{place}"));
     let is_long = value.len() > 80 || field.value.as_text().contains('\n');
-    let written = field.value.as_str().map_or_else(|| field.value.to_string(), str::to_owned);
+    let written = stored(field);
+    let all_holders = Url::new("/companies").with("has", path);
     let having = html! {
         details name=(group) {
             summary {
                 @if holders.len() + sure == 0 && maybe > 0 {
-                    (locale.say(msg!("page-having-may", count = maybe)))
+                    (msg!("page-having-may", count = maybe))
                 } @else if holders.len() + sure == 0 && earlier > 0 {
-                    (locale.say(msg!("page-having-earlier", count = earlier)))
+                    (msg!("page-having-earlier", count = earlier))
                 } @else {
-                    (locale.say(msg!("page-have", count = holders.len() + sure)))
+                    (msg!("page-have", count = holders.len() + sure))
                 }
             }
             div.opened {
                 @if sure + maybe + earlier > 0 {
-                    p { (locale.link(Url::new("/companies").with("has", path).as_str(), "page-having-see")) }
+                    (link_line(&all_holders, "page-having-see"))
                 } @else if holders.is_empty() {
-                    p { (locale.say("page-have-nobody")) }
+                    (paragraph("page-have-nobody"))
                 }
                 ul.tight {
                     @if holders.len() > HOLDERS_SHOWN {
-                        li {
-                            a href=(Url::new("/companies").with("has", path).as_str()) {
-                                (locale.say(msg!("page-all-companies", count = holders.len())))
-                            }
-                        }
+                        li { (link_to(&all_holders, msg!("page-all-companies", count = holders.len()))) }
                     }
                     @for (peer, until) in holders.iter().take(HOLDERS_SHOWN) {
                         li.row {
                             (company(peer))
                             span.end.until {
-                                (locale.until(*until)) " "
+                                (locale().until(*until)) " "
                                 a href=(take_back_path(peer, &[path.to_owned()])) {
-                                    (locale.say("page-take-back"))
-                                    span.unseen { " " (locale.about("page-from", peer)) }
+                                    (say("page-take-back"))
+                                    span.unseen { " " (say_about("page-from", peer)) }
                                 }
                             }
                         }
@@ -330,14 +319,14 @@ fn one_field(
             dd.drawers {
                 @if field.r#type != Type::Bytes {
                     details name=(group) {
-                        summary { (locale.say("page-change")) span.unseen { " " (label) } }
+                        summary { (with_unseen("page-change", &label)) }
                         form.opened method="post" action=(context.to("/set")) {
-                            input type="hidden" name="path" value=(path);
+                            (hidden_field("path", path))
                             div.field {
                                 label for=(input) {
                                     (label)
                                     @if !told.is_empty() {
-                                        " " span.hint { (locale.about_all("page-change-goes", &told)) }
+                                        " " span.hint { (locale().about_all("page-change-goes", &told)) }
                                     }
                                 }
                                 @if is_long {
@@ -349,25 +338,22 @@ fn one_field(
                                         value=(if is_localised { &value } else { &written });
                                 }
                             }
-                            div.actions {
-                                button { (locale.say("page-save")) }
-                                (locale.link(Url::new("/remove").with("path", path).as_str(), "page-remove"))
-                            }
+                            (submit_or("page-save", Url::new("/remove").with("path", path), "page-remove"))
                         }
                     }
                 }
                 @if !context.is_company() { (having) }
                 details name=(group) {
-                    summary { span { (source(locale, field)) } }
+                    summary { span { (source(field)) } }
                     div.opened {
                         ul.happened {
                             @for version in versions {
                                 li {
-                                    time { (locale.when(&version.at)) }
+                                    time { (locale().when(&version.at)) }
                                     p {
-                                        span.yours { (things::value(locale, version)) }
+                                        span.yours { (things::value(&locale(), version)) }
                                         br;
-                                        span.small.soft { (source(locale, version)) }
+                                        span.small.soft { (source(version)) }
                                     }
                                 }
                             }
@@ -380,12 +366,12 @@ fn one_field(
 }
 
 /// Names a value's source, such as "typed by you", "from contacts.vcf" or "from Clairval".
-fn source(locale: &Locale, field: &FieldJson) -> Markup {
+fn source(field: &FieldJson) -> Markup {
     match field.source.as_str() {
-        "typed" => locale.say("page-source-typed"),
+        "typed" => say("page-source-typed"),
         source => {
             let name = source.split_once(':').map_or(source, |(_, name)| name);
-            locale.say(msg!("page-source-file", file = name))
+            say(msg!("page-source-file", file = name))
         }
     }
 }

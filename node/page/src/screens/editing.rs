@@ -4,13 +4,13 @@ use allod_api::{ErrorBody, ReadFields, RemovePath, SetFields, SetItemJson, Url, 
 use allod_client::ClientError;
 use allod_messages::things::{self, ME, field_label, parts};
 use allod_protocol::{model::value::Type, step::command::Delivery};
-use axum::Router;
-use maud::{Markup, html};
+use axum::{Router, response::Response};
+use maud::{Markup, Render, html};
 
 use super::data::{ADDED, title_of};
 use crate::framework::{
-    Field, FormData, Lent, Locale, Page, PageContext, PageError, PageResult, Section, Tab, back, covers, get_post, go,
-    is_refusal, post, record_path,
+    Field, FormData, Lent, Page, PageContext, PageError, PageResult, Section, Tab, covers, get_post, go, is_refusal,
+    parts::*, post, record_path,
 };
 
 pub fn routes() -> Router<Page> {
@@ -33,16 +33,16 @@ pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str)
 
 /// Renders a confirmation such as "Saved. Clairval has the new one."
 #[must_use]
-fn saved(locale: &Locale, answer: &WrittenJson) -> Markup {
+fn saved(answer: &WrittenJson) -> Markup {
     let told = |state: Delivery| -> Vec<&str> {
         answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()).collect()
     };
     let (have, wait, kept) = (told(Delivery::Delivered), told(Delivery::Queued), told(Delivery::Kept));
     html! {
-        span.best { (locale.say("page-saved")) }
-        @if !have.is_empty() { " " (locale.about_all("page-saved-have", &have)) }
-        @if !wait.is_empty() { " " (locale.about_all("page-saved-wait", &wait)) }
-        @if !kept.is_empty() { " " (locale.about_all("markets-told-kept", &kept)) }
+        (succeeded("page-saved"))
+        @if !have.is_empty() { " " (locale().about_all("page-saved-have", &have)) }
+        @if !wait.is_empty() { " " (locale().about_all("page-saved-wait", &wait)) }
+        @if !kept.is_empty() { " " (locale().about_all("markets-told-kept", &kept)) }
     }
 }
 
@@ -51,42 +51,34 @@ async fn save(context: &PageContext, fields: &[(String, &str)], then: &str) -> P
     if fields.is_empty() {
         return Ok(go(then));
     }
-    Ok(context.tell(then, saved(&context.locale, &write(context, fields, then).await?)))
+    Ok(context.tell(then, saved(&write(context, fields, then).await?)))
 }
 
 async fn set(context: PageContext, sent: FormData) -> PageResult {
     let record = sent.one("record");
     let (path, value) = match sent.some("path") {
         Some(path) => (path.to_owned(), sent.one("value")),
-        None => {
-            (format!("{record}/{}", field_named(&context.locale, parts(record).0, sent.one("what"))), sent.one("is"))
-        }
+        None => (format!("{record}/{}", field_named(parts(record).0, sent.one("what"))), sent.one("is")),
     };
     save(&context, &[(path.clone(), value)], &record_path(&path)).await
 }
 
 /// The form again, with the values that were typed.
-fn not_kept(
-    context: &PageContext,
-    fields: &[(String, &str)],
-    error: &ErrorBody,
-    then: &str,
-) -> axum::response::Response {
-    let locale = &context.locale;
-    let label = |path: &str| field_label(locale, parts(path).0, parts(path).2);
+fn not_kept(context: &PageContext, fields: &[(String, &str)], error: &ErrorBody, then: &str) -> Response {
+    let label = |path: &str| field_label(&locale(), parts(path).0, parts(path).2);
     let wrong = fields.iter().position(|(path, _)| error.fact("path") == path).unwrap_or(0);
-    let title = locale.text(msg!("page-not-kept", thing = label(&fields[wrong].0)));
+    let title = say_text(msg!("page-not-kept", thing = label(&fields[wrong].0)));
     let example = format!("page-write-{}", error.fact("expected"));
-    let why = if locale.has(&example) { locale.text(&example) } else { context.reason(error) };
+    let why = if locale().has(&example) { say_text(&example) } else { context.reason(error) };
     let content = html! {
-        (back("/data", locale.say("page-place-data")))
+        (back("/data", "page-place-data"))
         div.top { h1 { (title) } }
-        div.note.bad role="alert" { p { (locale.say("page-trouble-safe")) " " b #said { (why) } } }
-        form.part method="post" action=(context.to(Url::new("/set/again").with("then", then).as_str())) {
+        div.note.bad role="alert" { p { (say("page-trouble-safe")) " " b #said { (why) } } }
+        form.part method="post" action=(context.to(Url::new("/set/again").with("then", then))) {
             @for (place, (path, value)) in fields.iter().enumerate() {
-                (Field::text(path, html! { (label(path)) }, value).checked(place == wrong))
+                (Field::text(path, label(path).render(), value).checked(place == wrong))
             }
-            (locale.submit("page-try-again"))
+            (submit("page-try-again"))
         }
     };
     context.question(Tab::Data, &title, &content)
@@ -97,10 +89,10 @@ async fn set_again(context: PageContext, sent: FormData) -> PageResult {
 }
 
 /// Returns the schema's field with this label, or else a field name made from the words.
-fn field_named(locale: &Locale, kind: &str, words: &str) -> String {
+fn field_named(kind: &str, words: &str) -> String {
     let wanted = words.to_lowercase();
     let known = things::schema(kind).and_then(|schema| {
-        let is_it = |name: &str| field_label(locale, kind, name).to_lowercase() == wanted;
+        let is_it = |name: &str| field_label(&locale(), kind, name).to_lowercase() == wanted;
         schema.fields.iter().find(|field| is_it(field.name.as_str()) || field.also.contains(&wanted))
     });
     known.map_or_else(|| allod_formats::import::field_name(words), |field| field.name.as_str().to_owned())
@@ -110,27 +102,22 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     let Some((kind, asked)) = ADDED.into_iter().find(|(kind, _)| *kind == sent.one("kind")) else {
         return Ok(go("/data"));
     };
-    let (locale, schema) = (&context.locale, things::schema(kind));
+    let schema = things::schema(kind);
     let fields = asked.iter().filter_map(|name| schema?.fields.iter().find(|field| field.name.as_str() == *name));
-    let title = locale.text(format!("page-add-{kind}"));
+    let title = say_text(format!("page-add-{kind}"));
     let content = html! {
-        (back("/data", locale.say("page-place-data")))
+        (back("/data", "page-place-data"))
         form.stack method="post" action=(context.to("/add")) {
-            input type="hidden" name="kind" value=(kind);
+            (hidden_field("kind", kind))
             div.part {
-                div.top { h1 { (title) } p.lead { (locale.say("page-add-lead")) } }
+                (heading(title.render(), "page-add-lead"))
                 @for field in fields {
+                    @let (name, label) = (field.name.as_str(), field_label(&locale(), kind, field.name.as_str()));
                     @let input = if field.value_type == Type::Date { "date" } else { "text" };
-                    (Field {
-                        name: field.name.as_str(),
-                        label: html! { (field_label(locale, kind, field.name.as_str())) },
-                        kind: input,
-                        complete: "off",
-                        value: "",
-                    })
+                    (Field { kind: input, ..Field::text(name, label.render(), "") })
                 }
             }
-            (locale.submit_or("page-keep", "/data", "page-not-now"))
+            (submit_or("page-keep", "/data", "page-not-now"))
         }
     };
     Ok(context.question(Tab::Data, &title, &content))
@@ -141,7 +128,7 @@ async fn added(context: PageContext, sent: FormData) -> PageResult {
     let mut typed = sent.filled("");
     typed.retain(|(name, _)| name != "kind");
     let Some((_, first)) = typed.first() else {
-        return Ok(context.tell(&format!("/add?kind={kind}"), context.locale.say("page-add-nothing")));
+        return Ok(context.tell(format!("/add?kind={kind}"), "page-add-nothing"));
     };
     let record = format!("{kind}/{}", free_id(&context, kind, first).await?);
     let fields: Vec<_> = typed.iter().map(|(name, value)| (format!("{record}/{name}"), *value)).collect();
@@ -162,35 +149,28 @@ async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String
 }
 
 async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
-    let Some(path) = sent.some("path").map(str::to_owned) else { return Ok(go("/data")) };
+    let Some(path) = sent.some("path") else { return Ok(go("/data")) };
     let lent = Lent::all(&context).await?;
-    let locale = &context.locale;
-    let (kind, id, name) = parts(&path);
+    let (kind, id, name) = parts(path);
     let what = if name.is_empty() {
-        let fields = context.items(ReadFields::new([&path])).await?;
-        title_of(locale, &path, &fields)
+        let fields = context.items(ReadFields::new([path])).await?;
+        title_of(path, &fields)
     } else {
-        field_label(locale, kind, name)
+        field_label(&locale(), kind, name)
     };
     let record = format!("{kind}/{id}/");
-    let holders = lent.having(|selector| covers(selector, &path) || (name.is_empty() && selector.starts_with(&record)));
+    let holders = lent.having(|selector| covers(selector, path) || (name.is_empty() && selector.starts_with(&record)));
     let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
     let content = html! {
-        (back(&record_path(&path), locale.say("page-place-data")))
-        div.top { h1 { (locale.say(msg!("page-remove-title", thing = &what))) } }
+        (back(record_path(path), "page-place-data"))
+        (headline(msg!("page-remove-title", thing = &what)))
         ul.terms {
-            li { span { (locale.say("page-remove-gone")) } }
+            (term_item("page-remove-gone"))
             (context.section(Section::Removal).await?)
-            @if context.is_company() { li { span { (locale.say("page-remove-customers")) } } }
-            @if !holders.is_empty() { li { span { (locale.about_all("page-remove-told", &holders)) } } }
+            @if context.is_company() { (term_item("page-remove-customers")) }
+            @if !holders.is_empty() { (term_item(locale().about_all("page-remove-told", &holders))) }
         }
-        (context.confirm(
-            "/remove",
-            &[("path", &path)],
-            locale.say("page-remove-do"),
-            &record_path(&path),
-            "page-remove-not",
-        ))
+        (context.confirm("/remove", &[("path", path)], "page-remove-do", record_path(path), "page-remove-not"))
     };
     Ok(context.question(Tab::Data, &what, &content))
 }
@@ -198,10 +178,10 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
 async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let path = sent.one("path");
     context.call(RemovePath::new(path)).await?;
-    context.say_next(html! { span.best { (context.locale.say("page-removed")) } });
+    context.say_next(succeeded("page-removed"));
     let (kind, id, name) = parts(path);
     let is_gone = context.try_call(ReadFields::new([&format!("{kind}/{id}")])).await.is_err();
-    Ok(go(&if name.is_empty() || is_gone { format!("/data/{kind}") } else { record_path(path) }))
+    Ok(go(if name.is_empty() || is_gone { format!("/data/{kind}") } else { record_path(path) }))
 }
 
 /// Saves the person's own details from any form that asks for them.
@@ -212,7 +192,7 @@ async fn me(context: PageContext, sent: FormData) -> PageResult {
     }
     let answer = write(&context, &fields, &then).await?;
     Ok(match answer.told[..] {
-        [] => context.done(&then, context.locale.say("page-details-kept")),
-        _ => context.tell(&then, saved(&context.locale, &answer)),
+        [] => context.done(&then, "page-details-kept"),
+        _ => context.tell(&then, saved(&answer)),
     })
 }

@@ -16,8 +16,8 @@ use maud::{Markup, html};
 use crate::{
     domain::{checked, identity},
     framework::{
-        Choice, FormData, Locale, Page, PageContext, PageError, PageResult, Tab, ask_form::PURPOSES, back, bdi,
-        company_path, get_post, late, marked, mention_own, own_details, record_path, texts,
+        Choice, FormData, Page, PageContext, PageError, PageResult, Tab, ask_form::PURPOSES, back_to_company, bdi,
+        company_path, get_post, late, marked, mention_own, own_details, parts::*, record_path, texts,
     },
     terms,
 };
@@ -38,23 +38,19 @@ pub fn path(id: &str) -> String {
 pub async fn requests(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
     const SHOWN: usize = 5;
     let dealings = context.call(ShowDealings::new(&peer.id)).await?;
-    let (locale, ours) = (&context.locale, dealings.requests.iter().filter(|one| one.is_ours()));
+    let ours = dealings.requests.iter().filter(|one| one.is_ours());
     let new = |right| Url::new("/requests/new").with("who", &peer.id).with("right", right);
     Ok(html! {
         section.part #requests {
-            h2 { (locale.about("page-lend-requests", &peer.peer)) }
-            ul.ledger {
-                @for request in ours.take(SHOWN) {
-                    li {
-                        (locale.link(rights::path(&request.request), request.right.message("right")))
-                        p.late[request.state == RequestState::Overdue] { (bdi(&rights::standing(locale, request))) }
-                    }
-                }
-            }
+            h2 { (say_about("page-lend-requests", &peer.peer)) }
+            (ledger(ours.take(SHOWN), |request| html! {
+                (link_to(rights::path(&request.request), say(request.right.message("right"))))
+                p.late[request.state == RequestState::Overdue] { (bdi(&rights::standing(&locale(), request))) }
+            }))
             div.actions {
-                a.button.second href=(new("access").as_str()) { (locale.say("page-lend-see")) }
-                a.button.second href=(rights::correct_path(&peer.peer, ME)) { (locale.say("page-lend-correct")) }
-                a.button.second href=(new("erase").as_str()) { (locale.say("page-lend-erase")) }
+                (second_button_to(new("access"), "page-lend-see"))
+                (second_button_to(rights::correct_path(&peer.peer, ME), "page-lend-correct"))
+                (second_button_to(new("erase"), "page-lend-erase"))
             }
         }
     })
@@ -65,26 +61,23 @@ async fn choose(context: PageContext, id: String, wanted: FormData) -> PageResul
     if PURPOSES.contains(&wanted.one("purpose")) {
         return form(&context, &peer, &wanted, &[]).await;
     }
-    let locale = &context.locale;
     let content = html! {
-        (back(&company_path(&peer.peer), bdi(&peer.peer)))
+        (back_to_company(&peer.peer))
         form.stack action=(path(&peer.id)) {
             fieldset.part {
-                legend { h1 { (locale.about("page-lend-for", &peer.peer)) } }
-                p { (locale.about("page-lend-for-only", &peer.peer)) }
-                p.soft { (identity(locale, &peer)) }
+                legend { h1 { (say_about("page-lend-for", &peer.peer)) } }
+                p { (say_about("page-lend-for-only", &peer.peer)) }
+                (aside(identity(&peer)))
                 div.choices {
                     @for one in PURPOSES {
-                        (Choice::new("radio", "purpose", one, one)
-                            .required(true)
-                            .label(locale.say(format!("purpose-{one}"))))
+                        (Choice::radio("purpose", one, one).required(true).label(say(format!("purpose-{one}"))))
                     }
                 }
             }
-            (locale.submit("page-go-on"))
+            (submit("page-go-on"))
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-lend-link"), &content))
+    Ok(context.question(Tab::Companies, "page-lend-link", &content))
 }
 
 /// The person's own details that the company does not have for this purpose, and those that it has.
@@ -94,53 +87,53 @@ async fn offered(context: &PageContext, peer: &PeerJson, purpose: &str) -> Resul
     let details = own_details(context).await?;
     let (lent, new): (Vec<_>, Vec<_>) =
         details.iter().partition(|field| loans.iter().any(|loan| loan.selectors.contains(&field.path)));
-    Ok((of_fields(&context.locale, new), of_fields(&context.locale, lent)))
+    Ok((of_fields(&locale(), new), of_fields(&locale(), lent)))
 }
 
 /// `ticked` comes only from the person's own form, so that no link can tick anything.
 async fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, ticked: &[&str]) -> PageResult {
-    let (locale, name, wanted) = (&context.locale, &peer.peer, sent.one("purpose"));
+    let (name, wanted) = (&peer.peer, sent.one("purpose"));
     let (things, lent) = offered(context, peer, wanted).await?;
     let under = context.call(ShowLoanTerms::new(&peer.id, wanted)).await?;
     let content = html! {
-        (back(&path(&peer.id), locale.say("page-lend-other-purpose")))
+        (back(path(&peer.id), "page-lend-other-purpose"))
         div.top {
-            h1 { (locale.about("page-lend-title", name)) }
-            p.lead { (locale.say(msg!("page-lend-purpose", purpose = purpose(locale, wanted)))) }
-            p.soft { (identity(locale, peer)) }
+            h1 { (say_about("page-lend-title", name)) }
+            (lead_line(msg!("page-lend-purpose", purpose = purpose(&locale(), wanted))))
+            (aside(identity(peer)))
             @if !lent.is_empty() {
-                p { (locale.say(msg!("page-lend-has", things = mention_own(locale, &selectors_of(&lent))))) }
+                p { (msg!("page-lend-has", things = mention_own(&selectors_of(&lent)))) }
             }
         }
         @if things.is_empty() {
-            p { (locale.link(record_path(ME), "page-lend-nothing")) }
+            (link_line(record_path(ME), "page-lend-nothing"))
         } @else {
-            form.stack method="post" action=(context.to(&path(&peer.id))) {
-                input type="hidden" name="purpose" value=(wanted);
+            form.stack method="post" action=(context.to(path(&peer.id))) {
+                (hidden_field("purpose", wanted))
                 fieldset.part {
-                    legend { (locale.about("page-ask-exactly", name)) }
-                    p { (locale.say("page-lend-tick")) }
+                    legend { (say_about("page-ask-exactly", name)) }
+                    (paragraph("page-lend-tick"))
                     div.asked {
-                        @for (place, thing) in things.iter().enumerate() { (item(locale, place, thing, ticked)) }
+                        @for (place, thing) in things.iter().enumerate() { (item(place, thing, ticked)) }
                     }
                 }
-                (until(locale, name, sent))
-                (terms::going_with(locale, &under, name))
+                (until(name, sent))
+                (terms::going_with(&under, name))
                 @if let Some(proposal) = under.proposal.as_ref().filter(|_| under.state == TermsState::Countered) {
-                    p { a href=(terms::path(proposal)) { (locale.about("terms-page-answer-do", name)) } }
+                    (link_line(terms::path(proposal), say_about("terms-page-answer-do", name)))
                 }
-                (locale.note("page-ask-cannot-undo", msg!("page-ask-may-remember", peer = name)))
+                (note("page-ask-cannot-undo", msg!("page-ask-may-remember", peer = name)))
                 div.actions {
-                    button.counts { (locale.say("page-ask-lend")) }
-                    (locale.link(company_path(name), "page-not-now"))
+                    button.counts { (say("page-ask-lend")) }
+                    (link_to(company_path(name), "page-not-now"))
                 }
             }
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("page-lend-link"), &content))
+    Ok(context.question(Tab::Companies, "page-lend-link", &content))
 }
 
-fn item(locale: &Locale, place: usize, thing: &Thing, ticked: &[&str]) -> Markup {
+fn item(place: usize, thing: &Thing, ticked: &[&str]) -> Markup {
     let (id, value) = (format!("thing{place}"), thing.selectors.join(" "));
     html! {
         div.item {
@@ -149,42 +142,42 @@ fn item(locale: &Locale, place: usize, thing: &Thing, ticked: &[&str]) -> Markup
                 span.what { (bdi(&thing.label)) } " "
                 span.value { (marked(bdi(&shortened(&thing.value)))) } " "
                 span.stays {
-                    (locale.say("page-ask-stays")) @if thing.is_delicate() { " " (locale.say("page-ask-delicate")) }
+                    (say("page-ask-stays")) @if thing.is_delicate() { " " (say("page-ask-delicate")) }
                 }
             }
         }
     }
 }
 
-fn until(locale: &Locale, name: &str, sent: &FormData) -> Markup {
-    let days = DAYS.map(|days| locale.day_ahead(days));
+fn until(name: &str, sent: &FormData) -> Markup {
+    let days = DAYS.map(|days| locale().day_ahead(days));
     let first = days[0].to_string();
     let chosen = sent.some("until").unwrap_or(&first);
     html! {
         fieldset.part {
-            legend { (locale.say("page-ask-until")) }
+            (legend("page-ask-until"))
             div.choices {
                 @for (place, day) in days.into_iter().enumerate() {
                     @let value = day.to_string();
-                    (Choice::new("radio", "until", &format!("u{place}"), &value)
+                    (Choice::radio("until", &format!("u{place}"), &value)
                         .checked(chosen == value)
-                        .label(html! { b { (allod_messages::letter_format::long_date(day, locale.lang())) } }))
+                        .label(html! { b { (allod_messages::letter_format::long_date(day, lang())) } }))
                 }
-                (Choice::new("radio", "until", "never", "never")
+                (Choice::radio("until", "never", "never")
                     .checked(chosen == "never")
-                    .label(html! { b { (locale.say("page-ask-until-taken")) } }))
+                    .label(bold("page-ask-until-taken")))
                 div.choice {
                     input #other type="radio" name="until" value="day" checked[chosen == "day"];
                     div.field {
-                        label for="other" { b { (locale.say("page-ask-until-other")) } }
-                        input type="date" name="day" min=(locale.day_ahead(0).to_string()) value=(sent.one("day"))
-                            aria-label=(locale.text("page-ask-until-which"));
+                        label for="other" { (bold("page-ask-until-other")) }
+                        input type="date" name="day" min=(locale().day_ahead(0).to_string()) value=(sent.one("day"))
+                            aria-label=(say_text("page-ask-until-which"));
                     }
                 }
             }
-            (Choice::new("checkbox", "follow", "follow", "yes")
+            (Choice::checkbox("follow", "follow", "yes")
                 .checked(sent.some("until").is_none() || sent.some("follow").is_some())
-                .titled(locale.say("page-ask-follow"), locale.about("page-ask-follow-how", name)))
+                .titled("page-ask-follow", say_about("page-ask-follow-how", name)))
         }
     }
 }
@@ -194,11 +187,11 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
     let selectors = Vec::from_iter(ticked.iter().flat_map(|selectors| selectors.split(' ')));
     // A day that was typed counts, also if its radio button was forgotten.
     let day = sent.some("day").unwrap_or(sent.one("until"));
-    let until = context.locale.end_of_day(day).filter(|_| day != "never");
+    let until = locale().end_of_day(day).filter(|_| day != "never");
     let why = if selectors.is_empty() {
-        late(context.locale.say("page-lend-nothing-ticked"))
+        late(say("page-lend-nothing-ticked"))
     } else if until.is_none() && day != "never" {
-        late(context.locale.say("page-ask-no-day"))
+        late(say("page-ask-no-day"))
     } else {
         let mode = if sent.some("follow").is_some() { Mode::Follow } else { Mode::Once };
         let loan = Lend::new(&peer.id, selectors, sent.one("purpose")).until(until).mode(mode.as_str());
@@ -206,10 +199,9 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
             Err(error) => late(context.refusal(&error)?),
             Ok(lent) => {
                 let has_it = lent.told.iter().all(|told| told.state == Delivery::Delivered);
-                let things = mention_own(&context.locale, &texts(&lent.selectors));
+                let things = mention_own(&texts(&lent.selectors));
                 let id = if has_it { "page-lend-done" } else { "page-lend-queued" };
-                let said = context.locale.say(msg!(id, peer = &peer.peer, things));
-                return Ok(context.done(&company_path(&peer.peer), said));
+                return Ok(context.done(company_path(&peer.peer), msg!(id, peer = &peer.peer, things)));
             }
         }
     };

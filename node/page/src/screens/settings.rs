@@ -18,13 +18,12 @@ use axum::{
     response::{IntoResponse, Response},
     routing,
 };
-use maud::{Markup, html};
-use serde::Deserialize;
+use maud::{Markup, Render, html};
 use serde_json::json;
 
 use crate::framework::{
-    Field, FormData, Handover, Page, PageContext, PageResult, Section, Tab, back, context::Sleeper, document::bare,
-    get, go, late, post,
+    Field, FormData, Handover, Page, PageContext, PageResult, Section, Tab, chosen, context::Sleeper, document::bare,
+    get, go, late, parts::*, post,
 };
 
 pub fn routes() -> Router<Page> {
@@ -42,7 +41,6 @@ pub fn routes() -> Router<Page> {
 
 async fn settings(context: PageContext) -> PageResult {
     let status = context.call(ShowStatus::new().brief(context.is_company())).await?;
-    let locale = &context.locale;
     let (copied, automatic_backups) = context.page.features().backups(&context).await?;
     let days = copied.map(|at| time_text::now().as_millis().saturating_sub(at.as_millis()) / 86_400_000);
     let is_old = days.is_none_or(|days| days >= allod_api::BACKUP_RECENT_DAYS.into());
@@ -53,126 +51,91 @@ async fn settings(context: PageContext) -> PageResult {
         .last_problem
         // A problem with a peer is shown under Companies instead.
         .filter(|problem| problem.peer.is_none())
-        .and_then(|problem| locale.terminal(&problem.id));
+        .and_then(|problem| locale().terminal(&problem.id));
+    let reach = match (is_out_of_reach, status.reachable) {
+        _ if !context.is_company() => say(msg!("page-settings-online", online, count = paired)),
+        (false, _) => say("page-yes"),
+        (true, true) => say("page-settings-nearby-only"),
+        (true, false) => say("page-no"),
+    };
+    let copied = copied.map_or_else(|| say("page-never"), |at| locale().moment(at).render());
     let content = html! {
         div.top {
             h1 {
                 @if problem.is_some() {
-                    (locale.say(msg!("page-checked-title", count = 1_u64)))
+                    (msg!("page-checked-title", count = 1_u64))
                 } @else if is_out_of_reach {
-                    (locale.say("page-settings-out-of-reach"))
+                    (say("page-settings-out-of-reach"))
                 } @else {
-                    (locale.say(if is_old { "page-settings-copy-first" } else { "page-settings-well" }))
+                    (say(if is_old { "page-settings-copy-first" } else { "page-settings-well" }))
                 }
             }
-            @if is_out_of_reach { p.lead { (locale.say("page-markets-needed-shop")) } }
+            @if is_out_of_reach { (lead_line("page-markets-needed-shop")) }
             @if is_old {
                 p.lead {
                     @match days {
-                        Some(days) => (locale.say(msg!("page-copy-days", count = days))),
-                        None => (locale.say("page-copy-never")),
+                        Some(days) => (msg!("page-copy-days", count = days)),
+                        None => (say("page-copy-never")),
                     }
                 }
                 form.actions method="post" action=(context.to("/settings/copy")) data-download {
-                    button { (locale.say("page-copy-do")) }
+                    button { (say("page-copy-do")) }
                 }
             }
         }
         section.part {
-            h2 { (locale.say("page-settings-doing")) }
+            (subheading("page-settings-doing"))
             ul.ledger {
-                li {
-                    div.row {
-                        span { (locale.say("page-settings-runs")) } span.end { span.best { (locale.since(began)) } }
-                    }
-                }
-                li {
-                    div.row {
-                        span { (locale.say("page-settings-companies")) }
-                        span.end {
-                            @if context.is_company() {
-                                @match (is_out_of_reach, status.reachable) {
-                                    (false, _) => (locale.say("page-yes")),
-                                    (true, true) => (locale.say("page-settings-nearby-only")),
-                                    (true, false) => (locale.say("page-no")),
-                                }
-                            } @else {
-                                (locale.say(msg!("page-settings-online", online, count = paired)))
-                            }
-                        }
-                    }
-                }
-                li {
-                    div.row {
-                        span { (locale.say("page-settings-copied")) }
-                        span.end.late[is_old] {
-                            @match copied { Some(at) => (locale.moment(at)), None => (locale.say("page-never")) }
-                        }
-                    }
-                }
+                (status_row("page-settings-runs", succeeded(locale().since(began).render()), false))
+                (status_row("page-settings-companies", reach, false))
+                (status_row("page-settings-copied", copied, is_old))
                 @if let Some(problem) = problem { li { p.late { (problem) } } }
             }
-            p { (locale.link("/settings/check", "page-settings-check")) }
+            (link_line("/settings/check", "page-settings-check"))
         }
         (context.section(Section::Settings).await?)
-        (crate::markets::setting(locale, status.reach.as_str()))
+        (crate::markets::setting(status.reach.as_str()))
         section.part {
-            h2 { (locale.say("page-settings-in")) }
+            (subheading("page-settings-in"))
             ul.ledger {
                 @if !context.page.host().is_of_shard() {
-                    li {
-                        h3 { (locale.say("page-passphrase")) } p { (locale.say("page-passphrase-what")) }
-                        details { summary { (locale.say("page-change-it")) } (passphrase_form(&context)) }
-                    }
+                    (setting("page-passphrase", "page-passphrase-what", passphrase_form(&context)))
                 }
-                li {
-                    h3 { (locale.say("page-words-word")) } p { (locale.say("page-words-what")) }
-                    details {
-                        summary { (locale.say("page-words-check")) }
-                        form.opened method="post" action=(context.to("/settings/words")) {
-                            (words_field(&context, "", false)) (locale.submit("page-check"))
-                        }
-                    }
-                }
+                (setting("page-words-word", "page-words-what", words_form(&context)))
                 @if context.page.host().is_protected() { (context.section(Section::Unlocking).await?) }
                 @if !context.page.host().is_of_shard() {
-                    li {
-                        h3 { (locale.say("page-lock")) }
-                        p { (locale.say("page-lock-what")) }
-                        form method="post" action=(context.to("/lock")) {
-                            button.second { (locale.say("page-lock-now")) }
-                        }
-                    }
+                    @let button = context.post_button("", "second", "/lock", "page-lock-now");
+                    (setting("page-lock", "page-lock-what", button))
                 }
             }
         }
         form.part method="post" action=(context.to("/settings/language")) {
             fieldset {
-                legend { (locale.say("page-first-language-word")) }
+                (legend("page-first-language-word"))
                 div.choices {
                     @for (lang, name) in [(Lang::English, "English"), (Lang::French, "Français")] {
                         div.choice {
                             input type="radio" name="lang" id=(lang.as_str()) value=(lang.as_str())
-                                checked[lang == locale.lang()];
+                                checked[lang == locale().lang()];
                             label for=(lang.as_str()) lang=(lang.as_str()) { (name) }
                         }
                     }
                 }
             }
-            div.actions { button.second { (locale.say("page-language-use")) } }
+            (second_submit("page-language-use"))
         }
         section.part #copies {
-            h2 { (locale.say("page-copy-title")) }
-            p { (locale.say("page-copy-what")) }
+            (subheading("page-copy-title"))
+            (paragraph("page-copy-what"))
             (context.one_shard_note("page-shards-copy"))
             form method="post" action=(context.to("/settings/copy")) data-download {
-                button.plain { (locale.say("page-copy-do")) }
+                button.plain { (say("page-copy-do")) }
             }
             (automatic_backups)
         }
         section.part {
-            h2 { (locale.say("page-leaving")) }
-            p { (locale.say("page-leaving-what")) }
+            (subheading("page-leaving"))
+            (paragraph("page-leaving-what"))
             (context.one_shard_note("page-shards-copy"))
             (context.section(Section::Exports).await?)
             @for (wanted, id) in [
@@ -182,37 +145,47 @@ async fn settings(context: PageContext) -> PageResult {
                 ("csv&kind=transaction", "page-export-payments"),
                 ("csv&kind=consumption", "page-export-energy"),
             ].into_iter().take(if context.is_company() { 2 } else { usize::MAX }) {
-                p { a href={ "/settings/everything?format=" (wanted) } { (locale.say(id)) } }
+                p { a href={ "/settings/everything?format=" (wanted) } { (say(id)) } }
             }
         }
     };
-    Ok(context.screen(Tab::Settings, &locale.text("page-place-settings"), &content))
+    Ok(context.screen(Tab::Settings, "page-place-settings", &content))
+}
+
+fn status_row(label: impl Phrase, value: Markup, is_late: bool) -> Markup {
+    html! { li { div.row { span { (label.markup()) } span.end.late[is_late] { (value) } } } }
+}
+
+/// An entry of a list in Settings.
+pub fn setting(title: impl Phrase, explanation: impl Phrase, control: Markup) -> Markup {
+    html! { li { h3 { (title.markup()) } (paragraph(explanation)) (control) } }
 }
 
 fn passphrase_form(context: &PageContext) -> Markup {
-    html! {
-        form.opened method="post" action=(context.to("/settings/passphrase")) {
-            (Field::passphrase("old", context.locale.say("page-passphrase-now")))
-            (Field::new_passphrase(&context.locale, "page-passphrase-new", false))
-            (context.locale.submit("page-change-it"))
-        }
-    }
+    let fields = html! {
+        (Field::passphrase("old", "page-passphrase-now")) (Field::new_passphrase("page-passphrase-new", false))
+    };
+    context.folded_form("page-change-it", "/settings/passphrase", "page-change-it", fields)
+}
+
+fn words_form(context: &PageContext) -> Markup {
+    context.folded_form("page-words-check", "/settings/words", "page-check", words_field("", false))
 }
 
 async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
-    let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(context.locale.say(wrong))))?;
+    let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(say(wrong))))?;
     let old = Some(sent.exact("old")).filter(|old| !old.is_empty());
     match context.try_call(ChangePassphrase::new().old(old.map(Secret::new)).next(Secret::new(new))).await {
-        Ok(_) => Ok(context.done("/settings", context.locale.say("page-passphrase-changed"))),
+        Ok(_) => Ok(context.done("/settings", "page-passphrase-changed")),
         Err(ClientError::Answered(error)) => Ok(context.tell("/settings", late(context.reason(&error)))),
         Err(error) => Err(context.trouble(&error)),
     }
 }
 
-fn words_field(context: &PageContext, typed: &str, is_wrong: bool) -> Markup {
+pub fn words_field(typed: &str, is_wrong: bool) -> Markup {
     html! {
         div.field {
-            label for="words" { (context.locale.say("page-restore-words")) }
+            label for="words" { (say("page-restore-words")) }
             textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
                 autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")]
             {
@@ -224,53 +197,47 @@ fn words_field(context: &PageContext, typed: &str, is_wrong: bool) -> Markup {
 
 /// Checks the 24 words. The node does not keep them, so it can't say which one is wrong.
 async fn words(context: PageContext, sent: FormData) -> PageResult {
-    context.say_next(match context.try_call(Unlock::new().phrase(Secret::new(sent.one("words")))).await {
-        Ok(_) => html! { span.best { (context.locale.say("page-words-right")) } },
-        Err(ClientError::Answered(_)) => late(context.locale.say("page-locked-wrong-words")),
-        Err(error) => return Err(context.trouble(&error)),
-    });
-    Ok(go("/settings"))
+    match context.try_call(Unlock::new().phrase(Secret::new(sent.one("words")))).await {
+        Ok(_) => Ok(context.done("/settings", "page-words-right")),
+        Err(ClientError::Answered(_)) => Ok(context.tell("/settings", late(say("page-locked-wrong-words")))),
+        Err(error) => Err(context.trouble(&error)),
+    }
 }
 
 async fn language(context: PageContext, sent: FormData) -> Response {
-    context.page.host().speak(if sent.one("lang") == "fr" { Lang::French } else { Lang::English });
+    context.page.host().speak(sent.lang());
     go("/settings")
 }
 
 /// Runs the doctor's checks. They read the whole store, which can take a while.
 async fn check(context: PageContext) -> PageResult {
     let answer = context.call(RunDoctor::new()).await?;
-    let locale = &context.locale;
     let checks = &answer.checks;
     let bad = checks.iter().filter(|check| check.needs_action()).count();
     let gaps = Vec::from_iter(checks.iter().filter(|check| check.is_gap()));
     let said = |check: &CheckJson| {
-        locale.terminal(msg!(check.id, ..Facts::of_map(&check.facts))).unwrap_or_else(|| check.detail.clone())
+        locale().terminal(msg!(check.id, ..Facts::of_map(&check.facts))).unwrap_or_else(|| check.detail.clone())
     };
     let title = if bad == 0 && !gaps.is_empty() { "page-checked-but-gaps" } else { "page-checked-title" };
     let content = html! {
-        (back("/settings", locale.say("page-place-settings")))
-        div.top data-still { h1 { (locale.say(msg!(title, count = bad))) } }
+        (back("/settings", "page-place-settings"))
+        div.top data-still { h1 { (msg!(title, count = bad)) } }
         ul.ledger {
             @for check in checks.iter().filter(|check| check.needs_action()) {
                 li { p { b { (said(check)) } } }
             }
-            li {
-                div.row {
-                    span { (locale.say(msg!("page-checked-others", count = checks.len() - bad - gaps.len()))) }
-                    span.end { span.best { (locale.say("page-checked-well")) } }
-                }
-            }
+            @let count = checks.len() - bad - gaps.len();
+            (status_row(msg!("page-checked-others", count), succeeded("page-checked-well"), false))
         }
         @if !gaps.is_empty() {
             section.part {
-                h2 { (locale.say("page-checked-gaps")) }
-                p { (locale.say("page-checked-gaps-lead")) }
+                (subheading("page-checked-gaps"))
+                (paragraph("page-checked-gaps-lead"))
                 ul.ledger { @for gap in &gaps { li { p { (said(gap)) } } } }
             }
         }
     };
-    Ok(context.screen(Tab::Settings, &locale.text("page-place-settings"), &content))
+    Ok(context.screen(Tab::Settings, "page-place-settings", &content))
 }
 
 pub fn attached(name: &str, kind: &'static str, body: Body) -> Response {
@@ -288,8 +255,8 @@ async fn copy(context: PageContext) -> PageResult {
 /// All records, or those of one kind, as one document for other programs.
 async fn everything(context: PageContext, wanted: FormData) -> PageResult {
     context.hand_over(Handover::Export(wanted.one("format"))).await?;
-    let format = ExportFormat::deserialize(json!(wanted.some("format").unwrap_or("json")));
-    let format = format.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
+    let format: ExportFormat =
+        chosen(wanted.some("format").unwrap_or("json")).map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
     let request = || ExportRecords::new().limit(500).kind(wanted.some("kind").or(format.kind()));
     let ExportPageJson { exported, mut page } = context.call(request()).await?;
     let broken = |_| context.trouble(&ClientError::Broken(String::new()));
@@ -320,7 +287,6 @@ async fn ask_first(Sleeper(context): Sleeper) -> PageResult {
 
 /// Asks for the passphrase or the 24 words. The title says whether the node is locked or only the session.
 async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Response {
-    let locale = &context.locale;
     let status = context.try_call(ShowStatus::new().brief(true)).await;
     let sealed = !status.is_ok_and(|status| status.vault == VaultState::Open);
     let (title, lead) = match (sealed, context.page.host().is_guarded()) {
@@ -328,36 +294,35 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
         (false, true) => ("agent-door", "agent-door-why"),
         (false, false) => ("page-closed-title", "page-closed-lead"),
     };
-    let (action, by_words) =
-        (context.to(Url::new("/open").with("then", &context.query.then()).as_str()), !words.is_empty());
+    let (action, by_words) = (context.to(Url::new("/open").with("then", &context.query.then())), !words.is_empty());
     let wrong_pass = wrong.filter(|_| !by_words);
     let is_protected = context.page.host().is_protected();
     let content = html! {
-        (locale.heading(title, lead))
+        (heading(title, lead))
         form.part method="post" action=(action) {
             @if is_protected {
                 div.field {
-                    label for="pass" { (locale.say("page-passphrase")) }
-                    @if let Some(wrong) = wrong_pass { p.late #said { (locale.say(wrong)) } }
+                    label for="pass" { (say("page-passphrase")) }
+                    @if let Some(wrong) = wrong_pass { p.late #said { (say(wrong)) } }
                     input #pass type="password" name="pass" autocomplete="current-password" autofocus[!by_words]
                         aria-invalid=[wrong_pass.map(|_| "true")] aria-describedby=[wrong_pass.map(|_| "said")];
                 }
             }
-            (locale.submit("page-open"))
+            (submit("page-open"))
         }
         @if is_protected {
             details open[by_words] {
-                summary { (locale.say("page-forgotten")) }
+                (summary_line("page-forgotten"))
                 form.opened method="post" action=(action) {
-                    @if let Some(wrong) = wrong.filter(|_| by_words) { p.late #said { (locale.say(wrong)) } }
-                    (words_field(context, words, by_words))
-                    (Field::new_passphrase(locale, "page-passphrase-new", false))
-                    div.actions { button.second { (locale.say("page-open")) } }
+                    @if let Some(wrong) = wrong.filter(|_| by_words) { p.late #said { (say(wrong)) } }
+                    (words_field(words, by_words))
+                    (Field::new_passphrase("page-passphrase-new", false))
+                    (second_submit("page-open"))
                 }
             }
         }
     };
-    bare(locale, StatusCode::OK, &locale.text(title), &content)
+    bare(StatusCode::OK, title, &content)
 }
 
 async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
@@ -378,7 +343,7 @@ async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
     }
     if !words.is_empty() {
         context.call(ChangePassphrase::new().phrase(Secret::new(words)).next(Secret::new(sent.exact("p1")))).await?;
-        context.say_next(html! { span.best { (context.locale.say("page-passphrase-changed")) } });
+        context.say_next(succeeded("page-passphrase-changed"));
     }
-    Ok(go(&context.query.then()))
+    Ok(go(context.query.then()))
 }

@@ -2,7 +2,7 @@
 
 use allod_api::{ShowStatus, Text};
 use allod_messages::things::ME;
-use axum::{Router, response::Response, routing};
+use axum::{Router, routing};
 use futures::future::join_all;
 use maud::{Markup, html};
 
@@ -10,8 +10,8 @@ use super::companies::things_until;
 use crate::{
     asks::{NEEDS_SHOWN, all_asks, ask_items},
     framework::{
-        Field, Handover, Item, Lent, Locale, Page, PageContext, PageError, PageResult, Reader, Section, Tab, bdi,
-        company, frame, get, happened, own_details,
+        Field, Handover, Item, Lent, Page, PageContext, PageError, PageResult, Reader, Section, Tab, bdi, company,
+        frame, get, happened, own_details, parts::*,
     },
 };
 
@@ -44,19 +44,19 @@ async fn today(context: PageContext) -> PageResult {
     let (mut news, is_complete) = gather(&context).await;
     let pressing =
         usize::from(!doubts.0.is_empty()) + asks.len() + news.iter().filter(|item| item.rank.is_pressing()).count();
-    news.extend(ask_items(&context.locale, &asks));
+    news.extend(ask_items(&asks));
     news.sort_by_key(|item| item.rank);
     let is_alone = lent.grants.is_empty() && events.is_empty();
     let ways = if is_alone { ways(&context).await? } else { Markup::default() };
     let notes = context.section(Section::BelowNews).await?;
     if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
-        let screen = if has_address { what_now } else { begin };
-        return Ok(screen(&context, &first_name, &html! { (ways) (notes) }));
+        let ways = html! { (ways) (notes) };
+        let content = if has_address { what_now(&first_name, &ways) } else { begin(&context, &first_name, &ways) };
+        return Ok(context.screen(Tab::Today, "page-place-today", &content));
     }
-    let locale = &context.locale;
     let greeting = msg!(
         "page-today-title",
-        part = locale.part_of_day().to_owned(),
+        part = locale().part_of_day().to_owned(),
         name = bdi(&first_name),
         named = u64::from(!first_name.is_empty()),
         count = pressing,
@@ -67,61 +67,59 @@ async fn today(context: PageContext) -> PageResult {
     let (needs, others) = news.split_at(news.partition_point(|item| item.rank.is_pressing()));
     let first = html! {
         (doubts)
-        (listed(locale, needs, NEEDS_SHOWN))
-        (all_asks(locale, &asks))
+        (listed(needs, NEEDS_SHOWN))
+        (all_asks(&asks))
         @if pressing > 0 && !others.is_empty() {
-            h2 { (locale.say(msg!("page-today-also", count = others.len()))) }
+            h2 { (msg!("page-today-also", count = others.len())) }
         }
-        (listed(locale, others, NEEDS_SHOWN))
+        (listed(others, NEEDS_SHOWN))
         (notes)
         @if !is_complete {
-            p.soft { (locale.say("page-today-incomplete")) " " (locale.link("/", "page-look-again")) }
+            p.soft { (say("page-today-incomplete")) " " (link_to("/", "page-look-again")) }
         }
     };
     let content = html! {
-        div.top { p.soft { (locale.today()) } h1 { (locale.say(greeting)) } }
+        div.top { p.soft { (locale().today()) } h1 { (greeting) } }
         @if is_alone {
             (first)
-            @if is_complete { p.soft { (locale.say("page-today-nothing-else")) } }
+            @if is_complete { (aside("page-today-nothing-else")) }
             (ways)
         } @else {
             div.sides {
                 div.stack {
                     (first)
                     section.part {
-                        h2 { (locale.say("page-happened-short")) }
-                        @if events.is_empty() { p { (locale.say("page-happened-nothing")) } }
+                        (subheading("page-happened-short"))
+                        @if events.is_empty() { (paragraph("page-happened-nothing")) }
                         (happened::list(&events))
-                        p { (locale.link("/happened", "page-happened-title")) }
+                        (link_line("/happened", "page-happened-title"))
                     }
                 }
                 aside.part aria-labelledby="now" {
-                    h2 #now { (locale.say("page-who-has-what")) }
-                    @if holdings.is_empty() { p { (locale.say("page-companies-none")) } }
-                    ul.ledger {
-                        @for holding in holdings.iter().take(HOLDERS_SHOWN) {
-                            li { (company(&holding.peer)) span.small.soft { (things_until(locale, holding)) } }
-                        }
-                    }
+                    h2 #now { (say("page-who-has-what")) }
+                    @if holdings.is_empty() { (paragraph("page-companies-none")) }
+                    (ledger(holdings.iter().take(HOLDERS_SHOWN), |holding| html! {
+                        (company(&holding.peer)) span.small.soft { (things_until(holding)) }
+                    }))
                     @if holdings.len() > HOLDERS_SHOWN {
-                        p { (locale.link("/companies", msg!("page-all-companies", count = holdings.len()))) }
+                        (link_line("/companies", msg!("page-all-companies", count = holdings.len())))
                     }
-                    @if has_address && !holdings.is_empty() { p.small.soft { (locale.say("page-moving")) } }
+                    @if has_address && !holdings.is_empty() { p.small.soft { (say("page-moving")) } }
                 }
             }
         }
     };
-    Ok(context.screen(Tab::Today, &locale.text("page-place-today"), &content))
+    Ok(context.screen(Tab::Today, "page-place-today", &content))
 }
 
 /// Renders the first items, and folds the rest away.
-pub fn listed(locale: &Locale, items: &[Item], most: usize) -> Markup {
+pub fn listed(items: &[Item], most: usize) -> Markup {
     let (shown, rest) = items.split_at(items.len().min(most));
     html! {
         @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
         @if !rest.is_empty() {
             details {
-                summary { (locale.say(msg!("page-today-more", count = rest.len()))) }
+                summary { (msg!("page-today-more", count = rest.len())) }
                 ul.needs { @for item in rest { (item) } }
             }
         }
@@ -141,30 +139,28 @@ async fn gather(context: &PageContext) -> (Vec<Item>, bool) {
 }
 
 /// Renders Today for a new user. It asks for an address, which companies want most often.
-fn begin(context: &PageContext, name: &str, ways: &Markup) -> Response {
-    let locale = &context.locale;
-    let content = html! {
+fn begin(context: &PageContext, name: &str, ways: &Markup) -> Markup {
+    html! {
         div.top {
-            p.soft { (locale.today()) }
-            h1 { (locale.say(msg!("page-begin-title", name, named = u64::from(!name.is_empty())))) }
-            p.lead { (locale.say("page-begin-lead")) }
+            p.soft { (locale().today()) }
+            h1 { (msg!("page-begin-title", name, named = u64::from(!name.is_empty()))) }
+            (lead_line("page-begin-lead"))
         }
         form.part method="post" action=(context.to("/me")) {
-            (address_fields(locale, ["", "", ""]))
-            (locale.submit("page-begin-keep"))
+            (address_fields(["", "", ""]))
+            (submit("page-begin-keep"))
         }
-        section.part { h2 { (locale.say("page-begin-other")) } (ways) }
-    };
-    context.screen(Tab::Today, &locale.text("page-place-today"), &content)
+        section.part { (subheading("page-begin-other")) (ways) }
+    }
 }
 
 /// Renders the fields for street, postcode and city.
 #[must_use]
-pub fn address_fields(locale: &Locale, [street, postcode, city]: [&str; 3]) -> Markup {
+pub fn address_fields([street, postcode, city]: [&str; 3]) -> Markup {
     // Values are only given when a form comes back with something left out.
     let is_back = [street, postcode, city] != [""; 3];
     let field = |name, id, complete, value| {
-        Field { name, label: locale.say(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
+        Field { name, label: say(id), kind: "text", complete, value }.checked(is_back && value.is_empty())
     };
     html! {
         (field("street", "page-field-street", "address-line1", street))
@@ -175,28 +171,24 @@ pub fn address_fields(locale: &Locale, [street, postcode, city]: [&str; 3]) -> M
     }
 }
 
-fn what_now(context: &PageContext, name: &str, ways: &Markup) -> Response {
-    let locale = &context.locale;
-    let content = html! {
-        div.top {
-            h1 { (locale.say(msg!("page-now-title", name, named = u64::from(!name.is_empty())))) }
-        }
+fn what_now(name: &str, ways: &Markup) -> Markup {
+    html! {
+        (headline(msg!("page-now-title", name, named = u64::from(!name.is_empty()))))
         (ways)
-        p.soft { (locale.say("page-now-no-hurry")) }
-    };
-    context.screen(Tab::Today, &locale.text("page-place-today"), &content)
+        (aside("page-now-no-hurry"))
+    }
 }
 
 async fn ways(context: &PageContext) -> Result<Markup, PageError> {
     Ok(html! {
         ul.ledger {
             (context.section(Section::WaysToBegin).await?)
-            (way(&context.locale, "/connect", "page-now-connect", "page-now-connect-how"))
+            (way("/connect", "page-now-connect", "page-now-connect-how"))
         }
     })
 }
 
 /// Renders one way to begin: a link with its title, and a line that explains it.
-pub fn way(locale: &Locale, path: &str, title: &str, how: &str) -> Markup {
-    html! { li { h2.name { (locale.link(path, title)) } p { (locale.say(how)) } } }
+pub fn way(path: &str, title: impl Phrase, how: impl Phrase) -> Markup {
+    html! { li { h2.name { (link_to(path, title)) } (paragraph(how)) } }
 }

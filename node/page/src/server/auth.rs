@@ -14,7 +14,6 @@ use std::{
 };
 
 use allod_core::{failure::Failure, gate::Gate, lease::Lease};
-use allod_messages::locale::Locale;
 use axum::{
     extract::{Path, Request, State},
     http::{
@@ -36,6 +35,7 @@ use crate::framework::{
     context::IDLE_MAX,
     document::{bare, come_in_first},
     letters, locked,
+    parts::*,
 };
 
 /// The form that connects an assistant.
@@ -229,7 +229,7 @@ pub async fn guard(State(page): State<Page>, request: Request, next: Next) -> Re
             let (host, query) = (page.place().host(), request.uri().query().unwrap_or_default());
             Redirect::to(&format!("http://{host}/in/{}?launched=true&{query}", page.auth().ticket())).into_response()
         }
-        Verdict::Foreign => come_in_first(&page),
+        Verdict::Foreign => come_in_first(),
         Verdict::Ours => while_leased(&page, request, next).await,
     };
     let headers = response.headers_mut();
@@ -252,7 +252,7 @@ async fn while_leased(page: &Page, request: Request, next: Next) -> Response {
     let Some(lease) = lease else { return until_guarded(page, request, next).await };
     let method = request.method().clone();
     let answer = allod_client::lease::under(lease, &method, until_guarded(page, request, next)).await;
-    answer.unwrap_or_else(|failure| not_serving(page, &failure, &method))
+    answer.unwrap_or_else(|failure| not_serving(&failure, &method))
 }
 
 /// Runs the request, but aborts it if the first assistant is added meanwhile. A program could otherwise start a form
@@ -270,7 +270,7 @@ async fn until_guarded(page: &Page, request: Request, next: Next) -> Response {
 /// Handles a link from `allod open`. It starts a session, and redirects away from the ticket's address.
 pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Uri) -> Response {
     if !page.auth().take(&ticket) {
-        return come_in_first(&page);
+        return come_in_first();
     }
     let cookie = format!("{COOKIE_NAME}={}; Path=/; HttpOnly; SameSite=Strict", page.auth().begin());
     let query = FormData::of_query(&uri);
@@ -280,15 +280,13 @@ pub async fn enter(State(page): State<Page>, Path(ticket): Path<String>, uri: Ur
     }
     // Some browsers withhold a strict cookie on redirects that began at another host, so one of our pages makes the
     // last step.
-    let locale = Locale::new(page.lang());
-    let content = html! { h1 { "Allod" } p { a href=(path) { (locale.say("page-go-on")) } } };
+    let content = html! { h1 { "Allod" } (link_line(&path, "page-go-on")) };
     let headers = [(SET_COOKIE, cookie), (REFRESH, format!("0; url={path}"))];
-    (headers, bare(&locale, StatusCode::OK, "Allod", &content)).into_response()
+    (headers, bare(StatusCode::OK, "Allod".to_owned(), &content)).into_response()
 }
 
 /// Says why a node on PostgreSQL does not serve now.
-fn not_serving(page: &Page, failure: &Failure, method: &Method) -> Response {
-    let locale = page.locale();
+fn not_serving(failure: &Failure, method: &Method) -> Response {
     let id = match failure.id {
         "node-standby" => "page-standby",
         "node-database-awaited" => "page-database-awaited",
@@ -296,11 +294,11 @@ fn not_serving(page: &Page, failure: &Failure, method: &Method) -> Response {
     };
     let next = if allod_client::lease::is_of_lease(failure) { "page-trouble-safe" } else { "page-trouble-unsure" };
     let content = html! {
-        (locale.heading(id, format!("{id}-lead")))
-        @if !method.is_safe() { p { (locale.say(next)) } }
-        div.actions { a.button href=(if method.is_safe() { "" } else { "/" }) { (locale.say("page-try-now")) } }
+        (heading(id, say(format!("{id}-lead"))))
+        @if !method.is_safe() { (paragraph(next)) }
+        (action_to(if method.is_safe() { "" } else { "/" }, "page-try-now"))
     };
-    bare(&locale, StatusCode::SERVICE_UNAVAILABLE, &locale.text(id), &content)
+    bare(StatusCode::SERVICE_UNAVAILABLE, id, &content)
 }
 
 #[cfg(test)]

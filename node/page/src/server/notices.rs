@@ -21,7 +21,7 @@ use futures::future::join_all;
 use maud::Markup;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 
-use crate::framework::{Item, Locale, NEAR, Page, Rank, Reader, company_path, time};
+use crate::framework::{Item, NEAR, Page, Rank, Reader, company_path, parts::*, time};
 
 /// A company that asks again within this time gets no second notification.
 const QUIET: Duration = Duration::from_secs(10 * 60);
@@ -40,9 +40,10 @@ const PAUSE: Duration = Duration::from_secs(5);
 static OPEN: Semaphore = Semaphore::const_new(32);
 
 impl Page {
-    fn notify(&self, title: String, line: String, screen: String) {
+    fn notify(&self, title: impl Title, line: impl Title, screen: String) {
         let Ok(seat) = OPEN.try_acquire() else { return };
-        let (page, runtime, action) = (self.clone(), Handle::current(), Locale::new(self.lang()).text("page-open"));
+        let (title, line, action) = self.locale().sync_scope(|| (title.text(), line.text(), say_text("page-open")));
+        let (page, runtime) = (self.clone(), Handle::current());
         // Not a task of the runtime, which would wait for it when the node stops.
         let _ = std::thread::Builder::new().name("notification".to_owned()).spawn(move || {
             let shown = (0..TRIES).find_map(|tried| {
@@ -69,9 +70,7 @@ impl Page {
                 && !self.open_by_keyring().await
                 && unattended
             {
-                let locale = self.locale();
-                let [title, line] = ["page-locked-title", "page-notice-locked"].map(|id| locale.text(id));
-                self.notify(title, line, "/".to_owned());
+                self.notify("page-locked-title", "page-notice-locked", "/".to_owned());
             }
             self.tell_of_news().await;
         };
@@ -82,11 +81,11 @@ impl Page {
         let mut told = Told { weekly: self.place().told.clone(), ..Told::default() };
         loop {
             let reader = Reader::unattended(self);
-            let Ok(ending) = ending_loan(&reader).await else {
+            let Ok(ending) = self.locale().scope(ending_loan(&reader)).await else {
                 sleep(LOCKED_AGAIN).await;
                 continue;
             };
-            let answers = join_all(self.features().news(&reader)).await;
+            let answers = self.locale().scope(async { join_all(self.features().news(&reader)).await }).await;
             let is_complete = answers.iter().all(Result::is_ok);
             let items = answers.into_iter().flatten().flatten().chain(ending).collect();
             let (now, last) = (time_text::now(), self.place().reminded.as_deref().and_then(time_text::parse_rfc3339));
@@ -110,7 +109,7 @@ impl Page {
     async fn tell_of_asks(&self) {
         // An id that the node does not know makes it send all that it still has.
         let (mut last, mut told) = ("start".to_owned(), HashMap::<u64, Instant>::new());
-        let names = std::hash::RandomState::new();
+        let names = RandomState::new();
         loop {
             let mut events = self.client().watch(Some(&last)).await;
             while let Ok(events) = &mut events
@@ -119,7 +118,7 @@ impl Page {
                 last = event.id.unwrap_or(last);
                 let Ok(event) = serde_json::from_str::<EventJson>(&event.data) else { continue };
                 // Hashed, so that no name stays in memory when the node is locked.
-                let peer = std::hash::BuildHasher::hash_one(&names, &event.peer);
+                let peer = names.hash_one(&event.peer);
                 told.retain(|_, at| at.elapsed() < QUIET);
                 // The person waits for an assistant's next question, so an answer ends the quiet time.
                 if event.event == "answered" && self.auth().is_guarded() {
@@ -127,9 +126,7 @@ impl Page {
                 }
                 if event.event == "right_requested" && self.is_company() && !told.contains_key(&ANY_REQUEST) {
                     told.insert(ANY_REQUEST, Instant::now());
-                    let ids = ["customers-request-new", "customers-request-new-how"];
-                    let [title, line] = ids.map(|id| self.locale().text(id));
-                    self.notify(title, line, "/".to_owned());
+                    self.notify("customers-request-new", "customers-request-new-how", "/".to_owned());
                 }
                 // Anybody can scan a company's code, so its customers share one quiet time.
                 let peer = if self.is_company() { ANY_ASK } else { peer };
@@ -143,10 +140,9 @@ impl Page {
                     && ask.direction == AskWay::In
                 {
                     told.insert(peer, Instant::now());
-                    let locale = Locale::new(self.lang());
-                    let count = crate::asks::things(&locale, &ask, &[]).len();
-                    let title = locale.text(msg!("page-company-asks", peer = &ask.peer, count));
-                    self.notify(title, locale.text("page-notice-asks"), format!("/asks/{id}"));
+                    let count = self.locale().sync_scope(|| crate::asks::things(&ask, &[]).len());
+                    let title = msg!("page-company-asks", peer = &ask.peer, count);
+                    self.notify(title, "page-notice-asks", format!("/asks/{id}"));
                 }
             }
             sleep(PAUSE).await;
@@ -156,8 +152,8 @@ impl Page {
 
 /// The loan that ends next, if that is soon. Today shows the ends of loans elsewhere, so this is only a notification.
 async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
-    let (locale, now) = (&reader.locale, time_text::now());
-    if locale.for_company {
+    let now = time_text::now();
+    if locale().for_company {
         // This finds out whether the node is locked, without reading all grants.
         return reader.call(ListDownloads::new()).await.map(|_| None);
     }
@@ -165,9 +161,8 @@ async fn ending_loan(reader: &Reader) -> Result<Option<Item>, ClientError> {
     let active = grants.iter().filter(|grant| grant.state == GrantState::Active);
     let ends = active.filter_map(|grant| Some((time(&grant.until)?, &grant.peer)));
     Ok(ends.filter(|(end, _)| (now..now.after(NEAR)).contains(end)).min().map(|(end, peer)| {
-        let title = locale.text(msg!("page-notice-ends", peer, day = end));
         Item::new(Rank::Ends, Markup::default(), company_path(peer), Markup::default())
-            .notice(title, locale.text("page-notice-ends-then"))
+            .notice(msg!("page-notice-ends", peer, day = end), "page-notice-ends-then")
     }))
 }
 

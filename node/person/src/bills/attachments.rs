@@ -103,7 +103,7 @@ pub fn last_refused(api: &Api) -> Option<Timestamp> {
 ///
 /// # Errors
 /// Nothing can be stored or parsed now. No file causes an error by its content.
-pub async fn import(api: &Api, attachment: Attachment<'_>) -> Result<ImportOutcome, Failure> {
+pub async fn import(api: &Api, attachment: Attachment<'_>) -> Reply<ImportOutcome> {
     let Attachment { bytes, name, sender, arrived } = attachment;
     let (turn, name) = (api.kept::<ImportLock>(), name.to_owned());
     let mut held = turn.0.lock().await;
@@ -168,7 +168,7 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
         if !exists(&api, &waiting).await? {
             continue;
         }
-        let (fields, _) = api.run(command::Get::new(vec![Path::Record(waiting.clone())], None)).await?;
+        let fields = api.output(command::Get::new(vec![Path::Record(waiting.clone())], None)).await?;
         let named =
             |field: command::FieldView| Some((FieldName::parse(field.path.rsplit('/').next()?).ok()?, field.value));
         // The person may have imported the same file meanwhile, and corrected it.
@@ -181,15 +181,15 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
     Ok(AcceptedDocumentsJson { accepted })
 }
 
-async fn exists(api: &Api, record: &RecordPath) -> Result<bool, Failure> {
+async fn exists(api: &Api, record: &RecordPath) -> Reply<bool> {
     let record = record.to_string();
     with_index(api, move |index| index.text(&record, files::ORIGINAL).is_some()).await
 }
 
 /// The register's name of a sender, or `None` if the person took it off the list.
-async fn company(api: &Api, sender: &Sender) -> Result<Option<String>, Failure> {
+async fn company(api: &Api, sender: &Sender) -> Reply<Option<String>> {
     let sources = Sources::without_peers(api).await?;
-    let is_removed = |name: &&str| sources.books.corrections.about(&key(name)).is_some_and(|said| said.is_removed);
+    let is_removed = |name: &&str| sources.books.corrections.is_removed(&key(name));
     if [&sender.name, label(&sender.sender)].iter().any(is_removed) {
         return Ok(None);
     }
@@ -197,7 +197,7 @@ async fn company(api: &Api, sender: &Sender) -> Result<Option<String>, Failure> 
 }
 
 /// Writes a record as a part of the mail's import, and returns whether it is new.
-async fn write(api: &Api, item: ImportItem, mark: Option<u64>) -> Result<bool, Failure> {
+async fn write(api: &Api, item: ImportItem, mark: Option<u64>) -> Reply<bool> {
     let import = api.row::<SeenFiles>().await?.import.map(whole_id).transpose()?;
     let writing = Writing { name: SOURCE.to_owned(), import, dry_run: false, yes: false };
     let imported = writing.write(api, SOURCE, None, [item].into_iter().collect()).await?;
@@ -206,7 +206,7 @@ async fn write(api: &Api, item: ImportItem, mark: Option<u64>) -> Result<bool, F
     Ok(imported.new > 0)
 }
 
-async fn note(api: &Api, mark: Option<u64>, import: Option<String>) -> Result<(), Failure> {
+async fn note(api: &Api, mark: Option<u64>, import: Option<String>) -> Reply<()> {
     let change = move |seen: &mut SeenFiles| {
         seen.files.extend(mark);
         seen.files.drain(..seen.files.len().saturating_sub(SEEN_MAX));

@@ -4,11 +4,10 @@ use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS};
 use allod_app::{
     index::with_index,
     server::{
-        Api, bad_parameter,
+        Api, Reply, bad_parameter,
         input::{field_path, record_path},
     },
 };
-use allod_core::failure::Failure;
 use allod_protocol::{
     model::{
         path::Path,
@@ -25,7 +24,7 @@ use super::{
 use crate::companies::stored_record;
 
 /// Writes the corrected values in one step. An empty value removes its field.
-pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument) -> Result<(), Failure> {
+pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument) -> Reply<()> {
     let (record, mut values, mut emptied) = (document.record(), Vec::new(), Vec::new());
     for (name, text) in &correction.values {
         let known = DOCUMENT_FIELDS.into_iter().find(|(known, _)| known == name);
@@ -62,7 +61,7 @@ pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument
 }
 
 /// Marks a bill as paid, by this payment if one is named.
-pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> Result<(), Failure> {
+pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> Reply<()> {
     let by = match by {
         Some(by) => {
             let record = format!("transaction/{}", by.strip_prefix("transaction/").unwrap_or(&by));
@@ -76,7 +75,7 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> 
 }
 
 /// Takes back the person's mark, and rules out the payment that is shown.
-pub async fn mark_unpaid(api: &Api, bill: &ListedDocument) -> Result<(), Failure> {
+pub async fn mark_unpaid(api: &Api, bill: &ListedDocument) -> Reply<()> {
     if let Some(payment) = bill.json.paid_by.clone() {
         let id = bill.document.id.clone();
         api.change_row(move |confirmations: &mut Confirmations| confirmations.not_paid_by.extend([(id, payment)]))
@@ -91,7 +90,7 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument) -> Result<(), Failure
 }
 
 /// Vouches for a document's issuer and for the account that it names, or takes all of that back.
-pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Result<(), Failure> {
+pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Reply<()> {
     let (issuer, account) = (document.issuer(), document.account.clone());
     let change = move |confirmations: &mut Confirmations| match undo {
         true => confirmations.confirmed.retain(|(known, _)| *known != issuer),
@@ -101,7 +100,7 @@ pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Result<(), F
 }
 
 /// Removes a field, if the record has it.
-async fn remove(api: &Api, record: &str, name: &'static str) -> Result<(), Failure> {
+async fn remove(api: &Api, record: &str, name: &'static str) -> Reply<()> {
     let (path, record) = (Path::Field(field_path(&format!("{record}/{name}"))?), record.to_owned());
     if with_index(api, move |index| index.text(&record, name)).await?.is_some() {
         api.run(command::Remove { path }).await?;

@@ -4,12 +4,14 @@ use std::collections::BTreeSet;
 
 use allod_api::{ACCOUNT_SEPARATOR, DOCUMENT_KIND, ID_PREFIX, WAITING_DOCUMENT_KIND, is_shared_sender};
 use allod_app::server::rows::Row;
-use allod_core::finance::row::{Row as Record, label};
+use allod_core::finance::row::{Row as Record, compact, label};
 use allod_formats::import::mail::key;
 use allod_protocol::model::codec::Coded;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
+
+use crate::non_empty;
 
 pub const BILL: &str = "bill";
 pub const OTHER: &str = "other";
@@ -69,20 +71,21 @@ pub struct Document {
 impl Document {
     pub fn of(record: &Record, is_waiting: bool) -> Self {
         let text = |name: &str| record.label(name).to_owned();
-        let is_typed = |name: &str| record.cells.iter().any(|cell| cell.field == name && cell.is_typed);
+
         let mut guessed: Vec<String> = serde_json::from_str(record.text("guessed")).unwrap_or_default();
-        guessed.retain(|name| !is_typed(name) && !record.text(name).is_empty());
+        guessed.retain(|name| !record.is_typed(name) && !record.text(name).is_empty());
         // A giver writes each field of its gift, so these say nothing about a mail or about the person's word.
         let own = |name: &str| if record.is_given() { String::new() } else { text(name) };
         let (received, sender, original) = (own("received_at").parse().ok(), own("sender"), own("original"));
-        let is_by_hand = record.cells.iter().any(|cell| cell.is_typed) && (is_typed("iban") || text("iban").is_empty());
+        let is_by_hand =
+            record.cells.iter().any(|cell| cell.is_typed) && (record.is_typed("iban") || text("iban").is_empty());
         let origin = match received {
             Some(_) if sender.is_empty() => Origin::Unconfirmed,
             Some(_) => Origin::Mail(sender),
             None if original.is_empty() && !record.is_given() && is_by_hand => Origin::Typed,
             None => Origin::File,
         };
-        let or = |name: &str, other: &str| Some(text(name)).filter(|text| !text.is_empty()).unwrap_or(other.to_owned());
+        let or = |name: &str, other: &str| non_empty(record.label(name)).unwrap_or(other.to_owned());
         let accounts = record.text("iban").split(',').take(ACCOUNTS_MAX).map(|account| compact(label(account)));
         Self {
             id: record.id.clone(),
@@ -93,21 +96,21 @@ impl Document {
             title: or("title", &record.id),
             category: or("category", OTHER),
             company: text("company"),
-            is_company_typed: is_typed("company"),
+            is_company_typed: record.is_typed("company"),
             company_id: String::new(),
             author: text("author"),
-            date: text("date").parse().ok(),
-            due: text("due").parse().ok(),
-            is_due_typed: is_typed("due"),
-            amount: text("amount").parse().ok(),
-            payable: text("payable").parse().ok(),
+            date: record.parse("date"),
+            due: record.parse("due"),
+            is_due_typed: record.is_typed("due"),
+            amount: record.parse("amount"),
+            payable: record.parse("payable"),
             currency: text("currency"),
             reference: text("reference"),
             account: Vec::from_iter(accounts.filter(|account| !account.is_empty())).join(ACCOUNT_SEPARATOR),
             is_debited: record.text("direct_debit") == "true",
             guessed,
             paid_by: own("paid_by"),
-            bytes: text("bytes").parse().unwrap_or(0),
+            bytes: record.parse("bytes").unwrap_or(0),
             original,
         }
     }
@@ -158,11 +161,6 @@ impl Document {
             _ => format!("document {}", self.id),
         }
     }
-}
-
-/// An account number or a reference in capitals, without blanks and signs.
-pub fn compact(text: &str) -> String {
-    text.chars().filter(char::is_ascii_alphanumeric).map(|letter| letter.to_ascii_uppercase()).collect()
 }
 
 /// What the person confirmed and denied. It is not a record, so no file and no gift can add to it.

@@ -7,10 +7,11 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use allod_api::{BillWarning, is_shared_sender};
+use allod_core::finance::row::compact;
 use jiff::civil::Date;
 
 use super::{
-    document::{Confirmations, Document, OTHER, Origin, compact},
+    document::{Confirmations, Document, OTHER, Origin},
     payment_matching,
     payment_matching::{Debit, Evidence, Settlement, Standing},
 };

@@ -6,12 +6,18 @@ use std::{
 };
 
 use allod_api::{
-    ACCOUNT_SEPARATOR, BillState, DOCUMENT_KIND, DocumentJson, ID_PREFIX, SettlingPaymentJson, WAITING_DOCUMENT_KIND,
+    ACCOUNT_SEPARATOR, BillState, DOCUMENT_KIND, Day, DocumentJson, ID_PREFIX, PAYMENT_PREFIX, SettlingPaymentJson,
+    WAITING_DOCUMENT_KIND,
 };
-use allod_app::{index::with_index, server::Api};
+use allod_app::{
+    index::with_index,
+    server::{Api, Reply},
+};
 use allod_core::{
-    failure::Failure,
-    finance::{Books, Payment, days_between, row::Row},
+    finance::{
+        Books, Payment, days_between,
+        row::{Row, compact},
+    },
     index::Index,
 };
 use allod_formats::{
@@ -21,22 +27,24 @@ use allod_formats::{
     time_text,
 };
 use allod_protocol::model::refusal::Refusal;
-use jiff::{civil::Date, tz::TimeZone};
+use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::{
-    document::{BILL, Confirmations, Document, Origin, compact},
+    document::{BILL, Confirmations, Document, Origin},
     fraud_warnings,
     fraud_warnings::{PaymentHistory, Verdict},
     payment_matching::Debit,
 };
-use crate::companies::register::{Register, Sources};
+use crate::{
+    companies::register::{Register, Sources},
+    non_empty,
+};
 
 /// A bill whose due day is longer ago is no longer called due. Most were paid from a statement that Allod never saw.
 const DUE_FOR_DAYS: i64 = 60;
 /// The fewest characters of an id that name a document.
 const ID_MIN: usize = 4;
-const TRANSACTION: &str = "transaction/";
 
 /// A document, with all that is shown about it.
 pub struct ListedDocument {
@@ -46,13 +54,8 @@ pub struct ListedDocument {
     pub is_trusted: bool,
 }
 
-pub fn today(api: &Api) -> Date {
-    let millis = i64::try_from(api.now().as_millis()).unwrap_or_default();
-    TimeZone::system().to_datetime(jiff::Timestamp::from_millisecond(millis).unwrap_or_default()).date()
-}
-
 /// The documents in which each of these words begins a word, newest first.
-pub async fn read(api: &Api, words: &str) -> Result<Vec<ListedDocument>, Failure> {
+pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
     let words: Vec<String> = payee::key(words).split_whitespace().map(|word| format!(" {word}")).collect();
     let (mut documents, found) = with_index(api, move |index| {
         let (mut documents, mut found) = (Vec::new(), Vec::new());
@@ -69,7 +72,7 @@ pub async fn read(api: &Api, words: &str) -> Result<Vec<ListedDocument>, Failure
         return Ok(Vec::new());
     }
     let (sources, confirmations, today) =
-        (Sources::without_peers(api).await?, api.row::<Confirmations>().await?, today(api));
+        (Sources::without_peers(api).await?, api.row::<Confirmations>().await?, Day::of(api.now()).date());
     let judged = with_index(api, move |index| {
         let register = sources.join();
         let listed: Vec<bool> = documents.iter_mut().map(|document| name_company(document, &register)).collect();
@@ -99,7 +102,7 @@ pub async fn read(api: &Api, words: &str) -> Result<Vec<ListedDocument>, Failure
 }
 
 /// The document with this id, or the only one whose id begins like this.
-pub async fn one(api: &Api, id: &str) -> Result<ListedDocument, Failure> {
+pub async fn one(api: &Api, id: &str) -> Reply<ListedDocument> {
     let mut all = read(api, "").await?;
     let is_whole = all.iter().any(|one| one.document.id == id);
     all.retain(|one| one.document.id == id || !is_whole && id.len() >= ID_MIN && one.document.id.starts_with(id));
@@ -148,8 +151,8 @@ impl Payees {
     fn of(books: &Books, index: &Index) -> Self {
         let mut payees: HashMap<String, HashMap<String, Date>> = HashMap::new();
         for payment in own(books) {
-            let accounts = payees.entry(payee_of(payment).to_owned()).or_default();
-            let account = index.text(&format!("{TRANSACTION}{}", payment.record), "counterparty_account");
+            let accounts = payees.entry(payment.payee_name().to_owned()).or_default();
+            let account = index.text(&payment.path(), "counterparty_account");
             if let Some(account) = account.map(|account| compact(&account)).filter(|account| !account.is_empty()) {
                 accounts.entry(account).or_insert(payment.day);
             }
@@ -162,13 +165,9 @@ impl Payees {
 struct PaidFrom(HashSet<String>);
 
 fn own_accounts(books: &Books, index: &Index) -> HashSet<String> {
-    let account = |payment: &Payment| index.text(&format!("{TRANSACTION}{}", payment.record), "account");
+    let account = |payment: &Payment| index.text(&payment.path(), "account");
     let paid_from = books.derived(|books| PaidFrom(own(books).filter_map(account).collect()));
     paid_from.0.iter().chain(&index.text("contact/me", "iban")).map(|account| compact(account)).collect()
-}
-
-fn payee_of(payment: &Payment) -> &str {
-    payment.payee.as_ref().map_or("", |payee| &payee.name)
 }
 
 fn paid(documents: &[Document], books: &Books, register: &Register, index: &Index) -> PaymentHistory {
@@ -194,9 +193,9 @@ fn paid(documents: &[Document], books: &Books, register: &Register, index: &Inde
         }
     }
     let amounts: HashSet<Decimal> = documents.iter().filter_map(Document::owed).collect();
-    let named: HashSet<&str> = documents.iter().filter_map(|one| one.paid_by.strip_prefix(TRANSACTION)).collect();
+    let named: HashSet<&str> = documents.iter().filter_map(|one| one.paid_by.strip_prefix(PAYMENT_PREFIX)).collect();
     let debit = |payment: &Payment| {
-        let record = format!("{TRANSACTION}{}", payment.record);
+        let record = payment.path();
         let texts = ["counterparty", "counterparty_account", "description", "reference"];
         let account = compact(&index.text(&record, "counterparty_account").unwrap_or_default());
         let is_comparable = account.starts_with(char::is_alphabetic) && payment.means != Some(Means::DirectDebit);
@@ -209,8 +208,8 @@ fn paid(documents: &[Document], books: &Books, register: &Register, index: &Inde
             day: payment.day,
             amount: payment.amount,
             currency: payment.currency.to_string(),
-            payee: payee_of(payment).to_owned(),
-            company_id: company(payee_of(payment)).unwrap_or_default(),
+            payee: payment.payee_name().to_owned(),
+            company_id: company(payment.payee_name()).unwrap_or_default(),
         }
     };
     let wanted = own(books).filter(|payment| amounts.contains(&payment.amount) || named.contains(&*payment.record));
@@ -240,27 +239,26 @@ fn describe(
     let mut guessed = document.guessed.clone();
     guessed.retain(|name| !(name == "amount" && is_settled && settlement.map(|by| by.debit.amount) == document.amount));
     guessed.extend(settlement.filter(|settlement| settlement.is_guess).map(|_| "paid_by".to_owned()));
-    let some = |text: &String| Some(text.clone()).filter(|text| !text.is_empty());
-    let millis = document.received.and_then(|at| u64::try_from(at.as_millisecond()).ok());
+
     DocumentJson {
         document: document.record(),
         title: document.title.clone(),
         category: document.category.clone(),
-        company: some(&document.company),
-        company_id: some(&document.company_id).filter(|_| is_listed),
-        author: some(&document.author),
-        sender_host: Some(document.host.clone()).filter(|host| !host.is_empty()),
+        company: non_empty(&document.company),
+        company_id: non_empty(&document.company_id).filter(|_| is_listed),
+        author: non_empty(&document.author),
+        sender_host: non_empty(&document.host),
         sender: if let Origin::Mail(sender) = &document.origin { Some(sender.clone()) } else { None },
-        received: millis.map(|millis| time_text::rfc3339(allod_protocol::model::time::Timestamp::from_millis(millis))),
+        received: document.received.and_then(time_text::from_jiff).map(time_text::rfc3339),
         date: document.date.map(|date| date.to_string()),
         due: due.map(|due| due.to_string()),
         due_withheld: due != document.due,
         amount: document.amount.map(with_cents),
         payable: document.payable.map(with_cents),
-        currency: some(&document.currency),
+        currency: non_empty(&document.currency),
         warnings,
-        reference: some(&document.reference),
-        iban: some(&document.account),
+        reference: non_empty(&document.reference),
+        iban: non_empty(&document.account),
         direct_debit: document.is_debited,
         guessed,
         state,
@@ -271,7 +269,7 @@ fn describe(
         confirmed: confirmations.knows(&document.issuer()),
         waiting: document.is_waiting,
         bytes: document.bytes,
-        original: some(&document.original),
+        original: non_empty(&document.original),
     }
 }
 

@@ -2,11 +2,11 @@
 
 use std::collections::{HashMap, HashSet};
 
-use allod_core::finance::days_between;
+use allod_core::finance::{days_between, row::compact};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::document::{Confirmations, Document, compact};
+use super::document::{Confirmations, Document};
 
 /// A card is often charged a few days before the bill is written.
 const EARLY_DAYS: i64 = 5;

@@ -1,11 +1,11 @@
 //! Routes under `/v1/documents`, which list, correct and confirm documents.
 
 use allod_api::{
-    BillState, ConfirmDocument, CorrectDocument, DOCUMENT_NEW_DAYS, DocumentJson, ID_PREFIX, Items, ListDocuments,
+    BillState, ConfirmDocument, CorrectDocument, DOCUMENT_NEW_DAYS, Day, DocumentJson, ID_PREFIX, Items, ListDocuments,
     PayDocument, ShowDocument,
 };
 use allod_app::server::{Api, Reply, Routes};
-use allod_core::{failure::Failure, finance::days_between};
+use allod_core::finance::days_between;
 use allod_formats::import::mail::{key, short_key};
 use allod_protocol::model::refusal::Code;
 
@@ -17,7 +17,7 @@ pub fn routes() -> Routes {
 }
 
 async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<DocumentJson>> {
-    let (is_due, is_current, today) = (request.due, request.current, listing::today(&api));
+    let (is_due, is_current, today) = (request.due, request.current, Day::of(api.now()).date());
     let mut all = listing::read(&api, &request.q.unwrap_or_default()).await?;
     if let Some(who) = request.company {
         let ids = company_ids(&api, &who, &all).await?;
@@ -27,10 +27,10 @@ async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<Documen
         let is_new = document.received_on().is_some_and(|day| days_between(day, today) <= DOCUMENT_NEW_DAYS);
         json.state == BillState::Due || !is_due && (!is_current || is_new || document.is_waiting)
     });
-    Ok(Items::all(all.into_iter().map(|one| one.json).collect::<Vec<_>>()))
+    Ok(all.into_iter().map(|one| one.json).collect())
 }
 
-async fn company_ids(api: &Api, who: &str, all: &[ListedDocument]) -> Result<Vec<String>, Failure> {
+async fn company_ids(api: &Api, who: &str, all: &[ListedDocument]) -> Reply<Vec<String>> {
     let sellers = [key(who), short_key(who)].map(|name| format!("{ID_PREFIX}{name}"));
     match Register::find(api, who).await {
         Ok(entry) => Ok(entry.ids().collect()),

@@ -5,12 +5,15 @@
 
 use std::{
     collections::{BTreeMap, VecDeque},
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex},
 };
 
-use allod_core::market::{
-    client::{Client, MarketError},
-    json::{BoardPage, PAGE_MAX},
+use allod_core::{
+    market::{
+        client::{Client, MarketError},
+        json::{BoardPage, PAGE_MAX},
+    },
+    system::locked,
 };
 use allod_protocol::{
     model::{
@@ -44,7 +47,7 @@ pub enum Extent {
 
 impl Boards {
     pub fn forget(&self) {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner).clear();
+        locked(&self.0).clear();
     }
 
     /// Reads what is new on a board. What was read before a failure is kept.
@@ -85,16 +88,16 @@ impl Boards {
 
     /// The offers that are cached of a board. Some may have ended.
     pub async fn offers(&self, market: &MarketUrl, board: &Board) -> Vec<Arc<SignedOffer>> {
-        let found = {
-            let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-            all.iter().find(|entry| (&entry.0, &entry.1) == (market, board)).map(|entry| Arc::clone(&entry.2))
-        };
+        let found = locked(&self.0)
+            .iter()
+            .find(|entry| (&entry.0, &entry.1) == (market, board))
+            .map(|entry| Arc::clone(&entry.2));
         let Some(shared) = found else { return Vec::new() };
         shared.lock().await.offers.values().map(|(offer, _)| Arc::clone(offer)).collect()
     }
 
     fn entry(&self, market: &MarketUrl, board: &Board) -> Shared {
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut all = locked(&self.0);
         let place = all.iter().position(|entry| (&entry.0, &entry.1) == (market, board));
         let shared = place.and_then(|place| all.remove(place)).map(|entry| entry.2).unwrap_or_default();
         all.push_front((market.clone(), board.clone(), Arc::clone(&shared)));

@@ -2,16 +2,13 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use allod_api::{ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time};
+use allod_api::{ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time, to_texts};
 use allod_app::{
     computed,
     markets::ours::WAIT_MAX,
-    server::{Api, input::field_path, internal},
+    server::{Api, Reply, input::field_path, internal},
 };
-use allod_core::{
-    domain_file,
-    failure::{Failure, NodeRefusal},
-};
+use allod_core::{domain_file, failure::NodeRefusal};
 use allod_formats::{text::registered_domain, time_text::now};
 use allod_protocol::{
     exchanges::{
@@ -36,7 +33,6 @@ use allod_protocol::{
     wire::post::SignedOffer,
 };
 use futures::future::try_join_all;
-use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::{
@@ -65,12 +61,12 @@ fn can_choose(wish: &WishView) -> bool {
 }
 
 /// The offer whose id begins like this, and its wish. Markets are asked only if it is not here, as after a restart.
-async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Result<(WishView, FoundOffer), Failure> {
+async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishView, FoundOffer)> {
     let missing = || Refusal::NoSuchOffer { id: beginning.chars().take(64).collect() };
     OfferId::beginning(beginning).ok_or_else(missing)?;
     let wishes = match wish {
-        Some(id) => vec![api.run(Show(id)).await?.0],
-        None => api.run(wishes::List).await?.0,
+        Some(id) => vec![api.output(Show(id)).await?],
+        None => api.output(wishes::List).await?,
     };
     let fits = |found: &FoundOffer| found.view.id.long().starts_with(beginning);
     let mut fitting = Vec::new();
@@ -113,7 +109,7 @@ fn to_choose(
     found: &FoundOffer,
     request: &ChoiceRequest,
     shunned: Vec<MarketUrl>,
-) -> Result<ChooseOffer, Failure> {
+) -> Reply<ChooseOffer> {
     let board = |signed: &SignedOffer| Picked::Board(Box::new(signed.clone()));
     let offer = found.signed.as_deref().map_or(Picked::Held(found.view.id), board);
     let paths = |only: &Vec<String>| only.iter().map(|path| field_path(path)).collect::<Result<Vec<_>, _>>();
@@ -127,13 +123,13 @@ fn to_choose(
     Ok(ChooseOffer { wish, offer, only, terms: request.terms.clone(), shunned })
 }
 
-async fn values(api: &Api, lends: &[FieldPath]) -> Result<Vec<FieldJson>, Failure> {
+async fn values(api: &Api, lends: &[FieldPath]) -> Reply<Vec<FieldJson>> {
     if lends.is_empty() {
         return Ok(Vec::new());
     }
     let selectors = Vec::from_iter(lends.iter().cloned().map(Selector::Field));
     let preview = command::Preview { peer: None, selectors: selectors.clone(), missing: Missing::Skipped };
-    let (mut views, _) = api.run(preview).await?;
+    let mut views = api.output(preview).await?;
     computed::preview(api, &selectors, Missing::Skipped, &mut views).await?;
     Ok(views.into_iter().map(Into::into).collect())
 }
@@ -150,9 +146,9 @@ fn claim(origin: &Origin) -> Option<Claim> {
 }
 
 /// The markets of the user and of the seller that are run by another connected company.
-async fn shunned(api: &Api, origin: &Origin) -> Result<Vec<(MarketUrl, MarketUseJson)>, Failure> {
+async fn shunned(api: &Api, origin: &Origin) -> Reply<Vec<(MarketUrl, MarketUseJson)>> {
     let Origin::Market { seller, markets } = origin else { return Ok(Vec::new()) };
-    let ((ours, _), (peers, _)) = (api.run(Markets::List).await?, api.run(command::Peers {}).await?);
+    let (ours, peers) = (api.output(Markets::List).await?, api.output(command::Peers {}).await?);
     let all = BTreeSet::from_iter(ours.into_iter().map(|market| market.url).chain(markets.iter().cloned()));
     let others = all.iter().filter(|url| registered_domain(url.host()) != registered_domain(&seller.domain));
     let each = others.map(|url| (url.clone(), views::market_use(&peers, url)));
@@ -160,13 +156,13 @@ async fn shunned(api: &Api, origin: &Origin) -> Result<Vec<(MarketUrl, MarketUse
 }
 
 /// Runs all local checks. Nothing is sent or stored.
-pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<ChoicePreview, Failure> {
+pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoicePreview> {
     let (wish, found) = find(api, id, request.wish.clone()).await?;
     let (view, id) = (&found.view, found.view.id.long());
     let mut watched = shunned(api, &view.origin).await?;
     let choice = || to_choose(wish.id, &found, request, watched.iter().map(|(url, _)| url.clone()).collect());
     let (planned, choice) = (wishes::Preview(choice()?), choice()?);
-    let (Plan { lends, terms, takes_terms, route }, _) = api.run(planned).await?;
+    let Plan { lends, terms, takes_terms, route } = api.output(planned).await?;
     let others = fetch_offers(api, &wish, Contact::Nobody).await?.offers;
     let is_metered = is_metered(others.iter().filter(|other| !other.has_ended()).map(|other| &other.view));
     let (mut offer, _) = Ranker::of(api, &wish).await?.judge(view, is_metered);
@@ -176,13 +172,13 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Cho
     offer.takes_terms = Some(takes_terms);
     watched.retain(|(url, _)| route.ours.contains(url) || route.theirs.contains(url));
     let (values, claim) = (values(api, &lends).await?, claim(&view.origin));
-    let markets = Vec::from_iter(route.theirs.iter().map(ToString::to_string));
+    let markets = to_texts(&route.theirs);
     let those = |is: &dyn Fn(&FieldPath) -> bool| lends.iter().filter(|path| is(path)).map(FieldPath::text).collect();
     let mut json = ChoicePreviewJson {
         wish: wish.id.long(),
         reveals: offer.requires.iter().filter(|one| is_delicate(&one.answer)).cloned().collect(),
         offer,
-        introduced_as: if markets.is_empty() { None } else { Some(api.run(command::Status {}).await?.0.name) },
+        introduced_as: if markets.is_empty() { None } else { Some(api.output(command::Status {}).await?.name) },
         missing: those(&|path| values.iter().all(|field| field.path != path.text())),
         delicate: those(&|path| Selector::Field(path.clone()).is_delicate()),
         values,
@@ -195,13 +191,13 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Cho
         digest: String::new(),
     };
     let values = Vec::from_iter(json.values.iter().map(|field| (&field.path, &field.value)));
-    let shown = json!([id, values, json.introduced_as, json.clauses, json.site, json.markets, json.watched]);
+    let shown = (id, values, &json.introduced_as, &json.clauses, &json.site, &json.markets, &json.watched);
     json.digest = views::digest(&shown);
     Ok(ChoicePreview { wish, found, choice, lends, claim, json })
 }
 
 /// Refuses unless the user has seen and allowed everything that would be sent.
-fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Result<(), Failure> {
+fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Reply<()> {
     if request.digest.as_ref().is_some_and(|seen| *seen != preview.digest) {
         return Err(NodeRefusal::PreviewChanged {}.into());
     }
@@ -216,7 +212,7 @@ fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Result
 }
 
 /// Makes the choice, and waits at most [`WAIT_MAX`] for the loan.
-pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Result<ChoiceJson, Failure> {
+pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<ChoiceJson> {
     let seen = preview(api, id, request).await?;
     check_consent(&seen.json, request)?;
     let ChoicePreview { wish, found, claim, json, .. } = seen;
@@ -247,10 +243,10 @@ pub async fn accept(api: &Api, id: &str, request: &ChoiceRequest) -> Result<Choi
     Ok(choice)
 }
 
-async fn outcome(api: &Api, id: IntentId, end: Instant) -> Result<ChoiceJson, Failure> {
+async fn outcome(api: &Api, id: IntentId, end: Instant) -> Reply<ChoiceJson> {
     market_sync::run_now(api, id, end).await?;
     loop {
-        let (wish, _) = api.run(Show(id.long())).await?;
+        let wish = api.output(Show(id.long())).await?;
         let state = wish.deal.as_ref().map(|deal| deal.state.clone());
         if state.as_ref().is_some_and(DealState::is_waiting) && Instant::now() < end {
             sleep(LOOK_EVERY).await;

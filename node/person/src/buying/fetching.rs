@@ -3,8 +3,11 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::MarketUseJson;
-use allod_app::{markets::ours::WAIT_MAX, server::Api};
-use allod_core::{failure::Failure, market::client::Client};
+use allod_app::{
+    markets::ours::WAIT_MAX,
+    server::{Api, Reply},
+};
+use allod_core::market::client::Client;
 use allod_formats::time_text::now;
 use allod_messages::quotable;
 use allod_protocol::{
@@ -12,7 +15,6 @@ use allod_protocol::{
     model::{
         market::{Board, BoardKind, MarketUrl},
         path::FieldPath,
-        refusal::Code,
     },
     step::command,
     wire::post::SignedOffer,
@@ -72,7 +74,7 @@ pub fn is_open(wish: &WishView) -> bool {
 }
 
 /// Waits for markets for at most [`WAIT_MAX`]. None is contacted for a wish that has ended.
-pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Result<FetchedOffers, Failure> {
+pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Reply<FetchedOffers> {
     let board = wish.area.as_ref().filter(|_| is_open(wish)).map(|at| Board::of(BoardKind::Offers, wish.category, at));
     let (mut markets, mut signed) = (Vec::new(), Vec::new());
     if let Some(board) = board {
@@ -87,12 +89,12 @@ pub async fn fetch_offers(api: &Api, wish: &WishView, contact: Contact) -> Resul
             }
         }
     }
-    let (held, _) = api.run(Offers(wish.id.long())).await?;
+    let held = api.output(Offers(wish.id.long())).await?;
     let mut offers = Vec::from_iter(held.into_iter().map(|view| FoundOffer { view, signed: None }));
     offers.extend(viewed(api, wish, signed).await?);
     let mut offers = choosable(api, newest(offers)).await?;
 
-    let ((blocked, _), before) = (api.run(Blocked::List).await?, offers.len());
+    let (blocked, before) = (api.output(Blocked::List).await?, offers.len());
     offers.retain(|one| one.signed.as_ref().is_none_or(|signed| !Blocked::covers(&blocked, &signed.seller.domain)));
     Ok(FetchedOffers { blocked: (before - offers.len()) as u64, offers, markets })
 }
@@ -109,9 +111,9 @@ fn can_be_called(market: &MarketUrl, ours: &[String]) -> bool {
 }
 
 /// Leaves out the offers of others that could never be chosen.
-async fn choosable(api: &Api, mut offers: Vec<FoundOffer>) -> Result<Vec<FoundOffer>, Failure> {
+async fn choosable(api: &Api, mut offers: Vec<FoundOffer>) -> Reply<Vec<FoundOffer>> {
     let ours = Vec::from_iter(views::markets(api).await?.into_iter().map(|(usage, _)| usage.market));
-    let (peers, _) = api.run(command::Peers {}).await?;
+    let peers = api.output(command::Peers {}).await?;
     let connected = Vec::from_iter(peers.into_iter().filter_map(|peer| peer.domain).map(|domain| domain.key));
     offers.retain(|one| {
         let is_lendable = one.view.offer.asks.iter().all(can_be_asked);
@@ -128,12 +130,7 @@ async fn choosable(api: &Api, mut offers: Vec<FoundOffer>) -> Result<Vec<FoundOf
 }
 
 /// Reads the board and the wish's box at each market, and notes what went wrong.
-async fn ask(
-    api: &Api,
-    wish: &WishView,
-    board: &Board,
-    ours: &mut [(MarketUseJson, Option<Client>)],
-) -> Result<(), Failure> {
+async fn ask(api: &Api, wish: &WishView, board: &Board, ours: &mut [(MarketUseJson, Option<Client>)]) -> Reply<()> {
     let (boards, end) = (api.kept::<Boards>(), Instant::now() + WAIT_MAX);
     let mut asked = Vec::from_iter(ours.iter_mut().filter_map(|(usage, client)| Some((usage, client.as_ref()?))));
     let reads = join_all(asked.iter().map(|(_, client)| boards.read(client, board, now(), end)));
@@ -151,7 +148,7 @@ async fn ask(
 }
 
 /// The offers of boards that can be had in the wish's area. None takes terms that the user has removed.
-async fn viewed(api: &Api, wish: &WishView, signed: Vec<Arc<SignedOffer>>) -> Result<Vec<FoundOffer>, Failure> {
+async fn viewed(api: &Api, wish: &WishView, signed: Vec<Arc<SignedOffer>>) -> Reply<Vec<FoundOffer>> {
     let (mut found, mut terms) = (Vec::new(), BTreeMap::new());
     for signed in signed {
         if !signed.offer.areas.iter().any(|there| wish.area.as_ref().is_some_and(|here| here.overlaps(there))) {
@@ -161,10 +158,7 @@ async fn viewed(api: &Api, wish: &WishView, signed: Vec<Arc<SignedOffer>>) -> Re
         let purpose = &signed.offer.purpose;
         let name = Some(purpose.as_str().to_owned()).filter(|_| purpose.is_known());
         if !terms.contains_key(&name) {
-            let set = match api.run(TermsFor { named: wish.terms.clone(), purpose: purpose.clone() }).await {
-                Err(failure) if failure.code == Code::NotFound => None,
-                set => Some(set?.0),
-            };
+            let set = api.find(TermsFor { named: wish.terms.clone(), purpose: purpose.clone() }).await?;
             terms.insert(name.clone(), set);
         }
         found.push(FoundOffer { view: OfferView::of_board(&signed, terms[&name].as_ref()), signed: Some(signed) });

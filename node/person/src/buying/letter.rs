@@ -3,15 +3,14 @@
 //! It has the same content as a published wish, and adds the user's name and one way to answer.
 
 use allod_api::{Letter, Who, WishPreviewJson};
-use allod_app::server::Api;
-use allod_core::failure::Failure;
+use allod_app::server::{Api, Reply};
 use allod_messages::{Lang, Messages, buying, letter_format::long_date};
 use jiff::civil::Date;
 
 use crate::letters::terms::addressed;
 
 /// Composes the letter, with the clauses of the user's terms if it has any.
-pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) -> Result<Letter, Failure> {
+pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) -> Reply<Letter> {
     let messages = Messages::of(lang);
     let day = wish.last_day.parse::<Date>().map(|day| long_date(day, lang)).unwrap_or_default();
     let facts = facts!(category = buying::category(lang, &wish.category), day);

@@ -11,14 +11,14 @@ use std::{
 
 use allod_app::{
     markets,
-    server::{Api, locked},
+    server::{Api, Reply},
 };
 use allod_core::{
-    failure::Failure,
     market::{
         client::{Client, MarketError},
         json::{Item, PAGE_MAX, ProblemCode, is_cursor},
     },
+    system::locked,
 };
 use allod_formats::time_text::now;
 use allod_protocol::{
@@ -72,8 +72,8 @@ enum Work {
 type Key = (IntentId, MarketUrl, Work);
 
 impl Job {
-    async fn all(api: &Api) -> Result<Vec<Self>, Failure> {
-        let ((boxes, choices), _) = api.run(Errands).await?;
+    async fn all(api: &Api) -> Reply<Vec<Self>> {
+        let (boxes, choices) = api.output(Errands).await?;
         Ok(choices.into_iter().map(Self::Choice).chain(boxes.into_iter().map(Self::Box)).collect())
     }
 
@@ -174,7 +174,7 @@ pub fn problem(error: &MarketError) -> &'static str {
 
 /// Runs the jobs that are due, until the node stops.
 pub async fn keep_running(api: Api) {
-    let (schedule, events, mut stopping) = (api.kept::<Schedule>(), api.event_buffer(), api.stopping());
+    let (schedule, events) = (api.kept::<Schedule>(), api.event_buffer());
     let running = async {
         loop {
             let (mut changes, seen) = (markets::ours::changes(&api), events.newest());
@@ -200,14 +200,11 @@ pub async fn keep_running(api: Api) {
             }
         }
     };
-    tokio::select! {
-        () = running => {}
-        _ = stopping.wait_for(|stopping| *stopping) => {}
-    }
+    api.until_stopped(running).await;
 }
 
 /// Returns how long nothing more is due.
-async fn run_due(api: &Api) -> Result<Duration, Failure> {
+async fn run_due(api: &Api) -> Reply<Duration> {
     let (schedule, jobs) = (api.kept::<Schedule>(), Job::all(api).await?);
     schedule.keep(&jobs);
     let due = jobs.iter().filter(|job| schedule.wait(job).is_zero());
@@ -216,12 +213,12 @@ async fn run_due(api: &Api) -> Result<Duration, Failure> {
         return Ok(jobs.iter().map(|job| schedule.wait(job)).fold(WAIT_MAX, Duration::min));
     }
     let visits = markets.iter().map(|market| async { visit(api, market, None, schedule.turn(market).await).await });
-    join_all(visits).await.into_iter().collect::<Result<(), Failure>>()?;
+    join_all(visits).await.into_iter().collect::<Reply<()>>()?;
     Ok(Duration::ZERO)
 }
 
 /// Runs the jobs of one wish now, and waits for them until `end`. Returns the markets that took longer.
-pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Result<Vec<MarketUrl>, Failure> {
+pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Reply<Vec<MarketUrl>> {
     let (schedule, keys) = (api.kept::<Schedule>(), Job::all(api).await?.into_iter().map(|job| job.key()));
     let markets: BTreeSet<MarketUrl> = keys.filter(|key| key.0 == wish).map(|key| key.1).collect();
     let visit_one = |market: MarketUrl| {
@@ -246,9 +243,9 @@ pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Result<Vec<Mark
 }
 
 /// Takes back a wish that every market refused, so that it is not posted after its failure was reported.
-pub async fn unpublish(api: &Api, wish: IntentId, end: Instant) -> Result<(), Failure> {
+pub async fn unpublish(api: &Api, wish: IntentId, end: Instant) -> Reply<()> {
     let schedule = api.kept::<Schedule>();
-    for one in api.run(Errands).await?.0.0.into_iter().filter(|one| one.wish == wish) {
+    for one in api.output(Errands).await?.0.into_iter().filter(|one| one.wish == wish) {
         let _turn = schedule.turn(&one.market.url).await;
         api.run(Report::Closed(wish, one.market.url.clone())).await?;
         // An empty box that stays open harms nobody, and ends by itself.
@@ -258,7 +255,7 @@ pub async fn unpublish(api: &Api, wish: IntentId, end: Instant) -> Result<(), Fa
 }
 
 /// Runs all jobs of one wish at a market, or else those that are due there.
-async fn visit(api: &Api, market: &MarketUrl, wish: Option<IntentId>, _: OwnedMutexGuard<()>) -> Result<(), Failure> {
+async fn visit(api: &Api, market: &MarketUrl, wish: Option<IntentId>, _: OwnedMutexGuard<()>) -> Reply<()> {
     let (schedule, mut is_silent) = (api.kept::<Schedule>(), false);
     for job in Job::all(api).await? {
         let key = job.key();
@@ -273,7 +270,7 @@ async fn visit(api: &Api, market: &MarketUrl, wish: Option<IntentId>, _: OwnedMu
 }
 
 /// What the market answered, unless the engine failed.
-type Outcome = Result<Result<(), MarketError>, Failure>;
+type Outcome = Reply<Result<(), MarketError>>;
 
 async fn run(api: &Api, job: &Job) -> Outcome {
     let (client, (wish, market, _)) = (api.markets().get(job.market()), job.key());

@@ -4,9 +4,9 @@ use allod_api::{MarketUseJson, TellRequest, WishChannel, WishJson, WishPreviewJs
 use allod_app::{
     computed,
     markets::ours::WAIT_MAX,
-    server::{Api, bad_parameter},
+    server::{Api, Reply, bad_parameter},
 };
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::failure::NodeRefusal;
 use allod_formats::time_text::known_time;
 use allod_messages::Lang;
 use allod_protocol::{
@@ -23,7 +23,6 @@ use allod_protocol::{
     step::command::WithAnswers,
     wire::post::Need,
 };
-use serde_json::json;
 use tokio::time::Instant;
 
 use super::{
@@ -32,7 +31,7 @@ use super::{
     ranking::scalar,
     views,
 };
-use crate::companies::lookup;
+use crate::{companies::lookup, non_empty};
 
 /// What would be sent, as the engine takes it and as the user sees it.
 pub struct WishPreview {
@@ -45,7 +44,7 @@ pub struct WishPreview {
 }
 
 /// The named answers, with the values that would leave. None is fixed yet.
-async fn tells(api: &Api, paths: &[String]) -> Result<MonthlyAnswers, Failure> {
+async fn tells(api: &Api, paths: &[String]) -> Reply<MonthlyAnswers> {
     let mut selectors = Vec::new();
     for path in paths {
         match ComputedAnswer::parse(path) {
@@ -60,8 +59,8 @@ async fn tells(api: &Api, paths: &[String]) -> Result<MonthlyAnswers, Failure> {
 }
 
 /// Runs all local checks. Nothing is sent or stored.
-pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<WishPreview, Failure> {
-    let (wish, _) = api.run(Show(id)).await?;
+pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<WishPreview> {
+    let wish = api.output(Show(id)).await?;
     let (answers, says) = (tells(api, &request.tell).await?, request.say.clone().unwrap_or_default());
     let draft = |peer| Draft { wish: wish.id.long(), peer, tells: answers.values.clone(), says: says.clone() };
     let company = match &request.who {
@@ -69,14 +68,14 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Wis
         None => None,
     };
     let mut peer = company.as_ref().and_then(|company| company.peer.clone());
-    let drafted = match api.run(draft(peer.clone())).await {
+    let drafted = match api.output(draft(peer.clone())).await {
         Err(failure) if needs_letter(failure.id) => {
             peer = None;
-            api.run(draft(None)).await
+            api.output(draft(None)).await
         }
         drafted => drafted,
     };
-    let (need, _) = match drafted {
+    let need = match drafted {
         Err(failure) if failure.id == "text-too-long" => return Err(views::misuse("text-too-long", failure)),
         drafted => drafted?,
     };
@@ -86,12 +85,12 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Wis
         area: need.area.to_string(),
         last_day: known_time(need.until().before(std::time::Duration::from_secs(1))).chars().take(10).collect(),
         tells: need.tells.iter().map(|(answer, value)| (answer.as_str().to_owned(), scalar(value))).collect(),
-        says: Some(need.says.clone()).filter(|says| !says.is_empty()),
+        says: non_empty(&need.says),
         ..WishPreviewJson::default()
     };
     if let Some(company) = company {
         let purpose = Purpose::parse("CustomerCare").expect("it is in the list of purposes");
-        let (set, _) = api.run(TermsFor { named: wish.terms.clone(), purpose }).await?;
+        let set = api.output(TermsFor { named: wish.terms.clone(), purpose }).await?;
         // The built-in terms describe what Allod does, and mean nothing to a company without it.
         json.clauses = set.clauses.iter().filter(|_| peer.is_some() || set.name != BUILT_IN).map(Into::into).collect();
         json.published_at = wish.markets.iter().map(|(market, _)| market.to_string()).collect();
@@ -104,12 +103,12 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Result<Wis
     } else {
         json.markets = markets_for(api, &wish).await?;
     }
-    json.digest = views::digest(&json!(json));
+    json.digest = views::digest(&json);
     Ok(WishPreview { wish, need, answers, peer, json })
 }
 
 /// The markets that a wish would go to. One that is out already names its markets in its bytes, and keeps them.
-async fn markets_for(api: &Api, wish: &WishView) -> Result<Vec<MarketUseJson>, Failure> {
+async fn markets_for(api: &Api, wish: &WishView) -> Reply<Vec<MarketUseJson>> {
     if !wish.markets.is_empty() {
         return Ok(wish.markets.iter().map(|(market, _)| MarketUseJson::new(market, None)).collect());
     }
@@ -124,7 +123,7 @@ async fn markets_for(api: &Api, wish: &WishView) -> Result<Vec<MarketUseJson>, F
 }
 
 /// The preview, if it is the one that the user saw.
-async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Result<WishPreview, Failure> {
+async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Reply<WishPreview> {
     let previewed = preview(api, id, request).await?;
     if request.digest.as_ref().is_some_and(|seen| *seen != previewed.json.digest) {
         return Err(NodeRefusal::PreviewChanged {}.into());
@@ -133,7 +132,7 @@ async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Result<WishPre
 }
 
 /// Posts a wish at once. If no market answers it stays queued, and if all refuse it stays unpublished.
-pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Result<WishJson, Failure> {
+pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<WishJson> {
     if request.who.is_some() {
         return Err(bad_parameter("who", "goes with sending, not with publishing"));
     }
@@ -144,7 +143,7 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Result<Wis
 
     let end = Instant::now() + WAIT_MAX;
     market_sync::run_now(api, wish.id, end).await?;
-    let ((wish, _), schedule) = (api.run(Show(wish.id.long())).await?, api.kept::<Schedule>());
+    let (wish, schedule) = (api.output(Show(wish.id.long())).await?, api.kept::<Schedule>());
     let refusal = |(market, has): &(MarketUrl, bool)| {
         let error = schedule.posting_error(wish.id, market).filter(|error| !has && is_refusal(error))?;
         Some(NodeRefusal::WishRefused { market: market.to_string(), problem: market_sync::problem(&error).to_owned() })
@@ -158,7 +157,7 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Result<Wis
 }
 
 /// Asks one company in the user's name. A letter is only written, and they send it themselves.
-pub async fn send(api: &Api, id: String, request: &TellRequest) -> Result<WishSentJson, Failure> {
+pub async fn send(api: &Api, id: String, request: &TellRequest) -> Reply<WishSentJson> {
     if request.who.is_none() {
         return Err(bad_parameter("who", "is missing"));
     }

@@ -4,15 +4,16 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{
     CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, RequirementJson, TariffJson, TariffRateJson,
-    Time, UsageJson,
+    Time, UsageJson, to_texts,
 };
-use allod_app::{books::books, computed, server::Api};
-use allod_core::{
-    failure::Failure,
-    finance::{
-        Books, tariff,
-        tariff::{Cost, Verdict},
-    },
+use allod_app::{
+    books::books,
+    computed,
+    server::{Api, Reply},
+};
+use allod_core::finance::{
+    Books, tariff,
+    tariff::{Cost, Verdict},
 };
 use allod_formats::{json::to_json, offer, offer::Amount};
 use allod_messages::quotable;
@@ -47,8 +48,8 @@ pub struct Ranking {
 }
 
 impl Ranker {
-    pub async fn of(api: &Api, wish: &WishView) -> Result<Self, Failure> {
-        let (peers, _) = api.run(command::Peers {}).await?;
+    pub async fn of(api: &Api, wish: &WishView) -> Reply<Self> {
+        let peers = api.output(command::Peers {}).await?;
         Ok(Self {
             books: books(api).await?,
             answers: computed::current(api).await?,
@@ -134,7 +135,7 @@ impl Ranker {
             eligible: requires.iter().all(|one| one.met),
             requires,
             facts: offer.facts.iter().map(|(name, value)| (name.clone(), scalar(value))).collect(),
-            asks: offer.asks.iter().map(ToString::to_string).collect(),
+            asks: to_texts(&offer.asks),
             purpose: offer.purpose.as_str().to_owned(),
             keeps: offer::write(offer)["keeps"].as_str().unwrap_or_default().to_owned(),
             takes_terms: (!is_typed).then_some(view.takes_terms),

@@ -9,12 +9,9 @@ use allod_api::{
 use allod_app::{
     markets::ours::WAIT_MAX,
     records::sender::sender,
-    server::{Api, Reply, Routes, bad_parameter, internal, read_time},
+    server::{Api, Reply, Routes, bad_parameter, internal, read_optional_time},
 };
-use allod_core::{
-    country,
-    failure::{Failure, NodeRefusal},
-};
+use allod_core::{country, failure::NodeRefusal};
 use allod_formats::{
     offer,
     offer::{Amount, Defaults},
@@ -94,11 +91,11 @@ fn amount(text: &str) -> Result<Amount, NodeRefusal> {
 }
 
 async fn list_wishes(api: Api, _: ListWishes) -> Reply<Items<WishJson>> {
-    Ok(Items::all(views::wishes(&api, api.run(wishes::List).await?.0).await?))
+    Ok(Items::all(views::wishes(&api, api.output(wishes::List).await?).await?))
 }
 
 async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
-    let (category, until) = (category(&new.category)?, new.until.as_deref().map(read_time).transpose()?);
+    let (category, until) = (category(&new.category)?, read_optional_time(&new.until)?);
     let most = new.max.as_deref().map(amount).transpose()?;
     let most = most.map(|most| wishes::Amount { value: most.decimal(), currency: most.currency });
     let area = match new.area {
@@ -109,22 +106,22 @@ async fn add_wish(api: Api, new: AddWish) -> Reply<WishJson> {
         }
     };
     let area = Some(area.filter(exists).ok_or(NodeRefusal::BadArea {})?);
-    let (wish, _) = api.run(wishes::Add { text: new.text, category, area, most, until, terms: new.terms }).await?;
-    Ok(views::wish(&api, wish).await?)
+    let wish = api.output(wishes::Add { text: new.text, category, area, most, until, terms: new.terms }).await?;
+    views::wish(&api, wish).await
 }
 
 async fn show_wish(api: Api, ShowWish { id }: ShowWish) -> Reply<WishJson> {
-    Ok(views::wish(&api, api.run(Show(id)).await?.0).await?)
+    views::wish(&api, api.output(Show(id)).await?).await
 }
 
 async fn close_wish(api: Api, CloseWish { id }: CloseWish) -> Reply<WishJson> {
-    let (wish, _) = api.run(wishes::Close(id)).await?;
+    let wish = api.output(wishes::Close(id)).await?;
     market_sync::run_now(&api, wish.id, Instant::now() + WAIT_MAX).await?;
-    Ok(views::wish(&api, wish).await?)
+    views::wish(&api, wish).await
 }
 
 async fn cancel_choice(api: Api, CancelChoice { id }: CancelChoice) -> Reply<WishJson> {
-    Ok(views::wish(&api, api.run(wishes::Cancel(id)).await?.0).await?)
+    views::wish(&api, api.output(wishes::Cancel(id)).await?).await
 }
 
 async fn preview_wish(api: Api, request: PreviewWish) -> Reply<WishPreviewJson> {
@@ -132,16 +129,16 @@ async fn preview_wish(api: Api, request: PreviewWish) -> Reply<WishPreviewJson> 
 }
 
 async fn publish_wish(api: Api, request: PublishWish) -> Reply<WishJson> {
-    Ok(api.to_its_end(|api| async move { publishing::publish(&api, request.id, &request.body).await }).await?)
+    api.to_its_end(|api| async move { publishing::publish(&api, request.id, &request.body).await }).await
 }
 
 async fn send_wish(api: Api, request: SendWish) -> Reply<WishSentJson> {
-    Ok(publishing::send(&api, request.id, &request.body).await?)
+    publishing::send(&api, request.id, &request.body).await
 }
 
 async fn compare_offers(api: Api, CompareOffers { id, offline }: CompareOffers) -> Reply<ComparisonJson> {
     let contact = if offline { Contact::Nobody } else { Contact::Markets };
-    let (wish, _) = api.run(Show(id)).await?;
+    let wish = api.output(Show(id)).await?;
     let (fetched, ranker) = tokio::try_join!(fetch_offers(&api, &wish, contact), Ranker::of(&api, &wish))?;
     let mut offers = Vec::from_iter(fetched.offers.into_iter().filter(|one| !one.has_ended()).map(|one| one.view));
     // The chosen offer stays listed after its seller withdraws it.
@@ -149,27 +146,27 @@ async fn compare_offers(api: Api, CompareOffers { id, offline }: CompareOffers) 
     offers.extend(Vec::from_iter(chosen.filter(|chosen| offers.iter().all(|one| one.id != chosen.id)).cloned()));
     let ranking = tokio::task::spawn_blocking(move || ranker.rank(&offers)).await;
     let Ranking { items, currency, usage } = ranking.map_err(|_| internal("comparison"))?;
-    let wish = views::wish(&api, api.run(Show(wish.id.long())).await?.0).await?;
+    let wish = views::wish(&api, api.output(Show(wish.id.long())).await?).await?;
     Ok(ComparisonJson { items, wish, currency, usage, markets: fetched.markets, blocked: fetched.blocked })
 }
 
 async fn type_offer(api: Api, new: TypeOffer) -> Reply<OfferIdJson> {
-    let ((wish, _), from) = (api.run(Show(new.id)).await?, new.from.trim().to_owned());
+    let (wish, from) = (api.output(Show(new.id)).await?, new.from.trim().to_owned());
     let defaults = Defaults { category: Some(wish.category), ..Defaults::default() };
     let offer = match (new.price, new.file) {
         _ if from.is_empty() => {
-            return Err(views::misuse("wishes-from-missing", bad_parameter("from", "is missing")).into());
+            return Err(views::misuse("wishes-from-missing", bad_parameter("from", "is missing")));
         }
         (Some(price), None) => offer::from_value(&offer::plain(&from, &amount(&price)?), now(), &defaults)?,
         (None, Some(file)) => offer::read(file.as_bytes(), now(), &defaults)?,
-        _ => return Err(bad_parameter("price", "is needed, or else file, but not both").into()),
+        _ => return Err(bad_parameter("price", "is needed, or else file, but not both")),
     };
-    let (id, _) = api.run(AddOffer { wish: wish.id.long(), from, offer, is_current: new.current }).await?;
+    let id = api.output(AddOffer { wish: wish.id.long(), from, offer, is_current: new.current }).await?;
     Ok(OfferIdJson { offer: id.long() })
 }
 
 async fn remove_typed_offer(api: Api, request: RemoveTypedOffer) -> Reply<OfferIdJson> {
-    let ((_, offer), _) = api.run(RemoveOffer(request.offer)).await?;
+    let (_, offer) = api.output(RemoveOffer(request.offer)).await?;
     Ok(OfferIdJson { offer: offer.long() })
 }
 
@@ -178,15 +175,15 @@ async fn preview_choice(api: Api, request: PreviewChoice) -> Reply<ChoicePreview
 }
 
 async fn choose_offer(api: Api, request: ChooseOffer) -> Reply<ChoiceJson> {
-    Ok(choosing::accept(&api, &request.offer, &request.body).await?)
+    choosing::accept(&api, &request.offer, &request.body).await
 }
 
 async fn list_blocked(api: Api, _: ListBlocked) -> Reply<Items<BlockedJson>> {
-    let (domains, _) = api.run(Blocked::List).await?;
-    Ok(Items::all(domains.into_iter().map(|domain| BlockedJson { domain }).collect()))
+    let domains = api.output(Blocked::List).await?;
+    Ok(domains.into_iter().map(|domain| BlockedJson { domain }).collect())
 }
 
-fn written(name: &str) -> Result<String, Failure> {
+fn written(name: &str) -> Reply<String> {
     let bad = || views::misuse("wishes-bad-site", Refusal::BadDomain { name: name.chars().take(253).collect() });
     read_domain(name).ok_or_else(bad)
 }
@@ -194,7 +191,7 @@ fn written(name: &str) -> Result<String, Failure> {
 async fn block_domain(api: Api, request: BlockDomain) -> Reply<BlockedJson> {
     let domain = written(&request.domain)?;
     if registered_domain(&domain).is_none() {
-        return Err(views::misuse("wishes-shared-ending", Refusal::BadDomain { name: domain }).into());
+        return Err(views::misuse("wishes-shared-ending", Refusal::BadDomain { name: domain }));
     }
     api.run(Blocked::Add(domain.clone())).await?;
     Ok(BlockedJson { domain })
@@ -202,7 +199,7 @@ async fn block_domain(api: Api, request: BlockDomain) -> Reply<BlockedJson> {
 
 async fn unblock_domain(api: Api, request: UnblockDomain) -> Reply<BlockedJson> {
     let domain = written(&request.domain)?;
-    if !api.run(Blocked::List).await?.0.contains(&domain) {
+    if !api.output(Blocked::List).await?.contains(&domain) {
         return Err(NodeRefusal::NotBlocked { domain }.into());
     }
     api.run(Blocked::Remove(domain.clone())).await?;
@@ -210,24 +207,24 @@ async fn unblock_domain(api: Api, request: UnblockDomain) -> Reply<BlockedJson> 
 }
 
 async fn list_followed(api: Api, _: ListFollowed) -> Reply<Items<FollowedJson>> {
-    Ok(Items::all(api.run(Follows).await?.0))
+    Ok(Items::all(api.output(Follows).await?))
 }
 
-async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Result<FollowedJson, Failure> {
-    let peer = api.run(command::Peer { name: lookup::peer(api, name).await? }).await?.0.peer;
+async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Reply<FollowedJson> {
+    let peer = api.output(command::Peer { name: lookup::peer(api, name).await? }).await?.peer;
     let ((), peers) = api.run(Follow { peer: peer.clone(), categories }).await?;
-    let now = api.run(Follows).await?.0.into_iter().find(|one| one.peer == peer);
+    let now = api.output(Follows).await?.into_iter().find(|one| one.peer == peer);
     let now = now.unwrap_or(FollowView { peer, categories: Vec::new(), offers: Vec::new() });
     Ok(FollowedJson { told: told(peers), ..now.into() })
 }
 
 async fn follow_offers(api: Api, new: FollowOffers) -> Reply<FollowedJson> {
     let named: Vec<Category> = new.categories.iter().map(|word| category(word)).collect::<Result<_, _>>()?;
-    Ok(follow(&api, new.name, if named.is_empty() { Category::ALL.to_vec() } else { named }).await?)
+    follow(&api, new.name, if named.is_empty() { Category::ALL.to_vec() } else { named }).await
 }
 
 async fn unfollow_offers(api: Api, UnfollowOffers { name }: UnfollowOffers) -> Reply<FollowedJson> {
-    Ok(follow(&api, name, Vec::new()).await?)
+    follow(&api, name, Vec::new()).await
 }
 
 #[cfg(test)]

@@ -3,7 +3,7 @@
 use allod_api::{ChoiceJson, ChoiceState, MarketUseJson, Time, WishJson};
 use allod_app::{
     markets,
-    server::{Api, rows::fingerprint},
+    server::{Api, Reply, rows::fingerprint},
 };
 use allod_core::{failure::Failure, market::client::Client};
 use allod_formats::{offer::Amount, text::registered_domain};
@@ -17,6 +17,7 @@ use allod_protocol::{
     peer::domain::{Standing, State},
     step::{command, command::PeerView},
 };
+use serde::Serialize;
 
 use super::market_sync::{Schedule, problem};
 
@@ -33,8 +34,8 @@ pub fn market_use(peers: &[PeerView], market: &MarketUrl) -> MarketUseJson {
 }
 
 /// The user's markets. One that a peer runs gets no client, since that peer could link an address to the user.
-pub async fn markets(api: &Api) -> Result<Vec<(MarketUseJson, Option<Client>)>, Failure> {
-    let (ours, (peers, _)) = (markets::ours::clients(api).await?, api.run(command::Peers {}).await?);
+pub async fn markets(api: &Api) -> Reply<Vec<(MarketUseJson, Option<Client>)>> {
+    let (ours, peers) = (markets::ours::clients(api).await?, api.output(command::Peers {}).await?);
     let each = ours.into_iter().map(|(market, client)| {
         let usage = market_use(&peers, &market.url);
         let client = usage.peer.is_none().then_some(client);
@@ -45,14 +46,12 @@ pub async fn markets(api: &Api) -> Result<Vec<(MarketUseJson, Option<Client>)>, 
 
 /// Turns a failure into wrong usage with this message, which gets the same facts.
 pub fn misuse(id: &'static str, failure: impl Into<Failure>) -> Failure {
-    let mut failure: Failure = failure.into();
-    (failure.id, failure.code) = (id, Code::Usage);
-    failure
+    Failure { id, code: Code::Usage, ..failure.into() }
 }
 
 /// A short name for what a preview shows.
-pub fn digest(shown: &serde_json::Value) -> String {
-    format!("{:016x}", fingerprint(shown.to_string().as_bytes()))
+pub fn digest(shown: &impl Serialize) -> String {
+    format!("{:016x}", fingerprint(&serde_json::to_vec(shown).expect("it is plain data")))
 }
 
 /// Whether our own node has seen the domain name this key, and has heard nothing else since.
@@ -75,12 +74,12 @@ pub fn highest_price(wish: &WishView) -> Option<Amount> {
     Some(Amount { cents: most.value.millionths()? / 10_000, currency: most.currency.clone() })
 }
 
-pub async fn wish(api: &Api, wish: WishView) -> Result<WishJson, Failure> {
+pub async fn wish(api: &Api, wish: WishView) -> Reply<WishJson> {
     Ok(wishes(api, vec![wish]).await?.remove(0))
 }
 
-pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Result<Vec<WishJson>, Failure> {
-    let (schedule, ((boxes, choices), _)) = (api.kept::<Schedule>(), api.run(Errands).await?);
+pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
+    let (schedule, (boxes, choices)) = (api.kept::<Schedule>(), api.output(Errands).await?);
     let one = |wish: WishView| {
         let waits = |market| MarketUseJson::new(market, schedule.posting_error(wish.id, market).as_ref().map(problem));
         let having = boxes.iter().filter(|one| one.wish == wish.id && one.state != BoxState::ToPost);

@@ -9,8 +9,7 @@ use std::{
 };
 
 use allod_api::CollectWhy;
-use allod_app::server::{Api, rows::Row};
-use allod_core::failure::Failure;
+use allod_app::server::{Api, Reply, rows::Row};
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 
@@ -56,14 +55,14 @@ impl Note {
 
 impl GivenUp {
     /// The notes, without those of files that this run is reading, or was reading when it was locked.
-    pub async fn all(api: &Api) -> Result<Vec<Note>, Failure> {
+    pub async fn all(api: &Api) -> Reply<Vec<Note>> {
         let (Self(mut notes), run) = (api.row().await?, api.kept::<Run>().0);
         notes.retain(|note| note.waiting.why != CollectWhy::Interrupted || note.run != run);
         Ok(notes)
     }
 
     /// Stores a note about a file durably, replacing any earlier one.
-    pub async fn note(api: &Api, folder: &str, stamp: u64, waiting: Waiting) -> Result<(), Failure> {
+    pub async fn note(api: &Api, folder: &str, stamp: u64, waiting: Waiting) -> Reply<()> {
         let new = Note { folder: folder.to_owned(), stamp, waiting, run: api.kept::<Run>().0 };
         let change = move |Self(notes): &mut Self| {
             notes.retain(|note| (&note.folder, &note.waiting.file) != (&new.folder, &new.waiting.file));
@@ -74,7 +73,7 @@ impl GivenUp {
     }
 
     /// Removes these notes, so that their files count as new.
-    pub async fn forget(api: &Api, is_it: impl Fn(&Note) -> bool + Send + Sync + 'static) -> Result<(), Failure> {
+    pub async fn forget(api: &Api, is_it: impl Fn(&Note) -> bool + Send + Sync + 'static) -> Reply<()> {
         api.change_row(move |Self(notes): &mut Self| notes.retain(|note| !is_it(note))).await.map(drop)
     }
 }

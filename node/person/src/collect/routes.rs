@@ -26,7 +26,7 @@ async fn collect_list(api: Api, _: ListFolders) -> Reply<Items<CollectedJson>> {
     }
     if folders.values().any(|folder| !folder.waiting.is_empty()) {
         let page = Page { limit: PAGE_MAX, after: None };
-        let (imports, _) = api.run(command::Imports { page }).await?;
+        let imports = api.output(command::Imports { page }).await?;
         let is_imported = |waiting: &Waiting| {
             let mut later =
                 imports.items.iter().filter(|import| import.at > waiting.at).flat_map(|import| &import.sources);
@@ -36,7 +36,7 @@ async fn collect_list(api: Api, _: ListFolders) -> Reply<Items<CollectedJson>> {
         let waits = |waiting: &Waiting| waiting.why == CollectWhy::Interrupted || !is_imported(waiting);
         folders.values_mut().for_each(|folder| folder.waiting.retain(waits));
     }
-    Ok(blocking(move || Ok(Items::all(folders.into_iter().map(folder_json).collect()))).await?)
+    blocking(move || Ok(folders.into_iter().map(folder_json).collect())).await
 }
 
 fn folder_json((path, folder): (String, Folder)) -> CollectedJson {

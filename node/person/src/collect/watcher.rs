@@ -21,10 +21,10 @@ use allod_app::{
         health,
         routes::{Writing, is_no_bill, strip_origins, undo_all, whole_id, would_leave},
     },
-    server::{Api, rows::fingerprint},
+    server::{Api, Reply, rows::fingerprint},
 };
 use allod_client::imports::files::{Content, InputFile, Inspected, Opened, last_part};
-use allod_core::{computer::blocking, failure::Failure, limits::IMPORT_MAX_BYTES, system::reached};
+use allod_core::{computer::blocking, failure::Failure, limits::IMPORT_MAX_BYTES};
 use allod_formats::{
     import,
     import::{Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener},
@@ -91,10 +91,7 @@ pub async fn watch(api: Api) {
             }
         }
     };
-    tokio::select! {
-        () = watching => {}
-        () = reached(api.stopping()) => {}
-    }
+    api.until_stopped(watching).await;
 }
 
 /// One scan of one folder.
@@ -116,7 +113,7 @@ impl<'v> FolderScan<'v> {
         Self { api, path, saved: folder.clone(), folder, mails, opener, noted }
     }
 
-    async fn run(mut self, mut before: Stamps) -> Result<Stamps, Failure> {
+    async fn run(mut self, mut before: Stamps) -> Reply<Stamps> {
         before.done.extend(self.folder.marks.values().map(|mark| mark.stamp));
         for note in GivenUp::all(self.api).await?.into_iter().filter(|note| note.folder == self.path) {
             before.done.insert(note.stamp);
@@ -161,7 +158,7 @@ impl<'v> FolderScan<'v> {
     }
 
     /// Returns whether the folder is still collected.
-    async fn save(&mut self) -> Result<bool, Failure> {
+    async fn save(&mut self) -> Reply<bool> {
         if self.folder == self.saved {
             return Ok(true);
         }
@@ -171,7 +168,7 @@ impl<'v> FolderScan<'v> {
         Ok(self.api.change_row(change).await?.0.contains_key(&self.path))
     }
 
-    async fn read(&mut self, seen: &ScannedFile) -> Result<(), Failure> {
+    async fn read(&mut self, seen: &ScannedFile) -> Reply<()> {
         let (own, opener, before) = (seen.clone(), self.opener.clone(), self.folder.marks.get(&seen.id()).cloned());
         let (mark, before, looked) = blocking(move || {
             let before = before.filter(|before| own.continues(before));
@@ -207,7 +204,7 @@ impl<'v> FolderScan<'v> {
         mut files: Opened,
         mut mark: Mark,
         mut cut: Option<String>,
-    ) -> Result<Option<Waiting>, Failure> {
+    ) -> Reply<Option<Waiting>> {
         let (mut import, mut waits, mut given_up) = (None, None, None);
         let mut budget = Budget::of_collected(seen.size_bytes);
         while let (Some(InputFile { name, content, .. }), rest) = blocking(move || Ok((files.next(), files))).await? {
@@ -265,13 +262,13 @@ impl<'v> FolderScan<'v> {
         Waiting { file: file.to_owned(), name, why, at: self.api.now() }
     }
 
-    async fn note(&mut self, seen: &ScannedFile, waiting: Waiting) -> Result<(), Failure> {
+    async fn note(&mut self, seen: &ScannedFile, waiting: Waiting) -> Reply<()> {
         self.noted.insert(waiting.file.clone());
         GivenUp::note(self.api, &self.path, seen.stamp, waiting).await
     }
 
     /// Removes the note of a file, if it has one.
-    async fn clear(&mut self, file: &str) -> Result<(), Failure> {
+    async fn clear(&mut self, file: &str) -> Reply<()> {
         let Some(file) = self.noted.take(file) else { return Ok(()) };
         let folder = self.path.clone();
         GivenUp::forget(self.api, move |note| note.folder == folder && note.waiting.file == file).await
@@ -286,7 +283,7 @@ impl<'v> FolderScan<'v> {
         budget: &mut Budget,
         import: &mut Option<String>,
         cut: Option<String>,
-    ) -> Result<Option<CollectWhy>, Failure> {
+    ) -> Reply<Option<CollectWhy>> {
         let (home, own_name) = (self.api.home().to_owned(), name.to_owned());
         let read = blocking(move || {
             let maps = TableMaps::load(&home);
@@ -336,7 +333,7 @@ impl<'v> FolderScan<'v> {
             .then_some(CollectWhy::Lent))
     }
 
-    async fn write_mail(&mut self, survey: Survey) -> Result<(), Failure> {
+    async fn write_mail(&mut self, survey: Survey) -> Reply<()> {
         if !survey.senders.is_empty() {
             let (name, senders) = (last_part(Path::new(&self.path)), survey.senders.into_values().collect());
             let request = ImportSenders { name, senders, import: self.folder.mail_import.clone(), dry_run: false };

@@ -11,7 +11,7 @@ use allod_app::{
     server::{Api, Reply, Routes, input::record_path},
 };
 use allod_core::{
-    failure::{Failure, NodeRefusal},
+    failure::NodeRefusal,
     finance::{
         Books, Payment,
         corrections::{Change, Correction, Corrections, category_named},
@@ -85,7 +85,7 @@ fn with_currency(correction: &Correction, books: &Books) -> CorrectionJson {
 ///
 /// # Errors
 /// `node-no-category`, which lists those that a person can choose.
-pub fn category(id: &str) -> Result<&'static str, Failure> {
+pub fn category(id: &str) -> Reply<&'static str> {
     category_named(&id.to_lowercase()).ok_or_else(|| {
         let known = [&ALL[..], &[TRANSFERS, OTHER, OWN]].concat().join(", ");
         NodeRefusal::NoCategory { name: id.to_owned(), known }.into()
@@ -99,7 +99,7 @@ pub fn next_time(api: &Api, before: &Corrections) -> Timestamp {
 }
 
 /// Stores corrections after those that exist. The caller holds the [`lock`].
-pub async fn store(api: &Api, before: &Corrections, new: Vec<Correction>) -> Result<Vec<CorrectionJson>, Failure> {
+pub async fn store(api: &Api, before: &Corrections, new: Vec<Correction>) -> Reply<Vec<CorrectionJson>> {
     let (first, mut stored) = (next_time(api, before).as_millis(), Vec::new());
     for (correction, millis) in new.into_iter().zip(first..) {
         let id = format!("{}_{millis}", record_name(&correction.called));
@@ -112,8 +112,7 @@ pub async fn store(api: &Api, before: &Corrections, new: Vec<Correction>) -> Res
 
 async fn corrections_list(api: Api, _: ListCorrections) -> Reply<Items<CorrectionJson>> {
     let books = books(&api).await?;
-    let items = books.corrections.all().iter().rev().map(|one| with_currency(one, &books)).collect();
-    Ok(Items { items, next: None })
+    Ok(books.corrections.all().iter().rev().map(|one| with_currency(one, &books)).collect())
 }
 
 async fn corrections_undo(api: Api, UndoCorrection { id }: UndoCorrection) -> Reply<CorrectionJson> {
@@ -125,7 +124,7 @@ async fn corrections_undo(api: Api, UndoCorrection { id }: UndoCorrection) -> Re
     Ok(with_currency(correction, &books))
 }
 
-fn guess_of(books: &Books, id: &str) -> Result<PaymentGuessJson, Failure> {
+fn guess_of(books: &Books, id: &str) -> Reply<PaymentGuessJson> {
     let lists = [(&books.payments, false), (&books.left_out, false), (&books.refunds, true), (&books.income, true)];
     let guess = |list: &[Payment], credit| {
         let payment = list.iter().find(|payment| &*payment.record == id)?;
@@ -138,7 +137,7 @@ fn guess_of(books: &Books, id: &str) -> Result<PaymentGuessJson, Failure> {
 }
 
 async fn payment_guess(api: Api, ShowPaymentCategory { id }: ShowPaymentCategory) -> Reply<PaymentGuessJson> {
-    Ok(guess_of(&*books(&api).await?, &id)?)
+    guess_of(&*books(&api).await?, &id)
 }
 
 async fn payment_category(api: Api, request: SetPaymentCategory) -> Reply<CorrectionJson> {

@@ -6,7 +6,7 @@ use std::{
     io,
     io::{Cursor, Read},
     path::Path,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex},
     time::{Duration, SystemTime},
 };
 
@@ -22,6 +22,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     http_client,
     http_client::Reach,
+    system::locked,
 };
 use allod_formats::import::mail::key;
 use allod_messages::{letter_format::is_email, plain_lines};
@@ -39,6 +40,7 @@ use super::{
     register::{Register, short_key},
     stored_record::now,
 };
+use crate::non_empty;
 
 /// The most companies that a search of the public list returns.
 const FOUND_MAX: usize = 200;
@@ -87,7 +89,7 @@ async fn companies_update(api: Api, request: UpdateDirectory) -> Reply<Directory
 }
 
 async fn companies_lists(api: Api, _: ShowDirectoryLists) -> Reply<DirectoryListsJson> {
-    Ok(lists(&api).await?)
+    lists(&api).await
 }
 
 /// Which of the lists this home has ever had. Unlike their files, it is in a backup.
@@ -101,7 +103,7 @@ impl Row for FetchedLists {
 }
 
 /// Looks for the files, and notes those that are there.
-async fn lists(api: &Api) -> Result<DirectoryListsJson, Failure> {
+async fn lists(api: &Api) -> Reply<DirectoryListsJson> {
     let here = FILES.map(|name| api.home().join(name).is_file());
     let noted = move |row: &mut FetchedLists| row.0 = [0, 1].map(|list| row.0[list] || here[list]);
     let FetchedLists(before) = api.change_row(noted).await?;
@@ -115,11 +117,11 @@ type Stamp = Option<(u64, Option<SystemTime>)>;
 struct ParsedLists(Mutex<Option<([Stamp; FILES.len()], Arc<Directory>)>>);
 
 /// The public lists that are here. They are parsed again only after their files changed.
-pub async fn load(api: &Api) -> Result<Arc<Directory>, Failure> {
+pub async fn load(api: &Api) -> Reply<Arc<Directory>> {
     let (home, parsed) = (api.home().to_owned(), api.kept::<ParsedLists>());
     blocking(move || {
         let stamps = FILES.map(|name| home.join(name).metadata().ok().map(|file| (file.len(), file.modified().ok())));
-        let mut parsed = parsed.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut parsed = locked(&parsed.0);
         if let Some((_, all)) = parsed.as_ref().filter(|(known, _)| *known == stamps) {
             return Ok(Arc::clone(all));
         }
@@ -135,7 +137,7 @@ pub async fn load(api: &Api) -> Result<Arc<Directory>, Failure> {
 }
 
 /// Replaces a list with the one at this URL or absolute path. If that is not a valid list, the old one stays.
-async fn update(api: &Api, from: String) -> Result<(), Failure> {
+async fn update(api: &Api, from: String) -> Reply<()> {
     let (from, via) = if from == CNIL { (CNIL_SOURCE.to_owned(), &[CNIL_FILES][..]) } else { (from, &[][..]) };
     let fetched =
         match Path::new(&from).is_absolute() {
@@ -155,7 +157,7 @@ async fn update(api: &Api, from: String) -> Result<(), Failure> {
         let (file, date) = date.map_or((FILES[1], now), |date| (FILES[0], date));
         let list = Directory { date: Some(date), companies: companies.into_iter().map(with_keys).collect() };
         replace_file(&home.join(file), &serde_json::to_vec(&list).unwrap_or_default())
-            .map_err(|error| NodeRefusal::HomeIo { path: home.display().to_string(), detail: error.to_string() }.into())
+            .map_err(|error| Failure::io(&home, &error))
     })
     .await?;
     lists(api).await.map(drop)
@@ -214,7 +216,7 @@ fn read_file(path: &Path) -> Option<Vec<u8>> {
 }
 
 fn filled(text: &str) -> Option<String> {
-    Some(plain_lines(text.trim())).filter(|text| !text.is_empty())
+    non_empty(&plain_lines(text.trim()))
 }
 
 /// Returns the domain of a site, unless the site is a subdomain: aws.amazon.com does not speak for amazon.com.

@@ -19,7 +19,8 @@ use super::{
     corrections::{category, correction_json, next_time, store},
     directory::Match,
     lookup,
-    register::{Entry, Register, Sources, undo},
+    lookup::shown,
+    register::{Register, Sources, undo},
     routes::words,
     stored_record::lock,
 };
@@ -31,14 +32,10 @@ pub fn routes() -> Routes {
     )
 }
 
-async fn shown(api: &Api, entry: &Entry) -> Reply<CompanyJson> {
-    Ok(lookup::described(api, std::slice::from_ref(entry)).await?.remove(0))
-}
-
 /// Stores corrections, and answers with the company that has this id afterwards.
 async fn correct(api: &Api, sources: &Sources, corrections: Vec<Correction>, id: &str) -> Reply<CompanyJson> {
     store(api, &sources.books.corrections, corrections).await?;
-    shown(api, &Register::read(api).await?.with_all().take(id)?).await
+    shown(api, &Register::find_any(api, id).await?).await
 }
 
 fn no_payee(who: &str) -> Failure {
@@ -97,7 +94,7 @@ async fn companies_set(api: Api, request: CorrectCompany) -> Reply<CompanyJson> 
         |text: &str| text.replace(',', ".").parse::<Decimal>().map_err(|_| bad_parameter("amount", "is no number"));
     let price = request.amount.as_deref().map(price).transpose()?;
     if category.is_none() && request.contract.is_none() {
-        return Err(bad_parameter("category", "or contract is needed").into());
+        return Err(bad_parameter("category", "or contract is needed"));
     }
     let _lock = lock(&api).await;
     let sources = Sources::read(&api).await?;
@@ -130,7 +127,7 @@ async fn companies_remove(api: Api, RemoveCompany { who }: RemoveCompany) -> Rep
 
 async fn companies_reset(api: Api, ResetCompany { who }: ResetCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
-    let mut entry = Register::read(&api).await?.with_all().take(&who)?;
+    let mut entry = Register::find_any(&api, &who).await?;
     if entry.corrections.is_empty() {
         return Err(NodeRefusal::NotMerged { name: entry.name }.into());
     }

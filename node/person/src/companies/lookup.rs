@@ -2,9 +2,13 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_api::{CompanyJson, HoldJson, KnownBy, PaidJson, Who, addressee, things};
-use allod_app::{books::books, peers::loans, records::sender::sender, server::Api};
-use allod_core::{failure::Failure, limits::PAGE_MAX};
+use allod_api::{CompanyJson, HoldJson, KnownBy, PaidJson, Who, things};
+use allod_app::{
+    books::books,
+    peers::loans,
+    records::sender::sender,
+    server::{Api, Reply},
+};
 use allod_formats::time_text::known_time;
 use allod_protocol::{
     exchanges::rights,
@@ -12,7 +16,7 @@ use allod_protocol::{
         id::RelationshipId,
         refusal::{Code, Refusal},
     },
-    step::command::{GrantState, GrantView, NodeKind, Page, PeerState},
+    step::command::{GrantState, GrantView, NodeKind, PeerState},
 };
 use tokio::sync::Mutex;
 
@@ -24,21 +28,27 @@ use super::{
     register::{Entry, Register, Sources},
     stored_record::StoredRecord,
 };
+use crate::non_empty;
 
 /// The company of the register, or the peer, that `who` names.
-pub async fn resolve(api: &Api, who: &str) -> Result<Who, Failure> {
+pub async fn resolve(api: &Api, who: &str) -> Reply<Who> {
     Ok(one(api, who).await?.who)
 }
 
 /// The present name of the company that `who` names, and every id that names it.
-pub async fn names(api: &Api, who: &str) -> Result<(String, Vec<String>), Failure> {
+pub async fn names(api: &Api, who: &str) -> Reply<(String, Vec<String>)> {
     let entry = Register::find(api, who).await?;
     Ok((entry.name.clone(), entry.ids().collect()))
 }
 
 /// As [`resolve`], with all that is known about it.
-pub async fn one(api: &Api, who: &str) -> Result<CompanyJson, Failure> {
-    Ok(described(api, &[Register::find(api, who).await?]).await?.remove(0))
+pub async fn one(api: &Api, who: &str) -> Reply<CompanyJson> {
+    shown(api, &Register::find(api, who).await?).await
+}
+
+/// Describes one entry.
+pub async fn shown(api: &Api, entry: &Entry) -> Reply<CompanyJson> {
+    Ok(described(api, std::slice::from_ref(entry)).await?.remove(0))
 }
 
 /// Returns the petname that the engine needs for the peer that `who` names. An unknown name is returned unchanged.
@@ -46,7 +56,7 @@ pub async fn one(api: &Api, who: &str) -> Result<CompanyJson, Failure> {
 /// # Errors
 /// `node-several-companies` if a peer and a company that were not merged have the name, `no-peer` for a company without
 /// a peer.
-pub async fn peer(api: &Api, who: String) -> Result<String, Failure> {
+pub async fn peer(api: &Api, who: String) -> Reply<String> {
     let entry = match Register::find(api, &who).await {
         Err(failure) if failure.code == Code::NotFound => return Ok(who),
         found => found?,
@@ -56,7 +66,7 @@ pub async fn peer(api: &Api, who: String) -> Result<String, Failure> {
 }
 
 /// All companies, those with a contract first and shops last.
-pub async fn all(api: &Api) -> Result<Vec<CompanyJson>, Failure> {
+pub async fn all(api: &Api) -> Reply<Vec<CompanyJson>> {
     described(api, &Register::read(api).await?.listed()).await
 }
 
@@ -67,14 +77,14 @@ type Basis = (u64, Vec<(RelationshipId, String, PeerState, Option<NodeKind>)>);
 
 /// The companies that are not connected, in the order of [`all`]. Of their requests only letters are counted, and the
 /// public list is not read.
-pub async fn without_allod(api: &Api) -> Result<Vec<CompanyJson>, Failure> {
+pub async fn without_allod(api: &Api) -> Reply<Vec<CompanyJson>> {
     let mut all = brief(api).await?.to_vec();
     let letters = if all.is_empty() { HashMap::new() } else { letters(api).await? };
     all.iter_mut().for_each(|one| one.requests = one.ids.iter().filter_map(|id| letters.get(id)).sum());
     Ok(all)
 }
 
-async fn brief(api: &Api) -> Result<Arc<[CompanyJson]>, Failure> {
+async fn brief(api: &Api) -> Reply<Arc<[CompanyJson]>> {
     let sources = Sources::without_peers(api).await?;
     if sources.is_empty() {
         return Ok(Arc::default());
@@ -95,7 +105,7 @@ async fn brief(api: &Api) -> Result<Arc<[CompanyJson]>, Failure> {
 }
 
 /// The companies that have a thing, and then those that may have it. Their `holds` name that thing alone.
-pub async fn having(api: &Api, what: &str) -> Result<Vec<CompanyJson>, Failure> {
+pub async fn having(api: &Api, what: &str) -> Reply<Vec<CompanyJson>> {
     // Most are shops that hold nothing, and need no description.
     let mut entries = Register::read(api).await?.listed();
     entries.retain(|entry| !entry.peers.is_empty() || !holds(entry, &[]).is_empty());
@@ -107,30 +117,24 @@ pub async fn having(api: &Api, what: &str) -> Result<Vec<CompanyJson>, Failure> 
 }
 
 /// How many requests went by letter to each id.
-async fn letters(api: &Api) -> Result<HashMap<String, u64>, Failure> {
+async fn letters(api: &Api) -> Reply<HashMap<String, u64>> {
     let mut counts = HashMap::new();
     for letter in StoredRecord::all(api, "request").await? {
-        let [id, name] = ["company", "who"].map(|field| letter.text(field).unwrap_or_default());
-        *counts.entry(addressee(&id, &name)).or_default() += 1;
+        *counts.entry(letter.addressee()).or_default() += 1;
     }
     Ok(counts)
 }
 
 /// The same, and how many went over Allod to each petname.
-async fn requests(api: &Api) -> Result<HashMap<String, u64>, Failure> {
-    let (mut counts, mut after) = (letters(api).await?, None);
-    let mut count = |name: String| *counts.entry(name).or_default() += 1;
-    loop {
-        let (listing, _) = api.run(rights::List { ours: Some(true), page: Page { limit: PAGE_MAX, after } }).await?;
-        listing.items.into_iter().for_each(|request| count(request.peer));
-        after = listing.next;
-        if after.is_none() {
-            return Ok(counts);
-        }
+async fn requests(api: &Api) -> Reply<HashMap<String, u64>> {
+    let mut counts = letters(api).await?;
+    for request in api.list_all(|page| rights::List { ours: Some(true), page }).await? {
+        *counts.entry(request.peer).or_default() += 1;
     }
+    Ok(counts)
 }
 
-pub async fn described(api: &Api, entries: &[Entry]) -> Result<Vec<CompanyJson>, Failure> {
+pub async fn described(api: &Api, entries: &[Entry]) -> Reply<Vec<CompanyJson>> {
     let mut peers = entries.iter().flat_map(|entry| &entry.peers);
     let loans = match (peers.next(), peers.next()) {
         (None, _) => Vec::new(),
@@ -200,7 +204,7 @@ pub fn company_json(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> Co
 fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
     let mut found = Vec::new();
     let mut add = |what: &str, since: &str, sure, by: KnownBy| {
-        let since = (!since.is_empty()).then(|| since.to_owned());
+        let since = non_empty(since);
         found.push(HoldJson { what: what.to_owned(), since, sure, lent: sure && by == KnownBy::Peer, by: by.into() });
     };
     for loan in loans {

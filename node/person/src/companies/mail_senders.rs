@@ -13,7 +13,6 @@ use allod_app::{
         input::{path, read_kind},
     },
 };
-use allod_core::failure::Failure;
 use allod_formats::import::mail::{Sender, key, label};
 use allod_messages::letter_format::is_email;
 use allod_protocol::{
@@ -34,18 +33,18 @@ pub fn routes() -> Routes {
 }
 
 pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<ImportedJson> {
-    Ok(import(&api, request).await?)
+    import(&api, request).await
 }
 
-pub async fn import(api: &Api, request: ImportSenders) -> Result<ImportedJson, Failure> {
+pub async fn import(api: &Api, request: ImportSenders) -> Reply<ImportedJson> {
     let _lock = lock(api).await;
     let stored = StoredRecord::all(api, "company").await?;
     let books = books(api).await?;
-    let is_removed = |name: &&str| books.corrections.about(&key(name)).is_some_and(|said| said.is_removed);
+    let is_removed = |name: &&str| books.corrections.is_removed(&key(name));
     let known: HashMap<_, _> =
         stored.iter().filter_map(StoredRecord::sender).map(|known| (known.sender.clone(), known)).collect();
-    let own = match api.run(command::Get::new(vec![path("contact/me/email")?], None)).await {
-        Ok((fields, _)) => fields.first().map(|field| field.value.to_string().to_lowercase()),
+    let own = match api.output(command::Get::new(vec![path("contact/me/email")?], None)).await {
+        Ok(fields) => fields.first().map(|field| field.value.to_string().to_lowercase()),
         _ => None,
     };
     let (mut items, mut unchanged) = (Vec::new(), 0);
@@ -81,7 +80,7 @@ pub async fn import(api: &Api, request: ImportSenders) -> Result<ImportedJson, F
     Ok(imported)
 }
 
-fn item(sender: Sender) -> Result<ImportItem, Failure> {
+fn item(sender: Sender) -> Reply<ImportItem> {
     let Sender { sender, host: _, name, proven, mails, purchases, ads, first, last, to, reply, unsubscribe, last_ad } =
         sender;
     let id = RecordId::escape(&sender).ok().filter(|_| sender.contains('.'));

@@ -5,10 +5,13 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use allod_app::{peers, server::Api};
-use allod_core::{failure::Failure, finance::Books};
+use allod_app::{
+    peers,
+    server::{Api, Reply},
+};
+use allod_core::finance::Books;
 use allod_protocol::{
-    model::{id::RelationshipId, refusal::Code},
+    model::id::RelationshipId,
     step::{
         command,
         command::{GrantView, PeerView},
@@ -26,7 +29,7 @@ struct Cache {
 }
 
 /// All relationships, by petname.
-pub async fn peers(api: &Api, books: &Books) -> Result<Vec<PeerView>, Failure> {
+pub async fn peers(api: &Api, books: &Books) -> Reply<Vec<PeerView>> {
     let shared = books.derived(|_| Mutex::<Cache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
@@ -36,7 +39,7 @@ pub async fn peers(api: &Api, books: &Books) -> Result<Vec<PeerView>, Failure> {
 }
 
 /// All grants that the person gave, in any state.
-pub async fn loans(api: &Api, books: &Books) -> Result<Vec<GrantView>, Failure> {
+pub async fn loans(api: &Api, books: &Books) -> Reply<Vec<GrantView>> {
     let shared = books.derived(|_| Mutex::<Cache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
@@ -56,7 +59,7 @@ pub async fn loans(api: &Api, books: &Books) -> Result<Vec<GrantView>, Failure> 
 
 impl Cache {
     /// The revision moves last, so that work which fails or is cancelled is done again.
-    async fn refresh(&mut self, api: &Api) -> Result<(), Failure> {
+    async fn refresh(&mut self, api: &Api) -> Reply<()> {
         let (revision, touched) = api.event_buffer().changes.touched_after(self.revision);
         match touched {
             Some(touched) => {
@@ -65,7 +68,7 @@ impl Cache {
                 }
             }
             None => {
-                let (peers, _) = api.run(command::Peers {}).await?;
+                let peers = api.output(command::Peers {}).await?;
                 (self.peers, self.loans) = (peers.into_iter().map(|peer| (peer.id, peer)).collect(), None);
             }
         }
@@ -73,11 +76,8 @@ impl Cache {
         Ok(())
     }
 
-    async fn read_again(&mut self, api: &Api, id: RelationshipId) -> Result<(), Failure> {
-        let peer = match api.run(command::Peer { name: id.long() }).await {
-            Err(failure) if failure.code == Code::NotFound => None,
-            found => Some(found?.0),
-        };
+    async fn read_again(&mut self, api: &Api, id: RelationshipId) -> Reply<()> {
+        let peer = api.find(command::Peer { name: id.long() }).await?;
         match (&mut self.loans, &peer) {
             (Some(loans), Some(_)) => drop(loans.insert(id, peers::loans(api, Some(id.long())).await?)),
             (Some(loans), None) => drop(loans.remove(&id)),

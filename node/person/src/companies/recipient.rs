@@ -3,6 +3,7 @@
 use allod_api::{SenderClaimJson, Who};
 
 use super::{directory::Match, register::Entry};
+use crate::non_empty;
 
 pub fn recipient(entry: &Entry, found: Match<'_>) -> Who {
     let typed = |name| entry.addressed().and_then(|typed| typed.text(name));
@@ -22,20 +23,21 @@ pub fn recipient(entry: &Entry, found: Match<'_>) -> Who {
         number: noted("number"),
         ..Who::default()
     };
-    let reply = |reply: &String| Some(reply.clone()).filter(|reply| !reply.is_empty());
+
     match (entry.senders.as_slice(), found.listed.cloned()) {
         // A guess is never mixed with what the person typed.
         _ if who.is_reachable() => {}
         ([_, _, ..], _) => {
             let claims = entry.senders.iter();
-            who.claims =
-                claims.map(|one| SenderClaimJson { sender: one.sender.clone(), email: reply(&one.reply) }).collect();
+            who.claims = claims
+                .map(|one| SenderClaimJson { sender: one.sender.clone(), email: non_empty(&one.reply) })
+                .collect();
             // The order must not depend on who sends most.
             who.claims.sort_by(|one, other| one.sender.cmp(&other.sender));
         }
         (_, Some(listed)) => (who.email, who.address, who.web) = (listed.email, listed.address, listed.web),
         (senders, None) => {
-            who.email = senders.first().and_then(|only| reply(&only.reply));
+            who.email = senders.first().and_then(|only| non_empty(&only.reply));
             who.needs_country = found.needs_country;
         }
     }

@@ -9,9 +9,13 @@ mod entry;
 use std::{cmp::Reverse, collections::HashMap, sync::Arc};
 
 use allod_api::ID_PREFIX;
-use allod_app::{books::books, index::with_index, server::Api};
+use allod_app::{
+    books::books,
+    index::with_index,
+    server::{Api, Reply},
+};
 use allod_core::{
-    failure::{Failure, NodeRefusal},
+    failure::NodeRefusal,
     finance::{
         Books,
         corrections::{Change, Correction, Corrections, Said},
@@ -48,7 +52,7 @@ struct CachedSources {
 }
 
 impl CachedSources {
-    async fn read(api: &Api, books: &Books, revision: u64) -> Result<Arc<Self>, Failure> {
+    async fn read(api: &Api, books: &Books, revision: u64) -> Reply<Arc<Self>> {
         let (mut typed, mut senders) = (Vec::new(), Vec::new());
         for record in StoredRecord::all(api, "company").await?.into_iter().filter(|record| !record.is_correction()) {
             match record.sender() {
@@ -62,11 +66,11 @@ impl CachedSources {
 }
 
 impl Sources {
-    pub async fn read(api: &Api) -> Result<Self, Failure> {
+    pub async fn read(api: &Api) -> Reply<Self> {
         Self::without_peers(api).await?.with_peers(api).await
     }
 
-    pub async fn without_peers(api: &Api) -> Result<Self, Failure> {
+    pub async fn without_peers(api: &Api) -> Reply<Self> {
         let books = books(api).await?;
         let revision = with_index(api, |index| index.revision("company")).await?;
         let shared = books.derived(|_| Mutex::<Option<Arc<CachedSources>>>::default());
@@ -79,7 +83,7 @@ impl Sources {
         Ok(Self { books, known, peers: Vec::new() })
     }
 
-    pub async fn with_peers(self, api: &Api) -> Result<Self, Failure> {
+    pub async fn with_peers(self, api: &Api) -> Reply<Self> {
         Ok(Self { peers: peer_cache::peers(api, &self.books).await?, ..self })
     }
 
@@ -117,19 +121,24 @@ pub struct Register {
 type Fit = (usize, Option<String>);
 
 impl Register {
-    pub async fn read(api: &Api) -> Result<Self, Failure> {
+    pub async fn read(api: &Api) -> Reply<Self> {
         Ok(Sources::read(api).await?.join())
     }
 
     /// The company or the peer that `who` names.
-    pub async fn find(api: &Api, who: &str) -> Result<Entry, Failure> {
+    pub async fn find(api: &Api, who: &str) -> Reply<Entry> {
         let sources = Sources::without_peers(api).await?;
         if sources.is_empty()
-            && let Ok((peer, _)) = api.run(command::Peer { name: who.to_owned() }).await
+            && let Ok(peer) = api.output(command::Peer { name: who.to_owned() }).await
         {
             return Sources { peers: vec![peer], ..sources }.join().take(who);
         }
         sources.with_peers(api).await?.join().take(who)
+    }
+
+    /// Also finds the entries that are set aside.
+    pub async fn find_any(api: &Api, who: &str) -> Reply<Entry> {
+        Self::read(api).await?.with_all().take(who)
     }
 
     /// Joins the sources under these corrections, which differ from those of the books for a preview.
@@ -179,7 +188,7 @@ impl Register {
 
     fn add_peer(&mut self, peer: PeerView, corrections: &Corrections) {
         let id = peer.id.long();
-        let is_removed = |id: &str| corrections.about(id).is_some_and(|said| said.is_removed);
+
         let was_removed = |one: &&Correction| one.at.is_none() && one.change == Change::NoCompany;
         let place = self.entry(self.relationships.get(&id).copied(), &peer.peer, &[]);
         self.relationships.insert(id.clone(), place);
@@ -188,7 +197,8 @@ impl Register {
             PeerState::Closed => {
                 // Older homes took a peer off the list by its name.
                 let name = key(&peer.peer);
-                !is_removed(&id) && !corrections.all().iter().filter(was_removed).any(|one| one.keys.contains(&name))
+                !corrections.is_removed(&id)
+                    && !corrections.all().iter().filter(was_removed).any(|one| one.keys.contains(&name))
             }
             _ => true,
         };
@@ -292,13 +302,13 @@ impl Register {
     ///
     /// # Errors
     /// `node-no-company`, or `node-several-companies` if a peer has the name too.
-    pub fn take(self, who: &str) -> Result<Entry, Failure> {
+    pub fn take(self, who: &str) -> Reply<Entry> {
         let fits = self.by_id(who).unwrap_or_else(|| self.by_name(who));
         self.only(who, fits)
     }
 
     /// Works like [`Register::take`], but never matches a peer by its name alone. An unknown name gives a new entry.
-    pub fn take_or_add(mut self, name: &str) -> Result<Entry, Failure> {
+    pub fn take_or_add(mut self, name: &str) -> Reply<Entry> {
         self.finds_all = true;
         match self.by_id(name).or_else(|| Some(vec![(self.named(name)?, None)])) {
             Some(fits) => self.only(name, fits),
@@ -306,7 +316,7 @@ impl Register {
         }
     }
 
-    fn only(mut self, who: &str, fits: Vec<Fit>) -> Result<Entry, Failure> {
+    fn only(mut self, who: &str, fits: Vec<Fit>) -> Reply<Entry> {
         let typed = |(place, peer): &Fit| peer.clone().unwrap_or_else(|| self.entries[*place].id());
         match fits.as_slice() {
             [] => Err(NodeRefusal::NoCompany { name: who.to_owned() }.into()),

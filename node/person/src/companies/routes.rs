@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use allod_api::{AddCompany, CompanyJson, DiscoverCompanies, Items, ListCompanies, NoteCompany, ShowCompany, things};
 use allod_app::server::{
-    Api, Reply, Routes, read_time,
+    Api, Reply, Routes, read_optional_time,
     rows::{Row, fingerprint},
 };
 use allod_core::failure::{Failure, NodeRefusal};
@@ -43,17 +43,17 @@ async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<Company
 
 async fn companies_show(api: Api, request: ShowCompany) -> Reply<CompanyJson> {
     if request.all {
-        let entry = Register::read(&api).await?.with_all().take(&request.who)?;
-        return Ok(lookup::described(&api, &[entry]).await?.remove(0));
+        let entry = Register::find_any(&api, &request.who).await?;
+        return lookup::shown(&api, &entry).await;
     }
-    Ok(lookup::one(&api, &request.who).await?)
+    lookup::one(&api, &request.who).await
 }
 
 fn bad(what: &str) -> Failure {
     NodeRefusal::BadCompanyDetail { what: what.to_owned() }.into()
 }
 
-pub fn words(text: &str, what: &str) -> Result<String, Failure> {
+pub fn words(text: &str, what: &str) -> Reply<String> {
     let text = plain(text).trim().to_owned();
     if key(&text).is_empty() || text.chars().count() > WORDS_MAX { Err(bad(what)) } else { Ok(text) }
 }
@@ -81,13 +81,13 @@ async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
     let entry = Register::read(&api).await?.take_or_add(&name)?;
     entry.write(&api, entry.addressed().or(entry.noted()), fields).await?;
-    Ok(lookup::one(&api, &entry.id()).await?)
+    lookup::one(&api, &entry.id()).await
 }
 
 async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
     let entry = Register::find(&api, &request.who).await?;
-    let since = request.since.as_deref().map(read_time).transpose()?.map_or_else(|| now(&api), known_time);
+    let since = read_optional_time(&request.since)?.map_or_else(|| now(&api), known_time);
     let mut notes = entry.noted().map(StoredRecord::notes).unwrap_or_default();
     for what in &request.what {
         let what = words(what, "thing")?;
@@ -101,7 +101,7 @@ async fn companies_note(api: Api, request: NoteCompany) -> Reply<CompanyJson> {
     }
     let notes = notes.into_iter().map(|(what, since)| (what, since.map_or(Scalar::Boolean(false), Scalar::Text)));
     entry.write(&api, entry.noted(), vec![("has", Value::Map(notes.collect()))]).await?;
-    Ok(lookup::one(&api, &entry.id()).await?)
+    lookup::one(&api, &entry.id()).await
 }
 
 /// The fingerprints of the companies that `discover` listed last.

@@ -10,11 +10,12 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
+use allod_api::addressee;
 use allod_app::server::{
-    Api,
+    Api, Reply,
     input::{field_path, read_kind},
 };
-use allod_core::{failure::Failure, finance::corrections::MARKS, limits::PAGE_MAX};
+use allod_core::finance::corrections::MARKS;
 use allod_formats::{import::mail::Sender, json};
 use allod_protocol::{
     model::{
@@ -23,11 +24,13 @@ use allod_protocol::{
     },
     step::{
         command,
-        command::{Input, Page, SetItem},
+        command::{Input, SetItem},
     },
 };
 use serde_json::{Map, Value as Json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
+
+use crate::non_empty;
 
 /// One record with its values.
 #[derive(Clone)]
@@ -37,26 +40,19 @@ pub struct StoredRecord {
 }
 
 impl StoredRecord {
-    pub async fn all(api: &Api, kind: &str) -> Result<Vec<Self>, Failure> {
-        let (mut all, mut after) = (Vec::new(), None);
-        loop {
-            let command = command::Export { kind: Some(read_kind(kind)?), page: Page { limit: PAGE_MAX, after } };
-            let (listing, _) = api.run(command).await?;
-            all.extend(listing.items.into_iter().map(|record| Self {
-                fields:
-                    record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
-                path: record.record,
-            }));
-            after = listing.next;
-            if after.is_none() {
-                all.sort_by_cached_key(|record| record.path.to_string());
-                return Ok(all);
-            }
-        }
+    pub async fn all(api: &Api, kind: &str) -> Reply<Vec<Self>> {
+        let kind = read_kind(kind)?;
+        let records = api.list_all(|page| command::Export { kind: Some(kind.clone()), page }).await?;
+        let mut all = Vec::from_iter(records.into_iter().map(|record| Self {
+            fields: record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
+            path: record.record,
+        }));
+        all.sort_by_cached_key(|record| record.path.to_string());
+        Ok(all)
     }
 
     pub fn text(&self, name: &str) -> Option<String> {
-        self.fields.get(name)?.as_str().filter(|text| !text.is_empty()).map(str::to_owned)
+        non_empty(self.fields.get(name)?.as_str()?)
     }
 
     /// Returns the noted things, each with the time since which the company has it, or `None` if the person denied it.
@@ -88,13 +84,19 @@ impl StoredRecord {
     pub fn is_correction(&self) -> bool {
         MARKS.iter().any(|mark| self.fields.contains_key(*mark))
     }
+
+    /// The id of the company to which a stored letter is written.
+    pub fn addressee(&self) -> String {
+        let [id, name] = ["company", "who"].map(|field| self.text(field).unwrap_or_default());
+        addressee(&id, &name)
+    }
 }
 
 pub fn now(api: &Api) -> String {
     allod_formats::time_text::known_time(api.now())
 }
 
-pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> Result<(), Failure> {
+pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> Reply<()> {
     let mut items = Vec::new();
     for (name, value) in fields {
         let path = field_path(&format!("{record}/{name}"))?;
@@ -106,9 +108,8 @@ pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> 
     Ok(())
 }
 
-pub async fn remove(api: &Api, record: RecordPath) -> Result<(), Failure> {
-    api.run(command::Remove { path: Path::Record(record) }).await?;
-    Ok(())
+pub async fn remove(api: &Api, record: RecordPath) -> Reply<()> {
+    api.run(command::Remove { path: Path::Record(record) }).await.map(drop)
 }
 
 #[derive(Default)]

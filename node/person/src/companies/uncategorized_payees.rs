@@ -11,7 +11,7 @@ use allod_app::{
     server::{Api, Reply, Routes},
 };
 use allod_core::{
-    failure::{Failure, NodeRefusal},
+    failure::NodeRefusal,
     finance::{Books, corrections::Change},
 };
 use allod_formats::payee::{
@@ -98,6 +98,6 @@ async fn unknown_payees_answer(api: Api, request: AnswerUnknownPayees) -> Reply<
         let entry = register.payee(&answer.payee).ok_or(NodeRefusal::NoCompany { name: answer.payee.clone() })?;
         Ok(entry.correction(change))
     };
-    let corrections = request.answers.iter().map(correction).collect::<Result<_, Failure>>()?;
+    let corrections = request.answers.iter().map(correction).collect::<Reply<_>>()?;
     Ok(Items::all(store(&api, &sources.books.corrections, corrections).await?))
 }

@@ -3,18 +3,14 @@
 use std::{collections::BTreeMap, time::Duration};
 
 use allod_api::{
-    Items, ListUnsubscribed, MailingListJson, Time, Unsubscribe, UnsubscribeJson, UnsubscribeState, UnsubscribedJson,
-    addressee,
+    Items, ListUnsubscribed, MailingListJson, RightWord, Time, Unsubscribe, UnsubscribeJson, UnsubscribeState,
+    UnsubscribedJson,
 };
 use allod_app::server::{
     Api, Reply, Routes,
     rows::{Row, fingerprint},
 };
-use allod_core::{
-    computer::web::post_one_click,
-    failure::{Failure, NodeRefusal},
-    http_client::WebError,
-};
+use allod_core::{computer::web::post_one_click, failure::NodeRefusal, http_client::WebError};
 use allod_formats::{import::mail::Sender, time_text::parse_rfc3339};
 use allod_messages::imports::offered_by;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
@@ -77,7 +73,7 @@ async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<Unsubscr
     Ok(UnsubscribeJson { id: entry.id(), company: entry.name.clone(), state, lists })
 }
 
-async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Result<(), Failure> {
+async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Reply<()> {
     let refusal = |error: WebError| NodeRefusal::NotUnsubscribed {
         name: entry.handle(),
         host: host.to_owned(),
@@ -94,17 +90,12 @@ async fn companies_unsubscribed(api: Api, _: ListUnsubscribed) -> Reply<Items<Un
         return Ok(Items::all(all));
     }
     let mut objections = StoredRecord::all(&api, "request").await?;
-    objections.retain(|letter| letter.text("right").is_some_and(|right| right == "object"));
-    let objected_to = objections.iter().map(|letter| {
-        let [id, name] = ["company", "who"].map(|field| letter.text(field).unwrap_or_default());
-        addressee(&id, &name)
-    });
-    let objected_to: Vec<String> = objected_to.collect();
+    objections.retain(|letter| letter.text("right").is_some_and(|right| right == RightWord::Object.word()));
+    let objected_to = Vec::from_iter(objections.iter().map(StoredRecord::addressee));
     for entry in Sources::without_peers(&api).await?.join().listed() {
         for sender in &entry.senders {
             let Some(at) = left.get(&fingerprint(sender.sender.as_bytes())) else { continue };
-            let is_late =
-                |ad: &Timestamp| u128::from(ad.as_millis().saturating_sub(at.as_millis())) > GRACE.as_millis();
+            let is_late = |ad: &Timestamp| ad.since(*at) > GRACE;
             all.push(UnsubscribedJson {
                 company: entry.name.clone(),
                 id: entry.id(),

@@ -3,9 +3,11 @@
 use std::collections::HashMap;
 
 use allod_api::{CancelledJson, ContractJson, LateDebitJson, PAYMENT_PREFIX};
-use allod_app::{index::with_index, server::Api};
+use allod_app::{
+    index::with_index,
+    server::{Api, Reply},
+};
 use allod_core::{
-    failure::Failure,
     finance::{Books, contracts::Contract},
     index::Index,
 };
@@ -14,7 +16,7 @@ use allod_messages::insights::{contract_json, figures::label};
 use crate::letters::cancellations::Cancellation;
 
 /// Returns the contracts, each with its cancellation, and all cancellations. Some end a contract that has stopped.
-pub async fn read(api: &Api, books: &Books) -> Result<(Vec<ContractJson>, Vec<CancelledJson>), Failure> {
+pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<CancelledJson>)> {
     let mut labels = labels(api, books).await?;
     let all = Cancellation::all(api, books).await?;
     let described = |one: &Cancellation| CancelledJson {
@@ -44,7 +46,7 @@ fn last_record<'b>(books: &'b Books, contract: &Contract) -> &'b str {
 }
 
 /// The bank's texts of the contracts whose payee has several, by the id of their last payment.
-async fn labels(api: &Api, books: &Books) -> Result<HashMap<String, String>, Failure> {
+async fn labels(api: &Api, books: &Books) -> Reply<HashMap<String, String>> {
     let mut counts: HashMap<&str, usize> = HashMap::new();
     for contract in &books.contracts {
         *counts.entry(contract.key.as_str()).or_default() += 1;
@@ -55,13 +57,12 @@ async fn labels(api: &Api, books: &Books) -> Result<HashMap<String, String>, Fai
         return Ok(HashMap::new());
     }
     with_index(api, move |index: &mut Index| {
-        let mut found: HashMap<String, String> = HashMap::new();
-        for id in ids {
-            let record = format!("{PAYMENT_PREFIX}{id}");
-            let texts = ["counterparty", "description"].map(|field| index.text(&record, field).unwrap_or_default());
-            found.insert(id, label(texts));
-        }
-        found
+        ids.iter().map(|id| (id.clone(), label_of(index, &format!("{PAYMENT_PREFIX}{id}")))).collect()
     })
     .await
+}
+
+/// The bank's label of the payment in this record.
+pub fn label_of(index: &Index, record: &str) -> String {
+    label(["counterparty", "description"].map(|field| index.text(record, field).unwrap_or_default()))
 }

@@ -3,10 +3,13 @@
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
 use allod_api::IN_BED;
-use allod_app::{index::with_index, server::Api};
-use allod_core::{
-    failure::Failure,
-    finance::{row::Row, sums::Step},
+use allod_app::{
+    index::with_index,
+    server::{Api, Reply},
+};
+use allod_core::finance::{
+    row::Row,
+    sums::{Step, Total, Totals},
 };
 use allod_formats::import::health::{Device, KIND};
 use allod_messages::insights::figures::FIGURE_MAX;
@@ -16,17 +19,8 @@ use rust_decimal::Decimal;
 /// The lowest counts: whether it is only time in bed, the sort of its source, and that source's name.
 type Rank = (bool, Device, String);
 
-/// The mean of the days of one period that have a figure.
-pub struct Mean {
-    pub period: (Date, Date),
-    pub group: &'static str,
-    pub unit: &'static str,
-    pub value: Decimal,
-    pub days: u64,
-}
-
 /// The means of one of [`allod_api::AVERAGED`], oldest first.
-pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) -> Result<Vec<Mean>, Failure> {
+pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) -> Reply<Vec<Total<'static>>> {
     let (kind, measure, unit) = match of {
         "sleep" => ("sleep", "sleep", "h"),
         "weight" => (KIND, "weight", "kg"),
@@ -45,25 +39,18 @@ pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) 
         });
         best
     });
-    let mut sums: BTreeMap<_, (Decimal, u64)> = BTreeMap::new();
+    let mut totals = Totals::default();
     for (day, (_, group, value)) in figures.await? {
-        let (sum, count) = sums.entry((step.around(day), group)).or_default();
-        (*sum, *count) = (*sum + value, *count + 1);
+        totals.of(step.around(day), unit, group).add(value);
     }
-    let mean = |((period, group), (sum, days)): (_, (Decimal, u64))| Mean {
-        period,
-        group,
-        unit,
-        value: (sum / Decimal::from(days)).round_dp(2),
-        days,
-    };
-    Ok(sums.into_iter().map(mean).collect())
+    let mean = |sum: Total<'static>| Total { amount: (sum.amount / Decimal::from(sum.count)).round_dp(2), ..sum };
+    Ok(totals.into_vec().into_iter().map(mean).collect())
 }
 
 /// A record's figure for a measure, with its group.
 fn figure(row: &Row, measure: &'static str, unit: &str) -> Option<(&'static str, Decimal)> {
     let of = |group, field| {
-        let value = row.label(field).parse::<Decimal>().ok()?;
+        let value = row.parse::<Decimal>(field)?;
         (Decimal::ZERO..FIGURE_MAX.into()).contains(&value).then_some((group, value))
     };
     match measure {

@@ -1,6 +1,6 @@
 //! Handlers for sums and contracts.
 
-use std::{cmp::Reverse, collections::BTreeMap, ops::RangeInclusive};
+use std::{cmp::Reverse, ops::RangeInclusive};
 
 use allod_api::{
     AVERAGED, ContractJson, InsightsJson, Items, LEFT_OUT, ListContracts, ListSums, MeterJson, MeterSourceJson,
@@ -11,18 +11,19 @@ use allod_app::{
     server::{Api, Reply, Routes, bad_parameter},
 };
 use allod_core::{
-    failure::{Failure, NodeRefusal},
+    failure::NodeRefusal,
     finance::{
         Books,
         readings::Usage,
-        sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total},
+        shifted,
+        sums::{Filter, Flow, Group, INCOME, REFUNDS, Step, Total, Totals},
     },
 };
 use allod_messages::insights::written;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::{contracts, health, health::Mean};
+use super::{contracts, health};
 
 pub fn routes() -> Routes {
     routes!("insights", [insights_sums, insights_contracts, insights_overview])
@@ -41,7 +42,7 @@ fn sum_json(total: &Total<'_>, days: &RangeInclusive<Date>) -> SumJson {
 }
 
 /// Reads `since` and `until`. Without them, the days are all that a payment can have.
-pub fn days(since: Option<String>, until: Option<String>) -> Result<RangeInclusive<Date>, Failure> {
+pub fn days(since: Option<String>, until: Option<String>) -> Reply<RangeInclusive<Date>> {
     let day = |name, text: Option<String>, open| {
         text.map_or(Ok(open), |text| text.parse()).map_err(|_| bad_parameter(name, "is not a date"))
     };
@@ -52,7 +53,7 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
     let (of, is_name) = match (request.of, request.payee) {
         (of, None) => (of.unwrap_or_else(|| "spend".to_owned()), false),
         (None, Some(name)) => (name, true),
-        (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of").into()),
+        (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with of")),
     };
     let step = match request.by {
         Some(SumPeriod::Day) => Step::Day,
@@ -67,10 +68,8 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
     });
     let (days, largest) = (days(request.since, request.until)?, request.largest);
     if !is_name && AVERAGED.contains(&of.as_str()) {
-        let sum = |Mean { period, group, unit, value, days: count }| {
-            sum_json(&Total { period, currency: unit, group, amount: value, count, refunds: 0 }, &days)
-        };
-        return Ok(Items::all(health::means(&api, &of, days.clone(), step).await?.into_iter().map(sum).collect()));
+        let means = health::means(&api, &of, days.clone(), step).await?;
+        return Ok(means.iter().map(|mean| sum_json(mean, &days)).collect());
     }
     let (books, all) = (books(&api).await?, |flow| Filter::of(flow, days.clone()));
     let mut totals = match (is_name, of.as_str()) {
@@ -91,21 +90,18 @@ async fn insights_sums(api: Api, request: ListSums) -> Reply<Items<SumJson>> {
     }
     let alike = totals.chunk_by(|one, other| (one.period, one.currency) == (other.period, other.currency));
     let items = alike.flat_map(|alike| alike.iter().take(largest.unwrap_or(usize::MAX)));
-    Ok(Items { items: items.map(|total| sum_json(total, &days)).collect(), next: None })
+    Ok(items.map(|total| sum_json(total, &days)).collect())
 }
 
 /// The sums of steps, or else of all meters. Their unit stands in place of a currency.
 fn measured<'b>(books: &'b Books, of_steps: bool, days: &RangeInclusive<Date>, step: Step) -> Vec<Total<'b>> {
-    let mut sums: BTreeMap<_, (Decimal, u64)> = BTreeMap::new();
+    let mut totals = Totals::default();
     for usage in books.usage.iter().filter(|usage| (usage.group == "steps") == of_steps) {
         for (day, amount) in usage.days.iter().filter(|(day, _)| days.contains(day)) {
-            let (sum, count) = sums.entry((step.around(*day), usage.unit.as_str(), usage.group.as_str())).or_default();
-            (*sum, *count) = (*sum + amount, *count + 1);
+            totals.of(step.around(*day), &usage.unit, &usage.group).add(*amount);
         }
     }
-    let total =
-        |((period, currency, group), (amount, count))| Total { period, currency, group, amount, count, refunds: 0 };
-    sums.into_iter().map(total).collect()
+    totals.into_vec()
 }
 
 async fn insights_contracts(api: Api, _: ListContracts) -> Reply<Items<ContractJson>> {
@@ -142,7 +138,7 @@ fn compared(usage: &Usage) -> Option<MeterJson> {
 fn last_week(books: &Books) -> [Vec<SumJson>; 2] {
     let newest = [&books.payments, &books.refunds].into_iter().filter_map(|list| Some(list.last()?.day)).max();
     let Some(last) = newest else { return Default::default() };
-    let days = last.saturating_sub(jiff::Span::new().days(6))..=last;
+    let days = shifted(last, -6)..=last;
     let refunds = Filter { category: Some(REFUNDS.to_owned()), ..Filter::of(Flow::LeftOut, days.clone()) };
     [Filter::of(Flow::Spending, days.clone()), refunds].map(|filter| {
         let payees = books.totals(&filter, Step::Whole, Group::Payee);

@@ -13,7 +13,6 @@ use allod_app::{
 };
 use allod_core::{
     country,
-    failure::Failure,
     finance::{Books, Payment, contracts::Contract, days_between},
 };
 use allod_messages::letters::{contracts, refusal::LetterRefusal, standing};
@@ -62,12 +61,7 @@ fn renews(contract: &Contract) -> Option<Day> {
 ///
 /// # Errors
 /// `letter-which-contract` if it has several, and the price names none of them.
-pub async fn notice(
-    asked: &NoticeRequest,
-    api: &Api,
-    company: &CompanyJson,
-    country: String,
-) -> Result<ContractNotice, Failure> {
+pub async fn notice(asked: &NoticeRequest, api: &Api, company: &CompanyJson, country: String) -> Reply<ContractNotice> {
     let books = books(api).await?;
     let (all, price) = (contracts_of(&company.ids, &books), asked.price.replace(',', ".").parse::<Decimal>().ok());
     let contract = match (all.iter().find(|contract| Some(contract.price) == price), all.as_slice()) {
@@ -116,7 +110,7 @@ pub struct Cancellation {
 
 impl Cancellation {
     /// All of them, by letter and over Allod, the newest first.
-    pub async fn all(api: &Api, books: &Books) -> Result<Vec<Self>, Failure> {
+    pub async fn all(api: &Api, books: &Books) -> Reply<Vec<Self>> {
         let (mut all, today) = (Vec::new(), today(api));
 
         for letter in store::all(api, "").await?.into_iter().filter(|letter| letter.right == RightWord::Cancel) {
@@ -131,14 +125,14 @@ impl Cancellation {
                 all.push(Self { request: letter.request, who, sent, last_day, is_sure, ids, price });
             }
         }
-        let (direct, _) =
-            api.run(rights::List { ours: Some(true), page: Page { limit: usize::MAX, after: None } }).await?;
+        let direct =
+            api.output(rights::List { ours: Some(true), page: Page { limit: usize::MAX, after: None } }).await?;
         for one in Items::<RequestJson>::of(direct).items {
             if one.right != RightWord::Cancel || one.state.is_void() {
                 continue;
             }
             // A peer chose its own name, so only a merge ties it to payments.
-            let Ok((peer, _)) = api.run(command::Peer { name: one.who.clone() }).await else { continue };
+            let Ok(peer) = api.output(command::Peer { name: one.who.clone() }).await else { continue };
             let Ok((who, ids)) = lookup::names(api, &peer.id.long()).await else { continue };
             let sent = Day::of(one.asked.0);
             let price = match contracts_of(&ids, books)[..] {

@@ -140,7 +140,7 @@ impl<'c> Composer<'c> {
         }
         self.body.extend(paragraphs(text));
         self.add(if is_complaint && !self.text("advice").is_empty() { "advice" } else { "demand" });
-        if proceeding.family() == "data" {
+        if !proceeding.is_about_contract() {
             self.add(if is_named { "named" } else { "unnamed" });
         }
         if !proceeding.enclosed(usize::MAX).is_empty() {

@@ -4,8 +4,7 @@ use allod_api::{
     Day, ExplanationJson, Items, LetterJson, LetterStep, MailingOutcome, NextStep, NextStepJson, Proceeding,
     RequestDirection, RequestJson, RightOutcomeJson, StepKind, Time,
 };
-use allod_app::server::Api;
-use allod_core::failure::Failure;
+use allod_app::server::{Api, Reply};
 use allod_formats::time_text::parse_rfc3339;
 use allod_messages::letters::standing;
 use allod_protocol::{exchanges::rights, model::refusal::Refusal, step::command::Page};
@@ -67,12 +66,12 @@ fn unaddress_draft(proceeding: &mut Proceeding) {
 }
 
 /// One page of all requests, by letter and over Allod, oldest first.
-pub async fn list(api: &Api, rights::List { ours, page }: rights::List) -> Result<Items<RequestJson>, Failure> {
+pub async fn list(api: &Api, rights::List { ours, page }: rights::List) -> Reply<Items<RequestJson>> {
     let letters = if ours == Some(false) { Vec::new() } else { store::all(api, "").await? };
     if letters.is_empty() {
-        return Ok(Items::of(api.run(rights::List { ours, page }).await?.0));
+        return Ok(Items::of(api.output(rights::List { ours, page }).await?));
     }
-    let (others, _) = api.run(rights::List { ours, page: Page { limit: usize::MAX, after: None } }).await?;
+    let others = api.output(rights::List { ours, page: Page { limit: usize::MAX, after: None } }).await?;
     let mut all = Items::<RequestJson>::of(others).items;
     for mut proceeding in letters {
         proceeding.steps.iter_mut().for_each(|step| step.letter = None);
@@ -84,7 +83,7 @@ pub async fn list(api: &Api, rights::List { ours, page }: rights::List) -> Resul
 }
 
 /// The request whose id begins like this, by letter or over Allod.
-pub async fn find(api: &Api, beginning: &str) -> Result<RequestJson, Failure> {
+pub async fn find(api: &Api, beginning: &str) -> Reply<RequestJson> {
     let other = api.run(rights::Show(beginning.to_owned())).await.map(|(view, _)| RequestJson::from(view));
     match (store::named(api, beginning).await?, other) {
         (Some(letter), Ok(other)) => {

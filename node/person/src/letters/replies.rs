@@ -30,7 +30,6 @@ use allod_protocol::model::time::Timestamp;
 use super::{
     listing::{described, find, today},
     store,
-    store::WriteLock,
 };
 use crate::mailboxes;
 
@@ -68,7 +67,7 @@ pub enum FilingOutcome {
 
 /// Reads the requests that may get a reply. Call it after fetching the mails to test, so that it knows every letter
 /// that they can answer.
-pub async fn awaited(api: &Api) -> Result<OpenRequests, Failure> {
+pub async fn awaited(api: &Api) -> Reply<OpenRequests> {
     let (mut requests, mut own) = (store::all(api, "").await?, Vec::new());
     requests.retain(|request| request.last(StepKind::Withdrawn).is_none());
     if !requests.is_empty() {
@@ -170,13 +169,7 @@ pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> 
 ///
 /// # Errors
 /// Only if the store or the sandbox fails. A mail that can't be parsed is kept by its headers.
-pub async fn file(
-    api: &Api,
-    head: &Head,
-    arrived: Timestamp,
-    mail: Vec<u8>,
-    is_whole: bool,
-) -> Result<FilingOutcome, Failure> {
+pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_whole: bool) -> Reply<FilingOutcome> {
     let (id, before) = (format!("{:010x}", head.digest >> 24), awaited(api).await?);
     if before.requests.iter().any(|request| request.reply(&id).is_some()) {
         return Ok(FilingOutcome::Known);
@@ -189,8 +182,7 @@ pub async fn file(
     };
     let Some((request, mailing)) = before.matched(head, &contents) else { return Ok(FilingOutcome::NoReply) };
 
-    let lock = api.kept::<WriteLock>();
-    let _turn = lock.0.lock().await;
+    let _turn = store::lock(api).await;
     let Some(mut request) = store::named(api, &request.request).await? else { return Ok(FilingOutcome::NoReply) };
     let mut reply = LetterReply {
         reply: id,
@@ -244,8 +236,7 @@ pub async fn file(
 }
 
 async fn set_reply_aside(api: Api, SetReplyAside { id, reply }: SetReplyAside) -> Reply<RequestJson> {
-    let lock = api.kept::<WriteLock>();
-    let _turn = lock.0.lock().await;
+    let _turn = store::lock(&api).await;
     let mut request = find(&api, &id).await?.letter.ok_or(LetterRefusal::OverAllod { id })?.proceeding;
     let place = request.replies.iter().position(|one| one.reply == reply);
     let place = place.ok_or_else(|| LetterRefusal::NoReply { id: request.reference() })?;

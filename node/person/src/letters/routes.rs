@@ -11,7 +11,6 @@ use allod_app::{
     records::{sender, sender::Sender},
     server::{Api, Reply, Routes, bad_parameter, internal},
 };
-use allod_core::failure::Failure;
 use allod_formats::time_text::known_time;
 use allod_messages::{
     Lang,
@@ -25,7 +24,6 @@ use super::{
     composer::{Composer, Correction},
     listing::{described, find, today},
     store,
-    store::WriteLock,
 };
 use crate::{companies::lookup, mailboxes};
 
@@ -46,7 +44,7 @@ fn within_limits<'t>(texts: impl Iterator<Item = &'t String>) -> Result<(), Lett
 }
 
 /// Returns the sender, the recipient, and whether that company is known to have the current postal address.
-async fn parties(api: &Api, name: &str) -> Result<(Sender, CompanyJson, bool), Failure> {
+async fn parties(api: &Api, name: &str) -> Reply<(Sender, CompanyJson, bool)> {
     let (company, mut sender) = (lookup::one(api, name).await?, sender::sender(api).await?);
     if sender.name.is_empty() {
         return Err(LetterRefusal::NoName {}.into());
@@ -61,7 +59,7 @@ async fn parties(api: &Api, name: &str) -> Result<(Sender, CompanyJson, bool), F
 }
 
 /// The address of the connected mailbox to which a company writes, or else of the first that can send, or of any.
-async fn mailbox_for(api: &Api, company: &CompanyJson) -> Result<String, Failure> {
+async fn mailbox_for(api: &Api, company: &CompanyJson) -> Reply<String> {
     let is_known = |address: &str| company.mail.iter().any(|mail| mail.proven && mail.to.eq_ignore_ascii_case(address));
     let accounts = mailboxes::all(api).await?.into_iter().map(|mailbox| mailbox.account);
     let best = accounts.min_by_key(|account| (!is_known(&account.address), account.smtp.is_none()));
@@ -70,10 +68,10 @@ async fn mailbox_for(api: &Api, company: &CompanyJson) -> Result<String, Failure
 
 /// The company with the addresses that serve for the letter at this index.
 pub(super) fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
-    match (proceeding.family(), standing::paper_ways(proceeding, place)) {
-        ("data", _) => company,
-        (_, None) => company.for_a_contract(),
-        (_, Some(_)) => Who { email: None, web: None, claims: Vec::new(), ..company.for_a_contract() },
+    match standing::paper_ways(proceeding, place) {
+        _ if !proceeding.is_about_contract() => company,
+        None => company.for_a_contract(),
+        Some(_) => Who { email: None, web: None, claims: Vec::new(), ..company.for_a_contract() },
     }
 }
 
@@ -106,8 +104,8 @@ async fn write_letter(api: Api, new: WriteLetter) -> Reply<SentRequestJson> {
     if return_address && sender.address.is_empty() {
         return Err(LetterRefusal::NoAddress {}.into());
     }
-    let lock = api.kept::<WriteLock>();
-    let _turn = lock.0.lock().await;
+
+    let _turn = store::lock(&api).await;
     let mut proceeding = Proceeding {
         request: new_id(&api, request).await?,
         who: company.who.company.clone(),
@@ -146,12 +144,7 @@ fn number_at(new: &WriteLetter, company: &CompanyJson) -> String {
     typed.or(company.who.number.as_deref()).unwrap_or_default().to_owned()
 }
 
-async fn notice(
-    new: &WriteLetter,
-    api: &Api,
-    sender: &Sender,
-    company: &CompanyJson,
-) -> Result<Option<ContractNotice>, Failure> {
+async fn notice(new: &WriteLetter, api: &Api, sender: &Sender, company: &CompanyJson) -> Reply<Option<ContractNotice>> {
     let other = NoticeRequest::default();
     let asked = match (new.right, &new.contract) {
         (RightWord::Cancel, asked) => asked.as_ref().unwrap_or(&other),
@@ -184,7 +177,7 @@ fn moving(new: &WriteLetter, company: &CompanyJson, day: Option<Day>) -> Result<
 }
 
 /// Replaces the letter with a note that the contract was cancelled in another way.
-fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day) -> Result<(), Failure> {
+fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day) -> Reply<()> {
     if !by.needs_no_letter() {
         return Err(bad_parameter("by", "is not button or insurer"));
     }
@@ -195,7 +188,7 @@ fn without_a_letter(proceeding: &mut Proceeding, by: Medium, on: Day, today: Day
     Ok(())
 }
 
-async fn new_id(api: &Api, wanted: Option<String>) -> Result<String, Failure> {
+async fn new_id(api: &Api, wanted: Option<String>) -> Reply<String> {
     let mut random = [0; 16];
     getrandom::fill(&mut random).map_err(|_| internal("random"))?;
     let bytes = wanted.map_or(Some(random), |id| RequestId::beginning(&id)?.try_into().ok());
@@ -205,7 +198,7 @@ async fn new_id(api: &Api, wanted: Option<String>) -> Result<String, Failure> {
     }
 }
 
-async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Result<Vec<Correction>, Failure> {
+async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Reply<Vec<Correction>> {
     let mut all = Vec::new();
     for path in paths {
         if path == ADDRESS_PATH && sender.address.is_empty() {
@@ -224,11 +217,11 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
     let AddLetterStep { id, what, by, ground, text, told, mut found, reply: filed, .. } = new;
     within_limits(told.iter().chain([&ground, &text]))?;
     if matches!(what, StepKind::Request | StepKind::Escalation | StepKind::Bounced) {
-        return Err(bad_parameter("what", "is not a step that can be added").into());
+        return Err(bad_parameter("what", "is not a step that can be added"));
     }
-    let (lang, today, lock) = (Lang::of_locale(&new.lang), today(&api), api.kept::<WriteLock>());
+    let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
     let (mut on, mut received, mut by) = (typed_day(&new.on, lang)?, typed_day(&new.received, lang)?, by);
-    let _turn = lock.0.lock().await;
+    let _turn = store::lock(&api).await;
     let (mut proceeding, over_allod) = match find(&api, &id).await? {
         RequestJson { letter: Some(letter), .. } => (letter.proceeding, false),
         request if request.is_ours() && what.is_letter() => (adopted(&api, request, lang).await?, true),
@@ -311,9 +304,9 @@ fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
 }
 
 /// Converts a request that went over Allod into steps, so that a reminder or a complaint can be written about it.
-async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Result<Proceeding, Failure> {
+async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceeding> {
     let RequestJson { request, who, right, paths, text, asked, received, state, extension, answer, .. } = request;
-    let (peer, _) = api.run(command::Peer { name: who.clone() }).await?;
+    let peer = api.output(command::Peer { name: who.clone() }).await?;
     let (sender, company, _) = parties(api, &peer.id.long()).await?;
     let day = |at: Time| Day::of(at.0);
     let step = |what, at| LetterStep { what, on: day(at), ..LetterStep::default() };

@@ -8,7 +8,6 @@ use allod_api::{
     RequestJson, SendLetter, StepKind,
 };
 use allod_app::server::{Api, Reply, Routes, internal};
-use allod_core::failure::Failure;
 use allod_formats::time_text::known_time;
 use allod_mail::{Account, Imap, Smtp};
 use allod_messages::{
@@ -16,14 +15,12 @@ use allod_messages::{
     letters::{refusal::LetterRefusal, standing},
 };
 use data_encoding::HEXLOWER;
-use serde_json::json;
 use sha2::{Digest, Sha256};
 
 use super::{
     listing::{described, find, today},
     routes::recipient,
     store,
-    store::WriteLock,
 };
 use crate::{companies::lookup, mailboxes, mailboxes::Service};
 
@@ -32,7 +29,7 @@ pub fn routes() -> Routes {
 }
 
 /// Finds a request, and adds the mail that Allod would send if it has an unsent letter that can go by email.
-pub async fn with_outgoing(api: &Api, id: &str) -> Result<RequestJson, Failure> {
+pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
     let mut request = find(api, id).await?;
     let Some(LetterJson { proceeding, outgoing, .. }) = &mut request.letter else { return Ok(request) };
     let place = proceeding.newest();
@@ -50,8 +47,8 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Result<RequestJson, Failure> 
         (letter.email, step.guessed) = (email, false);
     }
     if allod_mail::is_address(&letter.email) {
-        let shown = json!([proceeding.request, letter, enclosed, proceeding.mailings]);
-        let fingerprint = HEXLOWER.encode(&Sha256::digest(shown.to_string()));
+        let shown = (&proceeding.request, &*letter, enclosed, &proceeding.mailings);
+        let fingerprint = HEXLOWER.encode(&Sha256::digest(serde_json::to_vec(&shown).expect("it is plain data")));
         let accounts = mailboxes::all(api).await?.into_iter().map(|mailbox| mailbox.account);
         let from = accounts.filter(|account| account.smtp.is_some()).map(|account| account.address).collect();
         *outgoing = Some(OutgoingMail { from, to: letter.email.clone(), fingerprint });
@@ -61,13 +58,12 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Result<RequestJson, Failure> 
 
 async fn send_letter(api: Api, asked: SendLetter) -> Reply<MailedRequestJson> {
     // A caller that hangs up must not leave the outcome unknown.
-    Ok(api.to_its_end(|api| async move { send(&api, asked).await }).await?)
+    api.to_its_end(|api| async move { send(&api, asked).await }).await
 }
 
-async fn send(api: &Api, asked: SendLetter) -> Result<MailedRequestJson, Failure> {
+async fn send(api: &Api, asked: SendLetter) -> Reply<MailedRequestJson> {
     // A second click and a quick bounce both wait here until the outcome is stored.
-    let lock = api.kept::<WriteLock>();
-    let turn = lock.0.lock().await;
+    let turn = store::lock(api).await;
     let id = asked.id;
     let mut request = with_outgoing(api, &id).await?;
     let LetterJson { proceeding, outgoing, .. } = request.letter.as_mut().ok_or(LetterRefusal::OverAllod { id })?;
@@ -100,12 +96,7 @@ fn free_place(proceeding: &Proceeding) -> usize {
 }
 
 /// Gives the newest letter to the mail server, and returns its Message-ID and its bytes.
-async fn submit(
-    api: &Api,
-    proceeding: &mut Proceeding,
-    account: &Account,
-    to: &str,
-) -> Result<(String, Vec<u8>), Failure> {
+async fn submit(api: &Api, proceeding: &mut Proceeding, account: &Account, to: &str) -> Reply<(String, Vec<u8>)> {
     let (letter, place, now) = (proceeding.newest(), free_place(proceeding), api.now());
     let sent = LetterStep { what: StepKind::Sent, on: today(api), by: Some(Medium::Email), ..LetterStep::default() };
     standing::allows(proceeding, &sent, sent.on)?;

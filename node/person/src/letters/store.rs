@@ -3,15 +3,17 @@
 //! Each member is a field of its own, such as `steps.0.letter.subject`, so that `get`, `search` and `export` show
 //! readable values.
 
+use std::sync::Arc;
+
 use allod_api::Proceeding;
 use allod_app::{
     records::sender::{fields, name, written},
     server::{
-        Api,
+        Api, Reply,
         input::{field_path, read_kind},
     },
 };
-use allod_core::{failure::Failure, limits::PAGE_MAX};
+use allod_core::limits::PAGE_MAX;
 use allod_formats::json;
 use allod_protocol::{
     model::{
@@ -23,18 +25,23 @@ use allod_protocol::{
         command::{FieldView, Input, Page, SetItem},
     },
 };
-use serde_json::Value as Json;
+use serde_json::{Map, Value as Json};
+use tokio::sync::{Mutex, OwnedMutexGuard};
 
 /// Lock held from reading a request to storing what is new, so that two steps or replies can't get the same index.
 #[derive(Default)]
-pub struct WriteLock(pub tokio::sync::Mutex<()>);
+struct WriteLock(Arc<Mutex<()>>);
+
+pub async fn lock(api: &Api) -> OwnedMutexGuard<()> {
+    Arc::clone(&api.kept::<WriteLock>().0).lock_owned().await
+}
 
 /// The address before the street last changed, as one line.
-pub async fn former_address(api: &Api) -> Result<Option<String>, Failure> {
+pub async fn former_address(api: &Api) -> Reply<Option<String>> {
     let (mut parts, mut halfway) = (Vec::new(), None);
     for field in ["street", "postcode", "city"] {
         let (path, page) = (field_path(&format!("contact/me/{field}"))?, Page { limit: PAGE_MAX, after: None });
-        let Ok((listing, _)) = api.run(command::History { path, page }).await else { return Ok(None) };
+        let Ok(listing) = api.output(command::History { path, page }).await else { return Ok(None) };
         let mut versions = listing.items;
         versions.sort_by_key(|version| version.version);
         versions.dedup_by_key(|version| written(version));
@@ -51,27 +58,22 @@ pub async fn former_address(api: &Api) -> Result<Option<String>, Failure> {
 }
 
 /// Returns the requests whose ids start with `beginning`. A record that was edited and does not parse is skipped.
-pub async fn all(api: &Api, beginning: &str) -> Result<Vec<Proceeding>, Failure> {
-    let (mut found, mut after) = (Vec::new(), None);
-    loop {
-        let (kind, page) = (Some(read_kind("request")?), Page { limit: PAGE_MAX, after });
-        let (listing, _) = api.run(command::List { kind, record: None, from: None, page }).await?;
-        for record in &listing.items {
-            let id = record.id.trim_start_matches("request/");
-            if id.starts_with("r-") && id.starts_with(beginning) {
-                let read = read(&fields(api, &format!("request/{id}")).await?);
-                found.extend(read.filter(|read| read.request == id && !read.steps.is_empty()));
-            }
-        }
-        after = listing.next;
-        if after.is_none() {
-            return Ok(found);
+pub async fn all(api: &Api, beginning: &str) -> Reply<Vec<Proceeding>> {
+    let (mut found, kind) = (Vec::new(), read_kind("request")?);
+    for record in
+        api.list_all(|page| command::List { kind: Some(kind.clone()), record: None, from: None, page }).await?
+    {
+        let id = record.id.trim_start_matches("request/");
+        if id.starts_with("r-") && id.starts_with(beginning) {
+            let read = read(&fields(api, &format!("request/{id}")).await?);
+            found.extend(read.filter(|read| read.request == id && !read.steps.is_empty()));
         }
     }
+    Ok(found)
 }
 
 /// The one request whose id begins like this.
-pub async fn named(api: &Api, beginning: &str) -> Result<Option<Proceeding>, Failure> {
+pub async fn named(api: &Api, beginning: &str) -> Reply<Option<Proceeding>> {
     let mut found = all(api, beginning).await?;
     if found.len() > 1 {
         let fits = found.iter().map(|one| one.request.as_str()).collect::<Vec<_>>().join(", ");
@@ -81,27 +83,27 @@ pub async fn named(api: &Api, beginning: &str) -> Result<Option<Proceeding>, Fai
 }
 
 /// Stores a new request durably.
-pub async fn add(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
+pub async fn add(api: &Api, proceeding: &Proceeding) -> Reply<()> {
     let mut leaves = Vec::new();
-    flatten("", &serde_json::json!(proceeding), &mut leaves);
+    flatten("", &serde_json::to_value(proceeding).expect("it is plain data"), &mut leaves);
     set(api, proceeding, leaves).await
 }
 
 /// Stores the newest step durably.
-pub async fn append(api: &Api, proceeding: &Proceeding) -> Result<(), Failure> {
+pub async fn append(api: &Api, proceeding: &Proceeding) -> Reply<()> {
     write(api, proceeding, &[("steps", proceeding.steps.len() - 1)]).await
 }
 
 /// Stores items of a request's lists durably, all or none. Each is named by its list and its index.
-pub async fn write(api: &Api, proceeding: &Proceeding, items: &[(&str, usize)]) -> Result<(), Failure> {
-    let (whole, mut leaves) = (serde_json::json!(proceeding), Vec::new());
+pub async fn write(api: &Api, proceeding: &Proceeding, items: &[(&str, usize)]) -> Reply<()> {
+    let (whole, mut leaves) = (serde_json::to_value(proceeding).expect("it is plain data"), Vec::new());
     for (list, place) in items {
         flatten(&format!("{list}.{place}."), &whole[list][place], &mut leaves);
     }
     set(api, proceeding, leaves).await
 }
 
-async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) -> Result<(), Failure> {
+async fn set(api: &Api, proceeding: &Proceeding, leaves: Vec<(String, Json)>) -> Reply<()> {
     let (record, mut items) = (format!("request/{}", proceeding.request), Vec::new());
     for (name, leaf) in leaves {
         let at = format!("{record}/{name}");
@@ -136,7 +138,7 @@ fn read(fields: &[FieldView]) -> Option<Proceeding> {
         for part in name(field).split('.') {
             let place = part.parse::<u8>().ok().map(usize::from);
             if slot.is_null() {
-                *slot = if place.is_some() { serde_json::json!([]) } else { serde_json::json!({}) };
+                *slot = if place.is_some() { Json::Array(Vec::new()) } else { Json::Object(Map::new()) };
             }
             slot = match place {
                 Some(place) => {

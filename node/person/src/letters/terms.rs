@@ -8,7 +8,6 @@ use allod_app::{
     server::{Api, Reply, Routes},
     terms::routes::show_terms,
 };
-use allod_core::failure::Failure;
 use allod_messages::{Lang, Messages, letter_format::long_date};
 
 use crate::companies::lookup;
@@ -29,7 +28,7 @@ async fn terms_letter(api: Api, request: WriteTermsLetter) -> Reply<Letter> {
 }
 
 /// A letter without subject and body, which gives the company the person's name and one way to answer.
-pub async fn addressed(api: &Api, company: Who, lang: Lang) -> Result<Letter, Failure> {
+pub async fn addressed(api: &Api, company: Who, lang: Lang) -> Reply<Letter> {
     let sender = sender::sender(api).await?;
     let is_by_post =
         company.is_confirmed() && company.email.is_none() && company.address.is_some() && !sender.address.is_empty();
@@ -43,7 +42,7 @@ pub async fn addressed(api: &Api, company: Who, lang: Lang) -> Result<Letter, Fa
         from,
         to,
         email: company.email.unwrap_or_default(),
-        dated: long_date(jiff::Timestamp::now().to_zoned_datetime(jiff::tz::TimeZone::system()).date(), lang),
+        dated: long_date(jiff::ZonedDateTime::now().date(), lang),
         name: sender.name,
         ..Letter::default()
     })

@@ -8,10 +8,9 @@ use std::collections::{BTreeMap, BTreeSet, btree_map::Entry};
 
 use allod_api::{MailNewJson, MailSkippedJson};
 use allod_app::server::{
-    Api,
+    Api, Reply,
     rows::{Row, fingerprint},
 };
-use allod_core::failure::Failure;
 use allod_formats::import::mail::Sender;
 use allod_protocol::{
     model::codec::Coded,
@@ -169,7 +168,7 @@ impl Buckets {
 }
 
 /// Returns those of the digests whose mails were counted before.
-pub async fn known(api: &Api, digests: Vec<u64>) -> Result<BTreeSet<u64>, Failure> {
+pub async fn known(api: &Api, digests: Vec<u64>) -> Reply<BTreeSet<u64>> {
     api.step(move |tx| {
         let (mut buckets, mut known) = (Buckets::default(), BTreeSet::new());
         for digest in digests {
@@ -181,7 +180,7 @@ pub async fn known(api: &Api, digests: Vec<u64>) -> Result<BTreeSet<u64>, Failur
 }
 
 /// Stores a batch together with its folder's cursor. Returns how many mails of this mailbox were counted so far.
-pub async fn commit(api: &Api, address: String, folder: u64, cursor: Cursor, batch: Batch) -> Result<u64, Failure> {
+pub async fn commit(api: &Api, address: String, folder: u64, cursor: Cursor, batch: Batch) -> Reply<u64> {
     api.step(move |tx| {
         let mut ledger: Ledger = tx.get(&Key::meta(Ledger::NAME))?.unwrap_or_default();
         let (mut buckets, mut mails) = (Buckets::default(), 0);
@@ -211,7 +210,7 @@ pub async fn commit(api: &Api, address: String, folder: u64, cursor: Cursor, bat
 }
 
 /// Returns companies that wait for the register from this bucket on, and the last bucket that they are from.
-pub async fn waiting(api: &Api, first: u8) -> Result<(Vec<Sender>, u8), Failure> {
+pub async fn waiting(api: &Api, first: u8) -> Reply<(Vec<Sender>, u8)> {
     api.step(move |tx| {
         let mut senders = Vec::new();
         for number in first..=u8::MAX {
@@ -226,7 +225,7 @@ pub async fn waiting(api: &Api, first: u8) -> Result<(Vec<Sender>, u8), Failure>
 }
 
 /// Notes that the register has the companies of these buckets.
-pub async fn written(api: &Api, first: u8, last: u8) -> Result<(), Failure> {
+pub async fn written(api: &Api, first: u8, last: u8) -> Reply<()> {
     api.step(move |tx| {
         for number in first..=last {
             let mut bucket = Buckets::read(tx, number)?;

@@ -3,8 +3,8 @@
 use std::{collections::HashMap, time::Duration};
 
 use allod_api::{MailSkippedJson, MailboxState};
-use allod_app::server::Api;
-use allod_core::{failure::Failure, system::reached};
+use allod_app::server::{Api, Reply};
+use allod_core::failure::Failure;
 use allod_protocol::model::refusal::Code;
 use tokio::{sync::Mutex, time::Instant};
 
@@ -47,13 +47,10 @@ pub async fn keep_reading(api: Api) {
             }
         }
     };
-    tokio::select! {
-        () = polling => {}
-        () = reached(api.stopping()) => {}
-    }
+    api.until_stopped(polling).await;
 }
 
-async fn poll(api: &Api, due: &mut HashMap<(String, u64), Instant>) -> Result<(), Failure> {
+async fn poll(api: &Api, due: &mut HashMap<(String, u64), Instant>) -> Reply<()> {
     let all = mailboxes::all(api).await?.into_iter();
     let all: Vec<_> = all.map(|one| ((one.account.address.clone(), one.revision), one.every)).collect();
     due.retain(|known, _| all.iter().any(|(key, _)| key == known));
@@ -70,7 +67,7 @@ async fn poll(api: &Api, due: &mut HashMap<(String, u64), Instant>) -> Result<()
 
 /// Reads a mailbox when its turn comes, and returns what is left. It ends at once if the node is locked or the mailbox
 /// is removed, and starts again if the mailbox gets other settings.
-pub async fn read(api: &Api, address: &str, cause: Cause) -> Result<Vec<MailSkippedJson>, Failure> {
+pub async fn read(api: &Api, address: &str, cause: Cause) -> Reply<Vec<MailSkippedJson>> {
     let turn = api.kept::<ReadingLock>();
     let _turn = turn.0.lock().await;
     let mut changes = mailboxes::changes(api);

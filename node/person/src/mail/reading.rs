@@ -11,7 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use allod_api::{ImportSenders, MailSkippedJson, MailWhy, MailboxState, STORED_FILE_MAX_BYTES};
 use allod_app::{
     imports::mailed,
-    server::{Api, rows::fingerprint},
+    server::{Api, Reply, rows::fingerprint},
 };
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::{
@@ -140,7 +140,7 @@ struct Reading<'r> {
 /// Reads what is new in a mailbox, and notes its state. Returns what is left.
 ///
 /// Only one reading may run at a time, since all mailboxes share the tallies.
-pub async fn read(api: &Api, mailbox: &Mailbox) -> Result<Vec<MailSkippedJson>, Failure> {
+pub async fn read(api: &Api, mailbox: &Mailbox) -> Reply<Vec<MailSkippedJson>> {
     let account = &mailbox.account;
     let (line, heads) = (
         Connection { account, imap: None, folder: None },
@@ -277,7 +277,7 @@ impl Reading<'_> {
         Ok(())
     }
 
-    async fn commit(&self, place: &mut OpenFolder) -> Result<u64, Failure> {
+    async fn commit(&self, place: &mut OpenFolder) -> Reply<u64> {
         let (address, batch) = (self.mailbox.account.address.clone(), std::mem::take(&mut place.batch));
         ledger::commit(self.api, address, place.id, place.cursor.clone(), batch).await
     }
@@ -322,7 +322,7 @@ impl Reading<'_> {
         Ok(uids.len())
     }
 
-    async fn parse(&self, headers: Vec<Vec<u8>>) -> Result<Vec<Option<Head>>, Failure> {
+    async fn parse(&self, headers: Vec<Vec<u8>>) -> Reply<Vec<Option<Head>>> {
         let (heads, address) = (self.heads.clone(), self.mailbox.account.address.clone());
         blocking(move || {
             let read = heads.read(&headers.iter().map(Vec::as_slice).collect::<Vec<_>>());
@@ -409,7 +409,7 @@ impl Reading<'_> {
     }
 
     /// Writes the tallies to the register. Nobody can borrow it, so nothing leaves by this.
-    async fn write_companies(&self) -> Result<(), Failure> {
+    async fn write_companies(&self) -> Reply<()> {
         let (api, address) = (self.api, &self.mailbox.account.address);
         let Ledger { has_waiting, mut import, .. } = api.row().await?;
         let mut next = has_waiting.then_some(0);

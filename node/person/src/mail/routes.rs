@@ -11,11 +11,8 @@ pub fn routes() -> Routes {
 }
 
 async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> {
-    let asked = match &request.mailbox {
-        Some(address) => vec![mailboxes::get(&api, address).await?],
-        None => mailboxes::all(&api).await?,
-    };
-    let addresses: Vec<String> = asked.into_iter().map(|mailbox| mailbox.account.address.clone()).collect();
+    let asked = mailboxes::named_or_all(&api, request.mailbox.as_deref()).await?;
+    let addresses: Vec<String> = asked.into_iter().map(|mailbox| mailbox.account.address).collect();
     let mut outcomes = Vec::new();
     for address in &addresses {
         outcomes.push(polling::read(&api, address, Cause::Person).await);
@@ -33,5 +30,5 @@ async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> 
         let progress = ledger.of(&mailbox);
         MailSyncedJson { new: progress.new, skipped: [progress.skipped.clone(), left].concat(), mailbox }
     });
-    Ok(Items::all(synced.collect()))
+    Ok(synced.collect())
 }

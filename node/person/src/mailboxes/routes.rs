@@ -38,7 +38,7 @@ fn bad(what: &str) -> Failure {
 }
 
 /// Reads a setting, if it was given.
-fn setting<G, T>(what: &str, given: Option<G>, read: impl FnOnce(G) -> Option<T>) -> Result<Option<T>, Failure> {
+fn setting<G, T>(what: &str, given: Option<G>, read: impl FnOnce(G) -> Option<T>) -> Reply<Option<T>> {
     given.map(|given| read(given).ok_or_else(|| bad(what))).transpose()
 }
 
@@ -51,7 +51,7 @@ struct GivenSettings {
 }
 
 impl GivenSettings {
-    fn read(FindMailServers { mailbox, imap, smtp, user }: FindMailServers) -> Result<Self, Failure> {
+    fn read(FindMailServers { mailbox, imap, smtp, user }: FindMailServers) -> Reply<Self> {
         let address = Some(mailbox.trim().to_ascii_lowercase()).filter(|address| allod_mail::is_address(address));
         let address = address.ok_or_else(|| bad("address"))?;
         let imap = setting("imap", imap, |url| Server::parse(&url, Service::Imap))?;
@@ -111,7 +111,7 @@ async fn mail_add(api: Api, request: AddMailbox) -> Reply<MailboxJson> {
             let (user, smtp, ca) = (user.unwrap_or(old.user), smtp.or(old.smtp), ca.or(old.ca));
             (Account { address, user, password, imap: old.imap, smtp, ca }, every.unwrap_or(old_every))
         }
-        (None, None) => return Err(bad("imap").into()),
+        (None, None) => return Err(bad("imap")),
     };
     try_logins(&account).await.map_err(|(service, error)| failure(&account, service, error))?;
     let address = account.address.clone();
@@ -141,7 +141,7 @@ fn save(row: &mut Mailboxes, account: Account, every: Duration) {
 }
 
 async fn mail_remove(api: Api, request: RemoveMailbox) -> Reply<Items<MailboxJson>> {
-    let address = super::account(&api, &request.mailbox).await?.address;
+    let address = super::get(&api, &request.mailbox).await?.account.address;
     api.change_row(move |row: &mut Mailboxes| row.all.retain(|one| one.account.address != address)).await?;
     super::wake(&api);
     mail_list(api, ListMailboxes::new()).await

@@ -10,7 +10,7 @@ use allod_protocol::{
 };
 
 /// Groups of identifying fields, strongest first. The card that matches `contact/me` in the strongest group is chosen.
-const TELLING: [&[&str]; 3] = [&["uid"], &["email", "phone", "birthday"], &["name"]];
+const IDENTIFYING: [&[&str]; 3] = [&["uid"], &["email", "phone", "birthday"], &["name"]];
 /// The most names that a refusal lists.
 const NAMED_MAX: usize = 5;
 
@@ -29,7 +29,7 @@ pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -
     if let [only] = all[..] {
         return Ok(only);
     }
-    for things in TELLING {
+    for things in IDENTIFYING {
         let mine: Vec<&Value> = known
             .iter()
             .filter(|view| view.path.rsplit('/').next().is_some_and(|name| is_one_of(name, things)))

@@ -71,9 +71,9 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Resu
 /// The whole id of each number's customer, where exactly one has it.
 pub async fn with_numbers(api: &Api, numbers: &[String]) -> Result<Vec<Option<String>>, Failure> {
     // A person's home refuses even where there are no numbers.
-    let (mut found, _) = api.run(WithNumbers(Vec::new())).await?;
+    let mut found = api.output(WithNumbers(Vec::new())).await?;
     for some in numbers.chunks(NUMBERS_PER_STEP) {
-        found.extend(api.run(WithNumbers(some.to_vec())).await?.0);
+        found.extend(api.output(WithNumbers(some.to_vec())).await?);
     }
     Ok(found.into_iter().map(|id| id.map(|id| id.long())).collect())
 }

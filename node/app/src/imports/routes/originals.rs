@@ -4,7 +4,7 @@ use allod_api::{ImportedJson, ZIP_FORMAT};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_formats::import::{Format, Records, paper};
 use allod_protocol::{
-    model::{path::Path, refusal::Code, value::Value},
+    model::{path::Path, value::Value},
     step::command,
 };
 
@@ -29,13 +29,9 @@ impl Writing {
     ) -> Result<ImportedJson, Failure> {
         let kept = if self.dry_run { None } else { Some(files::put(api, &self.name, bytes).await?) };
         let fingerprint = kept.as_ref().map_or_else(|| files::fingerprint(bytes), |kept| kept.fingerprint.clone());
-        match api.run(command::Get::new(vec![Path::Record(paper::record_of(&fingerprint))], None)).await {
-            Ok(_) => {
-                let format = format.as_str().to_owned();
-                return Ok(ImportedJson { format, records: 1, unchanged: 1, ..ImportedJson::default() });
-            }
-            Err(failure) if failure.code != Code::NotFound => return Err(failure),
-            Err(_) => {}
+        if api.find(command::Get::new(vec![Path::Record(paper::record_of(&fingerprint))], None)).await?.is_some() {
+            let format = format.as_str().to_owned();
+            return Ok(ImportedJson { format, records: 1, unchanged: 1, ..ImportedJson::default() });
         }
         let imported = self.write(api, format.as_str(), None, records).await?;
         // The person had removed it, or it is held back.

@@ -24,7 +24,7 @@ pub(super) async fn leave_out(api: &Api, records: &mut Records) -> Result<Vec<Sk
     let mut skipped = Vec::new();
     let words: Vec<String> = counts.keys().cloned().collect();
     for some in words.chunks(WORDS_PER_STEP) {
-        for (name, why) in api.run(Unusable(some.to_vec())).await?.0 {
+        for (name, why) in api.output(Unusable(some.to_vec())).await? {
             let records = counts.remove(&name).unwrap_or_default();
             let reason = match why {
                 Refusal::AboutNotChosen { id, .. } => Reason::NotChosen { records, id },

@@ -1,6 +1,6 @@
 //! Writes the records of one file, in pages of one engine step each. Only the current page is decoded.
 
-use allod_api::{BroughtJson, HeldBackJson, ImportedJson, SUMMED_RECORDS_MAX, SkippedJson};
+use allod_api::{HeldBackJson, ImportedJson, SUMMED_RECORDS_MAX, SkippedJson, convert_all};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
@@ -84,7 +84,7 @@ impl Writing {
             changed,
             unchanged: unchanged + superseded,
             stay_removed: all.stay_removed,
-            brought: all.brought.into_iter().map(BroughtJson::from).collect(),
+            brought: convert_all(all.brought),
             held_back: all.held_back.into_iter().map(HeldBackJson::from).chain(others.iter().map(Into::into)).collect(),
             held_back_more: all.held_back_more,
             skipped: others.into_iter().map(about_other).collect(),
@@ -106,7 +106,7 @@ impl Writing {
             "disk-full" if all.counts.records > 0 => NodeRefusal::ImportCutShort {}.into(),
             _ => failure,
         };
-        let (page, _) = api.run(command::Import { page }).await.map_err(cut_short)?;
+        let page = api.output(command::Import { page }).await.map_err(cut_short)?;
         all.counts.records += page.counts.records;
         all.counts.new += page.counts.new;
         all.counts.changed += page.counts.changed;
@@ -141,11 +141,11 @@ async fn plan(api: &Api, records: &Records, dry_run: bool) -> Result<Vec<Placed>
     }
     let mut plan = Plan::new(dry_run);
     for start in (0..records.len()).step_by(TAGGED_MAX) {
-        plan = api.run(Tagging(plan, records.heads(start..records.len().min(start + TAGGED_MAX)))).await?.0;
+        plan = api.output(Tagging(plan, records.heads(start..records.len().min(start + TAGGED_MAX)))).await?;
     }
     plan = blocking(move || Ok(plan.sorted())).await?;
     while !plan.is_ready() {
-        plan = api.run(plan).await?.0;
+        plan = api.output(plan).await?;
     }
     blocking(move || Ok(plan.into_order())).await
 }

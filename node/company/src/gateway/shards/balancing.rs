@@ -2,11 +2,12 @@
 
 use std::{
     collections::BTreeMap,
-    sync::{Mutex, PoisonError},
+    sync::Mutex,
     time::{Duration, Instant},
 };
 
 use allod_app::server::Api;
+use allod_core::system::locked;
 use allod_daemon::HasNode;
 use allod_protocol::step::command;
 use axum::{http::StatusCode, response::Response};
@@ -48,7 +49,7 @@ fn by_emptiness(call: &Call) -> Vec<u8> {
     let (mut members, up) = (call.shards.members(), call.shards.up());
     members.retain(|member| up.contains(&member.row.shard) || call.shards.is_here(member.row.shard));
     let recent = call.api.kept::<RecentInvitations>();
-    let mut recent = recent.0.lock().unwrap_or_else(PoisonError::into_inner);
+    let mut recent = locked(&recent.0);
     recent.take_if(|(since, _)| since.elapsed() >= COUNTED_FOR);
     let (_, given) = recent.get_or_insert_with(|| (Instant::now(), BTreeMap::new()));
     members

@@ -11,7 +11,7 @@ use allod_client::{ANSWER_DEADLINE, lease};
 use allod_core::failure::Failure;
 use allod_daemon::HasNode;
 use axum::{
-    body::{Body, Bytes},
+    body::Body,
     extract::Request,
     http::{Method, StatusCode, header::AUTHORIZATION, request::Parts},
     middleware::Next,
@@ -23,7 +23,7 @@ use tokio::time::timeout;
 
 use crate::{
     gateway::errors::{refusal, rewritten},
-    shards::{Away, Shards},
+    shards::{Away, Shards, passed_on},
 };
 
 /// How long one shard may hold up an answer that can do without it.
@@ -77,8 +77,7 @@ impl Call {
 
     /// The numbers of all shards.
     pub fn all(&self) -> Outcome<Vec<u8>> {
-        let all = Vec::from_iter(self.shards.members().iter().map(|member| member.row.shard));
-        if all.is_empty() { Err(refusal(self.shards.unknown()).into()) } else { Ok(all) }
+        Ok(self.shards.numbers().map_err(refusal)?)
     }
 
     /// The answer of this node's own handler.
@@ -93,9 +92,7 @@ impl Call {
         if self.shards.is_here(shard) && self.api.node().lease.confirm().is_ok() {
             return self.here().await;
         }
-        let body = self.head.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
-        let mut request = Request::new(Body::from(body));
-        (*request.method_mut(), *request.uri_mut()) = (self.head.method.clone(), self.head.uri.clone());
+        let mut request = passed_on(&self.head);
         request.headers_mut().extend(self.head.headers.get(AUTHORIZATION).map(|key| (AUTHORIZATION, key.clone())));
         let sent = timeout(ANSWER_DEADLINE, self.shards.send(shard, request)).await;
         sent.unwrap_or_else(|_| Err(Away::InDoubt.at(shard))).map_or_else(refusal, |response| response.map(Body::new))

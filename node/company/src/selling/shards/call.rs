@@ -12,7 +12,7 @@ use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::refusal::Refusal;
 use axum::{
     Json,
-    body::{Body, Bytes},
+    body::Body,
     extract::Request,
     http::{HeaderValue, Method, StatusCode, header::AUTHORIZATION, request::Parts},
     middleware::Next,
@@ -25,7 +25,7 @@ use tokio::time::timeout;
 
 use crate::{
     selling::offers::Reader,
-    shards::{Away, Shards},
+    shards::{Away, Shards, passed_on},
 };
 
 /// The header of a request that this layer has sent. It is answered by the shard that gets it.
@@ -71,10 +71,7 @@ pub struct Call {
 
 impl Call {
     pub fn new(shards: &Arc<Shards>, reader: Reader, request: Request, handler: Next) -> Outcome<Self> {
-        let all = Vec::from_iter(shards.members().iter().map(|member| member.row.shard));
-        if all.is_empty() {
-            return Err(shards.unknown().into());
-        }
+        let all = shards.numbers()?;
         let (mut head, _) = request.into_parts();
         if head.method == Method::HEAD {
             head.method = Method::GET;
@@ -188,9 +185,7 @@ impl Call {
         if shard == self.shards.own() {
             return Ok(self.handler.clone().run(Request::from_parts(self.head.clone(), Body::empty())).await);
         }
-        let body = self.head.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
-        let mut request = Request::new(Body::from(body));
-        (*request.method_mut(), *request.uri_mut()) = (self.head.method.clone(), self.head.uri.clone());
+        let mut request = passed_on(&self.head);
         request.headers_mut().insert(ALONE, HeaderValue::from_static("true"));
         let response = match self.reader {
             Reader::Owner => self.shards.control(shard, request).await,

@@ -3,23 +3,26 @@
 //! A series is followed backwards from its latest payment. It counts if a machine could have made it: it keeps its day,
 //! and its price changes seldom. Only a bill may differ each time.
 
-use allod_formats::payee::means::Means;
+use allod_formats::payee::{
+    category::{OTHER, TRANSFERS},
+    means::Means,
+};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::Rhythm::{self, Months, Weeks};
-use crate::finance::{CARD, Payment, days_between};
+use crate::finance::{CARD, GROCERIES, INSURANCE, Payment, SERVICES, SHOPPING, days_between};
 
 /// Payments in these categories are never a contract, unless the person says so.
 const NEVER: [&str; 2] = ["cash", CARD];
 /// In these categories a card is used at visits, however regular they are.
-const VISITS: [&str; 5] = ["groceries", "restaurants", "care", "health", "travel"];
+const VISITS: [&str; 5] = [GROCERIES, "restaurants", "care", "health", "travel"];
 /// In these categories a bill depends on what was used.
 const METERED: [&str; 2] = ["energy", "phone"];
 /// In these categories a company sends bills, however they are paid.
-const BILLED: [&str; 6] = ["energy", "phone", "insurance", "taxes", "loans", "education"];
+const BILLED: [&str; 6] = ["energy", "phone", INSURANCE, "taxes", "loans", "education"];
 /// In these categories a direct debit of a changing amount is a purchase or another policy, and no bill.
-const PRICED: [&str; 5] = ["groceries", "restaurants", "shopping", "travel", "insurance"];
+const PRICED: [&str; 5] = [GROCERIES, "restaurants", SHOPPING, "travel", INSURANCE];
 /// Below this amount, a repeated price is a coffee or a loaf rather than a box of food or a yearly fee.
 const PRICE_MIN: u8 = 15;
 /// A series is sought from the payments of this many days before the latest.
@@ -114,7 +117,7 @@ fn is_by_card(payment: &Payment) -> bool {
 }
 
 fn may_be_contract(payment: &Payment) -> bool {
-    let is_box = payment.category == "groceries" && payment.amount >= PRICE_MIN.into();
+    let is_box = payment.category == GROCERIES && payment.amount >= PRICE_MIN.into();
     let is_visit = VISITS.contains(&payment.category) && is_by_card(payment) && !is_box;
     !is_visit && !NEVER.contains(&payment.category)
 }
@@ -206,11 +209,11 @@ impl<'p> Series<'p> {
     /// Whether the price changes seldom. A price in a foreign currency wavers with the exchange rate.
     fn is_steady(&self) -> bool {
         let (last, length) = (self.last(), self.payments.len());
-        let is_abroad = last.means == Some(Means::Online) || last.category == "services";
+        let is_abroad = last.means == Some(Means::Online) || last.category == SERVICES;
         let wavers = if is_abroad && self.rhythm == Months(1) && length > 4 { 4 } else { 0 };
         let pairs = || self.amounts().zip(self.amounts().skip(1));
         match self.rhythm {
-            Months(12) if is_bill(last) || last.category == "services" => pairs().all(|(a, b)| is_within(a, b, 25)),
+            Months(12) if is_bill(last) || last.category == SERVICES => pairs().all(|(a, b)| is_within(a, b, 25)),
             _ => {
                 let changes = pairs().filter(|(one, other)| !is_within(*one, *other, wavers)).count();
                 let yearly = (length + 2).div_ceil(usize::from(self.rhythm.per_year()).max(3));
@@ -227,7 +230,7 @@ impl<'p> Series<'p> {
         let (is_bill, is_steady) = (is_bill(last), self.is_steady());
         let slots = self.rhythm.count(self.payments[0].1.day, last.day) + 1;
         let length_min = match self.rhythm {
-            _ if last.category == "groceries" && is_by_card(last) => 6,
+            _ if last.category == GROCERIES && is_by_card(last) => 6,
             Weeks(1 | 2) if is_bill => 4,
             Weeks(1 | 2) => 6,
             Months(12) => 2,
@@ -257,7 +260,7 @@ impl<'p> Series<'p> {
         let alike_max = if is_bill && self.rhythm == Months(1) { 2 * length } else { length / 4 };
         if self.rhythm == Months(12) {
             // A present to somebody comes each year too, and a small fee may come twice by chance.
-            let is_present = last.category == "transfers";
+            let is_present = last.category == TRANSFERS;
             let is_small = last.amount < PRICE_MIN.into() && !BILLED.contains(&last.category);
             if is_present || is_small || (others.clone().count() > 3 && !self.is_lone_price(all)) {
                 return false;
@@ -281,7 +284,7 @@ impl<'p> Series<'p> {
         let near = |percent| all.iter().filter(|paid| is_within(paid.payment.amount, last.amount, percent)).count();
         let is_billed = BILLED.contains(&last.category);
         match self.amounts().all(|amount| amount == last.amount) {
-            true if !is_billed && is_by_card(last) && last.category == "other" => false,
+            true if !is_billed && is_by_card(last) && last.category == OTHER => false,
             true => {
                 near(0) == self.payments.len()
                     && (is_billed || (!VISITS.contains(&last.category) && self.spread(self.rhythm) <= 3))

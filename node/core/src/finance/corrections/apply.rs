@@ -9,9 +9,11 @@ use std::{
 
 use allod_formats::{
     import::mail::{is_filler, key},
+    payee,
     payee::{
-        self, Payee, brands,
-        category::{self, OTHER, TRANSFERS},
+        Payee, brands,
+        category::{OTHER, TRANSFERS},
+        trades,
     },
 };
 use rust_decimal::Decimal;
@@ -46,9 +48,8 @@ fn is_unknown(category: &str) -> bool {
 
 /// A payment's own `category`, if the person typed it. In a bank's file it is a guess.
 pub(in crate::finance) fn typed_category(row: &Row) -> Option<&'static str> {
-    row.cells.iter().find(|cell| cell.is_typed && cell.field == "category")?;
-    let text = row.label("category");
-    category_named(text).or_else(|| label::is_savings(text).then_some(OWN)).or_else(|| category::of_heading(text))
+    let text = row.is_typed("category").then(|| row.label("category"))?;
+    category_named(text).or_else(|| label::is_savings(text).then_some(OWN)).or_else(|| trades::of_heading(text))
 }
 
 /// Gives the movements whose category the person set the role that follows from it.

@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
-const DAY_SECONDS: i64 = 86_400;
+use crate::finance::{DAY_SECONDS, seconds_of};
+
 /// Two totals of one day that differ by less than a twentieth are taken to be the same energy.
 const SAME_WITHIN: Decimal = Decimal::from_parts(5, 0, 0, false, 2);
 
@@ -40,10 +41,9 @@ pub(super) fn total(meters: &[Counted]) -> Option<Decimal> {
 
 /// Each day has the meters with a name and the one without, which count the same energy.
 pub(super) fn readings(days: BTreeMap<Date, [Vec<Counted>; 2]>, zone: &TimeZone) -> Vec<Reading> {
-    let midnight = |day: Date| Some(day.to_zoned_datetime(zone.clone()).ok()?.timestamp().as_second());
     let (mut all, mut timed) = (Vec::new(), BTreeMap::<usize, Vec<Reading>>::new());
     for (day, sides) in days {
-        let Some((start_s, end_s)) = midnight(day).zip(day.tomorrow().ok().and_then(midnight)) else { continue };
+        let Some((start_s, end_s)) = seconds_of(day, day, zone) else { continue };
         for Counted { meter, total, intervals } in finer(sides) {
             if intervals.is_empty() {
                 all.push(Reading { start_s, end_s, kwh: total });

@@ -3,17 +3,19 @@
 use std::{
     collections::HashMap,
     ops::Range,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex},
 };
 
 use allod_formats::time_text;
 use jiff::{SignedDuration, Span, Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::{Decimal, prelude::ToPrimitive};
 
-use crate::finance::readings::Reading;
+use crate::{
+    finance::{DAY_SECONDS, readings::Reading, seconds_of},
+    system::locked,
+};
 
 pub(super) const DAY_MINUTES: u16 = 24 * 60;
-const DAY_SECONDS: i64 = 86_400;
 pub(super) const YEAR_SECONDS: i64 = 365 * DAY_SECONDS;
 /// Strangers choose the zones, but the world has fewer different clocks than this. The buckets of one take about
 /// 200 KB for half-hours.
@@ -79,9 +81,8 @@ impl Year {
         let day = zone.to_datetime(start).date();
         let first_day = day.first_of_month();
         if self.months.last().is_none_or(|month| month.first_day < first_day) {
-            let midnight = |day: Date| Some(day.to_zoned_datetime(zone.clone()).ok()?.timestamp().as_second());
-            let length_s = midnight(day.last_of_month().tomorrow().ok()?)? - midnight(first_day)?;
-            self.months.push(Month { first_day, covered_s: 0, length_s });
+            let (start_s, end_s) = seconds_of(first_day, day.last_of_month(), zone)?;
+            self.months.push(Month { first_day, covered_s: 0, length_s: end_s - start_s });
             self.daily.push([0; 7]);
         }
         let month = self.months.len() - 1;
@@ -148,8 +149,7 @@ impl Year {
     }
 
     fn named_clock(&self, zone: &str) -> Option<Clock> {
-        let (mut clocks, name) =
-            (self.clocks.lock().unwrap_or_else(PoisonError::into_inner), zone.to_ascii_lowercase());
+        let (mut clocks, name) = (locked(&self.clocks), zone.to_ascii_lowercase());
         if let Some(clock) = clocks.get(&name) {
             return Some(clock.clone());
         }
@@ -161,7 +161,7 @@ impl Year {
     /// The readings by the clock of a zone, or by the person's own. `None` if no zone has this name.
     pub(super) fn buckets(&self, zone: Option<&str>) -> Option<Arc<Buckets>> {
         let clock = zone.map_or_else(|| Some(self.clock(&self.own_zone())), |zone| self.named_clock(zone))?;
-        let mut by_clock = self.by_clock.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut by_clock = locked(&self.by_clock);
         if let Some(buckets) = by_clock.get(&clock) {
             return Some(Arc::clone(buckets));
         }

@@ -2,17 +2,15 @@
 //!
 //! Money out is negative, however the table marks it. What the rows do not prove is guessed and marked as unsure.
 
-use allod_protocol::model::{
-    path::FieldName,
-    value::{Decimal, Scalar, Value},
-};
+use allod_protocol::model::value::Decimal;
 
 use super::{
-    balance::{self, Verdict},
-    drafts::{RowDraft, RowDrafts},
+    balance,
+    balance::Verdict,
+    drafts::{Reading, RowDraft, RowDrafts, Signs},
     map::{Credits, Fee, Sign, Topic, Unit},
     money::{Amounts, is_zero},
-    table::{Table, field_name},
+    table::Table,
 };
 use crate::import::{
     Collected, Position, Reason,
@@ -68,91 +66,8 @@ impl Evidence {
     }
 }
 
-/// A table's sign convention.
-///
-/// Money out has a usual sign, and so has money in. An amount with the other sign is a reversal.
-#[derive(Clone, Copy, Default)]
-struct Signs {
-    out_has_minus: bool,
-    in_has_minus: bool,
-    /// Whether an amount with neither a direction nor a minus is money out.
-    is_turned: bool,
-}
-
-impl Signs {
-    fn is_reversal(self, amount: Amount) -> bool {
-        let usual = amount.way.map(|way| if way == Way::Out { self.out_has_minus } else { self.in_has_minus });
-        !is_zero(amount.size) && usual.is_some_and(|has_minus| has_minus != amount.is_negative)
-    }
-
-    fn signed(self, amount: Amount) -> Decimal {
-        let is_out = match amount.way {
-            Some(way) => (way == Way::Out) != self.is_reversal(amount),
-            None => amount.is_negative != self.is_turned,
-        };
-        if is_out { amount.size.negated() } else { amount.size }
-    }
-}
-
-/// What is decided about a table's amounts.
-#[derive(Default)]
-pub(super) struct Reading {
-    signs: Option<Signs>,
-    /// Whether a word in each row gives its direction.
-    has_words: bool,
-    /// The field that names the payer, if payer and payee have a column each.
-    payer: Option<FieldName>,
-    /// Whether a fee usually has a minus. It is `None` unless fees were charged on top of the amounts.
-    fees_have_minus: Option<bool>,
-    is_in_cents: bool,
-}
-
-impl Reading {
-    /// Gives a row its amount.
-    pub(super) fn apply(&self, draft: &mut RowDraft<'_>) {
-        if let (Some(signs), Some(paid)) = (self.signs, &mut draft.paid) {
-            let amount = signs.signed(paid.amount);
-            if self.has_words && !paid.is_by_type {
-                paid.is_marked_out = amount.is_negative();
-            }
-            draft.amount = match (paid.fee, self.fees_have_minus) {
-                (Some(fee), Some(has_minus)) => amount.plus(if has_minus { fee } else { fee.negated() }),
-                _ => Some(amount),
-            };
-        }
-        if self.is_in_cents {
-            (draft.amount, draft.balance) = (draft.amount.map(hundredth), draft.balance.map(hundredth));
-        }
-    }
-
-    /// Brings the fields of a row into line with its amount, and adds that to them.
-    pub(super) fn complete(&self, draft: &RowDraft<'_>, fields: &mut Vec<(FieldName, Value)>) {
-        let Some(signs) = self.signs else { return };
-        // The payer is the counterparty of money in.
-        let is_in = || draft.paid.is_some_and(|paid| !signs.signed(paid.amount).is_negative());
-        if let Some(payer) = self.payer.as_ref().filter(|_| is_in()) {
-            let of = |name: &str| fields.iter().position(|(field, _)| field.as_str() == name);
-            if let (Some(payer), Some(payee), None) = (of(payer.as_str()), of("counterparty"), of("recipient")) {
-                let other_side = fields[payer].1.clone();
-                let recipient = std::mem::replace(&mut fields[payee].1, other_side);
-                fields.extend((payer != payee).then(|| (field_name("recipient"), recipient)));
-            }
-        }
-        for (name, value) in fields.iter_mut().filter(|_| self.is_in_cents) {
-            if let ("balance" | "fee", Value::Scalar(Scalar::Decimal(number))) = (name.as_str(), value) {
-                *number = hundredth(*number);
-            }
-        }
-        fields.extend(draft.amount.map(|sum| (field_name("amount"), Value::Scalar(Scalar::Decimal(sum)))));
-    }
-}
-
 fn size(number: Decimal) -> Decimal {
     if number.is_negative() { number.negated() } else { number }
-}
-
-fn hundredth(number: Decimal) -> Decimal {
-    number.to_string().parse().map_or(number, |cents| Decimal::new(cents, 2))
 }
 
 impl Table<'_> {

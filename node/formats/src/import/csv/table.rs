@@ -12,7 +12,7 @@ use csv::StringRecord;
 
 use super::{
     columns::{Column, Columns, DAYS, Seen},
-    drafts::{RowDraft, RowDrafts},
+    drafts::{RowDraft, RowDrafts, field_name},
     header::is_money,
     identity::letters,
     map::{TableMap, Topic, plain_title},
@@ -330,10 +330,6 @@ impl<'k> Table<'k> {
         }
         content.finish()
     }
-}
-
-pub(super) fn field_name(name: &str) -> FieldName {
-    FieldName::parse(name).expect("this is a name")
 }
 
 impl Column {

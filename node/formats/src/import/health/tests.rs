@@ -5,7 +5,11 @@ use allod_protocol::model::value::{Scalar, Value};
 use zip::{ZipWriter, write::SimpleFileOptions};
 
 use super::*;
-use crate::import::{self, Archive, ImportItem, LooksLike, Records, limits::HEALTH_NAMES_MAX, text_of};
+use crate::import::{
+    self, Archive, ImportItem, LooksLike, Records,
+    limits::{HEALTH_NAMES_MAX, SNIFF_MAX_BYTES},
+    text_of,
+};
 
 /// A document type that is not well-formed, and declares an entity.
 const HEAD: &str = "<?xml version=\"1.0\"?>\n<!DOCTYPE HealthData [\n<!ENTITY big \"x\">\n<!-- it's 'odd -->\n\

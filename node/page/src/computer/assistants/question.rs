@@ -17,8 +17,8 @@ use allod_protocol::{
 use axum::response::Response;
 use maud::{Markup, html};
 
-use super::shown::{goes_to, may_keep, passphrase, when, wrong};
-use crate::framework::{Choice, FormData, Locale, PageContext, PageResult, Tab, back, bdi, go, lent_row, marked, time};
+use super::shown::{self, goes_to, may_keep, passphrase, when, wrong};
+use crate::framework::{Choice, FormData, PageContext, PageResult, Tab, bdi, go, lent_row, marked, parts::*, time};
 
 fn wished(detail: &AskDetailJson) -> Duration {
     Duration::from_secs(60 * detail.agent.as_ref().map_or(0, |agent| agent.minutes))
@@ -29,36 +29,36 @@ fn runs_at(detail: &AskDetailJson) -> &str {
 }
 
 /// Returns the end of the longer loan on offer: the time that was asked for, or else the end of the day.
-fn longer(locale: &Locale, detail: &AskDetailJson) -> Option<Timestamp> {
+fn longer(detail: &AskDetailJson) -> Option<Timestamp> {
     let now = time_text::now();
     if wished(detail) > AGENT_LOAN {
         return Some(now.after(wished(detail)));
     }
-    let tonight = time(&locale.end_of_day(&locale.day_ahead(0).to_string())?)?;
+    let tonight = time(&locale().end_of_day(&locale().day_ahead(0).to_string())?)?;
     Some(tonight.min(now.after(AGENT_LOAN_MAX))).filter(|end| *end > now.after(AGENT_LOAN))
 }
 
-fn value(locale: &Locale, detail: &AskDetailJson, path: &str) -> Option<String> {
-    detail.values.iter().find(|value| value.path == path).map(|value| super::shown::value(locale, value))
+fn value(detail: &AskDetailJson, path: &str) -> Option<String> {
+    detail.values.iter().find(|value| value.path == path).map(shown::value)
 }
 
 /// Renders the ask. After a mistake, `sent` preserves what the person had unticked.
 pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&FormData, Markup)>) -> Response {
-    let (locale, ask, id, runs_at) = (&context.locale, &detail.ask, &detail.ask.ask, runs_at(detail));
+    let (ask, id, runs_at) = (&detail.ask, &detail.ask.ask, runs_at(detail));
     let (span, (sent, mistake)) = (wished(detail).min(AGENT_LOAN), sent.unzip());
     let paths = Vec::from_iter(ask.selectors.iter().map(|each| each.selector.as_str()));
     let minutes = span.as_secs() / 60;
     let title = msg!("agent-asks", peer = &ask.peer, count = paths.len(), minutes);
     let content = html! {
-        (back("/", locale.say("page-place-today")))
-        div.top { h1 { (locale.say(title.clone())) } p.lead { (goes_to(locale, runs_at)) } }
-        form.stack method="post" action=(context.to(&format!("/assistant-asks/{id}"))) {
+        (back("/", "page-place-today"))
+        (heading(title.clone(), goes_to(runs_at)))
+        form.stack method="post" action=(context.to(format!("/assistant-asks/{id}"))) {
             fieldset.part {
-                legend { (locale.say("agent-exactly")) }
-                p { (locale.say("page-ask-untick")) }
+                (legend("agent-exactly"))
+                (paragraph("page-ask-untick"))
                 div.asked {
                     @for (place, path) in paths.iter().enumerate() {
-                        @let value = value(locale, detail, path);
+                        @let value = value(detail, path);
                         @let is_delicate = ask.selectors[place].delicate;
                         @let is_ticked =
                             value.is_some() && sent.map_or(!is_delicate, |sent| sent.all("lend").contains(path));
@@ -66,15 +66,15 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Form
                             input type="checkbox" id={ "thing" (place) } name="lend" value=(path) checked[is_ticked]
                                 disabled[value.is_none()];
                             label for={ "thing" (place) } {
-                                span.what { (bdi(&selector_label(locale, path))) } " "
+                                span.what { (bdi(&selector_label(&locale(), path))) } " "
                                 @if let Some(value) = &value {
                                     span.value { (marked(value)) }
                                     " "
                                     span.stays {
-                                        (locale.say(if is_delicate { "page-ask-delicate" } else { "agent-stays" }))
+                                        (say(if is_delicate { "page-ask-delicate" } else { "agent-stays" }))
                                     }
                                 } @else {
-                                    span.soft { (locale.say("agent-missing")) }
+                                    (soft("agent-missing"))
                                 }
                             }
                         }
@@ -82,41 +82,41 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Form
                 }
             }
             section.part {
-                h2 { (locale.say("agent-why")) }
-                p.lead { (locale.say(msg!("agent-quoted", reason = ask.reason.as_text()))) }
-                p.soft { (locale.say("agent-own-words")) }
+                (subheading("agent-why"))
+                (lead_line(msg!("agent-quoted", reason = ask.reason.as_text())))
+                (aside("agent-own-words"))
                 @if ask.purpose != "RequestedServiceProvision" {
-                    p { (locale.say(msg!("page-ask-purpose", purpose = purpose(locale, &ask.purpose)))) }
+                    p { (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose))) }
                 }
             }
             fieldset.part {
-                legend { (locale.say("agent-how-long")) }
+                (legend("agent-how-long"))
                 div.choices {
-                    @let until = locale.clock(time_text::now().after(span));
-                    @let hour = locale.say(msg!("agent-hour", minutes, until));
-                    (Choice::new("radio", "span", "u1", "").checked(true).titled(hour, locale.say("agent-hour-then")))
-                    @if let Some(end) = longer(locale, detail) {
+                    @let until = locale().clock(time_text::now().after(span));
+                    @let hour = msg!("agent-hour", minutes, until);
+                    (Choice::radio("span", "u1", "").checked(true).titled(hour, "agent-hour-then"))
+                    @if let Some(end) = longer(detail) {
                         @let how = if wished(detail) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" };
-                        @let until = locale.say(msg!(how, until = when(locale, end)));
-                        (Choice::new("radio", "span", "u2", "longer").titled(until, locale.say("agent-longer-then")))
+                        @let until = msg!(how, until = when(end));
+                        (Choice::radio("span", "u2", "longer").titled(until, "agent-longer-then"))
                     }
                 }
             }
             section.note {
-                h2 { (locale.say("page-ask-cannot-undo")) }
-                p { (locale.say("agent-any-time")) " " (may_keep(locale, runs_at)) }
+                (subheading("page-ask-cannot-undo"))
+                p { (say("agent-any-time")) " " (may_keep(runs_at)) }
             }
             div.part {
-                (passphrase(locale, Some("agent-passphrase-why"), mistake))
+                (passphrase(hinted("page-passphrase", "agent-passphrase-why"), mistake))
                 div.actions {
-                    button.counts { (locale.say("page-ask-lend")) }
-                    button.second formaction=(context.to(&format!("/asks/{id}/why"))) { (locale.say("page-ask-no")) }
-                    (locale.link("/", "page-ask-later"))
+                    button.counts { (say("page-ask-lend")) }
+                    button.second formaction=(context.to(format!("/asks/{id}/why"))) { (say("page-ask-no")) }
+                    (link_to("/", "page-ask-later"))
                 }
             }
         }
     };
-    context.question(Tab::Companies, &locale.text(title), &content)
+    context.question(Tab::Companies, title, &content)
 }
 
 /// Renders the second confirmation, which a loan of more than an hour needs. Nothing is lent yet.
@@ -127,37 +127,35 @@ fn once_more(
     end: Timestamp,
     mistake: Option<Markup>,
 ) -> Response {
-    let (locale, ask, id) = (&context.locale, &detail.ask, &detail.ask.ask);
-    let title = msg!("agent-longer-ask", peer = &ask.peer, until = when(locale, end));
+    let (ask, id) = (&detail.ask, &detail.ask.ask);
+    let title = msg!("agent-longer-ask", peer = &ask.peer, until = when(end));
     let content = html! {
-        (back(&format!("/asks/{id}"), locale.say("agent-back")))
-        div.top { h1 { (locale.say(title.clone())) } p.lead { (goes_to(locale, runs_at(detail))) } }
+        (back(format!("/asks/{id}"), "agent-back"))
+        (heading(title.clone(), goes_to(runs_at(detail))))
         dl.record {
             @for path in sent.all("lend") {
-                (lent_row(&selector_label(locale, path), &value(locale, detail, path).unwrap_or_default()))
+                (lent_row(&selector_label(&locale(), path), &value(detail, path).unwrap_or_default()))
             }
         }
-        form.part method="post" action=(context.to(&format!("/assistant-asks/{id}"))) {
-            @for path in sent.all("lend") { input type="hidden" name="lend" value=(path); }
-            input type="hidden" name="until" value=(time_text::rfc3339(end));
-            (passphrase(locale, None, mistake))
-            div.actions {
-                button { (locale.say("agent-longer-do")) } a href={ "/asks/" (id) } { (locale.say("page-not-now")) }
-            }
+        form.part method="post" action=(context.to(format!("/assistant-asks/{id}"))) {
+            @for path in sent.all("lend") { (hidden_field("lend", path)) }
+            (hidden_field("until", time_text::rfc3339(end)))
+            (passphrase("page-passphrase", mistake))
+            (submit_or("agent-longer-do", format!("/asks/{id}"), "page-not-now"))
         }
     };
-    context.question(Tab::Companies, &locale.text(title), &content)
+    context.question(Tab::Companies, title, &content)
 }
 
 pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
     let detail = context.call(ShowAsk::new(&id)).await?;
     if detail.ask.state != AskState::Open || detail.agent.is_none() {
-        return Ok(go(Url::new("/asks").part(&id).as_str()));
+        return Ok(go(Url::new("/asks").part(&id)));
     }
     if sent.all("lend").is_empty() {
-        return Ok(screen(&context, &detail, Some((&sent, context.locale.say("page-ask-nothing-ticked")))));
+        return Ok(screen(&context, &detail, Some((&sent, say("page-ask-nothing-ticked")))));
     }
-    if let Some(end) = longer(&context.locale, &detail).filter(|_| sent.one("span") == "longer") {
+    if let Some(end) = longer(&detail).filter(|_| sent.one("span") == "longer") {
         return Ok(once_more(&context, &detail, &sent, end, None));
     }
     let until = time_text::parse_rfc3339(sent.one("until"));
@@ -165,7 +163,7 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
         .only(Vec::from_iter(sent.all("lend").into_iter().map(str::to_owned)))
         .until(until.map(time_text::rfc3339));
     Ok(match (context.call_proved(answer, sent.exact("pass")).await, until) {
-        (Ok(_), _) => context.done(&super::shown::path(&detail.ask.peer, ""), context.locale.say("agent-go-on")),
+        (Ok(_), _) => context.done(shown::path(&detail.ask.peer, ""), "agent-go-on"),
         (Err(error), Some(end)) => once_more(&context, &detail, &sent, end, Some(wrong(&context, &error)?)),
         (Err(error), None) => screen(&context, &detail, Some((&sent, wrong(&context, &error)?))),
     })

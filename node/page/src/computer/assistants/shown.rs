@@ -8,7 +8,7 @@ use allod_protocol::model::{answer::SOURCE_COMPUTED, time::Timestamp};
 use maud::{Markup, html};
 
 use crate::{
-    framework::{Field, Locale, PageContext, PageError, bdi, company_path},
+    framework::{Field, PageContext, PageError, bdi, company_path, parts::*},
     server::auth::ASSISTANTS,
 };
 
@@ -18,39 +18,37 @@ pub fn path(name: &str, below: &str) -> String {
 }
 
 /// A value as an assistant gets it. A computed answer is worded, since its bare number says little.
-pub fn value(locale: &Locale, field: &FieldJson) -> String {
-    if field.source == SOURCE_COMPUTED { things::value(locale, field) } else { handed(&field.value) }
+pub fn value(field: &FieldJson) -> String {
+    if field.source == SOURCE_COMPUTED { things::value(&locale(), field) } else { handed(&field.value) }
 }
 
-pub fn goes_to(locale: &Locale, runs_at: &str) -> Markup {
+pub fn goes_to(runs_at: &str) -> Markup {
     let id = if runs_at == RUNS_HERE { "agent-runs-here" } else { "agent-runs-there" };
-    locale.say(msg!(id, company = html! { b { (bdi(runs_at)) } }))
+    say(msg!(id, company = bold(bdi(runs_at))))
 }
 
-pub fn may_keep(locale: &Locale, runs_at: &str) -> Markup {
-    locale.say(msg!(if runs_at == RUNS_HERE { "agent-keeps-here" } else { "agent-keeps-there" }, company = runs_at))
+pub fn may_keep(runs_at: &str) -> Markup {
+    say(msg!(if runs_at == RUNS_HERE { "agent-keeps-here" } else { "agent-keeps-there" }, company = runs_at))
 }
 
 /// Formats a time within the next 24 hours.
-pub fn when(locale: &Locale, at: Timestamp) -> String {
-    let clock = locale.clock(at);
-    if locale.date(at) == locale.date(time_text::now()) { clock } else { locale.text(msg!("agent-tomorrow", clock)) }
+pub fn when(at: Timestamp) -> String {
+    let clock = locale().clock(at);
+    if locale().date(at) == locale().date(time_text::now()) { clock } else { say_text(msg!("agent-tomorrow", clock)) }
 }
 
 /// Renders the passphrase field, below the form's error if there is one.
-pub fn passphrase(locale: &Locale, hint: Option<&str>, mistake: Option<Markup>) -> Markup {
-    let label =
-        html! { (locale.say("page-passphrase")) @if let Some(hint) = hint { " " span.hint { (locale.say(hint)) } } };
-    let field = Field { name: "pass", label, kind: "password", complete: "current-password", value: "" };
+pub fn passphrase(label: impl Phrase, mistake: Option<Markup>) -> Markup {
     html! {
-        @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } } (field.checked(mistake.is_some()))
+        @if let Some(mistake) = &mistake { p.late #said role="alert" { (mistake) } }
+        (Field::passphrase("pass", label).checked(mistake.is_some()))
     }
 }
 
 /// Returns the error that a form shows when the node refuses it.
 pub fn wrong(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
     match error {
-        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => Ok(context.locale.say("agent-wrong")),
+        ClientError::Answered(error) if error.id == "node-wrong-passphrase" => Ok(say("agent-wrong")),
         error => Ok(bdi(&context.refusal(error)?)),
     }
 }

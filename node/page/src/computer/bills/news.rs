@@ -4,9 +4,9 @@ use allod_api::{BillState, DOCUMENT_NEW_DAYS, ListDocuments};
 use allod_client::ClientError;
 use allod_core::finance::days_between;
 use allod_messages::bills::Worded;
-use maud::html;
+use maud::{Render, html};
 
-use crate::framework::{Item, Rank, Reader, time};
+use crate::framework::{Item, Rank, Reader, parts::*, time};
 
 /// A bill is on Today from a week before its due day, so that one visit a week misses none, until two weeks after.
 /// From then on it is only counted.
@@ -18,8 +18,8 @@ const NAMED_MAX: usize = 3;
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let all = reader.items(ListDocuments::new().current(true)).await?;
-    let locale = &reader.locale;
-    let (mut due, mut new): (Vec<_>, Vec<_>) = all.iter().map(|one| Worded::new(one, locale)).partition(is_pressing);
+    let locale = locale();
+    let (mut due, mut new): (Vec<_>, Vec<_>) = all.iter().map(|one| Worded::new(one, &locale)).partition(is_pressing);
     let is_overdue = |bill: &&Worded<'_>| days_left(bill).is_some_and(|days| days < *DUE_DAYS.start());
     let overdue = new.iter().filter(is_overdue).count();
     new.retain(is_new);
@@ -39,8 +39,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         (new.len().saturating_sub(NAMED_MAX), Rank::NewBill, MORE_NEW, "/documents"),
         (waiting, Rank::Waits, WAITING, "/documents?waiting=true"),
     ] {
-        let title = locale.say(msg!(title, count));
-        items.extend((count > 0).then(|| Item::new(rank, title, link.to_owned(), locale.say(line))));
+        items.extend((count > 0).then(|| Item::new(rank, msg!(title, count), link, line)));
     }
     Ok(items)
 }
@@ -49,7 +48,7 @@ const MORE_DUE: [&str; 2] = ["documents-news-more-due", "documents-news-see"];
 const MORE_NEW: [&str; 2] = ["documents-news-more-new", "documents-news-see"];
 const WAITING: [&str; 2] = ["documents-news-waiting", "documents-waiting-why"];
 
-/// The days until its due day, unless it is sure that the person need not pay it.
+/// The days until its due day, unless it is sure that the user need not pay it.
 fn days_left(bill: &Worded<'_>) -> Option<i64> {
     let is_debited = bill.direct_debit && !bill.is_guessed("direct_debit");
     let due = bill.due_day().filter(|_| bill.state == BillState::Due && !is_debited)?;
@@ -71,28 +70,27 @@ fn is_new(bill: &Worded<'_>) -> bool {
 
 fn with_amount(bill: &Worded<'_>, rank: Rank, title: &str) -> Item {
     let item = Item::new(rank, bill.say(title), bill.path(), bill.line());
-    bill.shown("amount").into_iter().fold(item, |item, amount| item.end(html! { (amount) }))
+    bill.shown("amount").into_iter().fold(item, |item, amount| item.end(amount.render()))
 }
 
 /// A notification has no room for a warning, so a bill with one gets none.
-fn with_notice(bill: &Worded<'_>, item: Item, id: &str) -> Item {
+fn with_notice(bill: &Worded<'_>, item: Item, id: &'static str) -> Item {
     match bill.warnings.is_empty() {
-        true => item.notice(bill.locale.text(id), bill.locale.text("documents-notice-line")),
+        true => item.notice(id, "documents-notice-line"),
         false => item,
     }
 }
 
 fn due_item(reader: &Reader, bill: &Worded<'_>) -> Item {
-    let locale = &reader.locale;
     // Calling a bill due that seems to be a direct debit could get it paid twice.
     if !bill.warnings.is_empty() || bill.direct_debit {
-        let look = html! { a.button.second href=(bill.path()) { (locale.say("documents-look")) } };
+        let look = second_button_to(bill.path(), "documents-look");
         return with_amount(bill, Rank::Waits, "documents-news-check").actions(look);
     }
     let paid = html! {
-        form method="post" action=(reader.to(&format!("{}/paid", bill.path()))) {
-            input type="hidden" name="then" value="/";
-            button.second { (locale.say("documents-mark-paid")) }
+        form method="post" action=(reader.to(format!("{}/paid", bill.path()))) {
+            (hidden_field("then", "/"))
+            (second_button("documents-mark-paid"))
         }
     };
     let item = with_amount(bill, Rank::Due, "documents-news-due").actions(paid);

@@ -7,12 +7,11 @@ use maud::{Markup, html};
 use super::parts::{path, title};
 use crate::{
     computer::insights::chart::{Chart, Column},
-    framework::{PageContext, bdi},
+    framework::{PageContext, bdi, parts::*},
 };
 
-/// Sets what she has now, or else the cheapest offer, beside one of those `shown`. The address names which.
+/// Sets what the user has now, or else the cheapest offer, beside one of those `shown`. The address names which.
 pub fn section(context: &PageContext, comparison: &ComparisonJson, shown: &[ComparedJson]) -> Option<Markup> {
-    let locale = &context.locale;
     let has_months = |offer: &&ComparedJson| !offer.months.is_empty() && !offer.other_currency;
     let base = comparison.items.iter().filter(has_months).min_by_key(|offer| !offer.current)?;
     let others = Vec::from_iter(shown.iter().filter(has_months).filter(|offer| offer.offer != base.offer));
@@ -20,25 +19,25 @@ pub fn section(context: &PageContext, comparison: &ComparisonJson, shown: &[Comp
     let pair = Vec::from_iter([base].into_iter().chain(other));
     let column = |place: usize| {
         let (first, is_partial) = (day(&format!("{}-01", base.months[place].month)), base.months[place].partial);
-        let long = month(locale, first);
+        let long = month(&locale(), first);
         Column {
-            short: month_name(locale, "insights-months", first),
-            long: if is_partial { locale.text(msg!("wishes-page-part-of", month = long)) } else { long },
+            short: month_name(&locale(), "insights-months", first),
+            long: if is_partial { say_text(msg!("wishes-page-part-of", month = long)) } else { long },
             values: pair.iter().map(|offer| offer.months.get(place).map(|month| month.cost.0)).collect(),
         }
     };
     let names = Vec::from_iter(pair.iter().map(|offer| title(offer)));
-    let mut notes = vec![locale.text("wishes-page-chart-note")];
+    let mut notes = vec![say_text("wishes-page-chart-note")];
     if base.months.iter().any(|month| month.partial) {
-        notes.push(locale.text("wishes-page-chart-partial"));
+        notes.push(say_text("wishes-page-chart-partial"));
     }
     let chart = Chart {
-        caption: locale.text("wishes-page-chart"),
-        titles: [locale.text("insights-column-month")].into_iter().chain(names.clone()).collect(),
+        caption: say_text("wishes-page-chart"),
+        titles: [say_text("insights-column-month")].into_iter().chain(names.clone()).collect(),
         columns: (0..base.months.len()).map(column).collect(),
         average: None,
         note: Some(notes.join(" ")),
-        written: &|amount| locale.money(amount, &base.tariff.currency),
+        written: &|amount| locale().money(amount, &base.tariff.currency),
     };
     let link = |offer: &ComparedJson| {
         let url = path(&comparison.wish.intent).with("chart", &offer.offer);
@@ -46,9 +45,9 @@ pub fn section(context: &PageContext, comparison: &ComparisonJson, shown: &[Comp
     };
     Some(html! {
         section.part #months {
-            h2 { (locale.say("wishes-page-chart")) }
+            (subheading("wishes-page-chart"))
             @if others.len() > 1 {
-                nav.local aria-label=(locale.text("wishes-page-chart-which")) {
+                nav.local aria-label=(say_text("wishes-page-chart-which")) {
                     @for offer in &others {
                         @let is_shown = other.is_some_and(|other| other.offer == offer.offer);
                         a href=(link(offer)) aria-current=[is_shown.then_some("true")] { (bdi(&title(offer))) }
@@ -56,12 +55,10 @@ pub fn section(context: &PageContext, comparison: &ComparisonJson, shown: &[Comp
                 }
             }
             @match &names[..] {
-                [left, right] => p {
-                    (locale.say(msg!("wishes-page-chart-sides", left, right)))
-                },
+                [left, right] => p { (msg!("wishes-page-chart-sides", left, right)) },
                 _ => p { (bdi(&names[0])) },
             }
-            (chart.draw(locale))
+            (chart.draw())
         }
     })
 }

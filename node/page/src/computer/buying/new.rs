@@ -12,20 +12,20 @@ use allod_protocol::{
 use maud::html;
 
 use super::parts::{Form, Mistake, path, typed_currency, typed_price, usual_currency};
-use crate::framework::{FormData, Locale, PageContext, PageResult, Tab, back, go, own_details};
+use crate::framework::{FormData, PageContext, PageResult, Tab, go, own_details, parts::*};
 
 pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
     let wishes = context.items(ListWishes::new()).await?;
     // Expired wishes are ignored, so that a new price rise gets a new one.
     let lasts = |wish: &&WishJson| wish.state != WishState::Closed && now() < wish.until.0;
     if let Some(wish) = wishes.iter().filter(lasts).find(|wish| wish.category.as_str() == wanted.one("category")) {
-        return Ok(context.tell(path(&wish.intent).as_str(), context.locale.say("wishes-page-exists")));
+        return Ok(context.tell(path(&wish.intent), "wishes-page-exists"));
     }
     let mine = own_details(&context).await?;
     let written = mine.iter().find(|field| field.path == "contact/me/country").map_or("", |one| one.value.as_text());
     let area = Area::parse(country::code(written).unwrap_or(written)).map(|area| area.to_string()).unwrap_or_default();
     let from = wanted.one("from");
-    let text = wanted.some("from").map(|from| context.locale.text(msg!("wishes-page-less-than", from)));
+    let text = wanted.some("from").map(|from| say_text(msg!("wishes-page-less-than", from)));
     let typed = FormData::of(&[
         ("text", text.as_deref().unwrap_or_default()),
         ("category", wanted.one("category")),
@@ -39,19 +39,19 @@ pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
 
 async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mistake>) -> PageResult {
     let sets = context.items(ListTerms::new()).await?;
-    let has_more = mistake.is_some() && ["max", "until", "terms"].iter().any(|name| typed.some(name).is_some());
-    let (context, form) = Form::new(&mut context, typed, mistake);
-    let (locale, lang) = (&context.locale, context.locale.lang());
-    let mut categories = vec![("", locale.text("wishes-page-category-none"))];
+    let has_more = mistake.is_some() && ["max", "until", "terms"].iter().any(|name| typed.has(name));
+    let form = Form::new(&mut context, typed, mistake);
+    let lang = lang();
+    let mut categories = vec![("", say_text("wishes-page-category-none"))];
     categories.extend(Category::ALL.map(|one| (one.as_str(), buying::category(lang, one.as_str()))));
-    let mut terms = vec![("", locale.text("wishes-page-terms-usual"))];
+    let mut terms = vec![("", say_text("wishes-page-terms-usual"))];
     terms.extend(sets.iter().map(|set| (set.terms.as_str(), title(&set.terms, lang))));
     let content = html! {
-        (back("/buy", locale.say("page-place-buy")))
+        (back("/buy", "page-place-buy"))
         div.top {
-            h1 { (locale.say("wishes-page-new-title")) }
-            p.lead { (locale.say("wishes-page-new-lead")) }
-            @if typed.some("guessed").is_some() { p { (locale.say("wishes-page-guessed")) } }
+            h1 { (say("wishes-page-new-title")) }
+            (lead_line("wishes-page-new-lead"))
+            @if typed.has("guessed") { (paragraph("wishes-page-guessed")) }
         }
         form.stack method="post" action=(context.to("/buy/new")) {
             (form.hidden(&["guessed"]))
@@ -61,7 +61,7 @@ async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mist
                 (form.text("area", "wishes-page-area"))
                 (form.text("from", "wishes-page-paid-now"))
                 details open[has_more] {
-                    summary { (locale.say("wishes-page-more")) }
+                    (summary_line("wishes-page-more"))
                     div.opened {
                         (form.text("max", "wishes-page-max"))
                         (form.text("currency", "wishes-page-currency"))
@@ -69,32 +69,30 @@ async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mist
                         (form.select("terms", "wishes-page-terms", terms))
                     }
                 }
-                p.soft { (locale.say("wishes-page-new-markets")) }
+                (aside("wishes-page-new-markets"))
             }
-            (locale.submit_or("wishes-page-keep", "/buy", "page-not-now"))
+            (submit_or("wishes-page-keep", "/buy", "page-not-now"))
         }
     };
-    Ok(context.question(Tab::Buy, &locale.text("wishes-page-new-title"), &content))
+    Ok(context.question(Tab::Buy, "wishes-page-new-title", &content))
 }
 
-fn request(locale: &Locale, sent: &FormData) -> Result<AddWish, Mistake> {
-    let wrong = |name, id| Mistake::of(locale, name, id);
-    let text = sent.some("text").ok_or_else(|| wrong("text", "wishes-page-text-wrong"))?;
-    let category = sent.some("category").ok_or_else(|| wrong("category", "wishes-page-category-wrong"))?;
+fn request(sent: &FormData) -> Result<AddWish, Mistake> {
+    let text = sent.some("text").ok_or_else(|| Mistake::of("text", "wishes-page-text-wrong"))?;
+    let category = sent.some("category").ok_or_else(|| Mistake::of("category", "wishes-page-category-wrong"))?;
     let area = Area::parse(country::code(sent.one("area")).unwrap_or(sent.one("area")));
-    let area = area.ok_or_else(|| wrong("area", "wishes-page-area-wrong"))?;
+    let area = area.ok_or_else(|| Mistake::of("area", "wishes-page-area-wrong"))?;
     let most = |typed| {
-        let number = typed_price(locale, typed, 2).ok_or_else(|| wrong("max", "wishes-page-amount-wrong"))?;
-        let currency = typed_currency(sent.one("currency"));
-        Ok(format!("{number} {}", currency.ok_or_else(|| wrong("currency", "wishes-page-currency-wrong"))?))
+        let number = typed_price(typed, 2).ok_or_else(|| Mistake::of("max", "wishes-page-amount-wrong"))?;
+        Ok(format!("{number} {}", typed_currency(sent)?))
     };
-    let until = |day| locale.end_of_day(day).ok_or_else(|| wrong("until", "wishes-page-until-wrong"));
+    let until = |day| locale().end_of_day(day).ok_or_else(|| Mistake::of("until", "wishes-page-until-wrong"));
     let (max, until) = (sent.some("max").map(most).transpose()?, sent.some("until").map(until).transpose()?);
     Ok(AddWish { max, until, ..AddWish::new(text, category).area(area.as_str()).terms(sent.some("terms")) })
 }
 
 pub async fn keep(context: PageContext, sent: FormData) -> PageResult {
-    let added = match request(&context.locale, &sent) {
+    let added = match request(&sent) {
         Ok(request) => match context.try_call(request).await {
             Ok(wish) => Ok(wish),
             Err(error) => Err(Mistake::refused(&context, &error)?),
@@ -105,8 +103,8 @@ pub async fn keep(context: PageContext, sent: FormData) -> PageResult {
         Ok(wish) => wish,
         Err(mistake) => return screen(context, &sent, Some(mistake)).await,
     };
-    let Some(from) = sent.some("from") else { return Ok(go(path(&wish.intent).as_str())) };
-    let currency = sent.some("currency").filter(|_| sent.some("guessed").is_some());
+    let Some(from) = sent.some("from") else { return Ok(go(path(&wish.intent))) };
+    let currency = sent.some("currency").filter(|_| sent.has("guessed"));
     let next = path(&wish.intent).word("tariff").with("current", "yes").with("from", from);
-    Ok(context.done(next.with_some("currency", currency).as_str(), context.locale.say("wishes-page-kept")))
+    Ok(context.done(next.with_some("currency", currency), "wishes-page-kept"))
 }

@@ -3,11 +3,11 @@
 use allod_api::{ChoiceState, CompareOffers, ComparedJson, ComparisonJson, MarketUseJson, OfferSource, Url, WishJson};
 use allod_client::ClientError;
 use allod_formats::text::registered_domain;
-use allod_messages::{plain, typed};
+use allod_messages::{buying, plain, typed};
 use allod_protocol::model::value::{Decimal, Type};
-use maud::{Markup, Render, html};
+use maud::{Markup, html};
 
-use crate::framework::{Field, FormData, Locale, PageContext, PageError, bdi, indexed, late, texts};
+use crate::framework::{Field, FormData, PageContext, PageError, bdi, indexed, late, parts::*, texts};
 
 /// The screen of a wish.
 pub fn path(id: &str) -> Url {
@@ -24,48 +24,54 @@ pub fn card_id(offer: &ComparedJson) -> String {
     offer.same_as.as_ref().unwrap_or(&offer.offer).clone()
 }
 
+/// The wish's category, and its last day while it is open.
+pub fn category_and_end(wish: &WishJson) -> Markup {
+    html! {
+        (buying::category(lang(), wish.category.as_str()))
+        @if wish.is_open() { ", " (locale().until(wish.until.known())) }
+    }
+}
+
 /// Says who has the wish, or how it ended.
-pub fn standing(locale: &Locale, wish: &WishJson) -> Markup {
-    let markets = facts!(markets = markets(locale, &wish.markets));
+pub fn standing(wish: &WishJson) -> Markup {
+    let markets = facts!(markets = markets(&wish.markets));
     html! {
         @if let Some(choice) = &wish.choice {
             @let parts = facts!(from = &choice.from, name = &choice.name);
             @if !choice.is_cancelled() {
-                @let state = locale.say(msg!(format!("wishes-chose-{}", choice.state), ..parts));
+                @let state = msg!(format!("wishes-chose-{}", choice.state), ..parts);
                 span.late[choice.state == ChoiceState::Failed] { (state) } " "
             }
-            @if let Some(why) = &choice.because { (locale.say(msg!(format!("wishes-choice-{why}"), ..parts))) " " }
+            @if let Some(why) = &choice.because { (msg!(format!("wishes-choice-{why}"), ..parts)) " " }
         }
-        @if !wish.is_open() && wish.chosen().is_none() {
-            (locale.say("wishes-closed")) " "
-        }
+        @if !wish.is_open() && wish.chosen().is_none() { (say("wishes-closed")) " " }
         @if !wish.is_open() {
-            @if !wish.markets.is_empty() && !wish.is_waiting() { (locale.say(msg!("wishes-closing", ..markets))) }
+            @if !wish.markets.is_empty() && !wish.is_waiting() { (msg!("wishes-closing", ..markets)) }
         } @else {
-            @if !wish.sent_to.is_empty() { (locale.about_all("wishes-page-asked", &texts(&wish.sent_to))) " " }
+            @if !wish.sent_to.is_empty() { (locale().about_all("wishes-page-asked", &texts(&wish.sent_to))) " " }
             @if !wish.markets.is_empty() {
-                (locale.say(msg!("wishes-page-public", ..markets)))
+                (msg!("wishes-page-public", ..markets))
             } @else if !wish.waits_for.is_empty() {
-                (locale.say("wishes-queued"))
+                (say("wishes-queued"))
             } @else if wish.sent_to.is_empty() && wish.choice.is_none() {
-                (locale.say("wishes-page-private"))
+                (say("wishes-page-private"))
             }
         }
     }
 }
 
-pub fn markets<'m>(locale: &Locale, urls: impl IntoIterator<Item = &'m String>) -> Markup {
-    locale.list(&Vec::from_iter(urls.into_iter().map(|url| bdi(url.trim_start_matches("https://")))))
+pub fn markets<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
+    all_names(urls.into_iter().map(|url| url.trim_start_matches("https://")))
 }
 
 /// One sentence for each market that has a problem.
-pub fn problems(locale: &Locale, all: &[MarketUseJson]) -> Markup {
+pub fn problems(all: &[MarketUseJson]) -> Markup {
     html! {
         @for one in all {
             @if let Some(problem) = &one.problem {
                 @let peer = one.peer.as_deref().unwrap_or_default();
-                @let parts = facts!(market = markets(locale, [&one.market]), peer);
-                p { (locale.say(msg!(format!("wishes-market-{}", problem.replace('_', "-")), ..parts))) }
+                @let parts = facts!(market = markets([&one.market]), peer);
+                p { (msg!(format!("wishes-market-{}", problem.replace('_', "-")), ..parts)) }
             }
         }
     }
@@ -93,19 +99,21 @@ pub fn title(offer: &ComparedJson) -> String {
 
 /// Reads a price that was typed with a comma or a point. `1,200` is never read with three decimals where two are the
 /// most, and `0,201` never as thousands.
-pub fn typed_price(locale: &Locale, text: &str, decimals_max: usize) -> Option<String> {
+pub fn typed_price(text: &str, decimals_max: usize) -> Option<String> {
     let text = text.trim_matches(|sign: char| sign.is_whitespace() || "€£$".contains(sign));
     let fits = |digits: &String| {
         Decimal::parse(digits).is_some_and(allod_protocol::wire::offer::is_amount)
             && digits.split_once('.').is_none_or(|(_, decimals)| decimals.len() <= decimals_max)
     };
-    let grouped = || typed::written(Type::Decimal, text, locale.lang());
+    let grouped = || typed::written(Type::Decimal, text, lang());
     Some(text.replace(',', ".")).filter(fits).or_else(|| grouped().filter(fits))
 }
 
-/// Reads a currency's three letters in either case.
-pub fn typed_currency(text: &str) -> Option<String> {
-    (text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic())).then(|| text.to_ascii_uppercase())
+/// Reads the three letters of a form's currency in either case.
+pub fn typed_currency(sent: &FormData) -> Result<String, Mistake> {
+    let text = sent.one("currency");
+    let is_code = text.len() == 3 && text.bytes().all(|byte| byte.is_ascii_alphabetic());
+    is_code.then(|| text.to_ascii_uppercase()).ok_or_else(|| Mistake::of("currency", "wishes-page-currency-wrong"))
 }
 
 /// The currency that a form begins with, where nothing else tells.
@@ -127,8 +135,8 @@ pub struct Mistake {
 }
 
 impl Mistake {
-    pub fn of(locale: &Locale, name: &'static str, id: &str) -> Self {
-        Self { name, said: locale.say(id) }
+    pub fn of(name: &'static str, id: &str) -> Self {
+        Self { name, said: say(id) }
     }
 
     /// Why the node refused the form. Any other error gets a screen of its own.
@@ -139,23 +147,16 @@ impl Mistake {
 
 /// A form with what was typed into it.
 pub struct Form<'f> {
-    locale: &'f Locale,
     pub typed: &'f FormData,
     wrong: &'static str,
 }
 
 impl<'f> Form<'f> {
     /// The screen then begins with the mistake.
-    pub fn new(context: &'f mut PageContext, typed: &'f FormData, mistake: Option<Mistake>) -> (&'f PageContext, Self) {
-        let wrong = mistake.as_ref().map_or("", |mistake| mistake.name);
-        context.said = mistake.map(|mistake| late(mistake.said)).or(context.said.take());
-        (context, Self { locale: &context.locale, typed, wrong })
-    }
-
-    /// The message `id` with its hint, if it has one.
-    pub fn label(&self, id: &str) -> Markup {
-        let hint = format!("{id}-hint");
-        html! { (self.locale.say(id)) @if self.locale.has(&hint) { " " span.hint { (self.locale.say(&hint)) } } }
+    pub fn new(context: &mut PageContext, typed: &'f FormData, mistake: Option<Mistake>) -> Self {
+        let Some(Mistake { name, said }) = mistake else { return Self { typed, wrong: "" } };
+        context.said = Some(late(said));
+        Self { typed, wrong: name }
     }
 
     pub fn text(&self, name: &str, id: &str) -> Markup {
@@ -163,7 +164,8 @@ impl<'f> Form<'f> {
     }
 
     pub fn input(&self, kind: &str, name: &str, id: &str) -> Markup {
-        Field { kind, ..Field::text(name, self.label(id), self.typed.one(name)) }.checked(self.wrong == name)
+        Field { kind, ..Field::text(name, label_with_hint(id, "hint"), self.typed.one(name)) }
+            .checked(self.wrong == name)
     }
 
     /// A list to choose from, of values with their labels.
@@ -171,12 +173,12 @@ impl<'f> Form<'f> {
         let is_wrong = self.wrong == name;
         html! {
             div.field {
-                label for=(name) { (self.label(id)) }
+                label for=(name) { (label_with_hint(id, "hint")) }
                 select id=(name) name=(name) autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
                     aria-describedby=[is_wrong.then_some("said")]
                 {
                     @for (value, label) in options {
-                        option value=(value) selected[value == self.typed.one(name)] { (label.render()) }
+                        option value=(value) selected[value == self.typed.one(name)] { (label) }
                     }
                 }
             }
@@ -187,7 +189,7 @@ impl<'f> Form<'f> {
     pub fn hidden(&self, names: &[&str]) -> Markup {
         html! {
             @for name in names {
-                @for value in self.typed.all(name) { input type="hidden" name=(name) value=(value); }
+                @for value in self.typed.all(name) { (hidden_field(name, value)) }
             }
         }
     }
@@ -195,7 +197,7 @@ impl<'f> Form<'f> {
 
 #[cfg(test)]
 mod tests {
-    use allod_messages::Lang;
+    use allod_messages::{Lang, locale::Locale};
 
     use super::*;
 
@@ -211,7 +213,8 @@ mod tests {
             (Lang::French, "1.200", 2, None),
             (Lang::French, "-3", 2, None),
         ] {
-            assert_eq!(typed_price(&Locale::new(lang), text, decimals).as_deref(), expected, "{text}");
+            let price = Locale::new(lang).sync_scope(|| typed_price(text, decimals));
+            assert_eq!(price.as_deref(), expected, "{text}");
         }
     }
 }

@@ -1,17 +1,17 @@
 //! The form for what the user pays now, or for an offer that they found elsewhere.
 
-use allod_api::{
-    ComparedJson, OfferNumber, RemoveTypedOffer, SetFields, SetItemJson, ShowWish, TariffRateJson, TypeOffer,
-};
+use allod_api::{ComparedJson, OfferNumber, RemoveTypedOffer, SetFields, SetItemJson, ShowWish, TypeOffer};
 use allod_formats::{offer::HourRange, time_text};
 use allod_messages::buying;
 use allod_protocol::model::market::Category;
 use jiff::tz::TimeZone;
 use maud::{Markup, html};
-use serde_json::{Value, json};
 
 use super::parts::{Form, Mistake, offers_here, path, typed_currency, typed_price, usual_currency};
-use crate::framework::{Choice, Field, FormData, Locale, PageContext, PageResult, Tab, back, bdi, late};
+use crate::{
+    computer::offer_file::{OfferFile, Price, Rate},
+    framework::{Choice, Field, FormData, PageContext, PageError, PageResult, Tab, bdi, late, parts::*},
+};
 
 const OFF_PEAK: &str = "preference/energy/off_peak";
 
@@ -26,7 +26,7 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
     let comparison = offers_here(&context, &id).await?;
     let system = TimeZone::system();
     let zone = system.iana_name().unwrap_or_default();
-    let figure = |number| buying::figure(context.locale.lang(), number);
+    let figure = |number| buying::figure(lang(), number);
     let shown = |number: OfferNumber| if number.is_zero() { String::new() } else { figure(number) };
     let typed = match comparison.items.iter().find(|offer| offer.offer == wanted.one("offer")) {
         Some(ComparedJson { offer, from, name, current, tariff, .. }) => {
@@ -57,23 +57,23 @@ pub async fn form(context: PageContext, id: String, wanted: FormData) -> PageRes
 
 async fn screen(mut context: PageContext, id: &str, typed: &FormData, mistake: Option<Mistake>) -> PageResult {
     let wish = context.call(ShowWish::new(id)).await?;
-    let (context, form) = Form::new(&mut context, typed, mistake);
-    let (locale, home, is_current) = (&context.locale, path(id), typed.some("current").is_some());
+    let form = Form::new(&mut context, typed, mistake);
+    let (home, is_current) = (path(id), typed.has("current"));
     let title = if is_current { "wishes-page-current-title" } else { "wishes-page-type-title" };
-    let has_off_peak = typed.some("off_peak").or(typed.some("hours")).is_some();
+    let has_off_peak = typed.has("off_peak") || typed.has("hours");
     let content = html! {
-        (back(home.as_str(), bdi(&wish.text)))
-        (locale.heading(title, "wishes-page-type-lead"))
-        form.stack method="post" action=(context.to(path(id).word("tariff").as_str())) {
+        (back(&home, bdi(&wish.text)))
+        (heading(title, "wishes-page-type-lead"))
+        form.stack method="post" action=(context.to(path(id).word("tariff"))) {
             (form.hidden(&["offer"]))
             div.part {
                 (form.text("from", "wishes-page-from"))
                 (form.text("name", "wishes-page-name"))
                 (form.text("monthly", "wishes-page-monthly"))
-                @if wish.category == Category::Energy || typed.some("kwh").is_some() {
+                @if wish.category == Category::Energy || typed.has("kwh") {
                     (form.text("kwh", "wishes-page-kwh"))
                     details open[has_off_peak] {
-                        summary { (locale.say("wishes-page-has-off-peak")) }
+                        (summary_line("wishes-page-has-off-peak"))
                         div.opened {
                             (form.text("off_peak", "wishes-page-off-peak"))
                             (form.text("hours", "wishes-page-hours"))
@@ -83,67 +83,56 @@ async fn screen(mut context: PageContext, id: &str, typed: &FormData, mistake: O
                 }
                 (form.text("once", "wishes-page-once"))
                 (form.text("currency", "wishes-page-currency"))
-                (Choice::new("checkbox", "current", "current", "yes")
+                (Choice::checkbox("current", "current", "yes")
                     .checked(is_current)
-                    .label(form.label("wishes-page-is-current")))
+                    .label(label_with_hint("wishes-page-is-current", "hint")))
             }
-            (locale.submit_or("wishes-page-compare", home.as_str(), "page-not-now"))
+            (submit_or("wishes-page-compare", &home, "page-not-now"))
         }
     };
-    Ok(context.question(Tab::Buy, &locale.text(title), &content))
+    Ok(context.question(Tab::Buy, title, &content))
 }
 
 /// The form as an offer's file.
-fn file(locale: &Locale, sent: &FormData) -> Result<Value, Mistake> {
-    let wrong = |name, id| Mistake::of(locale, name, id);
+fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
     let price = |name, decimals, id| {
-        sent.some(name).map(|text| typed_price(locale, text, decimals).ok_or_else(|| wrong(name, id))).transpose()
+        sent.some(name).map(|text| typed_price(text, decimals).ok_or_else(|| Mistake::of(name, id))).transpose()
     };
-    let from = sent.some("from").ok_or_else(|| wrong("from", "wishes-page-from-wrong"))?;
+    let from = sent.some("from").ok_or_else(|| Mistake::of("from", "wishes-page-from-wrong"))?;
     let monthly = price("monthly", 2, "wishes-page-amount-wrong")?;
     let (kwh, off_peak) = (price("kwh", 6, "wishes-page-kwh-wrong")?, price("off_peak", 6, "wishes-page-kwh-wrong")?);
     let once = price("once", 2, "wishes-page-amount-wrong")?;
-    let rate = |range: &HourRange| {
-        let hours = range.to_string();
-        let (from, to) = hours.split_once('-').unwrap_or_default();
-        json!({ "from": from, "to": to, "kwh": off_peak })
-    };
     let rates = match (&off_peak, sent.some("hours")) {
         (None, None) => Vec::new(),
-        (None, Some(_)) => return Err(wrong("off_peak", "wishes-page-kwh-wrong")),
-        (Some(_), _) if kwh.is_none() => return Err(wrong("kwh", "wishes-page-kwh-wrong")),
+        (None, Some(_)) => return Err(Mistake::of("off_peak", "wishes-page-kwh-wrong")),
+        (Some(_), _) if kwh.is_none() => return Err(Mistake::of("kwh", "wishes-page-kwh-wrong")),
         (Some(_), _) if time_text::zone(sent.one("zone")).is_none() => {
-            return Err(wrong("zone", "wishes-page-zone-wrong"));
+            return Err(Mistake::of("zone", "wishes-page-zone-wrong"));
         }
-        (Some(_), None) => vec![json!({ "hours": TariffRateJson::METER, "kwh": off_peak })],
-        (Some(_), Some(hours)) => {
-            let ranges = HourRange::parse_all(hours).ok_or_else(|| wrong("hours", "wishes-page-hours-wrong"))?;
-            ranges.iter().map(rate).collect()
+        (Some(_), hours) => {
+            Rate::off_peak(hours, off_peak).ok_or_else(|| Mistake::of("hours", "wishes-page-hours-wrong"))?
         }
     };
     if monthly.is_none() && kwh.is_none() && once.is_none() {
-        return Err(wrong("monthly", "wishes-page-price-wrong"));
+        return Err(Mistake::of("monthly", "wishes-page-price-wrong"));
     }
-    let currency =
-        typed_currency(sent.one("currency")).ok_or_else(|| wrong("currency", "wishes-page-currency-wrong"))?;
-    let zone = sent.some("zone").filter(|_| !rates.is_empty());
-    Ok(json!({
-        "name": sent.some("name").unwrap_or(from),
-        "price": { "currency": currency, "once": once, "monthly": monthly, "kwh": kwh, "zone": zone, "rates": rates },
-    }))
+    let zone = sent.some("zone").map(str::to_owned).filter(|_| !rates.is_empty());
+    let price = Price { currency: typed_currency(sent)?, once, monthly, kwh, zone, rates };
+    Ok(OfferFile { name: Some(sent.some("name").unwrap_or(from).to_owned()), price, ..OfferFile::default() })
 }
 
 /// Keeps the offer. One that is changed is removed only when its new form is there.
 pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let mut file = match file(&context.locale, &sent) {
+    let mut file = match file(&sent) {
         Ok(file) => file,
         Err(mistake) => return screen(context, &id, &sent, Some(mistake)).await,
     };
     let before = offers_here(&context, &id).await?.items.into_iter().find(|offer| offer.offer == sent.one("offer"));
     if let Some(before) = &before {
-        (file["facts"], file["asks"]) = (json!(before.facts), json!(before.asks));
+        file.facts.extend(before.facts.clone());
+        file.asks.clone_from(&before.asks);
     }
-    let request = TypeOffer::new(&id, sent.one("from")).file(file.to_string()).current(sent.some("current").is_some());
+    let request = TypeOffer::new(&id, sent.one("from")).file(file.to_json().to_string()).current(sent.has("current"));
     let kept = match context.try_call(request).await {
         Ok(kept) => kept,
         Err(error) => {
@@ -156,45 +145,44 @@ pub async fn keep(context: PageContext, id: String, sent: FormData) -> PageResul
     {
         context.call(RemoveTypedOffer::new(&before.offer)).await?;
     }
-    Ok(context.done(path(&id).as_str(), context.locale.say("page-saved")))
+    Ok(context.done(path(&id), "page-saved"))
 }
 
 pub async fn remove(context: PageContext, id: String, sent: FormData) -> PageResult {
     context.call(RemoveTypedOffer::new(sent.one("offer"))).await?;
-    Ok(context.done(path(&id).as_str(), context.locale.say("wishes-removed")))
+    Ok(context.done(path(&id), "wishes-removed"))
 }
 
-/// The form for the off-peak hours of her meter. It is open while an offer has no price without them.
+/// The form for the off-peak hours of the user's meter. It is open while an offer has no price without them.
 pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool) -> Markup {
-    let locale = &context.locale;
-    let label = locale.hinted("wishes-page-meter-hours", "wishes-page-meter-hours-hint");
+    let label = hinted("wishes-page-meter-hours", "wishes-page-meter-hours-hint");
     html! {
         details open[is_needed] {
             summary {
                 @if is_needed {
-                    (locale.say("wishes-page-meter-needed"))
+                    (say("wishes-page-meter-needed"))
                 } @else {
-                    span { (locale.say(msg!("wishes-page-meter-known", hours))) }
+                    span { (msg!("wishes-page-meter-known", hours)) }
                 }
             }
-            form.opened method="post" action=(context.to(path(id).word("hours").as_str())) {
+            form.opened method="post" action=(context.to(path(id).word("hours"))) {
                 (Field::text("hours", label, hours))
-                div.actions { button.second { (locale.say("page-save")) } }
+                (second_submit("page-save"))
             }
         }
     }
 }
 
-pub async fn hours(context: &PageContext) -> Result<String, crate::framework::PageError> {
+pub async fn hours(context: &PageContext) -> Result<String, PageError> {
     let fields = context.fields_or_none(OFF_PEAK).await?;
     Ok(fields.first().and_then(|field| field.value.as_str()).unwrap_or_default().to_owned())
 }
 
 pub async fn keep_hours(context: PageContext, id: String, sent: FormData) -> PageResult {
     let Some(ranges) = HourRange::parse_all(sent.one("hours")) else {
-        return Ok(context.tell(path(&id).as_str(), late(context.locale.say("wishes-page-hours-wrong"))));
+        return Ok(context.tell(path(&id), late(say("wishes-page-hours-wrong"))));
     };
     let text = Vec::from_iter(ranges.iter().map(HourRange::to_string)).join(", ");
     context.call(SetFields::new(vec![SetItemJson::new(OFF_PEAK, text)])).await?;
-    Ok(context.done(path(&id).as_str(), context.locale.say("page-saved")))
+    Ok(context.done(path(&id), "page-saved"))
 }

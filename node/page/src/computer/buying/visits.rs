@@ -34,7 +34,7 @@ pub fn markets_at_last_visit(page: &Page, wish: &WishJson) -> Vec<MarketUseJson>
     with_visit(page, wish, |visit| visit.markets.clone())
 }
 
-/// The offers of companies that were not there at her last visit.
+/// The offers of companies that were not there at the last visit.
 pub fn unseen<'c>(page: &Page, ComparisonJson { wish, items, .. }: &'c ComparisonJson) -> Vec<&'c ComparedJson> {
     with_visit(page, wish, |visit| {
         items.iter().filter(|offer| !offer.is_typed() && !visit.offers.contains(&offer.offer)).collect()

@@ -2,16 +2,20 @@
 
 use allod_api::{
     AddCompany, CompanyJson, CorrectCompany, CorrectionJson, CorrectionKind, ID_PREFIX, ListCorrections, RemoveCompany,
-    RenameCompany, Request, SetPaymentCategory, ShowPayee, ShowPaymentCategory, UndoCorrection,
+    RenameCompany, Request, SetPaymentCategory, ShowPayee, ShowPaymentCategory, Text, UndoCorrection,
 };
-use allod_messages::corrections::sentence;
+use allod_messages::{Message, corrections::sentence};
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
-use super::{same, summary};
+use super::summary;
 use crate::{
-    computer::corrections::{category_select, correct_path, credit_controls, form},
-    framework::{FormData, PageContext, PageError, PageResult, Tab, back, bdi, company_path},
+    computer::{
+        corrections::{category_controls, category_select, correct_path, credit_controls, form, same_path},
+        insights::amounts::money,
+        places::back_to_companies,
+    },
+    framework::{FormData, PageContext, PageError, PageResult, Tab, bdi, company_path, parts::*},
 };
 
 /// The screen of this Allod that the query's `back` names, or else `usual`.
@@ -22,106 +26,99 @@ pub(super) fn way_back(context: &PageContext, usual: &str) -> String {
 fn undo_button(context: &PageContext, made: &[CorrectionJson], then: &str, label: Markup) -> Markup {
     html! {
         form.correct method="post" action=(context.to("/corrections")) {
-            @for one in made { input type="hidden" name="undo" value=(one.correction); }
-            input type="hidden" name="then" value=(then);
+            @for one in made { (hidden_field("undo", &one.correction)) }
+            (hidden_field("then", then))
             button.plain { (label) }
         }
     }
 }
 
 /// Redirects to a screen that begins by saying what was corrected, with a button that undoes it.
-pub(super) fn done(context: &PageContext, path: &str, said: Markup, made: &[CorrectionJson]) -> Response {
+pub(super) fn done(context: &PageContext, path: &str, said: Message, made: &[CorrectionJson]) -> Response {
     // A screen that goes by a name may be gone once the name is.
     let is_by_name = made.iter().any(|one| one.what == CorrectionKind::Rename || one.what == CorrectionKind::Merge);
     let then = if is_by_name && path.starts_with("/companies/") { "/companies" } else { path };
-    let undo = undo_button(context, made, then, context.locale.say("corrections-undo"));
-    context.tell(path, html! { span.best { (said) } @if !made.is_empty() { " " (undo) } })
+    let undo = undo_button(context, made, then, say("corrections-undo"));
+    context.tell(path, html! { (succeeded(said)) @if !made.is_empty() { " " (undo) } })
+}
+
+/// The same for the newest correction of a company. The message `id` gets its name.
+pub(super) fn done_for(context: &PageContext, path: &str, id: &str, one: &CompanyJson) -> Response {
+    done(context, path, msg!(id, name = &one.who.company), one.corrections.get(..1).unwrap_or_default())
 }
 
 /// Renders corrections, each with its own button to undo it.
-fn ledger(context: &PageContext, all: &[CorrectionJson]) -> Markup {
-    let (locale, here) = (&context.locale, context.here.to_string());
-    html! {
-        ul.ledger { @for one in all { li {
-            @let said = locale.say(sentence(locale, one));
-            div.row { p { (said) } p.end.until { (locale.day(&one.at)) } }
-            @let label = html! { (locale.say("corrections-undo")) span.unseen { " " (said) } };
-            (undo_button(context, std::slice::from_ref(one), &here, label))
-        } } }
-    }
+fn correction_list(context: &PageContext, all: &[CorrectionJson]) -> Markup {
+    let here = context.here.to_string();
+    ledger(all, |one| {
+        html! {
+            @let said = sentence(&locale(), one);
+            div.row { p { (said) } p.end.until { (locale().day(&one.at)) } }
+            (undo_button(context, std::slice::from_ref(one), &here, with_unseen("corrections-undo", said)))
+        }
+    })
 }
 
 fn category_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
-    let (locale, guess) = (&context.locale, &one.guess);
-    let label = locale.text(msg!("corrections-category-of", name = &one.who.company));
-    let controls = html! {
-        (category_select(locale, &label, guess.category.as_deref().unwrap_or_default(), guess.category_guessed))
-        button.second { (locale.say("page-save")) }
-    };
-    html! { div { dt { (locale.say("corrections-category")) } dd { (form(context, &one.who.id, then, controls)) } } }
+    let guess = &one.guess;
+    let controls = category_controls(&one.who.company, guess.category.as_text(), guess.category_guessed);
+    detail("corrections-category", form(context, &one.who.id, then, controls))
 }
 
 fn contract_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
-    let (locale, prices) = (&context.locale, &one.guess.contracts);
+    let prices = &one.guess.contracts;
     let Some(paid) = one.bank.as_ref() else { return html! {} };
-    let said = one
+    let is_said = one
         .corrections
         .iter()
-        .find(|one| one.what == CorrectionKind::Contract || one.what == CorrectionKind::NoContract);
-    let (state, value, button) = match (paid.contract, said) {
-        (true, Some(_)) => ("corrections-contract-said", "no", "corrections-no-contract"),
-        (true, None) => ("corrections-contract-guessed", "no", "corrections-no-contract"),
-        (false, _) => ("corrections-contract-none", "yes", "corrections-is-contract"),
+        .any(|one| one.what == CorrectionKind::Contract || one.what == CorrectionKind::NoContract);
+    let (state, value, button) = match paid.contract {
+        true if is_said => ("corrections-contract-said", "no", "corrections-no-contract"),
+        true => ("corrections-contract-guessed", "no", "corrections-no-contract"),
+        false => ("corrections-contract-none", "yes", "corrections-is-contract"),
     };
     let line = |said: Markup, amount: Option<&str>| {
         let controls = html! {
             span { (said) }
-            @if let Some(amount) = amount { input type="hidden" name="amount" value=(amount); }
-            button.plain name="contract" value=(value) { (locale.say(button)) }
+            @if let Some(amount) = amount { (hidden_field("amount", amount)) }
+            button.plain name="contract" value=(value) { (say(button)) }
         };
         html! { dd { (form(context, &one.who.id, then, controls)) } }
     };
     html! {
         div {
-            dt { (locale.say("corrections-contract")) }
+            dt { (say("corrections-contract")) }
             @if prices.len() > 1 && paid.contract {
-                dd { (locale.say(state)) }
+                dd { (say(state)) }
                 @for price in prices {
-                    @let amount = locale.money(price.amount.parse().unwrap_or_default(), &price.currency);
-                    (line(locale.say(msg!("corrections-contract-price", amount)), Some(&price.amount)))
+                    @let amount = money(&price.amount, &price.currency);
+                    (line(say(msg!("corrections-contract-price", amount)), Some(&price.amount)))
                 }
             } @else {
-                (line(locale.say(state), None))
+                (line(say(state), None))
             }
         }
     }
 }
 
 fn company_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
-    let locale = &context.locale;
     let (state, value, button) = match one.unlisted {
         true => ("corrections-not-listed", "yes", "corrections-is-company"),
         false => ("corrections-listed", "no", "corrections-no-company"),
     };
     let controls = html! {
-        span { (locale.say(state)) }
-        @if one.peers.is_empty() { button.plain name="company" value=(value) { (locale.say(button)) } }
+        span { (say(state)) }
+        @if one.peers.is_empty() { button.plain name="company" value=(value) { (say(button)) } }
     };
-    html! { div { dt { (locale.say("corrections-company")) } dd { (form(context, &one.who.id, then, controls)) } } }
+    detail("corrections-company", form(context, &one.who.id, then, controls))
 }
 
 fn name_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
-    let locale = &context.locale;
     let controls = html! {
         input #name name="name" value=(one.who.company) required maxlength="200" autocomplete="off";
-        button.second { (locale.say("corrections-rename")) }
+        (second_button("corrections-rename"))
     };
-    html! {
-        div {
-            dt { label for="name" { (locale.say("corrections-name")) } }
-            dd { (form(context, &one.who.id, then, controls)) }
-        }
-    }
+    detail(html! { label for="name" { (say("corrections-name")) } }, form(context, &one.who.id, then, controls))
 }
 
 /// Renders the name, the category and the contract on a company's own screen, each with its control.
@@ -130,7 +127,7 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
     html! {
         @if one.who.id.starts_with(ID_PREFIX) {
             section.part {
-                h2 { (context.locale.say(msg!("corrections-one-title", name = &one.who.company))) }
+                h2 { (msg!("corrections-one-title", name = &one.who.company)) }
                 dl.record {
                     (name_row(context, one, &then))
                     @if one.guess.category.is_some() { (category_row(context, one, &then)) }
@@ -144,77 +141,69 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
 pub async fn one(context: PageContext, wanted: FormData) -> PageResult {
     let Some(payee) = wanted.some("payee") else { return all(context).await };
     let one = context.call(ShowPayee::new(payee)).await?;
-    let (locale, from) = (&context.locale, way_back(&context, "/companies"));
+    let from = way_back(&context, "/companies");
     let (name, then) = (&one.who.company, correct_path(&one.who.id, &from));
     let content = html! {
-        (back(&from, locale.say("corrections-back")))
+        (back(&from, "corrections-back"))
         div.top {
-            h1 { (locale.say(msg!("corrections-one-title", name))) }
-            p.lead { (locale.say("corrections-one-lead")) }
+            h1 { (msg!("corrections-one-title", name)) }
+            (lead_line("corrections-one-lead"))
             @if !one.unlisted {
-                p { a href=(company_path(&one.who.handle)) { (bdi(name)) } ". " (summary(locale, &one)) }
+                p { (name_link(company_path(&one.who.handle), name)) ". " (summary(&one)) }
             }
         }
         dl.record {
             (category_row(&context, &one, &then))
             (name_row(&context, &one, &then))
-            div {
-                dt { (locale.say("page-same-twice")) }
-                dd { (locale.link(same::path(&one.who.id), "page-same-link")) }
-            }
+            (detail("page-same-twice", link_to(same_path(&one.who.id), "page-same-link")))
             (contract_row(&context, &one, &then))
             (company_row(&context, &one, &then))
         }
         @if !one.corrections.is_empty() {
             section.part {
-                h2 { (locale.say("corrections-title")) }
-                (ledger(&context, context.paged(&one.corrections)))
+                (subheading("corrections-title"))
+                (correction_list(&context, context.paged(&one.corrections)))
             }
             (context.pager(one.corrections.len()))
         }
     };
-    Ok(context.screen(Tab::Companies, &locale.text(msg!("corrections-one-title", name)), &content))
+    Ok(context.screen(Tab::Companies, msg!("corrections-one-title", name), &content))
 }
 
 /// Renders the payee and the category of the record at `path`, with their control. It is empty for other records.
 pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageError> {
     let Some(id) = path.strip_prefix("transaction/").filter(|_| !context.is_company()) else { return Ok(html! {}) };
     let Some(guess) = context.call_if_any(ShowPaymentCategory::new(id)).await? else { return Ok(html! {}) };
-    let (locale, here, payee) = (&context.locale, context.here.to_string(), guess.payee.as_deref());
-    let label = locale.text("corrections-payment-category");
+    let (here, payee) = (context.here.to_string(), guess.payee.as_deref());
     let controls = html! {
         @if guess.credit {
-            (credit_controls(locale, id, &guess.category, guess.guessed))
+            (credit_controls(id, &guess.category, guess.guessed))
         } @else {
-            (category_select(locale, &label, &guess.category, guess.guessed))
-            @if payee.is_some() { button.second { (locale.say("corrections-for-all")) } }
-            button.plain name="payment" value=(id) { (locale.say("corrections-for-one")) }
+            (category_select("corrections-payment-category", &guess.category, guess.guessed))
+            @if payee.is_some() { (second_button("corrections-for-all")) }
+            button.plain name="payment" value=(id) { (say("corrections-for-one")) }
         }
     };
     Ok(html! {
         dl.record {
             @if let Some(payee) = payee {
                 div {
-                    dt { (locale.say(if guess.credit { "corrections-payer" } else { "corrections-payee" })) }
+                    dt { (say(if guess.credit { "corrections-payer" } else { "corrections-payee" })) }
                     dd.value { (bdi(payee)) }
-                    dd.small { (locale.link(correct_path(payee, &here), "corrections-more")) }
+                    dd.small { (link_to(correct_path(payee, &here), "corrections-more")) }
                 }
             }
-            div {
-                dt { (locale.say("corrections-category")) }
-                dd { (form(context, payee.unwrap_or_default(), &here, controls)) }
-            }
+            (detail("corrections-category", form(context, payee.unwrap_or_default(), &here, controls)))
         }
     })
 }
 
 /// Makes the one correction that a form asks for.
 pub async fn save(context: PageContext, sent: FormData) -> PageResult {
-    let (locale, then, category) = (&context.locale, sent.then(), sent.some("category"));
-    let refused = |error| context.refused(&then, &error);
+    let (then, category) = (sent.then(), sent.some("category"));
     if let Some((id, category)) = sent.some("payment").zip(category) {
-        let made = context.try_call(SetPaymentCategory::new(id, category)).await.map_err(refused)?;
-        return Ok(done(&context, &then, locale.say(sentence(locale, &made)), &[made]));
+        let made = context.call_or_back(SetPaymentCategory::new(id, category), &then).await?;
+        return Ok(done(&context, &then, sentence(&locale(), &made), &[made]));
     }
     let payee = sent.one("payee");
     let request = match (category, sent.some("contract"), sent.some("name"), sent.one("company")) {
@@ -225,15 +214,15 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
         (_, _, Some(name), _) => RenameCompany::new(payee, name).to_call(),
         (.., "no") => RemoveCompany::new(payee).to_call(),
         (.., "yes") => return list_again(&context, payee, &then).await,
-        _ => return Ok(context.tell(&then, locale.say("corrections-unchanged"))),
+        _ => return Ok(context.tell(&then, "corrections-unchanged")),
     };
-    let one = context.try_call(request).await.map_err(refused)?;
+    let one = context.call_or_back(request, &then).await?;
     // One's own account is no company, so it has no screen among the companies.
     let is_gone = one.unlisted && then.starts_with("/companies/");
     let then = if is_gone { correct_path(&one.who.id, "/companies") } else { then };
     Ok(match one.corrections.first() {
-        Some(made) => done(&context, &then, locale.say(sentence(locale, made)), std::slice::from_ref(made)),
-        None => context.done("/companies", locale.say(msg!("companies-removed", name = &one.who.company))),
+        Some(made) => done(&context, &then, sentence(&locale(), made), std::slice::from_ref(made)),
+        None => context.done("/companies", msg!("companies-removed", name = &one.who.company)),
     })
 }
 
@@ -246,19 +235,16 @@ async fn list_again(context: &PageContext, payee: &str, then: &str) -> PageResul
     if context.call_or_none(ShowPayee::new(payee)).await?.is_none_or(|one| one.unlisted) {
         context.call(AddCompany::new(&one.who.company)).await?;
     }
-    Ok(context.done(then, context.locale.say(msg!("companies-added", name = &one.who.company))))
+    Ok(context.done(then, msg!("companies-added", name = &one.who.company)))
 }
 
 pub async fn all(context: PageContext) -> PageResult {
     let all = context.items(ListCorrections::new()).await?;
-    let (locale, title) = (&context.locale, context.locale.text("corrections-title"));
+    let title = say_text("corrections-title");
     let content = html! {
-        (back("/companies", locale.say("page-place-companies")))
-        div.top {
-            h1 { (title) }
-            p.lead { (locale.say(if all.is_empty() { "corrections-none" } else { "corrections-lead" })) }
-        }
-        (ledger(&context, context.paged(&all)))
+        (back_to_companies())
+        (heading(title.render(), if all.is_empty() { "corrections-none" } else { "corrections-lead" }))
+        (correction_list(&context, context.paged(&all)))
         (context.pager(all.len()))
     };
     Ok(context.screen(Tab::Companies, &title, &content))
@@ -269,5 +255,5 @@ pub async fn undo(context: PageContext, sent: FormData) -> PageResult {
     for id in &ids {
         context.call(UndoCorrection::new(id)).await?;
     }
-    Ok(context.done(&sent.then(), context.locale.say(msg!("corrections-undone", count = ids.len()))))
+    Ok(context.done(sent.then(), msg!("corrections-undone", count = ids.len())))
 }

@@ -1,25 +1,27 @@
 //! The part of a company's screen about its newsletters, and the news that they go on after unsubscribing.
 
-use allod_api::{CompanyJson, ListUnsubscribed, Unsubscribe, UnsubscribeState, UnsubscribedJson, Url};
+use allod_api::{CompanyJson, ListUnsubscribed, Unsubscribe, UnsubscribeState, UnsubscribedJson};
 use allod_client::ClientError;
-use allod_messages::imports::offered_by;
+use allod_messages::{Message, imports::offered_by};
 use maud::{Markup, html};
 
-use crate::framework::{FormData, Item, Locale, PageContext, PageError, PageResult, Rank, Reader, company_path};
+use crate::{
+    framework::{FormData, Item, PageContext, PageError, PageResult, Rank, Reader, company_path, parts::*},
+    rights::new::request_path,
+};
 
 /// A newsletter that came after unsubscribing is news for this many days.
 const NEWS_DAYS: i64 = 21;
 
-fn objection(locale: &Locale, id: &str) -> Markup {
-    let letter = Url::new("/requests/new").with("who", id).with("right", "object");
-    html! { a.button.second href=(letter.as_str()) { (locale.say("unsubscribe-object")) } }
+fn objection(id: &str) -> Markup {
+    second_button_to(request_path(id, "object"), "unsubscribe-object")
 }
 
-fn since(locale: &Locale, left: &UnsubscribedJson) -> Markup {
-    let (sender, day) = (&left.sender, locale.day(&left.at));
+fn since(left: &UnsubscribedJson) -> Message {
+    let (sender, day) = (&left.sender, locale().day(&left.at));
     match &left.goes_on {
-        Some(last) => locale.say(msg!("unsubscribe-goes-on-why", sender, day, last = locale.day(last))),
-        None => locale.say(msg!("unsubscribe-since", sender, day)),
+        Some(last) => msg!("unsubscribe-goes-on-why", sender, day, last = locale().day(last)),
+        None => msg!("unsubscribe-since", sender, day),
     }
 }
 
@@ -32,27 +34,27 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
     let mut left = context.items(ListUnsubscribed::new()).await?;
     left.retain(|left| one.mail.iter().any(|sender| sender.sender == left.sender));
     lists.retain(|list| left.iter().all(|left| left.sender != list.sender || left.goes_on.is_some()));
-    let (locale, is_ignored) = (&context.locale, left.iter().any(|left| left.goes_on.is_some() && !left.objected));
+    let is_ignored = left.iter().any(|left| left.goes_on.is_some() && !left.objected);
     let has_no_way = lists.is_empty() && left.is_empty();
     Ok(html! {
         section.part {
-            h2 { (locale.say("unsubscribe-title")) }
-            @for left in &left { p { (since(locale, left)) } }
-            @if has_no_way { p { (locale.say(msg!("unsubscribe-not-offered", name = &one.who.company))) } }
-            @if has_no_way || is_ignored { div.actions { (objection(locale, &one.who.id)) } }
+            (subheading("unsubscribe-title"))
+            @for left in &left { p { (since(left)) } }
+            @if has_no_way { p { (msg!("unsubscribe-not-offered", name = &one.who.company)) } }
+            @if has_no_way || is_ignored { div.actions { (objection(&one.who.id)) } }
             @if !lists.is_empty() {
-                form.part method="post" action=(context.to(&format!("{}/unsubscribe", company_path(&one.who.id)))) {
+                form.part method="post" action=(context.to(format!("{}/unsubscribe", company_path(&one.who.id)))) {
                     p {
                         @for list in &lists {
-                            (locale.say(msg!("unsubscribe-list", sender = &list.sender, host = &list.host))) " "
+                            (msg!("unsubscribe-list", sender = &list.sender, host = &list.host)) " "
                         }
-                        (locale.say("unsubscribe-learns"))
+                        (say("unsubscribe-learns"))
                     }
                     @let hosts: Vec<_> = lists.iter().map(|list| list.host.as_str()).collect();
-                    input type="hidden" name="hosts" value=(hosts.join(" "));
+                    (hidden_field("hosts", hosts.join(" ")))
                     div.actions {
-                        button.second { (locale.say("unsubscribe-do")) }
-                        @if !is_ignored { (objection(locale, &one.who.id)) }
+                        (second_button("unsubscribe-do"))
+                        @if !is_ignored { (objection(&one.who.id)) }
                     }
                 }
             }
@@ -62,9 +64,8 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
 
 pub async fn unsubscribe(context: PageContext, id: String, sent: FormData) -> PageResult {
     let (here, hosts) = (company_path(&id), Vec::from_iter(sent.one("hosts").split(' ')));
-    let done =
-        context.try_call(Unsubscribe::new(id).hosts(hosts)).await.map_err(|error| context.refused(&here, &error))?;
-    let said = |id: &str| context.locale.say(msg!(id, name = &done.company));
+    let done = context.call_or_back(Unsubscribe::new(id).hosts(hosts), &here).await?;
+    let said = |id: &str| msg!(id, name = &done.company);
     Ok(match done.state {
         UnsubscribeState::Unsubscribed => context.done(&here, said("unsubscribe-done")),
         UnsubscribeState::Offered => context.tell(&here, said("unsubscribe-changed")),
@@ -72,19 +73,19 @@ pub async fn unsubscribe(context: PageContext, id: String, sent: FormData) -> Pa
     })
 }
 
-/// Returns an item for each company that still advertises after the person unsubscribed, until they object.
+/// Returns an item for each company that still advertises after the user unsubscribed, until they object.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    let (mut all, locale) = (reader.items(ListUnsubscribed::new()).await?, &reader.locale);
+    let mut all = reader.items(ListUnsubscribed::new()).await?;
     all.retain(|left| {
-        let last = left.goes_on.and_then(|last| locale.local_date(last.0));
-        !left.objected && last.is_some_and(|last| last >= locale.day_ahead(-NEWS_DAYS))
+        let last = left.goes_on.and_then(|last| locale().local_date(last.0));
+        !left.objected && last.is_some_and(|last| last >= locale().day_ahead(-NEWS_DAYS))
     });
     all.dedup_by(|one, other| one.id == other.id);
     let item = |left: &UnsubscribedJson| {
-        let title = locale.say(msg!("unsubscribe-goes-on", name = &left.company));
-        Item::new(Rank::Dearer, title, company_path(&left.id), since(locale, left))
-            .actions(objection(locale, &left.id))
-            .notice(locale.text("insights-notice"), locale.text("unsubscribe-notice"))
+        let title = msg!("unsubscribe-goes-on", name = &left.company);
+        Item::new(Rank::Dearer, title, company_path(&left.id), since(left))
+            .actions(objection(&left.id))
+            .notice("insights-notice", "unsubscribe-notice")
     };
     Ok(all.iter().map(item).collect())
 }

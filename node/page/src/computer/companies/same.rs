@@ -3,15 +3,15 @@
 use allod_api::{CompanyJson, CorrectionKind, ListCompanies, MergeCompany, ShowCompany, UndoCorrection, Url};
 use allod_formats::import::mail::key;
 use allod_messages::corrections::consequences;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use super::{
     choices::{portrait, which},
     correct, summary, told_apart,
 };
 use crate::{
-    computer::corrections::{correct_link, correct_path},
-    framework::{FormData, PageContext, PageResult, Tab, back, bdi, company_path, search_form},
+    computer::corrections::{correct_link, correct_path, same_path},
+    framework::{FormData, PageContext, PageResult, Tab, bdi, company_path, parts::*, search_form},
 };
 
 /// Asks for any payee, also one that is on no list.
@@ -27,23 +27,19 @@ fn screen_of(one: &CompanyJson) -> String {
     }
 }
 
-pub(super) fn path(id: &str) -> String {
-    format!("{}/same", company_path(id))
-}
-
-fn with(id: &str, into: &str) -> String {
-    Url::new("/companies").part(id).word("same").with("into", into).as_str().to_owned()
+fn with(id: &str, into: &str) -> Url {
+    Url::new("/companies").part(id).word("same").with("into", into)
 }
 
 /// Renders a note for the top of a company's page if another entry has the same name.
-pub fn namesakes(context: &PageContext, one: &CompanyJson) -> Markup {
-    let (locale, name) = (&context.locale, &one.who.company);
+pub fn namesakes(one: &CompanyJson) -> Markup {
+    let name = &one.who.company;
     html! {
         @if let Some(other) = one.namesakes.first() { div.note {
-            p { (locale.say(msg!("page-same-namesake", name))) }
+            p { (msg!("page-same-namesake", name)) }
             p.actions {
-                (locale.link(company_path(other), "page-same-see-other"))
-                (locale.link(with(&one.who.id, other), "page-same-they-are"))
+                (link_to(company_path(other), "page-same-see-other"))
+                (link_to(with(&one.who.id, other), "page-same-they-are"))
             }
         } }
     }
@@ -51,17 +47,17 @@ pub fn namesakes(context: &PageContext, one: &CompanyJson) -> Markup {
 
 /// Renders what was merged into a company, with a link to merge more.
 pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
-    let (locale, parts) = (&context.locale, one.merged.iter().map(|part| bdi(part)).collect::<Vec<_>>());
+    let parts = &one.merged;
     html! {
         section.part {
-            h2 { (locale.say(if parts.is_empty() { "page-same-twice" } else { "page-same-one" })) }
-            @if !parts.is_empty() { p { (locale.say(msg!("page-same-parts", names = locale.list(&parts)))) } }
-            form.actions method="post" action=(context.to(&format!("{}/reset", company_path(&one.who.id)))) {
-                (locale.link(path(&one.who.id), "page-same-link"))
+            (subheading(if parts.is_empty() { "page-same-twice" } else { "page-same-one" }))
+            @if !parts.is_empty() { p { (msg!("page-same-parts", names = all_names(parts))) } }
+            form.actions method="post" action=(context.to(format!("{}/reset", company_path(&one.who.id)))) {
+                (link_to(same_path(&one.who.id), "page-same-link"))
                 @if one.who.peer.is_some() && one.bank.is_some() {
-                    (correct_link(locale, &one.who.company, &context.here.to_string()))
+                    (correct_link(&one.who.company, &context.here.to_string()))
                 }
-                @if !parts.is_empty() { button.plain { (locale.say("page-same-part")) } }
+                @if !parts.is_empty() { button.plain { (say("page-same-part")) } }
             }
         }
     }
@@ -73,7 +69,7 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     if let Some(into) = wanted.some("into") {
         return preview(&context, &one, into).await;
     }
-    let (locale, id, words) = (&context.locale, &one.who.id, wanted.one("q"));
+    let (id, words) = (&one.who.id, wanted.one("q"));
     let mut others = context.items(ListCompanies::new()).await?;
     others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
     // A payee that was only paid by transfer is not listed, but can be found by its full name.
@@ -86,19 +82,19 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     let own = key(&one.who.company);
     let shared = |name: &str| key(name).chars().zip(own.chars()).take_while(|(one, other)| one == other).count();
     others.sort_by_cached_key(|other| std::cmp::Reverse(shared(&other.who.company).max(1)));
-    let title = locale.text(msg!("page-same-title", name = &one.who.company));
+    let title = say_text(msg!("page-same-title", name = &one.who.company));
     let content = html! {
-        (back(&screen_of(&one), bdi(&one.who.company)))
+        (back(screen_of(&one), bdi(&one.who.company)))
         div.top {
             h1 { (title) }
-            p.lead { (locale.say("page-same-lead")) }
-            (search_form(locale, &path(id), ["page-companies-search"; 2], words))
+            (lead_line("page-same-lead"))
+            (search_form(&same_path(id), ["page-companies-search"; 2], words))
         }
-        @if others.is_empty() { p { (locale.say("page-same-nobody")) } } @else {
-            ul.ledger { @for other in context.paged(&others) { li {
-                h2.name { a href=(with(id, &other.who.id)) { (bdi(&told_apart(locale, &other.who))) } }
-                p { (summary(locale, other)) }
-            } } }
+        @if others.is_empty() { (paragraph("page-same-nobody")) } @else {
+            (ledger(context.paged(&others), |other| html! {
+                h2.name { (name_link(with(id, &other.who.id), &told_apart(&other.who))) }
+                p { (summary(other)) }
+            }))
         }
         (context.pager(others.len()))
     };
@@ -106,33 +102,31 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
 }
 
 async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageResult {
-    let (locale, id) = (&context.locale, &one.who.id);
+    let id = &one.who.id;
     let other = match context.try_call(any(into)).await {
         Ok(other) => other,
         Err(error) => return which(context, &error, |into| with(id, into)).await,
     };
-    let merged = context.try_call(MergeCompany::new(id, &other.who.id).dry_run(true)).await;
-    let merged = merged.map_err(|error| context.refused(&path(id), &error))?;
+    let merged = context.call_or_back(MergeCompany::new(id, &other.who.id).dry_run(true), same_path(id)).await?;
     let both = [(one, portrait(context, one).await?), (&other, portrait(context, &other).await?)];
-    let (title, yes) = (locale.text("page-same-ask"), locale.say("page-same-do"));
+    let title = say_text("page-same-ask");
     let content = html! {
-        (back(&path(id), locale.say("page-same-link")))
-        div.top { h1 { (title) } }
-        ul.ledger { @for (company, portrait) in &both { li { h2.name { (bdi(&company.who.company)) } (portrait) } } }
+        (back(same_path(id), "page-same-link"))
+        (headline(title.render()))
+        (ledger(&both, |(company, portrait)| html! { h2.name { (bdi(&company.who.company)) } (portrait) }))
         section.part {
-            h2 { (locale.say("page-same-follows")) }
-            @for message in consequences(&merged.who) { p { (locale.terminal(message).unwrap_or_default()) } }
-            p { (locale.say("page-same-undo")) }
+            (subheading("page-same-follows"))
+            @for message in consequences(&merged.who) { p { (locale().terminal(message).unwrap_or_default()) } }
+            (paragraph("page-same-undo"))
         }
-        (context.confirm(&path(id), &[("into", &other.who.id)], yes, &screen_of(one), "page-same-not"))
+        (context.confirm(same_path(id), &[("into", &other.who.id)], "page-same-do", screen_of(one), "page-same-not"))
     };
     Ok(context.question(Tab::Companies, &title, &content))
 }
 
 pub async fn merge(context: PageContext, who: String, sent: FormData) -> PageResult {
     let merged = context.call(MergeCompany::new(who, sent.one("into"))).await?;
-    let said = context.locale.say(msg!("companies-merged", name = &merged.who.company));
-    Ok(correct::done(&context, &screen_of(&merged), said, merged.corrections.get(..1).unwrap_or_default()))
+    Ok(correct::done_for(&context, &screen_of(&merged), "companies-merged", &merged))
 }
 
 /// Undoes the merges of a company. Its other corrections stay.
@@ -140,5 +134,5 @@ pub async fn reset(context: PageContext, who: String) -> PageResult {
     for merge in context.call(any(&who)).await?.corrections.iter().filter(|one| one.what == CorrectionKind::Merge) {
         context.call(UndoCorrection::new(&merge.correction)).await?;
     }
-    Ok(context.done("/companies", context.locale.say("page-same-apart")))
+    Ok(context.done("/companies", "page-same-apart"))
 }

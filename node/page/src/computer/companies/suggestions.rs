@@ -2,13 +2,17 @@
 
 use std::cmp::Reverse;
 
-use allod_api::{CompanyJson, Url};
+use allod_api::CompanyJson;
 use allod_formats::time_text::parse_rfc3339;
+use allod_messages::Message;
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, html};
 
 use super::link;
-use crate::framework::{Locale, bdi};
+use crate::{
+    framework::{bdi, parts::*},
+    rights::new::request_path,
+};
 
 /// Each list shows this many companies, and folds away the others up to the second number.
 const SHOWN: usize = 3;
@@ -29,14 +33,13 @@ fn last_mail(one: &CompanyJson) -> Option<Timestamp> {
     one.mail.iter().filter_map(|sender| parse_rfc3339(&sender.last)).max()
 }
 
-/// Renders who writes most and who is no longer used. Those to which the person has written already are left out.
-pub fn suggestions(locale: &Locale, list: &[CompanyJson]) -> Markup {
+/// Renders who writes most and who is no longer used. Those to which the user has written already are left out.
+pub fn suggestions(list: &[CompanyJson]) -> Markup {
     let open = || list.iter().filter(|one| one.requests == 0);
     let ads = |one: &CompanyJson| one.mail.iter().map(|sender| u64::from(sender.ads)).sum::<u64>();
     let mut writing: Vec<_> = open().filter(|one| ads(one) >= ADS_MIN).collect();
     writing.sort_by_key(|one| Reverse(ads(one)));
-    let say_ads = |one| (one, locale.say(msg!("page-register-ads", count = ads(one))));
-    let writing: Vec<_> = writing.into_iter().take(LISTED_MAX).map(say_ads).collect();
+    let writing = writing.into_iter().map(|one| (one, msg!("page-register-ads", count = ads(one))));
 
     // Time is counted back from where the files end, since an old statement does not show that anything has stopped.
     // A sender can write any date, so none counts beyond today.
@@ -53,41 +56,37 @@ pub fn suggestions(locale: &Locale, list: &[CompanyJson]) -> Markup {
     let mut unused: Vec<_> =
         open().filter(|one| !one.holds.is_empty()).filter_map(|one| Some((one, unused(one)?))).collect();
     unused.sort_by_key(|(one, (last, _))| (Reverse(one.holds.iter().filter(|hold| hold.sure).count()), *last));
-    let say_since = |(one, (last, id)): (_, (_, &str))| (one, locale.say(msg!(id, month = locale.month(last))));
-    let unused: Vec<_> = unused.into_iter().take(LISTED_MAX).map(say_since).collect();
+    let unused = unused.into_iter().map(|(one, (last, id))| (one, msg!(id, month = locale().month(last))));
     html! {
-        (part(locale, ["page-register-writes-most", "object", "page-register-stop-ads"], &writing))
-        (part(locale, ["page-register-unused", "erase", "page-register-ask-to-delete"], &unused))
+        (part(["page-register-writes-most", "object", "page-register-stop-ads"], writing))
+        (part(["page-register-unused", "erase", "page-register-ask-to-delete"], unused))
     }
 }
 
 /// Renders companies, each with the reason and a link to the letter that uses `right`.
-fn part(locale: &Locale, [title, right, action]: [&str; 3], all: &[(&CompanyJson, Markup)]) -> Markup {
-    let ledger = |some: &[(&CompanyJson, Markup)]| {
+fn part<'c>(
+    [title, right, action]: [&'static str; 3],
+    all: impl Iterator<Item = (&'c CompanyJson, Message)>,
+) -> Markup {
+    let line = |(one, why): &(&CompanyJson, Message)| {
         html! {
-            ul.ledger { @for (one, why) in some { li {
-                div.row {
-                    h3.name { (link(one)) }
-                    a.end href=(Url::new("/requests/new").with("who", &one.who.handle).with("right", right).as_str()) {
-                        (locale.say(action)) span.unseen { " " (bdi(&one.who.company)) }
-                    }
+            div.row {
+                h3.name { (link(one)) }
+                a.end href=(request_path(&one.who.handle, right).as_str()) {
+                    (with_unseen(action, bdi(&one.who.company)))
                 }
-                p { (why) }
-            } } }
+            }
+            p { (why) }
         }
     };
+    let all: Vec<_> = all.take(LISTED_MAX).collect();
     let (first, rest) = all.split_at(all.len().min(SHOWN));
     html! {
         @if !first.is_empty() {
             section.part {
-                h2 { (locale.say(title)) }
-                (ledger(first))
-                @if !rest.is_empty() {
-                    details {
-                        summary { (locale.say(msg!("page-register-more", count = rest.len()))) }
-                        div.opened { (ledger(rest)) }
-                    }
-                }
+                (subheading(title))
+                (ledger(first, line))
+                @if !rest.is_empty() { (folded(msg!("page-register-more", count = rest.len()), ledger(rest, line))) }
             }
         }
     }

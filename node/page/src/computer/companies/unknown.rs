@@ -1,52 +1,53 @@
 //! The screen that asks about the largest unknown payees.
 
-use allod_api::{AnswerUnknownPayees, LEAVE, ListUnknownPayees, UnknownAnswer, Url};
+use allod_api::{AnswerUnknownPayees, LEAVE, ListUnknownPayees, UnknownAnswer};
 use maud::html;
 
 use super::correct::{done, way_back};
 use crate::{
-    computer::corrections::{UNKNOWN_PATH, category_options, correct_link, unknown_title},
-    framework::{FormData, PageContext, PageResult, Tab, back, bdi},
+    computer::{
+        corrections::{UNKNOWN_PATH, category_options, correct_link, unknown_title},
+        insights::amounts::money,
+        places::payee_path,
+    },
+    framework::{FormData, PageContext, PageResult, Tab, bdi, parts::*},
 };
 
 pub async fn ask(context: PageContext) -> PageResult {
     let unknown = context.call(ListUnknownPayees::new()).await?;
-    let (locale, from) = (&context.locale, way_back(&context, "/insights"));
-    let (here, options) = (context.here.to_string(), category_options(locale));
+    let from = way_back(&context, "/insights");
+    let (here, options) = (context.here.to_string(), category_options());
     let content = html! {
-        (back(&from, locale.say("corrections-back")))
+        (back(&from, "corrections-back"))
         @if unknown.items.is_empty() {
-            div.top { h1 { (locale.say("corrections-unknown-none")) } }
+            (headline("corrections-unknown-none"))
         } @else {
-            div.top { h1 { (unknown_title(locale, &unknown)) } p.lead { (locale.say("corrections-unknown-lead")) } }
+            (heading(unknown_title(&unknown), "corrections-unknown-lead"))
             // A list that changed by itself would move the answers that are not saved yet.
             form.stack method="post" action=(context.to(UNKNOWN_PATH)) data-still {
-                input type="hidden" name="then" value=(from);
-                ul.ledger { @for (place, one) in unknown.items.iter().enumerate() { li {
-                    @let amount = locale.money(one.amount.parse().unwrap_or_default(), &one.currency);
-                    @let day = one.last.parse().map(|day| locale.date_text(day)).unwrap_or_default();
+                (hidden_field("then", from))
+                (ledger(unknown.items.iter().enumerate(), |(place, one)| html! {
+                    @let amount = money(&one.amount, &one.currency);
+                    @let day = one.last.parse().map(|day| locale().date_text(day)).unwrap_or_default();
                     label.name for={ "payee" (place) } { (bdi(&one.payee)) }
-                    p {
-                        a href=(Url::new("/payments").with("payee", &one.payee).as_str()) {
-                            (locale.say(msg!("corrections-unknown-paid", count = one.payments, amount, day)))
-                        }
-                    }
+                    @let paid = msg!("corrections-unknown-paid", count = one.payments, amount, day);
+                    (link_line(payee_path(&one.payee), paid))
                     div.correct {
-                        input type="hidden" name="payee" value=(one.payee);
+                        (hidden_field("payee", &one.payee))
                         select id={ "payee" (place) } name="category" {
-                            option value="" { (locale.text("corrections-choose")) }
+                            option value="" { (say_text("corrections-choose")) }
                             (options)
-                            option value=(LEAVE) { (locale.text("corrections-unknown-leave")) }
+                            option value=(LEAVE) { (say_text("corrections-unknown-leave")) }
                         }
-                        (correct_link(locale, &one.payee, &here))
+                        (correct_link(&one.payee, &here))
                     }
-                } } }
-                (locale.submit("page-save"))
+                }))
+                (submit("page-save"))
             }
         }
-        p { (locale.link("/corrections", "corrections-title")) }
+        (link_line("/corrections", "corrections-title"))
     };
-    Ok(context.question(Tab::Data, &locale.text("corrections-unknown-do"), &content))
+    Ok(context.question(Tab::Data, "corrections-unknown-do", &content))
 }
 
 pub async fn save(context: PageContext, sent: FormData) -> PageResult {
@@ -54,9 +55,9 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
     let answers: Vec<_> =
         chosen.map(|(payee, category)| UnknownAnswer { payee: payee.into(), category: category.into() }).collect();
     if answers.is_empty() {
-        return Ok(context.tell(&sent.then(), context.locale.say("corrections-unchanged")));
+        return Ok(context.tell(sent.then(), "corrections-unchanged"));
     }
     let made = context.items(AnswerUnknownPayees { answers }).await?;
-    let said = context.locale.say(msg!("corrections-unknown-saved", count = made.len()));
+    let said = msg!("corrections-unknown-saved", count = made.len());
     Ok(done(&context, &sent.then(), said, &made))
 }

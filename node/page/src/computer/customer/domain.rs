@@ -8,7 +8,7 @@ use maud::{Markup, html};
 
 use super::for_a_company;
 use crate::framework::{
-    Field, FormData, Locale, Page, PageContext, PageError, PageResult, Tab, back, bdi, get, get_post, go, late, post,
+    Field, FormData, Page, PageContext, PageError, PageResult, Tab, bdi, get, get_post, go, late, parts::*, post,
 };
 
 const HERE: &str = "/shop/domain";
@@ -37,78 +37,70 @@ async fn show(context: PageContext) -> PageResult {
 
 /// `typed` is a name that was refused.
 async fn screen(context: &PageContext, typed: &str) -> PageResult {
-    let (locale, own) = (&context.locale, own(context).await?);
-    let label = locale.hinted("page-serve-site-name", "page-serve-site-name-how");
+    let own = own(context).await?;
+    let label = hinted("page-serve-site-name", "page-serve-site-name-how");
     let input = Field::text("site", label, typed).checked(context.said.is_some() && !typed.is_empty());
     let content = html! {
-        (back("/settings", locale.say("page-place-settings")))
+        (back("/settings", "page-place-settings"))
         div.top data-still {
-            h1 { (locale.say("page-serve-site")) }
-            p.lead { (locale.say("page-serve-site-lead")) }
+            h1 { (say("page-serve-site")) }
+            (lead_line("page-serve-site-lead"))
         }
         @if let Some(own) = &own {
             (steps(context, own))
-            @let warning = html! { p { (locale.say("page-serve-site-remove-what")) } };
+            @let warning = paragraph("page-serve-site-remove-what");
             div.part {
-                (context.drawer(locale.say("page-serve-site-other"), HERE, "page-go-on", input))
-                (context.drawer(
-                    locale.say("page-serve-site-remove"),
-                    "/shop/domain/remove",
-                    "page-serve-site-remove",
-                    warning,
-                ))
+                (context.drawer("page-serve-site-other", HERE, "page-go-on", input))
+                (context.drawer("page-serve-site-remove", "/shop/domain/remove", "page-serve-site-remove", warning))
             }
         } @else {
             form.part method="post" action=(context.to(HERE)) {
                 (input)
-                p { (locale.say("page-serve-site-warns")) }
-                (locale.submit("page-go-on"))
+                (paragraph("page-serve-site-warns"))
+                (submit("page-go-on"))
             }
         }
     };
-    Ok(context.screen(Tab::Settings, &locale.text("page-serve-site"), &content))
+    Ok(context.screen(Tab::Settings, "page-serve-site", &content))
 }
 
 fn steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
-    let locale = &context.locale;
     html! {
         section.part {
-            h2 { (locale.say(msg!("page-serve-site-is", site = &own.domain))) }
+            h2 { (msg!("page-serve-site-is", site = &own.domain)) }
             ol.way {
                 li.ahead {
-                    b { (locale.say("page-serve-site-file")) }
-                    p { a href=(FILE) download { (locale.say("page-serve-site-download")) } }
+                    (bold("page-serve-site-file"))
+                    p { a href=(FILE) download { (say("page-serve-site-download")) } }
                     pre.code { (own.file) }
                 }
                 li.ahead {
-                    b { (locale.say("page-serve-site-put")) }
+                    (bold("page-serve-site-put"))
                     p.code { (bdi(&own.url)) }
-                    span.soft { (locale.say("page-serve-site-put-how")) }
+                    (soft("page-serve-site-put-how"))
                 }
                 li.ahead {
-                    b { (locale.say("page-serve-site-check")) }
-                    span.soft { (locale.say("page-serve-site-warns")) }
+                    (bold("page-serve-site-check"))
+                    (soft("page-serve-site-warns"))
                 }
             }
-            form.actions method="post" action=(context.to("/shop/domain/check")) {
-                button { (locale.say("page-serve-site-check-do")) }
-            }
+            (context.post_button("actions", "", "/shop/domain/check", "page-serve-site-check-do"))
         }
     }
 }
 
 /// What a look at the web site showed.
-fn result(locale: &Locale, own: &OwnDomainJson) -> Markup {
-    let said = locale.say(msg!(format!("page-serve-site-{}", own.state), site = &own.domain));
+fn result(own: &OwnDomainJson) -> Markup {
+    let said = say(msg!(format!("page-serve-site-{}", own.state), site = &own.domain));
     html! {
         @if own.state == DomainState::Proven { span.best { (said) } } @else { (late(said)) }
-        @if own.is_outdated { " " (locale.say("domain-own-outdated")) }
+        @if own.is_outdated { " " (say("domain-own-outdated")) }
     }
 }
 
 async fn name(mut context: PageContext, sent: FormData) -> PageResult {
     match context.try_call(ProveDomain::new(sent.one("site"))).await {
-        Ok(own) => Ok(context.tell(HERE, result(&context.locale, &own))),
+        Ok(own) => Ok(context.tell(HERE, result(&own))),
         Err(error) => {
             context.said = Some(late(context.refusal(&error)?));
             screen(&context, sent.one("site")).await
@@ -117,8 +109,8 @@ async fn name(mut context: PageContext, sent: FormData) -> PageResult {
 }
 
 async fn check(context: PageContext) -> PageResult {
-    let own = context.try_call(ShowDomain::new()).await.map_err(|error| context.refused(HERE, &error))?;
-    Ok(context.tell(HERE, result(&context.locale, &own)))
+    let own = context.call_or_back(ShowDomain::new(), HERE).await?;
+    Ok(context.tell(HERE, result(&own)))
 }
 
 async fn download(context: PageContext) -> PageResult {
@@ -126,6 +118,6 @@ async fn download(context: PageContext) -> PageResult {
 }
 
 async fn remove(context: PageContext) -> PageResult {
-    context.try_call(RemoveDomain::new()).await.map_err(|error| context.refused(HERE, &error))?;
-    Ok(context.done(HERE, context.locale.say("domain-removed")))
+    context.call_or_back(RemoveDomain::new(), HERE).await?;
+    Ok(context.done(HERE, "domain-removed"))
 }

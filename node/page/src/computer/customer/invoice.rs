@@ -7,11 +7,13 @@ use allod_protocol::{
     step::command::Delivery,
 };
 use axum::Router;
-use maud::{Markup, html};
+use maud::html;
 use serde_json::Map;
 
 use super::{back_to, below, open, who};
-use crate::framework::{Field, FormData, Locale, Page, PageContext, PageResult, Tab, customer_path, get_post, late};
+use crate::framework::{
+    Field, FormData, Page, PageContext, PageResult, Tab, TextArea, customer_path, get_post, late, parts::*,
+};
 
 const KIND: &str = "invoice";
 /// The longest number, in characters.
@@ -21,41 +23,36 @@ pub fn routes() -> Router<Page> {
     Router::new().route("/customers/{id}/invoice", get_post(new, give))
 }
 
-async fn new(mut context: PageContext, id: String) -> PageResult {
-    let (peer, today) = (open(&mut context, &id).await?, context.locale.day_ahead(0).to_string());
+async fn new(context: PageContext, id: String) -> PageResult {
+    let (peer, today) = (open(&context, &id).await?, locale().day_ahead(0).to_string());
     form(&context, &peer, &FormData::of(&[("date", &today), ("currency", "EUR")]), "")
 }
 
 /// `wrong` names the input that gets the focus.
 fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) -> PageResult {
-    let locale = &context.locale;
-    let label = |name: &str| html! { (field_label(locale, KIND, name)) };
-    let input = |name: &str, kind: &str| -> Markup {
-        Field { name, label: label(name), kind, complete: "off", value: sent.one(name) }.checked(name == wrong)
-    };
+    let label = |name: &str| html! { (field_label(&locale(), KIND, name)) };
+    let input = |name, kind| Field { kind, ..Field::text(name, label(name), sent.one(name)) }.checked(name == wrong);
     let content = html! {
         (back_to(peer))
-        div.top { h1 { (locale.about("page-serve-invoice-title", &peer.peer)) } p.soft { (who(locale, peer)) } }
-        form.stack method="post" action=(context.to(&below(peer, "invoice"))) {
+        div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } p.soft { (who(peer)) } }
+        form.stack method="post" action=(context.to(below(peer, "invoice"))) {
             div.part {
                 (input("number", "text")) (input("date", "date")) (input("total", "text")) (input("currency", "text"))
-                div.field {
-                    label for="text" { (label("text")) " " span.hint { (locale.say("page-serve-invoice-text")) } }
-                    textarea #text name="text" maxlength="2000" { (sent.one("text")) }
-                }
+                @let label = hinted(label("text"), "page-serve-invoice-text");
+                (TextArea::new("text", label, sent.one("text")).max_length(2000))
             }
-            (locale.note("page-ask-cannot-undo", msg!("page-serve-invoice-keeps", peer = &peer.peer)))
-            (locale.submit_or("page-serve-invoice-do", customer_path(&peer.id), "page-not-now"))
+            (note("page-ask-cannot-undo", msg!("page-serve-invoice-keeps", peer = &peer.peer)))
+            (submit_or("page-serve-invoice-do", customer_path(&peer.id), "page-not-now"))
         }
     };
-    Ok(context.question(Tab::Customers, &locale.text("page-serve-invoice"), &content))
+    Ok(context.question(Tab::Customers, "page-serve-invoice", &content))
 }
 
 /// Reads the form as the id and the fields of a record.
 ///
 /// # Errors
 /// The name of the first input that is wrong.
-fn read(locale: &Locale, sent: &FormData) -> Result<(String, Map<String, serde_json::Value>), &'static str> {
+fn read(sent: &FormData) -> Result<(String, Map<String, serde_json::Value>), &'static str> {
     let number = sent.one("number");
     if !number.contains(char::is_alphanumeric) || number.chars().count() > NUMBER_MAX {
         return Err("number");
@@ -63,7 +60,7 @@ fn read(locale: &Locale, sent: &FormData) -> Result<(String, Map<String, serde_j
     // An id holds no slash or space, which numbers such as 2027/014 have.
     let id = number.replace(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter), "-");
     let checked = |name: &'static str, expected: Type| {
-        let text = typed::written(expected, sent.one(name), locale.lang()).unwrap_or_else(|| sent.one(name).to_owned());
+        let text = typed::written(expected, sent.one(name), lang()).unwrap_or_else(|| sent.one(name).to_owned());
         Value::parse(expected, &text).map(|_| text).map_err(|_| name)
     };
     let (date, total) = (checked("date", Type::Date)?, checked("total", Type::Decimal)?);
@@ -78,11 +75,11 @@ fn read(locale: &Locale, sent: &FormData) -> Result<(String, Map<String, serde_j
 }
 
 async fn give(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let peer = open(&mut context, &id).await?;
-    let (id, fields) = match read(&context.locale, &sent) {
+    let peer = open(&context, &id).await?;
+    let (id, fields) = match read(&sent) {
         Ok(invoice) => invoice,
         Err(wrong) => {
-            context.said = Some(late(context.locale.say(format!("page-serve-invoice-bad-{wrong}"))));
+            context.said = Some(late(say(format!("page-serve-invoice-bad-{wrong}"))));
             return form(&context, &peer, &sent, wrong);
         }
     };
@@ -90,14 +87,14 @@ async fn give(mut context: PageContext, id: String, sent: FormData) -> PageResul
 
     // The route would replace the values, and a mistyped number would change an invoice that the customer has.
     if !context.fields_or_none(&record).await?.is_empty() {
-        context.said = Some(late(context.locale.say(msg!("page-serve-invoice-exists", number))));
+        context.said = Some(late(msg!("page-serve-invoice-exists", number)));
         return form(&context, &peer, &sent, "number");
     }
     match context.try_call(GiveToPeer::new(&peer.id, record, fields)).await {
         Ok(GivenJson { told }) => {
             let has_it = !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);
             let said = if has_it { "page-serve-invoice-given" } else { "page-serve-invoice-queued" };
-            Ok(context.done(&customer_path(&peer.id), context.locale.say(msg!(said, peer = &peer.peer, number))))
+            Ok(context.done(customer_path(&peer.id), msg!(said, peer = &peer.peer, number)))
         }
         Err(error) => {
             context.said = Some(late(context.refusal(&error)?));

@@ -2,15 +2,14 @@
 
 use allod_api::{BreachToldJson, ReportBreach};
 use allod_formats::time_text::{self, Meaning};
-use allod_messages::things::{ME, Thing, of_selectors, schema};
+use allod_messages::things::{ME, of_selectors, schema};
 use allod_protocol::step::command::Delivery;
 use axum::Router;
 use maud::{Markup, html};
 
-use super::for_a_company;
+use super::{Step, for_a_company};
 use crate::framework::{
-    Choice, Field, FormData, Locale, Page, PageContext, PageResult, Tab, back, bdi, get_post, late, mention_theirs,
-    texts,
+    Choice, Field, FormData, Page, PageContext, PageResult, Tab, bdi, get_post, late, mention_theirs, parts::*, texts,
 };
 
 const HERE: &str = "/shop/leak";
@@ -39,11 +38,6 @@ pub fn routes() -> Router<Page> {
     Router::new().route(HERE, get_post(new, report))
 }
 
-fn offered(locale: &Locale) -> Vec<Thing> {
-    let selectors = OFFERED.map(|field| format!("{ME}/{field}"));
-    of_selectors(locale, &selectors)
-}
-
 /// What the form says has leaked, each selector once.
 fn selectors(sent: &FormData) -> Vec<String> {
     let mut all: Vec<String> = Vec::new();
@@ -66,54 +60,56 @@ async fn new(context: PageContext) -> PageResult {
 }
 
 fn form(context: &PageContext, sent: &FormData) -> PageResult {
-    let (locale, ticked) = (&context.locale, sent.all("what"));
-    let hinted = |id: &str| locale.hinted(id, format!("{id}-how"));
+    let ticked = sent.all("what");
+    let offered = of_selectors(&locale(), &OFFERED.map(|field| format!("{ME}/{field}")));
+    let explained = |id| label_with_hint(id, "how");
     let tick = |id: &str, value: &str, label: Markup| {
-        Choice::new("checkbox", "what", id, value).checked(ticked.contains(&value)).label(label)
+        Choice::checkbox("what", id, value).checked(ticked.contains(&value)).label(label)
     };
     let content = html! {
-        (back("/settings", locale.say("page-place-settings")))
-        (locale.heading("page-serve-leak", "page-serve-leak-lead"))
+        (back("/settings", "page-place-settings"))
+        (heading("page-serve-leak", "page-serve-leak-lead"))
         form.stack method="post" action=(context.to(HERE)) {
             fieldset.part {
-                legend { (locale.say("page-serve-leak-what")) }
+                (legend("page-serve-leak-what"))
                 div.choices {
-                    (tick(EVERYTHING, EVERYTHING, locale.say("page-serve-leak-everything")))
-                    @for (place, thing) in offered(locale).iter().enumerate() {
+                    (tick(EVERYTHING, EVERYTHING, say("page-serve-leak-everything")))
+                    @for (place, thing) in offered.iter().enumerate() {
                         (tick(&format!("thing{place}"), &thing.selectors.join(" "), bdi(&thing.label)))
                     }
                 }
-                (Field::text("other", hinted("page-serve-leak-other"), sent.one("other")))
+                (Field::text("other", explained("page-serve-leak-other"), sent.one("other")))
             }
             div.part {
-                (Field { kind: "date", ..Field::text("since", hinted("page-serve-leak-since"), sent.one("since")) })
+                (Field::date("since", explained("page-serve-leak-since"), sent.one("since")))
                 div.field {
-                    label for="text" { (hinted("page-serve-leak-text")) }
+                    label for="text" { (explained("page-serve-leak-text")) }
                     textarea #text name="text" maxlength="1500" required { (sent.one("text")) }
                 }
             }
-            (locale.submit("page-serve-leak-count"))
+            (submit("page-serve-leak-count"))
         }
     };
-    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak"), &content))
+    Ok(context.question(Tab::Settings, "page-serve-leak", &content))
 }
 
 /// Counts first. Only the confirmation, with `step=send`, tells anybody.
 async fn report(mut context: PageContext, sent: FormData) -> PageResult {
     for_a_company(&context)?;
-    let (selectors, sends) = (selectors(&sent), sent.one("step") == "send");
+    let (selectors, step) = (selectors(&sent), Step::of(&sent));
+    let sends = step == Step::Send;
     let (zone, text) = (jiff::tz::TimeZone::system(), sent.one("text").replace('\r', ""));
     let since = time_text::parse_time(sent.one("since"), Meaning::Since, time_text::now(), &zone);
-    context.said = if sent.one("step") == "change" {
+    context.said = if step == Step::Change {
         None
-    } else if since.is_none() && sent.some("since").is_some() {
-        Some(late(context.locale.say("page-write-date")))
+    } else if since.is_none() && sent.has("since") {
+        Some(late(say("page-write-date")))
     } else {
         let since = since.map(time_text::rfc3339);
         match context.try_call(ReportBreach::new(&selectors, text).since(since).dry_run(!sends)).await {
             Err(error) => Some(late(context.refusal(&error)?)),
             Ok(answer) if sends && !context.is_complete() => return unfinished(&context, &sent, &answer),
-            Ok(answer) if sends => return Ok(context.tell(HERE, outcome(&context.locale, &answer))),
+            Ok(answer) if sends => return Ok(context.tell(HERE, outcome(&answer))),
             Ok(answer) => return confirm(&context, &sent, &selectors, answer.untold.len()),
         }
     };
@@ -121,62 +117,56 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
 }
 
 fn confirm(context: &PageContext, sent: &FormData, selectors: &[String], count: usize) -> PageResult {
-    let locale = &context.locale;
     let content = html! {
-        (back(HERE, locale.say("page-serve-leak")))
+        (back(HERE, "page-serve-leak"))
         div.top {
-            h1 { (context.counted(count, locale.say(msg!("page-serve-leak-confirm", count)))) }
-            p.lead { (mention_theirs(locale, &texts(selectors))) }
-            p { q { (bdi(sent.one("text"))) } }
+            h1 { (context.counted(count, msg!("page-serve-leak-confirm", count))) }
+            p.lead { (mention_theirs(&texts(selectors))) }
+            p { (quoted(sent.one("text"))) }
         }
-        @if count > 0 {
-            (locale.note("page-ask-cannot-undo", "page-serve-leak-final"))
-        }
-        p { (locale.say("watching-authority")) }
+        @if count > 0 { (note("page-ask-cannot-undo", "page-serve-leak-final")) }
+        (paragraph("watching-authority"))
         form.actions method="post" action=(context.to(HERE)) {
             (hidden(sent))
-            @if count > 0 {
-                button name="step" value="send" { (locale.say(msg!("page-serve-leak-send", count))) }
-            }
-            button.second name="step" value="change" { (locale.say("page-change-it")) }
+            (Step::buttons("page-serve-leak-send", count))
         }
     };
-    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak"), &content))
+    Ok(context.question(Tab::Settings, "page-serve-leak", &content))
 }
 
 fn hidden(sent: &FormData) -> Markup {
     html! {
-        @for value in sent.all("what") { input type="hidden" name="what" value=(value); }
-        @for name in INPUTS { input type="hidden" name=(name) value=(sent.one(name)); }
+        @for value in sent.all("what") { (hidden_field("what", value)) }
+        @for name in INPUTS { (hidden_field(name, sent.one(name))) }
     }
 }
 
 /// Keeps the report in a form while a shard has not passed it on. A customer stores a repeated one once.
 fn unfinished(context: &PageContext, sent: &FormData, answer: &BreachToldJson) -> PageResult {
-    let (locale, missing) = (&context.locale, context.client.missing().take());
+    let missing = context.client.missing().take();
     let content = html! {
-        (back(HERE, locale.say("page-serve-leak")))
-        div.top { h1 { (locale.say("page-shards-leak-title")) } p { q { (bdi(sent.one("text"))) } } }
+        (back(HERE, "page-serve-leak"))
+        div.top { h1 { (say("page-shards-leak-title")) } p { (quoted(sent.one("text"))) } }
         div.note.bad role="alert" {
-            p { b { (locale.say("page-shards-leak-again")) } } p { (context.tell_operator(&missing)) }
+            (bold_line("page-shards-leak-again")) p { (context.tell_operator(&missing)) }
         }
-        p { (outcome(locale, answer)) }
+        p { (outcome(answer)) }
         form.actions method="post" action=(context.to(HERE)) {
             (hidden(sent))
-            button name="step" value="send" { (locale.say("page-shards-leak-do")) }
+            button name="step" value="send" { (say("page-shards-leak-do")) }
         }
     };
-    Ok(context.question(Tab::Settings, &locale.text("page-serve-leak"), &content))
+    Ok(context.question(Tab::Settings, "page-serve-leak", &content))
 }
 
 /// Says how many have the report, how many get it later, and who can't get it.
-fn outcome(locale: &Locale, answer: &BreachToldJson) -> Markup {
+fn outcome(answer: &BreachToldJson) -> Markup {
     let reached = answer.told.iter().filter(|told| told.state == Delivery::Delivered).count();
     let (queued, untold) = (answer.told.len() - reached, texts(&answer.untold));
     html! {
-        b { (locale.say(msg!("page-serve-leak-told", count = reached))) } " "
-        @if queued > 0 { (locale.say(msg!("page-serve-leak-queued", count = queued))) " " }
-        @if !untold.is_empty() { (locale.about_all("page-serve-leak-untold", &untold)) " " }
-        (locale.say("watching-authority"))
+        b { (msg!("page-serve-leak-told", count = reached)) } " "
+        @if queued > 0 { (msg!("page-serve-leak-queued", count = queued)) " " }
+        @if !untold.is_empty() { (locale().about_all("page-serve-leak-untold", &untold)) " " }
+        (say("watching-authority"))
     }
 }

@@ -8,7 +8,7 @@ use maud::html;
 
 use super::for_a_company;
 use crate::{
-    framework::{Choice, FormData, Page, PageContext, PageResult, Tab, back, bdi, get_post},
+    framework::{Choice, FormData, Page, PageContext, PageResult, Tab, bdi, get_post, parts::*},
     terms::{numbered, path},
 };
 
@@ -22,56 +22,51 @@ pub fn routes() -> Router<Page> {
 
 async fn show(context: PageContext) -> PageResult {
     for_a_company(&context)?;
-    let (locale, mut sets) = (&context.locale, context.items(ListTerms::new()).await?);
+    let mut sets = context.items(ListTerms::new()).await?;
     // Nobody has to sign the basic terms.
     sets.retain(|set| set.terms != BUILT_IN || set.accepted);
     let mut waiting = context.at_least(LISTED_MAX, ListProposals::new().state(OpenProposalState::Proposed)).await?;
     waiting.retain(|one| !one.answers.is_empty());
     let count = sets.iter().filter(|set| set.accepted).count();
     let content = html! {
-        (back("/settings", locale.say("page-place-settings")))
-        (locale.heading(msg!("page-serve-terms-title", count), "page-serve-terms-lead"))
+        (back("/settings", "page-place-settings"))
+        (heading(msg!("page-serve-terms-title", count), "page-serve-terms-lead"))
         @if !waiting.is_empty() {
             section.part #waiting {
-                h2 { (locale.say("page-serve-terms-waiting")) }
-                ul.ledger {
-                    @for one in context.paged(&waiting) {
-                        li {
-                            div.row {
-                                a href=(path(&one.proposal)) { (locale.about(&one.standing(), &one.who)) }
-                                span.end.until { (locale.day(&one.at)) }
-                            }
-                        }
+                (subheading("page-serve-terms-waiting"))
+                (ledger(context.paged(&waiting), |one| html! {
+                    div.row {
+                        (link_to(path(&one.proposal), say_about(&one.standing(), &one.who)))
+                        span.end.until { (locale().day(&one.at)) }
                     }
-                }
+                }))
                 (context.pager(waiting.len()))
             }
         }
         form.stack method="post" action=(context.to(HERE)) {
             fieldset.part {
-                legend { (locale.say("page-serve-terms-which")) }
-                p { (locale.say("page-serve-terms-voice")) }
+                (legend("page-serve-terms-which"))
+                (paragraph("page-serve-terms-voice"))
                 @for (place, set) in sets.iter().enumerate() {
                     div.tight {
-                        (Choice::new("checkbox", "terms", &format!("set{place}"), &set.terms)
+                        (Choice::checkbox("terms", &format!("set{place}"), &set.terms)
                             .checked(set.accepted)
-                            .label(html! { b { (bdi(&title(&set.terms, locale.lang()))) } }))
-                        (numbered(locale, &set.clauses))
+                            .label(bold(bdi(&title(&set.terms, lang())))))
+                        (numbered(&set.clauses))
                     }
                 }
             }
-            (locale.note("page-ask-cannot-undo", "page-serve-terms-binding"))
-            (locale.submit("page-serve-terms-do"))
+            (note("page-ask-cannot-undo", "page-serve-terms-binding"))
+            (submit("page-serve-terms-do"))
         }
     };
-    Ok(context.screen(Tab::Settings, &locale.text("page-serve-terms"), &content))
+    Ok(context.screen(Tab::Settings, "page-serve-terms", &content))
 }
 
 async fn accept(context: PageContext, sent: FormData) -> PageResult {
-    let (names, locale) = (sent.all("terms"), &context.locale);
-    let accepted = context.try_call(AcceptTerms::new(&names)).await;
-    accepted.map_err(|error| context.refused(HERE, &error))?;
-    let titles = Vec::from_iter(names.iter().map(|name| html! { q { (bdi(&title(name, locale.lang()))) } }));
+    let names = sent.all("terms");
+    context.call_or_back(AcceptTerms::new(&names), HERE).await?;
+    let titles = Vec::from_iter(names.iter().map(|name| quoted(&title(name, lang()))));
     let said = if names.is_empty() { "terms-accepting-none" } else { "terms-accepting" };
-    Ok(context.done(HERE, locale.say(msg!(said, names = locale.list(&titles)))))
+    Ok(context.done(HERE, msg!(said, names = locale().list(&titles))))
 }

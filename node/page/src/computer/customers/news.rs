@@ -11,7 +11,7 @@ use allod_messages::customers::{deed, name, when};
 use maud::{Markup, html};
 
 use super::link;
-use crate::framework::{Item, Locale, NEAR, Rank, Reader, bdi, on_shard, time};
+use crate::framework::{Item, NEAR, Rank, Reader, bdi, on_shard, parts::*, time};
 
 /// A system that runs confirms within seconds. After this long it is worth a notification.
 const STUCK: Duration = Duration::from_secs(10 * 60);
@@ -25,78 +25,75 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
 pub async fn items(reader: &Reader, news: &CustomerNewsJson) -> Result<Vec<Item>, ClientError> {
     let downloads = reader.items(ListDownloads::new()).await?;
     let due = downloads.iter().filter(|download| !download.delete_for.is_empty());
-    let requests = news.due.iter().map(|due| request(&reader.locale, due));
-    let held = news.purges.iter().map(|held| purges(&reader.locale, held));
-    let terms = (news.proposing > 0).then(|| proposals(&reader.locale, news.proposing));
+    let requests = news.due.iter().map(request);
+    let held = news.purges.iter().map(purges);
+    let terms = (news.proposing > 0).then(|| proposals(news.proposing));
     Ok(requests.chain(due.map(|due| download(reader, due))).chain(held).chain(terms).collect())
 }
 
-fn proposals(locale: &Locale, count: usize) -> Item {
-    let (title, line) = (locale.text(msg!("customers-propose", count)), "customers-propose-how");
-    Item::new(Rank::Waits, html! { (title) }, "/shop/terms".to_owned(), locale.say(line))
-        .notice(title, locale.text(line))
+fn proposals(count: usize) -> Item {
+    let (title, line) = (say_text(msg!("customers-propose", count)), "customers-propose-how");
+    Item::new(Rank::Waits, html! { (title) }, "/shop/terms", line).notice(title, line)
 }
 
-fn request(locale: &Locale, request: &DueRequestJson) -> Item {
+fn request(request: &DueRequestJson) -> Item {
     let (due, now) = (request.due.0, time_text::now());
     let (rank, id) =
         if due <= now { (Rank::Overdue, "customers-request-late") } else { (Rank::Due, "customers-request-due") };
     // The deadline is the last second of a day in UTC, which is the next day further east.
-    let line = locale.text(msg!(id, day = locale.date(due.before(Duration::from_secs(12 * 3_600)))));
-    let title = locale.say(msg!("customers-request", who = name(locale, &request.who)));
+    let line = say_text(msg!(id, day = locale().date(due.before(Duration::from_secs(12 * 3_600)))));
+    let title = msg!("customers-request", who = name(&locale(), &request.who));
     let said = html! { span.late[rank == Rank::Overdue] { (line) } };
     let item = Item::new(rank, title, on_shard(request.shard, &format!("/requests/{}", request.request)), said);
-    if due < now.after(NEAR) { item.notice(locale.text("customers-request-notice"), line) } else { item }
+    if due < now.after(NEAR) { item.notice("customers-request-notice", line) } else { item }
 }
 
 /// Says for whose sake a file has to be deleted.
-pub fn why_to_delete(locale: &Locale, download: &DownloadJson) -> Markup {
-    let mut people = Vec::from_iter(download.delete_for.iter().map(|who| link(locale, who)));
-    people.extend(download.more.then(|| locale.say("customers-more")));
-    locale.say(msg!("downloads-why", day = locale.day(&download.at), people = locale.list(&people)))
+pub fn why_to_delete(download: &DownloadJson) -> Markup {
+    let mut people = Vec::from_iter(download.delete_for.iter().map(link));
+    people.extend(download.more.then(|| say("customers-more")));
+    say(msg!("downloads-why", day = locale().day(&download.at), people = locale().list(&people)))
 }
 
 /// The button with which the company says that it has deleted a file.
-pub fn gone_button(locale: &Locale, action: &str, download: &DownloadJson) -> Markup {
+pub fn gone_button(action: &str, download: &DownloadJson) -> Markup {
     html! {
         form method="post" action=(action) {
-            button.second { (locale.say("downloads-say-gone")) span.unseen { " " (bdi(&download.file)) } }
+            (second_button(with_unseen("downloads-say-gone", bdi(&download.file))))
         }
     }
 }
 
 fn download(reader: &Reader, download: &DownloadJson) -> Item {
-    let (locale, id) = (&reader.locale, &download.download);
-    let title = locale.say(msg!("downloads-delete", file = &download.file));
-    Item::new(Rank::Waits, title, format!("/downloads#{id}"), why_to_delete(locale, download))
-        .actions(gone_button(locale, &reader.to(&format!("/downloads/{id}/gone")), download))
-        .notice(locale.text("downloads-notice"), locale.text("downloads-notice-why"))
+    let id = &download.download;
+    let title = msg!("downloads-delete", file = &download.file);
+    Item::new(Rank::Waits, title, format!("/downloads#{id}"), why_to_delete(download))
+        .actions(gone_button(&reader.to(format!("/downloads/{id}/gone")), download))
+        .notice("downloads-notice", "downloads-notice-why")
 }
 
-fn purges(locale: &Locale, held: &HeldPurgesJson) -> Item {
+fn purges(held: &HeldPurgesJson) -> Item {
     let since = time(&held.since).unwrap_or_else(time_text::now);
     let is_stuck = time_text::now().since(since) >= STUCK;
-    let systems = locale.list(&Vec::from_iter(held.systems.iter().map(|system| bdi(system))));
-    let title = locale.say(msg!("customers-held", count = held.people));
-    let why = locale.say(msg!("customers-held-why", systems, since = locale.since(since)));
+    let title = msg!("customers-held", count = held.people);
+    let why = msg!("customers-held-why", systems = all_names(&held.systems), since = locale().since(since));
     // No event says that a system has confirmed, so the screen looks again by itself for a while.
     let line = html! { span data-wait[!is_stuck] { (why) } };
-    let item = Item::new(Rank::Waits, title, "/customers".to_owned(), line);
-    let notice = || locale.text("customers-held-notice");
-    if is_stuck { item.notice(notice(), locale.text("customers-held-notice-why")) } else { item }
+    let item = Item::new(Rank::Waits, title, "/customers", line);
+    if is_stuck { item.notice("customers-held-notice", "customers-held-notice-why") } else { item }
 }
 
 /// Renders what customers did, one sentence a line.
-pub fn deeds(locale: &Locale, deeds: &[CustomerDeedJson]) -> Markup {
+pub fn deeds(deeds: &[CustomerDeedJson]) -> Markup {
     html! {
         ul.happened {
             @for CustomerDeedJson { who, did } in deeds {
                 li {
-                    (when(locale, did.at))
-                    p { (link(locale, who)) " " (deed(locale, did)) "." }
+                    (when(&locale(), did.at))
+                    p { (link(who)) " " (deed(&locale(), did)) "." }
                 }
             }
         }
-        @if deeds.iter().any(|deed| deed.who.self_named) { p.small.soft { (locale.say("customers-quoted-means")) } }
+        @if deeds.iter().any(|deed| deed.who.self_named) { p.small.soft { (say("customers-quoted-means")) } }
     }
 }

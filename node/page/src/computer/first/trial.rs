@@ -14,7 +14,7 @@ use maud::{Markup, html};
 
 use crate::{
     computer::insights::found::sections,
-    framework::{PageContext, back, go, late, locked},
+    framework::{PageContext, go, late, locked, parts::*},
     server::{Upload, first_visit::Stage},
 };
 
@@ -43,55 +43,52 @@ pub(super) async fn show(context: PageContext) -> Response {
     if name(&context).is_none() {
         return go("/first/name");
     }
-    let (locale, tried) = (&context.locale, context.page.kept::<Tried>());
+    let tried = context.page.kept::<Tried>();
     let content = match &*locked(&tried.0) {
         Some((_, seen)) => result(&context, seen),
         None => html! {
-            (locale.heading("page-first-try", "page-first-try-how"))
+            (heading("page-first-try", "page-first-try-how"))
             (form(&context))
-            p { (locale.link("/first/passphrase", "page-first-try-skip")) }
+            (link_line("/first/passphrase", "page-first-try-skip"))
         },
     };
-    let content = html! { (back("/first/name", locale.say("page-first-your-name"))) (context.said_first()) (content) };
-    context.step(&locale.text("page-first-try"), &content)
+    let content = html! { (back("/first/name", "page-first-your-name")) (context.said_first()) (content) };
+    super::screen("page-first-try", &content)
 }
 
 fn form(context: &PageContext) -> Markup {
-    let locale = &context.locale;
     html! {
         form.part method="post" enctype="multipart/form-data" action=(context.to(HERE)) {
             div.field {
-                label for="file" { (locale.hinted("page-first-try-file", "page-first-try-where")) }
+                label for="file" { (hinted("page-first-try-file", "page-first-try-where")) }
                 input #file type="file" name="file" required;
             }
-            (locale.submit("page-first-try-see"))
+            (submit("page-first-try-see"))
         }
     }
 }
 
 fn result(context: &PageContext, seen: &Seen) -> Markup {
-    let (locale, count) = (&context.locale, seen.payments);
+    let count = seen.payments;
     html! {
-        @if let Some(found) = Found::of(locale, &seen.contracts) {
-            div.top { h1 { (found.title()) } p.lead { (locale.say(msg!("page-first-try-read", count))) } }
+        @if let Some(found) = Found::of(&locale(), &seen.contracts) {
+            div.top { h1 { (found.title()) } (lead_line(msg!("page-first-try-read", count))) }
             (sections(&found, None))
         } @else if seen.payments > 0 {
-            (locale.heading(msg!("page-first-try-no-contract", count), "insights-none-renews"))
+            (heading(msg!("page-first-try-no-contract", count), "insights-none-renews"))
         } @else {
-            (locale.heading("page-first-try-unsure", "page-first-try-later"))
+            (heading("page-first-try-unsure", "page-first-try-later"))
         }
         section.note {
-            h2 { (locale.say("page-first-try-not-kept")) }
-            p { (locale.say("page-first-try-keep-how")) }
-            div.actions { a.button href="/first/passphrase" { (locale.say("page-first-try-keep")) } }
+            (subheading("page-first-try-not-kept"))
+            (paragraph("page-first-try-keep-how"))
+            (action_to("/first/passphrase", "page-first-try-keep"))
         }
         details {
-            summary { (locale.say("page-first-try-other")) }
+            (summary_line("page-first-try-other"))
             div.opened {
                 (form(context))
-                form method="post" action=(context.to("/first/try/drop")) {
-                    button.plain { (locale.say("page-first-try-skip")) }
-                }
+                (context.post_button("", "plain", "/first/try/drop", "page-first-try-skip"))
             }
         }
     }
@@ -104,7 +101,7 @@ pub(super) async fn read(context: PageContext, form: Request) -> Response {
     let tried = tried.ok().flatten();
     let has_payments = tried.is_some();
     *locked(&context.page.kept::<Tried>().0) = tried;
-    if has_payments { go(HERE) } else { context.tell(HERE, late(context.locale.say("page-first-try-none"))) }
+    if has_payments { go(HERE) } else { context.tell(HERE, late(say("page-first-try-none"))) }
 }
 
 pub(super) async fn drop_file(context: PageContext) -> Response {

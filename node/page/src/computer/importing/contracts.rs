@@ -6,19 +6,22 @@ use allod_api::ListContracts;
 use allod_messages::insights::found::Found;
 use maud::{Markup, html};
 
-use crate::{computer::insights::found::sections, framework::PageContext};
+use crate::{
+    computer::insights::found::sections,
+    framework::{PageContext, parts::*},
+};
 
 /// How long the screen waits for the contracts. After a large import, it shows the rest first.
 const AWAITED: Duration = Duration::from_secs(2);
 
 /// Renders the top of the screen. `counted` says what came in, and is the title where there is no contract.
-pub(super) async fn top(context: &PageContext, counted: &Markup) -> Markup {
-    let locale = &context.locale;
-    let answer = tokio::time::timeout(AWAITED, context.try_call(ListContracts::new())).await;
-    let (here, is_late) = (locale.say("page-import-only-here"), answer.is_err());
-    let contracts = answer.ok().and_then(Result::ok).map(|all| all.items);
+pub(super) async fn top(context: &PageContext, counted: Markup) -> Markup {
+    let answer = context.within(AWAITED, context.try_call(ListContracts::new())).await;
+    let (here, is_late) = (say("page-import-only-here"), answer.is_none());
+    let locale = locale();
+    let contracts = answer.and_then(Result::ok).map(|all| all.items);
     html! {
-        @if let Some(found) = contracts.as_ref().and_then(|contracts| Found::of(locale, contracts)) {
+        @if let Some(found) = contracts.as_ref().and_then(|contracts| Found::of(&locale, contracts)) {
             div.top { h1 { (found.title()) } p.lead { (counted) ". " (here) } }
             (sections(&found, Some(context)))
         } @else {
@@ -27,11 +30,11 @@ pub(super) async fn top(context: &PageContext, counted: &Markup) -> Markup {
                 p.lead { (here) }
                 @if is_late {
                     p data-wait {
-                        (locale.say("insights-found-waiting")) " "
-                        (locale.link("/import/done", "page-look-again"))
+                        (say("insights-found-waiting")) " "
+                        (link_to("/import/done", "page-look-again"))
                     }
                 } @else if contracts.is_some() {
-                    p { (locale.say("insights-none-renews")) }
+                    (paragraph("insights-none-renews"))
                 }
             }
         }

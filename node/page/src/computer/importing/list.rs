@@ -6,35 +6,34 @@ use axum::response::Response;
 use maud::{Markup, html};
 
 use super::{Outcome, import_of, last_outcomes, send, table::keep};
-use crate::framework::{Choice, FormData, Locale, PageContext, PageResult, Tab, back, bdi, go};
+use crate::framework::{Choice, FormData, PageContext, PageResult, Tab, bdi, go, parts::*};
 
 /// Nothing is chosen beforehand, since a wrong column gives customers each other's rows.
+fn choice<'c>(id: &'c str, column: &'c str) -> Choice<'c> {
+    Choice::radio("number", id, column).required(true)
+}
+
 pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> Response {
-    let locale = &context.locale;
-    let choice = |id: &str, value: &str, title: Markup, hint: Markup| {
-        Choice::new("radio", "number", id, value).required(true).titled(title, hint)
-    };
     let content = html! {
-        (back("/import", locale.say("page-import-title")))
-        form.stack method="post" action=(context.to(&format!("/import/list/{place}"))) {
-            input type="hidden" name="file" value=(outcome.name);
+        (back("/import", "page-import-title"))
+        form.stack method="post" action=(context.to(format!("/import/list/{place}"))) {
+            (hidden_field("file", &outcome.name))
             fieldset.part {
-                legend { h1 { (locale.say(msg!("customer-list-ask", file = &outcome.name))) } }
-                p { (locale.say("customer-list-ask-lead")) }
+                legend { h1 { (msg!("customer-list-ask", file = &outcome.name)) } }
+                (paragraph("customer-list-ask-lead"))
                 div.choices {
                     @for one in outcome.read.iter().flat_map(|answer| &answer.columns) {
-                        @let title = bdi(&field_label(locale, "contact", &one.column));
+                        @let title = bdi(&field_label(&locale(), "contact", &one.column));
                         @let examples = bdi(&plain(&one.examples.join(" · ")));
-                        (choice(&format!("number-{}", one.column), &one.column, title, examples))
+                        (choice(&format!("number-{}", one.column), &one.column).titled(title, examples))
                     }
-                    @let how = locale.say("customer-list-ask-none-how");
-                    (choice("none", "", locale.say("customer-list-ask-none"), how))
+                    (choice("none", "").titled("customer-list-ask-none", "customer-list-ask-none-how"))
                 }
             }
-            (locale.submit_or("customer-list-ask-do", "/import", "page-not-now"))
+            (submit_or("customer-list-ask-do", "/import", "page-not-now"))
         }
     };
-    context.question(Tab::Data, &locale.text("page-import-title"), &content)
+    context.question(Tab::Data, "page-import-title", &content)
 }
 
 /// A form must name its file, since another tab may have uploaded others.
@@ -50,12 +49,12 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
 }
 
 /// Says how many rows of a list have a customer, and leads to the list.
-pub(super) fn numbered(locale: &Locale, answer: &ImportedJson) -> Markup {
+pub(super) fn numbered(answer: &ImportedJson) -> Markup {
     html! {
         @if let Some(count) = answer.numbered {
             p {
-                (locale.say(msg!("customer-list-numbered", count))) " "
-                (locale.link("/customer-list", "customer-list-see"))
+                (msg!("customer-list-numbered", count)) " "
+                (link_to("/customer-list", "customer-list-see"))
             }
         }
     }

@@ -7,9 +7,11 @@ use axum::body::Bytes;
 use maud::{Markup, html};
 
 use super::{Brought, Outcome, Table, bring, import_of, last_outcomes, next_of};
-use crate::framework::{
-    Choice, FormData, Locale, PageContext, PageError, PageResult, Tab, back, bdi, go, late, locked,
-};
+use crate::framework::{Choice, FormData, PageContext, PageError, PageResult, Tab, bdi, go, late, locked, parts::*};
+
+pub(super) fn path(place: usize) -> String {
+    format!("/import/table/{place}")
+}
 
 /// Returns the table at this index in the last upload. A form must name the same file, since another tab may have
 /// uploaded others.
@@ -30,18 +32,18 @@ pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
 }
 
 /// Renders the first payments as they would be imported.
-pub(super) fn payments(locale: &Locale, table: &Understood) -> Markup {
+pub(super) fn payments(table: &Understood) -> Markup {
     html! {
         ul.ledger.payments { @for payment in &table.rows {
-            @let [day, payee, what] = imports::in_words(payment, locale.lang());
+            @let [day, payee, what] = imports::in_words(payment, lang());
             li { div.row { span { span.soft { (day) } " " span.yours { (bdi(&payee)) } } " " b.end { (what) } } }
         } }
-        p.soft { (imports::counts(table, locale.lang())) }
+        p.soft { (imports::counts(table, lang())) }
     }
 }
 
 /// Renders the first rows as they are in the file.
-fn cells(locale: &Locale, table: &Understood) -> Markup {
+fn cells(table: &Understood) -> Markup {
     let columns = || {
         table.columns.iter().enumerate().filter(|(_, column)| column.holds != "nothing" || !column.values.is_empty())
     };
@@ -51,7 +53,7 @@ fn cells(locale: &Locale, table: &Understood) -> Markup {
                 thead {
                     tr {
                         @for (index, column) in columns() {
-                            th scope="col" { (bdi(&imports::column_name(index, column, locale.lang()))) }
+                            th scope="col" { (bdi(&imports::column_name(index, column, lang()))) }
                         }
                     }
                 }
@@ -94,44 +96,35 @@ fn field(question: &Question, table: &Understood) -> Markup {
     } }
 }
 
-fn hidden(outcome: &Outcome, table: &Understood) -> Markup {
-    html! { input type="hidden" name="file" value=(outcome.name); input type="hidden" name="map" value=(table.map); }
-}
-
 pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
     let Some((place, outcome, Table { understood: table, .. })) = table_at(&context, &place, None) else {
         return Ok(go("/import"));
     };
-    let (locale, all) = (&context.locale, imports::questions(&table, context.locale.lang()));
+    let all = imports::questions(&table, lang());
     let (open, others): (Vec<_>, Vec<_>) =
         all.iter().partition(|question| table.unsure.is_empty() || table.unsure.contains(&question.topic));
+    let lead = if outcome.read.is_ok() { "page-table-correct-lead" } else { "page-table-lead" };
     let content = html! {
-        (back("/import/done", locale.say("page-import-title")))
-        div.top {
-            h1 { (locale.say(msg!("page-table-title", file = &outcome.name))) }
-            p.lead { (locale.say(if outcome.read.is_ok() { "page-table-correct-lead" } else { "page-table-lead" })) }
-        }
-        section.part { h2 #cells { (locale.say("page-table-cells")) } (cells(locale, &table)) }
+        (back("/import/done", "page-import-title"))
+        (heading(msg!("page-table-title", file = &outcome.name), lead))
+        section.part { h2 #cells { (say("page-table-cells")) } (cells(&table)) }
         @if !table.rows.is_empty() {
             section.part {
-                h2 { (locale.say(if table.unsure.is_empty() { "page-table-now" } else { "page-table-guess" })) }
-                (payments(locale, &table))
+                (subheading(if table.unsure.is_empty() { "page-table-now" } else { "page-table-guess" }))
+                (payments(&table))
             }
         }
-        form.part method="post" action=(context.to(&format!("/import/table/{place}"))) {
-            h2 { (locale.say("page-table-questions")) }
-            (hidden(&outcome, &table))
+        form.part method="post" action=(context.to(path(place))) {
+            (subheading("page-table-questions"))
+            (hidden_field("file", &outcome.name)) (hidden_field("map", &table.map))
             @for question in &open { (field(question, &table)) }
             @if !others.is_empty() {
-                details {
-                    summary { (locale.say("page-table-others")) }
-                    div.opened { @for question in &others { (field(question, &table)) } }
-                }
+                (folded("page-table-others", html! { @for question in &others { (field(question, &table)) } }))
             }
-            (locale.submit_or("page-table-show", "/import/done", "page-ask-later"))
+            (submit_or("page-table-show", "/import/done", "page-ask-later"))
         }
     };
-    Ok(context.question(Tab::Data, &locale.text("page-import-title"), &content))
+    Ok(context.question(Tab::Data, "page-import-title", &content))
 }
 
 /// Reads the file with the answers, without importing it.
@@ -140,7 +133,7 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
         return Ok(go("/import/done"));
     };
     let mut map = map_of(&table);
-    for question in imports::questions(&table, context.locale.lang()) {
+    for question in imports::questions(&table, lang()) {
         let answers = sent.all(&question.topic.key());
         if table.unsure.contains(&question.topic) || answers != question.chosen {
             imports::answer(&table, &mut map, question.topic, &answers);
@@ -154,32 +147,26 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
         // A file that is no table has no rows to show.
         return bring_by(&context, place, outcome, bytes, &map.to_text(&[])).await;
     }
-    let here = format!("/import/table/{place}");
+    let here = path(place);
     let Some(table) = read.table else { return Ok(context.tell(&here, late(read.read.err().unwrap_or_default()))) };
     let is_sure = table.understood.unsure.is_empty();
     keep(&context, place, Outcome { table: Some(table), ..outcome });
-    Ok(if is_sure { go(&format!("{here}/check")) } else { context.tell(&here, context.locale.say("page-table-more")) })
+    Ok(if is_sure { go(format!("{here}/check")) } else { context.tell(&here, "page-table-more") })
 }
 
 pub(super) async fn check(context: PageContext, place: String) -> PageResult {
     let found = table_at(&context, &place, None).filter(|(_, _, table)| table.understood.unsure.is_empty());
     let Some((place, outcome, Table { understood: table, .. })) = found else { return Ok(go("/import/done")) };
-    let (locale, here, has_payments) =
-        (&context.locale, format!("/import/table/{place}"), is_payments(&map_of(&table)));
+    let (here, has_payments) = (path(place), is_payments(&map_of(&table)));
+    let title = if has_payments { "page-table-check" } else { "page-table-no-payments" };
     let content = html! {
-        (back(&here, locale.say("page-table-questions")))
-        div.top {
-            h1 { (locale.say(if has_payments { "page-table-check" } else { "page-table-no-payments" })) }
-            p.lead { (locale.say(msg!("page-table-remembers", file = &outcome.name))) }
-        }
-        @if has_payments { div.part { (payments(locale, &table)) } }
-        form.actions method="post" action=(context.to(&format!("{here}/check"))) {
-            (hidden(&outcome, &table))
-            button { (locale.say("page-table-confirm")) }
-            a href=(here) { (locale.say("page-table-change")) }
-        }
+        (back(&here, "page-table-questions"))
+        (heading(title, msg!("page-table-remembers", file = &outcome.name)))
+        @if has_payments { div.part { (payments(&table)) } }
+        @let hidden = [("file", outcome.name.as_str()), ("map", &table.map)];
+        (context.confirm(format!("{here}/check"), &hidden, "page-table-confirm", here, "page-table-change"))
     };
-    Ok(context.question(Tab::Data, &locale.text("page-import-title"), &content))
+    Ok(context.question(Tab::Data, "page-import-title", &content))
 }
 
 pub(super) async fn confirm(context: PageContext, place: String, sent: FormData) -> PageResult {

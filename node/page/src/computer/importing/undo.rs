@@ -5,7 +5,7 @@ use allod_messages::things;
 use maud::html;
 
 use super::files_of;
-use crate::framework::{FormData, PageContext, PageResult, Tab, back, go, marked};
+use crate::framework::{FormData, PageContext, PageResult, Tab, go, marked, parts::*};
 
 /// How many imports are searched for the one to undo. A person has far fewer.
 const IMPORTS_MAX: usize = 10_000;
@@ -17,46 +17,45 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
     let Some(import) = import.filter(|import| import.undone.is_none() && import.from_mailbox.is_none()) else {
         return Ok(go("/import"));
     };
-    let locale = &context.locale;
-    let when = locale.when(&import.at);
+    let when = locale().when(&import.at);
     let content = html! {
-        (back("/import", locale.say("page-import-title")))
-        (locale.heading(msg!("page-undo-title", file = &files_of(locale, &import)), msg!("page-undo-when", when)))
+        (back("/import", "page-import-title"))
+        (heading(msg!("page-undo-title", file = &files_of(&import)), msg!("page-undo-when", when)))
         ul.terms {
-            li { span { (locale.say(msg!("page-undo-new", count = import.new))) } }
-            @if import.changed > 0 { li { span { (locale.say("page-undo-changed")) } } }
-            li { span { (locale.say("page-undo-by-hand")) } }
+            (term_item(msg!("page-undo-new", count = import.new)))
+            @if import.changed > 0 { (term_item("page-undo-changed")) }
+            (term_item("page-undo-by-hand"))
         }
-        p { (locale.say("page-undo-file")) }
-        (context.confirm(&format!("/import/{id}/undo"), &[], locale.say("page-undo-do"), "/import", "page-undo-leave"))
+        (paragraph("page-undo-file"))
+        (context.confirm(format!("/import/{id}/undo"), &[], "page-undo-do", "/import", "page-undo-leave"))
     };
-    Ok(context.question(Tab::Data, &locale.text("page-undo"), &content))
+    Ok(context.question(Tab::Data, "page-undo", &content))
 }
 
 pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> PageResult {
     let answer = context.call(UndoImport::new(&id).yes(sent.one("yes") == "yes")).await?;
-    let (held, locale) = (&answer.held_back, &context.locale);
+    let held = &answer.held_back;
     if held.is_empty() {
-        return Ok(context.done("/import", locale.say("page-undone-now")));
+        return Ok(context.done("/import", "page-undone-now"));
     }
     let content = html! {
-        (back("/import", locale.say("page-import-title")))
-        (locale.heading("page-undo-held", "page-undo-held-how"))
+        (back("/import", "page-import-title"))
+        (heading("page-undo-held", "page-undo-held-how"))
         ul.tight {
             @for each in held {
                 li {
-                    (marked(things::selector_label(locale, &each.path))) " "
-                    (locale.about("page-import-held-by", &each.peer))
+                    (marked(things::selector_label(&locale(), &each.path))) " "
+                    (say_about("page-import-held-by", &each.peer))
                 }
             }
         }
         (context.confirm(
-            &format!("/import/{id}/undo"),
+            format!("/import/{id}/undo"),
             &[("yes", "yes")],
-            locale.say("page-undo-held-do"),
+            "page-undo-held-do",
             "/import",
             "page-undo-leave",
         ))
     };
-    Ok(context.question(Tab::Data, &locale.text("page-undo"), &content))
+    Ok(context.question(Tab::Data, "page-undo", &content))
 }

@@ -2,12 +2,18 @@
 //!
 //! Widths are percentages, so that text keeps its size.
 
+use std::collections::BTreeMap;
+
 use allod_api::Url;
-use allod_messages::insights::{figures::share, period::opens};
+use allod_messages::insights::{
+    figures::{month, month_name, months_before, share},
+    period::opens,
+};
+use jiff::civil::Date;
 use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
-use crate::framework::Locale;
+use crate::framework::parts::*;
 
 /// Pixels from the top to the axis, and the height of the tallest bar.
 const AXIS: usize = 166;
@@ -30,6 +36,23 @@ pub struct Column {
     pub values: Vec<Option<Decimal>>,
 }
 
+impl Column {
+    /// The month that begins on `first`, with its figure among `periods`.
+    pub fn month(first: Date, periods: &BTreeMap<Date, Decimal>) -> Self {
+        let (short, long) = (short_month(first), month(&locale(), first));
+        Self { short, long, values: vec![periods.get(&first).copied()] }
+    }
+}
+
+pub fn short_month(day: Date) -> String {
+    month_name(&locale(), "insights-months", day)
+}
+
+/// The first days of the twelve months up to `last`, from the first one that has a figure.
+pub fn twelve_months(last: Date, periods: &BTreeMap<Date, Decimal>) -> impl Iterator<Item = Date> {
+    (0..12).rev().map(move |ago| months_before(last, ago)).skip_while(|first| !periods.contains_key(first))
+}
+
 pub struct Chart<'c> {
     pub caption: String,
     /// The titles of the table's columns.
@@ -42,17 +65,17 @@ pub struct Chart<'c> {
 }
 
 impl Chart<'_> {
-    pub fn draw(&self, locale: &Locale) -> Markup {
-        self.draw_linked(locale, &[], &|place| place + 1 == self.columns.len())
+    pub fn draw(&self) -> Markup {
+        self.draw_linked(&[], &|place| place + 1 == self.columns.len())
     }
 
     /// Draws a chart whose columns lead to `links`, in their order. The chosen columns are darker.
-    pub fn draw_linked(&self, locale: &Locale, links: &[Url], is_chosen: &dyn Fn(usize) -> bool) -> Markup {
-        self.with_table(locale, &self.picture(links, is_chosen), links)
+    pub fn draw_linked(&self, links: &[Url], is_chosen: &dyn Fn(usize) -> bool) -> Markup {
+        self.with_table(&self.picture(links, is_chosen), links)
     }
 
     /// Draws points between the lowest and the highest value, for figures that vary too little for bars from zero.
-    pub fn draw_points(&self, locale: &Locale) -> Markup {
+    pub fn draw_points(&self) -> Markup {
         let known = self.columns.iter().enumerate().filter_map(|(place, one)| Some(((*one.values.first()?)?, place)));
         let (Some(least), Some(most)) = (known.clone().min(), known.clone().max()) else { return Markup::default() };
         let y = |value| AXIS - LOWEST_POINT - share(value - least.0, most.0 - least.0, TALLEST - LOWEST_POINT - 4);
@@ -66,16 +89,16 @@ impl Chart<'_> {
                 (self.axis())
             }
         };
-        self.with_table(locale, &picture, &[])
+        self.with_table(&picture, &[])
     }
 
-    fn with_table(&self, locale: &Locale, picture: &Markup, links: &[Url]) -> Markup {
+    fn with_table(&self, picture: &Markup, links: &[Url]) -> Markup {
         let row = |(place, column): (usize, &Column)| {
             let cell = |value: &Option<Decimal>| match (value.map(self.written), links.get(place)) {
                 (Some(figure), Some(link)) => opens(link, figure),
                 (figure, _) => figure.as_deref().unwrap_or("–").render(),
             };
-            (html! { (column.long) }, column.values.iter().map(cell).collect())
+            (column.long.render(), column.values.iter().map(cell).collect())
         };
         let rows = self.columns.iter().enumerate().map(row);
         html! {
@@ -83,10 +106,7 @@ impl Chart<'_> {
                 (picture)
                 @if let Some(note) = &self.note { figcaption.soft.small { (note) } }
             }
-            details {
-                summary { (locale.say("insights-as-table")) }
-                div.opened { (table(&self.caption, &self.titles, rows.collect())) }
-            }
+            (folded("insights-as-table", table(&self.caption, &self.titles, rows.collect())))
         }
     }
 
@@ -165,10 +185,10 @@ impl Chart<'_> {
 }
 
 /// A table whose rows have a name and then figures.
-pub fn table(caption: &str, titles: &[String], rows: Vec<(Markup, Vec<impl Render>)>) -> Markup {
+pub fn table(caption: impl Title, titles: &[String], rows: Vec<(Markup, Vec<impl Render>)>) -> Markup {
     html! {
         table {
-            caption { (caption) }
+            caption { (caption.text()) }
             thead {
                 tr { @for (place, title) in titles.iter().enumerate() { th.number[place > 0] scope="col" { (title) } } }
             }

@@ -9,13 +9,13 @@ use maud::{Markup, html};
 
 use crate::{
     computer::corrections::not_a_contract_button,
-    framework::{PageContext, bdi, charges_path},
+    framework::{PageContext, bdi, charges_path, parts::*},
 };
 
 /// Renders all but the title. Before a home exists, there is no `context`, and nothing to link to or to correct.
 pub fn sections(found: &Found, context: Option<&PageContext>) -> Markup {
     let is_linked = context.is_some();
-    let (locale, risen) = (found.locale, found.risen());
+    let risen = found.risen();
     let name = |contract: &ContractJson| {
         let name = bdi(&contract.group);
         html! {
@@ -28,28 +28,27 @@ pub fn sections(found: &Found, context: Option<&PageContext>) -> Markup {
     html! {
         @if !risen.is_empty() {
             section.part {
-                h2 { (locale.say("insights-dearer-title")) }
-                ul.ledger { @for (contract, why) in &risen { li { (name(contract)) p { (why) } } } }
+                (subheading("insights-dearer-title"))
+                (ledger(&risen, |(contract, why)| html! { (name(contract)) p { (why) } }))
             }
         }
         section.part {
-            h2 { (locale.say("insights-found-dearest")) }
+            (subheading("insights-found-dearest"))
             ul.ledger.short {
                 @for contract in found.contracts.iter().take(NAMED) {
                     li {
-                        div.row { (name(contract)) span.end { (price(locale, contract)) } }
+                        div.row { (name(contract)) span.end { (price(&locale(), contract)) } }
                         @if let Some(context) = context {
-                            @let here = context.here.to_string();
-                            div.meta { (not_a_contract_button(context, &contract.group, &contract.value, &here)) }
+                            div.meta { (not_a_contract_button(context, contract)) }
                         }
                     }
                 }
             }
             p.soft {
                 @if let Some(others) = found.others() { (others) " " }
-                (locale.say("insights-found-guessed"))
+                (say("insights-found-guessed"))
             }
-            @if is_linked { p { (locale.link("/insights/renews", "insights-found-see")) } }
+            @if is_linked { (link_line("/insights/renews", "insights-found-see")) }
         }
     }
 }

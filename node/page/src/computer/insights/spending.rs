@@ -5,7 +5,7 @@ use std::{cmp::Reverse, collections::BTreeSet};
 use allod_api::{LEFT_OUT, ListSums, SumGroup, SumJson, SumPeriod, Url};
 use allod_core::finance::{CARD, FUTURE, sums::INCOME};
 use allod_messages::insights::{
-    figures::{Series, day, group_name, month, month_name, months_before, number, share},
+    figures::{Series, day, group_name, months_before, number, share},
     period::{Period, opens},
 };
 use jiff::civil::Date;
@@ -13,12 +13,12 @@ use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
 use super::{
-    chart::{Chart, Column, table},
+    chart::{Chart, Column, short_month, table, twelve_months},
     titles,
 };
-use crate::framework::{LINES, Locale, PageContext, PageError, bdi};
+use crate::framework::{LINES, PageContext, PageError, bdi, parts::*};
 
-/// The companies that are shown until the person asks for all.
+/// The companies that are shown until the user asks for all.
 const LARGEST: usize = 10;
 
 /// The days that the screen is about.
@@ -54,9 +54,9 @@ impl View {
         self.chosen == Period::year(self.first())
     }
 
-    fn heads(&self, locale: &Locale, first: &str) -> [String; 3] {
-        let name = |period: Period| period.name(locale).unwrap_or_else(|| locale.text("insights-column-twelve"));
-        [locale.text(first), name(self.chosen), name(self.beside)]
+    fn heads(&self, first: &str) -> [String; 3] {
+        let name = |period: Period| period.name(&locale()).unwrap_or_else(|| say_text("insights-column-twelve"));
+        [say_text(first), name(self.chosen), name(self.beside)]
     }
 }
 
@@ -82,7 +82,7 @@ impl Spending {
         let others = monthly(LEFT_OUT, SumGroup::Category).await?;
         let (future, others): (Vec<_>, Vec<_>) = others.into_iter().partition(|sum| sum.group == FUTURE);
         let months: BTreeSet<Date> = by_month.iter().chain(&earned).chain(&others).map(|sum| day(&sum.from)).collect();
-        let view = View::read(context, months.last().copied().unwrap_or(context.locale.day_ahead(0).first_of_month()));
+        let view = View::read(context, months.last().copied().unwrap_or(locale().day_ahead(0).first_of_month()));
         let whole =
             |period: Period, of: &str, group: SumGroup| period.list_sums().of(of).group(group).by(SumPeriod::Whole);
         let pair = async |of| {
@@ -104,7 +104,6 @@ impl Spending {
 
     /// `question` follows the figures in the main currency.
     pub(super) fn render(&self, context: &PageContext, question: &Markup) -> Markup {
-        let locale = &context.locale;
         let all = [&self.categories, &self.income, &self.left_out];
         let all: Vec<&SumJson> = all.into_iter().flatten().flatten().collect();
         let mut currencies = Vec::from_iter(BTreeSet::from_iter(all.iter().map(|sum| sum.unit.as_str())));
@@ -112,9 +111,9 @@ impl Spending {
         currencies.sort_by_cached_key(|unit| Reverse(count(unit)));
         html! {
             @if !self.is_empty() {
-                (self.choice(locale))
+                (self.choice())
                 @if currencies.is_empty() {
-                    p { (locale.say(msg!("insights-nothing-then", when = self.view.chosen.words(locale)))) }
+                    p { (msg!("insights-nothing-then", when = self.view.chosen.words(&locale()))) }
                 }
             }
             @for (place, unit) in currencies.iter().enumerate() {
@@ -123,18 +122,18 @@ impl Spending {
             }
             @for series in Series::by_unit(&self.future) {
                 @let payments = Period::default().payments(series.unit).with("category", FUTURE);
-                @let amount = opens(&payments, locale.money(series.total(), series.unit));
-                p { (locale.say(msg!("insights-future", count = series.count(), amount))) }
+                @let amount = opens(&payments, locale().money(series.total(), series.unit));
+                p { (msg!("insights-future", count = series.count(), amount)) }
             }
         }
     }
 
     /// Renders links to each year, and to the months of the chosen one.
-    fn choice(&self, locale: &Locale) -> Markup {
+    fn choice(&self) -> Markup {
         let (view, first) = (&self.view, self.view.first());
         let years: BTreeSet<Date> = self.months.iter().map(|month| month.first_of_year()).collect();
         html! {
-            nav.periods aria-label=(locale.text("insights-choose")) {
+            nav.periods aria-label=(say_text("insights-choose")) {
                 div.local {
                     @for year in years {
                         a href=(Period::year(year).insights().as_str())
@@ -144,52 +143,49 @@ impl Spending {
                 }
                 div.months {
                     @for one in (0..12).map(|later| months_before(first.first_of_year(), -later)) {
-                        @let short = month_name(locale, "insights-months", one);
+                        @let short = short_month(one);
                         @if self.months.contains(&one) {
-                            a href=(Period::month(one).insights().as_str())
-                                aria-current=[(view.chosen == Period::month(one)).then_some("page")]
-                            { (short) span.unseen { " " (one.year()) } }
+                            @let (month, name) = (Period::month(one), with_unseen(short.render(), one.year()));
+                            (nav_link(month.insights(), view.chosen == month, name))
                         } @else {
                             span.soft aria-hidden="true" { (short) }
                         }
                     }
-                    a href=(Period::year(first).insights().as_str()) aria-current=[view.is_year().then_some("page")] {
-                        (locale.say("insights-whole-year"))
-                    }
+                    (nav_link(Period::year(first).insights(), view.is_year(), say("insights-whole-year")))
                 }
             }
         }
     }
 
     fn in_currency(&self, context: &PageContext, unit: &str, is_first: bool) -> Markup {
-        let (locale, view) = (&context.locale, &self.view);
+        let view = &self.view;
         let total = |sums: &[SumJson]| of_unit(sums, unit).map(|sum| number(&sum.value)).sum::<Decimal>();
         let has = |pair: &[Vec<SumJson>]| pair.iter().any(|sums| of_unit(sums, unit).next().is_some());
         // A rare currency would otherwise have a title about nothing.
         let side = usize::from(!is_first && !has(&self.categories[..1]) && has(&self.categories));
         let (period, amount) = ([view.chosen, view.beside][side], total(&self.categories[side]));
-        let figure = opens(&period.payments(unit), locale.money(amount.abs(), unit));
+        let figure = opens(&period.payments(unit), locale().money(amount.abs(), unit));
         let earned = view.chosen.payments(unit).with("category", INCOME);
-        let earned = opens(&earned, locale.money(total(&self.income[0]), unit));
-        let when = view.chosen.words(locale);
+        let earned = opens(&earned, locale().money(total(&self.income[0]), unit));
+        let when = view.chosen.words(&locale());
         let has_card = self.categories.iter().any(|sums| of_unit(sums, unit).any(|sum| sum.group == CARD));
-        let groups = |pair, caption, head| self.by_group(locale, pair, unit, [caption, head]);
+        let groups = |pair, caption, head| self.by_group(pair, unit, [caption, head]);
         html! {
             section.part {
-                h2 { (period.spent(locale, figure, amount < Decimal::ZERO)) }
+                h2 { (period.spent(&locale(), figure, amount < Decimal::ZERO)) }
                 @if has(&self.income[..1]) {
-                    p { (locale.say(msg!("insights-came-in", amount = earned, when))) }
+                    p { (msg!("insights-came-in", amount = earned, when)) }
                 }
-                @if unit.is_empty() { p { (locale.say("insights-no-currency")) } }
-                (self.chart(locale, unit))
+                @if unit.is_empty() { (paragraph("insights-no-currency")) }
+                (self.chart(unit))
             }
             div.tables {
                 @if has(&self.categories) {
                     div.part {
                         (groups(&self.categories, "insights-by-category", "insights-column-category"))
                         p.soft.small {
-                            (locale.say("insights-guessed")) " " (locale.say("insights-open-to-correct"))
-                            @if has_card { " " (locale.say("insights-card")) }
+                            (say("insights-guessed")) " " (say("insights-open-to-correct"))
+                            @if has_card { " " (say("insights-card")) }
                         }
                     }
                 }
@@ -197,23 +193,22 @@ impl Spending {
                 @if has(&self.left_out) {
                     div.part {
                         (groups(&self.left_out, "insights-left-out", "insights-column-why"))
-                        p.soft.small { (locale.say("insights-left-out-guessed")) }
+                        (footnote("insights-left-out-guessed"))
                     }
                 }
                 @if has(&self.income) {
                     div.part {
                         (groups(&self.income, "insights-income", "insights-column-category"))
-                        (self.by_payee(locale, &named(&self.payers, unit), Some(INCOME)))
+                        (self.by_payee(&named(&self.payers, unit), Some(INCOME)))
                     }
                 }
             }
         }
     }
 
-    fn chart(&self, locale: &Locale, unit: &str) -> Markup {
+    fn chart(&self, unit: &str) -> Markup {
         let periods = Series { unit, group: "", sums: of_unit(&self.by_month, unit).collect() }.periods();
-        let firsts = (0..12).rev().map(|ago| months_before(self.view.last, ago));
-        let firsts: Vec<Date> = firsts.skip_while(|first| !periods.contains_key(first)).collect();
+        let firsts: Vec<Date> = twelve_months(self.view.last, &periods).collect();
         if firsts.len() < 2 {
             return Markup::default();
         }
@@ -223,28 +218,23 @@ impl Spending {
             firsts.iter().filter(is_whole).filter_map(|first| periods.get(first)).copied().collect();
         let average =
             (whole.len() > 1).then(|| (whole.iter().sum::<Decimal>() / Decimal::from(whole.len())).round_dp(2));
-        let written = |amount| locale.money(amount, unit);
-        let column = |first: &Date| Column {
-            short: month_name(locale, "insights-months", *first),
-            long: month(locale, *first),
-            values: vec![periods.get(first).copied()],
-        };
+        let written = |amount| locale().money(amount, unit);
         let note =
             if firsts.iter().all(|first| is_whole(&first)) { "insights-average-all" } else { "insights-average" };
         let chart = Chart {
-            caption: locale.text("insights-by-month"),
-            titles: titles(locale, &["month", "spent"]),
-            columns: firsts.iter().map(column).collect(),
+            caption: say_text("insights-by-month"),
+            titles: titles(&["month", "spent"]),
+            columns: firsts.iter().map(|first| Column::month(*first, &periods)).collect(),
             average,
-            note: average.map(|average| locale.text(msg!(note, amount = written(average)))),
+            note: average.map(|average| say_text(msg!(note, amount = written(average)))),
             written: &written,
         };
         let links: Vec<Url> = firsts.iter().map(|first| Period::month(*first).payments(unit)).collect();
-        chart.draw_linked(locale, &links, &|place| self.view.chosen.contains(firsts[place]))
+        chart.draw_linked(&links, &|place| self.view.chosen.contains(firsts[place]))
     }
 
     /// Renders each group's sum in the chosen period and in the one beside it, the largest first.
-    fn by_group(&self, locale: &Locale, pair: &[Vec<SumJson>; 2], unit: &str, [caption, head]: [&str; 2]) -> Markup {
+    fn by_group(&self, pair: &[Vec<SumJson>; 2], unit: &str, [caption, head]: [&'static str; 2]) -> Markup {
         let amounts = |group: &str| {
             pair.each_ref().map(|sums| of_unit(sums, unit).find(|sum| sum.group == group).map(|sum| number(&sum.value)))
         };
@@ -256,30 +246,26 @@ impl Spending {
             let periods = [self.view.chosen, self.view.beside];
             let links = periods.map(|period| period.payments(unit).with("category", group));
             let cell = |(amount, link): (&Option<Decimal>, &Url)| {
-                amount.map_or_else(|| "–".render(), |amount| opens(link, locale.money(amount, unit)))
+                amount.map_or_else(|| "–".render(), |amount| opens(link, locale().money(amount, unit)))
             };
             let link = &links[usize::from(amounts[0].is_none())];
-            let name = html! { a href=(link.as_str()) { (group_name(locale, group)) } };
+            let name = link_to(link, group_name(&locale(), group).render());
             (with_share(&name, amounts[0].unwrap_or_default(), most), amounts.iter().zip(&links).map(cell).collect())
         };
-        table(&locale.text(caption), &self.view.heads(locale, head), groups.iter().map(row).collect())
+        table(caption, &self.view.heads(head), groups.iter().map(row).collect())
     }
 
     fn companies(&self, context: &PageContext, unit: &str) -> Markup {
-        let (locale, all, shown) = (&context.locale, named(&self.payees, unit), shown_payees(context));
+        let (all, shown) = (named(&self.payees, unit), shown_payees(context));
         let page = all.get(shown.start..shown.end.min(all.len())).unwrap_or_default();
         html! {
             @if !page.is_empty() {
                 div.part {
-                    (self.by_payee(locale, page, None))
+                    (self.by_payee(page, None))
                     @if context.query.some("companies").is_some() {
                         (context.pager(all.len()))
                     } @else if all.len() > LARGEST {
-                        p {
-                            a href=(self.view.chosen.insights().with("companies", "all").as_str()) {
-                                (locale.say("insights-all-companies"))
-                            }
-                        }
+                        (link_line(self.view.chosen.insights().with("companies", "all"), "insights-all-companies"))
                     }
                 }
             }
@@ -287,19 +273,19 @@ impl Spending {
     }
 
     /// Renders who got the chosen period's spending, or who paid it with the category of income.
-    fn by_payee(&self, locale: &Locale, sums: &[&SumJson], category: Option<&str>) -> Markup {
+    fn by_payee(&self, sums: &[&SumJson], category: Option<&str>) -> Markup {
         let Some(most) = sums.first().map(|sum| number(&sum.value)) else { return Markup::default() };
         let row = |sum: &&SumJson| {
             let link = self.view.chosen.payments(&sum.unit).with("payee", &sum.group).with_some("category", category);
             let (name, amount) = (html! { a.yours href=(link.as_str()) { (bdi(&sum.group)) } }, number(&sum.value));
             let most = if sums.len() > 1 { most } else { Decimal::ZERO };
-            (with_share(&name, amount, most), vec![opens(&link, locale.money(amount, &sum.unit))])
+            (with_share(&name, amount, most), vec![opens(&link, locale().money(amount, &sum.unit))])
         };
         let [caption, head] = match category {
             None => ["insights-by-company", "insights-column-company"],
             Some(_) => ["insights-by-payer", "insights-column-payer"],
         };
-        table(&locale.text(caption), &self.view.heads(locale, head)[..2], sums.iter().map(row).collect())
+        table(caption, &self.view.heads(head)[..2], sums.iter().map(row).collect())
     }
 }
 

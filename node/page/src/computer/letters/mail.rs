@@ -10,8 +10,8 @@ use allod_messages::{letter_format::long_date, letters::wording, rights::path};
 use axum::Router;
 use maud::{Markup, Render, html};
 
-use super::{hinted, load, outcomes, step_action, step_of};
-use crate::framework::{Choice, FormData, Page, PageContext, PageResult, bdi, go, post};
+use super::{action, file_link, hinted_label, load, outcomes, step_of};
+use crate::framework::{Choice, FormData, Page, PageContext, PageResult, bdi, go, parts::*, post};
 
 pub fn routes() -> Router<Page> {
     Router::new().route("/requests/{id}/send", post(send)).route("/requests/{id}/file", post(file))
@@ -27,7 +27,7 @@ async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
     };
     let said = if mailed.in_sent_folder { "letter-mail-sent" } else { "letter-mail-sent-no-copy" };
     let to = mailed.request.sent.map(|sent| sent.to).unwrap_or_default();
-    Ok(context.done(&home, context.locale.say(msg!(said, to = bdi(&to)))))
+    Ok(context.done(&home, msg!(said, to = bdi(&to))))
 }
 
 /// Files a reply as an answer, or sets it aside.
@@ -36,7 +36,7 @@ async fn file(context: PageContext, id: String, sent: FormData) -> PageResult {
     let done = if sent.one("what") == "aside" {
         context.try_call(SetReplyAside::new(&id, reply)).await.map(drop)
     } else {
-        let (view, step) = (load(&context, &id).await?, step_of(&context, &id, &sent).reply(reply));
+        let (view, step) = (load(&context, &id).await?, step_of(&id, &sent).reply(reply));
         letters::file(context.page.client(), &view.proceeding, step, Vec::new()).await.map(drop)
     };
     done.map_err(|error| context.refused(&home, &error))?;
@@ -45,23 +45,23 @@ async fn file(context: PageContext, id: String, sent: FormData) -> PageResult {
 
 /// The form that sends the letter which stands above it.
 pub fn send_form(context: &PageContext, view: &LetterJson, outgoing: &OutgoingMail, cautions: &Markup) -> Markup {
-    let (locale, proceeding) = (&context.locale, &view.proceeding);
+    let proceeding = &view.proceeding;
     let (to, is_in_doubt) = (bdi(&outgoing.to), proceeding.is_in_doubt());
     let has_bounced = !is_in_doubt && proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Bounced);
     html! {
-        form.stack.unprinted method="post" action=(context.to(&format!("{}/send", path(&proceeding.request)))) {
+        form.stack.unprinted method="post" action=(action(context, view, "send")) {
             (cautions)
-            input type="hidden" name="fingerprint" value=(outgoing.fingerprint);
-            @if is_in_doubt { input type="hidden" name="again" value="yes"; }
+            (hidden_field("fingerprint", &outgoing.fingerprint))
+            @if is_in_doubt { (hidden_field("again", "yes")) }
             @if let [from] = outgoing.from.as_slice() {
-                input type="hidden" name="from" value=(from);
-                p.lead { (locale.say(msg!("letter-mail-goes", from = bdi(from), to = html! { b { (to) } }))) }
+                (hidden_field("from", from))
+                (lead_line(msg!("letter-mail-goes", from = bdi(from), to = html! { b { (to) } })))
             } @else {
                 fieldset.part {
-                    legend { (locale.say(msg!("letter-mail-which", to))) }
+                    legend { (msg!("letter-mail-which", to)) }
                     div.choices {
                         @for (place, from) in outgoing.from.iter().enumerate() {
-                            (Choice::new("radio", "from", &format!("from{place}"), from)
+                            (Choice::radio("from", &format!("from{place}"), from)
                                 .checked(place == 0)
                                 .label(from.render()))
                         }
@@ -70,12 +70,12 @@ pub fn send_form(context: &PageContext, view: &LetterJson, outgoing: &OutgoingMa
             }
             div.actions {
                 @if has_bounced {
-                    a.button href=(correction(view).as_str()) { (locale.say("letter-mail-correct")) }
-                    button.second { (locale.say("letter-mail-do-same")) }
+                    (button_to(correction(view), "letter-mail-correct"))
+                    (second_button("letter-mail-do-same"))
                 } @else {
-                    button { (locale.say(if is_in_doubt { "letter-mail-do-again" } else { "letter-mail-do" })) }
+                    button { (say(if is_in_doubt { "letter-mail-do-again" } else { "letter-mail-do" })) }
                 }
-                a.button.second href="/requests" { (locale.say("page-not-now")) }
+                (second_button_to("/requests", "page-not-now"))
             }
         }
     }
@@ -86,25 +86,25 @@ fn correction(view: &LetterJson) -> Url {
     Url::new("/companies/add").with("name", &view.proceeding.addressee())
 }
 
-/// Says that the letter was refused, came back or may have left, and what the person can do about it.
+/// Says that the letter was refused, came back or may have left, and what the user can do about it.
 pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
-    let (locale, proceeding) = (&context.locale, &view.proceeding);
+    let proceeding = &view.proceeding;
     let is_refused =
         |to: &&String| proceeding.outcome_at(to) == Some(MailingOutcome::Refused) && !proceeding.is_in_doubt();
     let refused = view.outgoing.as_ref().map(|outgoing| &outgoing.to).filter(is_refused);
-    let refused = refused.map(|to| locale.text(msg!("letter-mail-refused", address = to)));
-    let Some(note) = refused.or_else(|| wording::mishap_note(view, locale.lang())) else { return html! {} };
+    let refused = refused.map(|to| say_text(msg!("letter-mail-refused", address = to)));
+    let Some(note) = refused.or_else(|| wording::mishap_note(view, lang())) else { return html! {} };
     html! {
         div.note.bad.unprinted {
             p { (note) }
             @if let Some(mailing) = proceeding.mishap().filter(|_| proceeding.is_in_doubt()) {
-                form.actions method="post" action=(step_action(context, view)) {
-                    input type="hidden" name="by" value="email";
-                    input type="hidden" name="on" value=(String::from(mailing.day()));
-                    button.second name="what" value="sent" { (locale.say("letter-mail-it-left")) }
+                form.actions method="post" action=(action(context, view, "step")) {
+                    (hidden_field("by", "email"))
+                    (hidden_field("on", String::from(mailing.day())))
+                    (value_button("what", "sent", "letter-mail-it-left"))
                 }
             } @else {
-                p { (locale.link(correction(view).as_str(), "letter-mail-correct")) }
+                (link_line(correction(view), "letter-mail-correct"))
             }
         }
     }
@@ -112,63 +112,53 @@ pub fn mishap(context: &PageContext, view: &LetterJson) -> Markup {
 
 /// The replies, those that the company surely wrote first, each with the form that files it.
 pub fn replies(context: &PageContext, view: &LetterJson) -> Markup {
-    let (locale, lang, proceeding) = (&context.locale, context.locale.lang(), &view.proceeding);
+    let (lang, proceeding) = (lang(), &view.proceeding);
     let mut replies = proceeding.arrived();
     replies.sort_by_key(|reply| (reply.kind != ReplyKind::Reply, !reply.sure));
     html! {
         @if !proceeding.replies.is_empty() {
             section.part.unprinted #replies {
-                h2 { (locale.say("letter-replies")) }
-                ul.ledger {
-                    @for reply in replies {
-                        li {
-                            h3 { (bdi(&wording::reply_title(lang, reply))) }
-                            p.soft { (long_date(reply.day().0, lang)) }
-                            @for note in wording::reply_notes(view, lang, reply) { p { (note) } }
-                            details open[proceeding.is_open(reply)] {
-                                summary { (locale.say("letter-reply-read")) }
-                                div.opened { (words(context, reply)) (filing(context, view, reply)) }
-                            }
-                        }
+                (subheading("letter-replies"))
+                (ledger(replies, |reply| html! {
+                    h3 { (bdi(&wording::reply_title(lang, reply))) }
+                    p.soft { (long_date(reply.day().0, lang)) }
+                    @for note in wording::reply_notes(view, lang, reply) { p { (note) } }
+                    details open[proceeding.is_open(reply)] {
+                        (summary_line("letter-reply-read"))
+                        div.opened { (words(reply)) (filing(context, view, reply)) }
                     }
-                }
-                @if view.is_full() { p { (locale.say("letter-replies-full")) } }
+                }))
+                @if view.is_full() { (paragraph("letter-replies-full")) }
             }
         }
     }
 }
 
-fn words(context: &PageContext, reply: &LetterReply) -> Markup {
+fn words(reply: &LetterReply) -> Markup {
     html! {
         blockquote.mail { b { (bdi(&reply.subject)) } "\n\n" bdi { (plain_lines(&reply.text)) } }
         @for (name, record) in reply.files.iter().zip(&reply.kept) {
-            p {
-                (bdi(name)) " "
-                a href=(Url::new("/requests/file").part(record.rsplit('/').next().unwrap_or_default()).as_str()) {
-                    (context.locale.say("letter-open-file")) span.unseen { " " (name) }
-                }
-            }
+            p { (bdi(name)) " " (file_link(record.rsplit('/').next().unwrap_or_default(), name)) }
         }
     }
 }
 
 fn filing(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Markup {
-    let (locale, proceeding) = (&context.locale, &view.proceeding);
-    if !proceeding.offers(reply) || view.standing.state == RequestState::Draft {
+    if !view.proceeding.offers(reply) || view.standing.state == RequestState::Draft {
         return html! {};
     }
     let ground = format!("ground-{}", reply.reply);
     html! {
-        form.part method="post" action=(context.to(&format!("{}/file", path(&proceeding.request)))) {
-            input type="hidden" name="reply" value=(reply.reply);
-            p { (locale.say(if reply.files.is_empty() { "letter-reply-what" } else { "letter-reply-what-files" })) }
+        form.part method="post" action=(action(context, view, "file")) {
+            (hidden_field("reply", &reply.reply))
+            (paragraph(if reply.files.is_empty() { "letter-reply-what" } else { "letter-reply-what-files" }))
             div.field {
-                label for=(ground) { (hinted(context, "letter-answer-ground")) }
+                label for=(ground) { (hinted_label("letter-answer-ground")) }
                 input type="text" id=(ground) name="ground" autocomplete="off";
             }
             div.actions {
-                (outcomes(context, view))
-                @if !reply.aside { button.second name="what" value="aside" { (locale.say("letter-reply-do-aside")) } }
+                (outcomes(view))
+                @if !reply.aside { (value_button("what", "aside", "letter-reply-do-aside")) }
             }
         }
     }

@@ -4,16 +4,17 @@ use std::sync::Mutex;
 
 use allod_api::{
     ADDRESS_PATH, AddCompany, CompanyJson, Day, ListCompanies, ListRights, MaybeTime, MoveRole, RequestDirection,
-    RequestJson, RequestState, RightWord, ShowCompany, Text, Time, Url, WriteLetter, addressee,
+    RequestJson, RequestState, RightWord, ShowCompany, Text, Time, WriteLetter, addressee,
 };
 use allod_client::ClientError;
 use allod_messages::{letters::moving::Group, rights::path};
 use maud::{Markup, html};
 
-use super::hinted;
+use super::hinted_label;
 use crate::{
     computer::companies::{self, told_apart},
-    framework::{Choice, Field, FormData, PageContext, PageError, bdi, company_path, locked},
+    framework::{Choice, Field, FormData, PageContext, PageError, bdi, company_path, locked, parts::*},
+    rights::new::request_path,
 };
 
 const LISTED_MAX: usize = 10_000;
@@ -23,10 +24,9 @@ const LISTED_MAX: usize = 10_000;
 struct Unaddressed(Mutex<(String, Vec<String>)>);
 
 /// Renders the field for the day of the move.
-pub fn day(context: &PageContext, sent: &FormData) -> Markup {
-    let label = hinted(context, "letter-move-day");
-    let field = Field { name: "on", label, kind: "date", complete: "off", value: sent.one("on") };
-    field.checked(sent.some("letter").is_some() && sent.some("on").is_none())
+pub fn day(sent: &FormData) -> Markup {
+    Field::date("on", hinted_label("letter-move-day"), sent.one("on"))
+        .checked(sent.some("letter").is_some() && sent.some("on").is_none())
 }
 
 /// Renders whom to tell, the most urgent first. Those in `following` get the address over Allod and need no letter.
@@ -39,14 +39,13 @@ pub async fn choices(
 ) -> Result<Markup, PageError> {
     let mut companies = context.items(ListCompanies::new().has(ADDRESS_PATH)).await?;
     companies.retain(|company| !following.contains(&company.who.peer.as_text()));
-    let locale = &context.locale;
     Ok(html! {
-        div.part { h2 { (locale.say("letter-move-who")) } p { (locale.say("letter-move-how")) } }
-        @for group in Group::all(companies, country, locale.lang()) {
-            @let [title, needs] = group.texts(locale.lang());
+        div.part { (subheading("letter-move-who")) (paragraph("letter-move-how")) }
+        @for group in Group::all(companies, country, lang()) {
+            @let [title, needs] = group.texts(lang());
             @let boxes = html! {
                 @for (place, company) in group.companies.iter().enumerate() {
-                    (choice(context, company, group.role, &format!("{}{place}", group.role.word()), sent))
+                    (choice(company, group.role, &format!("{}{place}", group.role.word()), sent))
                 }
             };
             @let has_ticks = group.companies.iter().any(|company| is_ticked(company, group.role, sent));
@@ -60,7 +59,7 @@ pub async fn choices(
                     legend { (title) }
                     p { (needs) }
                     @if !group.companies.is_empty() { div.choices { (boxes) } }
-                    @else if group.bodies.is_empty() { p.soft { (locale.say("letter-move-nobody")) } }
+                    @else if group.bodies.is_empty() { (aside("letter-move-nobody")) }
                     (bodies(&group))
                 }
             }
@@ -71,7 +70,7 @@ pub async fn choices(
 fn bodies(group: &Group) -> Markup {
     html! {
         @if !group.bodies.is_empty() {
-            ul.ledger { @for [name, needs] in &group.bodies { li { b { (name) } span.soft { (needs) } } } }
+            (ledger(&group.bodies, |[name, needs]| html! { b { (name) } span.soft { (needs) } }))
         }
     }
 }
@@ -80,27 +79,27 @@ fn is_ticked(company: &CompanyJson, role: MoveRole, sent: &FormData) -> bool {
     if ["street", "postcode", "city"].iter().any(|name| sent.some(name).is_some()) {
         return sent.all("letter").contains(&company.who.handle.as_str());
     }
-    // A connected company that does not follow the address was left out by the person's own choice.
+    // A connected company that does not follow the address was left out by the user's own choice.
     company.who.peer.is_none() && (role < MoveRole::Public || company.holds.iter().any(|hold| hold.sure))
 }
 
-fn choice(context: &PageContext, company: &CompanyJson, role: MoveRole, id: &str, sent: &FormData) -> Markup {
-    let (locale, who) = (&context.locale, &company.who);
+fn choice(company: &CompanyJson, role: MoveRole, id: &str, sent: &FormData) -> Markup {
+    let who = &company.who;
     let is_confirmed =
         if role == MoveRole::Other { who.is_confirmed() } else { who.clone().for_a_contract().is_confirmed() };
     let is_sure = company.holds.iter().any(|hold| hold.sure);
     let hint = html! {
-        (locale.say(if is_sure { "letter-move-has" } else { "letter-move-may-have" }))
-        @if !is_confirmed { " " (locale.say("letter-move-ask-where")) }
+        (say(if is_sure { "letter-move-has" } else { "letter-move-may-have" }))
+        @if !is_confirmed { " " (say("letter-move-ask-where")) }
     };
     let (name, number) = (format!("number-{}", who.handle), format!("{id}-number"));
     html! {
-        (Choice::new("checkbox", "letter", id, &who.handle)
+        (Choice::checkbox("letter", id, &who.handle)
             .checked(is_ticked(company, role, sent))
-            .titled(bdi(&told_apart(locale, who)), hint))
+            .titled(bdi(&told_apart(who)), hint))
         @if role != MoveRole::Other {
             div.field.if-ticked {
-                label for=(number) { (locale.about("letter-move-number", &who.company)) }
+                label for=(number) { (say_about("letter-move-number", &who.company)) }
                 input type="text" id=(number) name=(name) autocomplete="off" maxlength="200"
                     value=(sent.some(&name).or(who.number.as_deref()).unwrap_or_default());
             }
@@ -119,9 +118,9 @@ pub async fn lacks_day(context: &PageContext, sent: &FormData) -> Result<bool, P
     Ok(!ticked.is_empty() && context.items(companies).await?.iter().any(needs_it))
 }
 
-/// Writes a draft for each ticked company. The person reads and sends them one by one.
+/// Writes a draft for each ticked company. The user reads and sends them one by one.
 pub async fn write(context: &PageContext, sent: &FormData) -> Result<(), PageError> {
-    let (mut unaddressed, on, lang) = (Vec::new(), sent.one("on"), context.locale.lang().as_str());
+    let (mut unaddressed, on, lang) = (Vec::new(), sent.one("on"), lang().as_str());
     for who in sent.all("letter") {
         let id = companies::read(context, who).await?.who.id;
         if let Some(number) = sent.some(&format!("number-{who}")) {
@@ -137,11 +136,11 @@ pub async fn write(context: &PageContext, sent: &FormData) -> Result<(), PageErr
     Ok(())
 }
 
-/// Renders the public bodies, which the person tells without Allod.
-pub fn public_bodies(context: &PageContext, country: &str) -> Markup {
-    let groups = Group::all(Vec::new(), country, context.locale.lang());
+/// Renders the public bodies, which the user tells without Allod.
+pub fn public_bodies(country: &str) -> Markup {
+    let groups = Group::all(Vec::new(), country, lang());
     html! {
-        section.part { h2 { (context.locale.say("letter-move-yourself")) } @for group in &groups { (bodies(group)) } }
+        section.part { (subheading("letter-move-yourself")) @for group in &groups { (bodies(group)) } }
     }
 }
 
@@ -160,26 +159,26 @@ pub async fn rows(context: &PageContext, changed: Time) -> Result<(Vec<Markup>, 
     for id in unaddressed {
         let Some(company) = context.call_or_none(ShowCompany::new(&id)).await? else { continue };
         let (name, is_notice) = (&company.who.company, MoveRole::of(&company) != MoveRole::Other);
-        let form = Url::new("/requests/new").with("who", &id).with("right", "rectify").with("path", ADDRESS_PATH);
+        let form = request_path(&id, "rectify").with("path", ADDRESS_PATH);
         let form = form.with("on", &on).with_some("notice", is_notice.then_some("yes"));
-        waiting.push(row(context, &id, name, form.as_str(), ["letter-move-say-where", "letter-move-unaddressed"]));
+        waiting.push(row(&id, name, form.as_str(), ["letter-move-say-where", "letter-move-unaddressed"]));
     }
     let rows = letters.iter().map(|one| {
         let is_draft = one.state == RequestState::Draft;
         let words = if is_draft { ["letter-read", "letter-move-ready"] } else { ["letter-back", "letter-move-sent"] };
-        row(context, &id(one), &one.who, &path(&one.request), words)
+        row(&id(one), &one.who, &path(&one.request), words)
     });
     Ok((rows.collect(), waiting))
 }
 
-fn row(context: &PageContext, company: &str, name: &str, link: &str, [action, state]: [&str; 2]) -> Markup {
+fn row(company: &str, name: &str, link: &str, [action, state]: [&'static str; 2]) -> Markup {
     html! {
         li {
             div.row {
-                h2.name { a href=(company_path(company)) { (bdi(name)) } }
-                p.end { a href=(link) { (context.locale.say(action)) span.unseen { " " (name) } } }
+                h2.name { (name_link(company_path(company), name)) }
+                p.end { (link_to(link, with_unseen(action, name))) }
             }
-            p { (context.locale.say(state)) }
+            (paragraph(state))
         }
     }
 }

@@ -12,16 +12,16 @@ use allod_messages::{
 use maud::{Render, html};
 
 use crate::framework::{
-    Locale, bdi,
     news::{Item, NEAR, Rank, Reader},
+    parts::*,
 };
 
 /// For how long an automatic reply is news.
 const AUTOMATIC_NEWS_DAYS: i64 = 7;
 
-/// The news of the most telling reply that the person has not dealt with.
-fn reply_news(locale: &Locale, view: &LetterJson) -> Option<Item> {
-    let (proceeding, lang) = (&view.proceeding, locale.lang());
+/// The news of the most telling reply that the user has not dealt with.
+fn reply_news(view: &LetterJson) -> Option<Item> {
+    let (proceeding, lang) = (&view.proceeding, lang());
     // Some help desks mark a clerk's answer as automatic, so those are mentioned too, for a while.
     let is_news = |reply: &&LetterReply| {
         let is_fresh = view.standing.today.since(reply.day()) <= AUTOMATIC_NEWS_DAYS;
@@ -54,19 +54,18 @@ fn reply_news(locale: &Locale, view: &LetterJson) -> Option<Item> {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut requests = reader.all(ListRights::new().direction(RequestDirection::Out)).await?;
     requests.sort_by_key(|request| request.next.as_ref().map(|next| next.on));
-    let (locale, now) = (&reader.locale, now());
+    let now = now();
     let is_unsent = |request: &RequestJson| {
         request
             .letter
             .as_ref()
             .is_some_and(|view| view.standing.next == NextStep::Send && view.proceeding.mishap().is_none())
     };
-    let unsent: Vec<&RequestJson> = requests.iter().filter(|request| is_unsent(request)).collect();
+    let unsent: Vec<_> = requests.iter().filter(|request| is_unsent(request)).map(|request| &request.who).collect();
     // Several drafts share one line, so that they do not bury the news.
     let drafts = (unsent.len() > 1).then(|| {
-        let names: Vec<_> = unsent.iter().map(|request| bdi(&request.who)).collect();
-        let title = locale.say(msg!("letter-drafts", count = unsent.len()));
-        Item::new(Rank::Waits, title, "/requests".to_owned(), html! { (locale.some_of(&names)) "." })
+        let title = msg!("letter-drafts", count = unsent.len());
+        Item::new(Rank::Waits, title, "/requests", html! { (some_names(&unsent)) "." })
     });
     let item = |request: &RequestJson, has_mail: bool| {
         let next = request.next.as_ref()?;
@@ -74,23 +73,23 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         let is_late = letter.map_or(on < now, LetterJson::is_time);
         let rank = match next.what.known() {
             Some(NextStep::Send | NextStep::Resume) => Rank::Waits,
-            // An authority reports directly to the person, who has nothing to note here. Once late, it is shown for a
+            // An authority reports directly to the user, who has nothing to note here. Once late, it is shown for a
             // month.
             Some(NextStep::Inquire) if !is_late || on.after(Duration::from_secs(30 * 86_400)) < now => return None,
             _ if is_late => Rank::Overdue,
             _ if on < now.after(NEAR) => Rank::Due,
             _ => Rank::Ends,
         };
-        let title = standing(locale, request);
-        if let Some(note) = letter.and_then(|letter| wording::mishap_note(letter, locale.lang())) {
+        let title = standing(&locale(), request);
+        if let Some(note) = letter.and_then(|letter| wording::mishap_note(letter, lang())) {
             let item = Item::new(Rank::Overdue, title.render(), path(&request.request), note.render());
-            return Some(item.notice(title, locale.text("letter-next-send")));
+            return Some(item.notice(title, "letter-next-send"));
         }
         let line = letter
             .filter(|_| is_late || next.what != NextStep::Remind)
-            .and_then(|letter| wording::advice(letter, locale.lang()));
+            .and_then(|letter| wording::advice(letter, lang()));
         let silence = if has_mail { "letter-news-unfiled" } else { "page-notice-no-answer" };
-        let line = line.unwrap_or_else(|| locale.text(silence));
+        let line = line.unwrap_or_else(|| say_text(silence));
         let item = Item::new(rank, title.render(), path(&request.request), line.render());
         // A title is notified only once, so the steps after a reminder need their own titles.
         Some(match rank {
@@ -101,7 +100,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         })
     };
     let news = |request: &RequestJson| {
-        let reply = request.letter.as_ref().and_then(|view| reply_news(locale, view));
+        let reply = request.letter.as_ref().and_then(reply_news);
         let own = item(request, reply.is_some()).filter(|_| unsent.len() < 2 || !is_unsent(request));
         // A reply takes the place of a far deadline. A near or late one stays in sight whatever mail comes.
         [own.filter(|own| reply.is_none() || own.rank != Rank::Ends), reply]

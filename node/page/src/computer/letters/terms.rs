@@ -1,4 +1,4 @@
-//! The letter that proposes the person's terms to a company without Allod.
+//! The letter that proposes the user's terms to a company without Allod.
 
 use allod_api::{Url, WriteTermsLetter, company_letter_stem};
 use allod_messages::letter_format;
@@ -6,26 +6,26 @@ use maud::html;
 
 use crate::{
     computer::companies,
-    framework::{FormData, PageContext, PageResult, Tab, back},
+    framework::{FormData, PageContext, PageResult, Tab, parts::*},
 };
 
 pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
-    let (locale, who, terms) = (&context.locale, wanted.one("who"), wanted.one("terms"));
-    let letter = context.call(WriteTermsLetter::new(terms, who).lang(locale.lang().as_str())).await?;
+    let (who, terms) = (wanted.one("who"), wanted.one("terms"));
+    let letter = context.call(WriteTermsLetter::new(terms, who).lang(lang().as_str())).await?;
     if let Some(format) = wanted.some("format") {
         return Ok(letter_format::download(&letter, &company_letter_stem("terms", who), format, &[]));
     }
     let company = companies::read(&context, who).await?.who;
     let file = |format| Url::new("/terms/letter").with("who", who).with("terms", terms).with("format", format);
     let content = html! {
-        (back("/terms", locale.say("terms-page")))
-        (locale.heading(msg!("terms-page-letter", peer = &company.company), "terms-page-letter-lead"))
+        (back("/terms", "terms-page"))
+        (heading(msg!("terms-page-letter", peer = &company.company), "terms-page-letter-lead"))
         (letter_format::markup(&letter))
-        @if company.guessed { p.note { (locale.about("letter-guessed", &company.company)) } }
+        @if company.guessed { p.note { (say_about("letter-guessed", &company.company)) } }
         div.actions {
-            a.button href=(file("eml").as_str()) { (locale.say("terms-page-letter-mail")) }
-            a.button.second href=(file("pdf").as_str()) { (locale.say("terms-page-letter-print")) }
+            (button_to(file("eml"), "terms-page-letter-mail"))
+            (second_button_to(file("pdf"), "terms-page-letter-print"))
         }
     };
-    Ok(context.question(Tab::Companies, &locale.text("terms-page"), &content))
+    Ok(context.question(Tab::Companies, "terms-page", &content))
 }

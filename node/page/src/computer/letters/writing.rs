@@ -9,9 +9,13 @@ use allod_messages::{
 use axum::{Router, response::Response};
 use maud::{Markup, Render, html};
 
-use super::{hinted, load, mail, step_of};
-use crate::framework::{
-    Choice, Field, FormData, Page, PageContext, PageResult, Tab, back, bdi, get, get_post, nothing_there,
+use super::{hinted_label, load, mail, step_of};
+use crate::{
+    framework::{
+        Choice, Field, FormData, Page, PageContext, PageResult, Tab, TextArea, bdi, get, get_post, nothing_there,
+        parts::*,
+    },
+    rights::new::hidden,
 };
 
 pub fn routes() -> Router<Page> {
@@ -39,7 +43,7 @@ async fn read(context: PageContext, named: String, wanted: FormData) -> PageResu
 
 /// Shows a stored letter, with the ways to send it if it has not been sent yet.
 pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Response {
-    let (proceeding, locale) = (&view.proceeding, &context.locale);
+    let proceeding = &view.proceeding;
     let (home, step) = (path(&proceeding.request), &proceeding.steps[place]);
     let sendable = view.outgoing.as_ref().filter(|outgoing| !outgoing.from.is_empty());
     let change = match step.what {
@@ -49,82 +53,76 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
     };
     let by_hand = html! {
         form.stack.unprinted action={ (home) "/sent" } {
-            @if sendable.is_none() { (cautions(context, view, step)) }
-            (ways(context, view, step))
-            div.actions {
-                button { (locale.say("letter-get-ready")) }
-                a href=(change) { (locale.say("letter-change")) }
-            }
+            @if sendable.is_none() { (cautions(view, step)) }
+            (ways(view, step))
+            (submit_or("letter-get-ready", change, "letter-change"))
         }
     };
     let below = html! {
         @if view.standing.next == NextStep::Send && place == proceeding.newest() {
             @if let Some(outgoing) = sendable {
-                (mail::send_form(context, view, outgoing, &cautions(context, view, step)))
-                details.unprinted { summary { (locale.say("letter-mail-yourself")) } div.opened { (by_hand) } }
+                (mail::send_form(context, view, outgoing, &cautions(view, step)))
+                details.unprinted { (summary_line("letter-mail-yourself")) div.opened { (by_hand) } }
             } @else {
                 (by_hand)
                 @if view.outgoing.is_some() {
-                    p.unprinted { (locale.link("/mail", "letter-mail-connect")) }
+                    p.unprinted { (link_to("/mail", "letter-mail-connect")) }
                 }
             }
             @if place == 0 {
-                form.actions method="post" action=(context.to(&format!("{home}/step"))) {
-                    button.plain name="what" value="withdrawn" { (locale.say("letter-discard")) }
+                form.actions method="post" action=(context.to(format!("{home}/step"))) {
+                    button.plain name="what" value="withdrawn" { (say("letter-discard")) }
                 }
             }
         } @else {
-            (downloads(context, proceeding, place, ""))
+            (downloads(proceeding, place, ""))
         }
     };
     screen(context, view, place, &format!("letter-title-{}", step.what.word()), &below)
 }
 
-/// Previews a reminder or a complaint. Nothing is stored until the person confirms it.
+/// Previews a reminder or a complaint. Nothing is stored until the user confirms it.
 async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (asked, home) = (step_of(&context, &id, &sent).dry_run(true), path(&id));
-    let draft = context.try_call(&asked).await.map_err(|error| context.refused(&home, &error))?;
+    let (asked, home) = (step_of(&id, &sent).dry_run(true), path(&id));
+    let draft = context.call_or_back(&asked, &home).await?;
     let Some(view) = draft.request.letter.filter(|_| asked.what.is_letter()) else {
         return Ok(nothing_there(context).await);
     };
-    let (locale, place) = (&context.locale, view.proceeding.newest());
-    if !sent.one("format").is_empty() {
-        return Ok(download(&view.proceeding, place, sent.one("format")));
+    let place = view.proceeding.newest();
+    if let Some(format) = sent.some("format") {
+        return Ok(download(&view.proceeding, place, format));
     }
-    let (step, again) = (&view.proceeding.steps[place], context.to(&format!("{home}/write")));
+    let (step, again) = (&view.proceeding.steps[place], context.to(format!("{home}/write")));
     let below = html! {
         // A change is shown in the letter before it can be stored.
         details.unprinted open[step.what == StepKind::Complaint] {
-            summary { (locale.say("letter-change")) }
+            (summary_line("letter-change"))
             form.opened method="post" action=(again) {
-                div.field {
-                    label for="text" { (locale.say("letter-own-words")) }
-                    textarea #text name="text" maxlength="4000" { (asked.text) }
-                }
-                @if step.what == StepKind::Complaint && view.proceeding.family() == "data" {
+                (TextArea::new("text", "letter-own-words", &asked.text).max_length(4000))
+                @if step.what == StepKind::Complaint && !view.proceeding.is_about_contract() {
                     div.choice {
                         input #named type="checkbox" name="named" checked[asked.named];
-                        label for="named" { (hinted(&context, "letter-named")) }
+                        label for="named" { (hinted_label("letter-named")) }
                     }
                 }
-                div.actions { button.second name="what" value=(asked.what.word()) { (locale.say("letter-update")) } }
+                div.actions { (value_button("what", &asked.what.word(), "letter-update")) }
             }
         }
         form.stack.unprinted method="post"
-            action=(if view.over_allod { again.clone() } else { context.to(&format!("{home}/step")) })
+            action=(if view.over_allod { again.clone() } else { context.to(format!("{home}/step")) })
         {
-            @for name in ["what", "text", "named"] { input type="hidden" name=(name) value=(sent.one(name)); }
-            (cautions(&context, &view, step))
-            (ways(&context, &view, step))
+            (hidden(&sent, &["what", "text", "named"]))
+            (cautions(&view, step))
+            (ways(&view, step))
             div.actions {
                 @if view.over_allod {
                     @for format in FORMATS {
-                        button.second name="format" value=(format) { (locale.say(format!("letter-as-{format}"))) }
+                        (value_button("format", format, say(format!("letter-as-{format}"))))
                     }
                 } @else {
-                    button { (locale.say("letter-get-ready")) }
+                    button { (say("letter-get-ready")) }
                 }
-                a href=(home) { (locale.say("page-not-now")) }
+                (link_to(&home, "page-not-now"))
             }
         }
     };
@@ -132,13 +130,13 @@ async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult
 }
 
 fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, below: &Markup) -> Response {
-    let (proceeding, locale, lang) = (&view.proceeding, &context.locale, context.locale.lang());
+    let (proceeding, lang) = (&view.proceeding, lang());
     let (step, enclosed) = (&proceeding.steps[place], proceeding.enclosed(place));
     let (title, letter) = (wording::say(view, lang, title, step.on), step.letter.clone().unwrap_or_default());
     let missing = letter_format::missing(&letter);
     let content = html! {
-        @if view.standing.state == RequestState::Draft { (back("/requests", locale.say("page-requests"))) }
-        @else { (back(&path(&proceeding.request), locale.say("letter-back"))) }
+        @if view.standing.state == RequestState::Draft { (back("/requests", "page-requests")) }
+        @else { (back(path(&proceeding.request), "letter-back")) }
         div.top.unprinted data-still {
             h1 { (title) }
             @if place > 0 && view.standing.state == RequestState::Overdue {
@@ -151,10 +149,10 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
         @if view.standing.state == RequestState::Draft { (mail::replies(context, view)) }
         (letter_format::markup(&letter))
         p.soft.unprinted { (wording::law_note(view, lang)) }
-        @if !missing.is_empty() { p.note.unprinted { (locale.say(msg!("letter-font-lacks", letters = missing))) } }
+        @if !missing.is_empty() { p.note.unprinted { (msg!("letter-font-lacks", letters = missing)) } }
         @if !enclosed.is_empty() {
             section.part.unprinted {
-                h2 { (locale.say(msg!("letter-enclosed", count = enclosed.len()))) }
+                h2 { (msg!("letter-enclosed", count = enclosed.len())) }
                 @for copy in &enclosed {
                     details open[view.outgoing.is_some()] { summary { (copy.subject) } (letter_format::markup(copy)) }
                 }
@@ -165,10 +163,9 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
     context.question(Tab::Companies, &title, &content)
 }
 
-/// Renders what the person must know before the letter goes out.
-fn cautions(context: &PageContext, view: &LetterJson, step: &LetterStep) -> Markup {
-    let (lang, notice) =
-        (context.locale.lang(), view.proceeding.notice.as_ref().filter(|_| step.what == StepKind::Request));
+/// Renders what the user must know before the letter goes out.
+fn cautions(view: &LetterJson, step: &LetterStep) -> Markup {
+    let (lang, notice) = (lang(), view.proceeding.notice.as_ref().filter(|_| step.what == StepKind::Request));
     html! {
         @if let Some(notice) = notice { p { (contracts::rule_note(notice, lang)) } }
         @for warning in wording::warnings(view, lang, step) { p.note { (warning) } }
@@ -176,27 +173,27 @@ fn cautions(context: &PageContext, view: &LetterJson, step: &LetterStep) -> Mark
 }
 
 /// Renders a choice for each known way to send the letter.
-fn ways(context: &PageContext, view: &LetterJson, step: &LetterStep) -> Markup {
-    let (locale, email) = (&context.locale, step.letter.as_ref().map_or("", |letter| &letter.email));
-    let mut ways = vec![("email", email), ("post", &step.address), ("form", &step.web)];
-    ways.retain(|(by, to)| !to.is_empty() || *by == "form");
+fn ways(view: &LetterJson, step: &LetterStep) -> Markup {
+    let email = step.letter.as_ref().map_or("", |letter| &letter.email);
+    let mut ways = vec![(Medium::Email, email), (Medium::Post, &step.address), (Medium::Form, &step.web)];
+    ways.retain(|(by, to)| !to.is_empty() || *by == Medium::Form);
     if step.what == StepKind::Complaint {
         ways.reverse();
     }
     let paper = standing::paper_ways(&view.proceeding, view.proceeding.newest());
     if let Some(paper) = paper {
-        ways = paper.iter().map(|by| (by.word(), step.address.as_str())).collect();
+        ways = paper.iter().map(|by| (*by, step.address.as_str())).collect();
     }
     html! {
         fieldset.part {
-            legend { (locale.say("letter-how-out")) }
+            (legend("letter-how-out"))
             div.choices {
-                @for (place, (by, to)) in ways.iter().enumerate() {
+                @for (place, (by, to)) in ways.into_iter().enumerate() {
                     @let id = way_id(by, paper.is_some());
-                    @let title = locale.text(msg!(id, to = to.replace('\n', ", ")));
-                    (Choice::new("radio", "by", by, by)
+                    @let title = say_text(msg!(id, to = to.replace('\n', ", ")));
+                    (Choice::radio("by", by.word(), by.word())
                         .checked(place == 0)
-                        .titled(title.render(), locale.say(format!("{id}-hint"))))
+                        .titled(title.render(), say(format!("{id}-hint"))))
                 }
             }
         }
@@ -204,41 +201,39 @@ fn ways(context: &PageContext, view: &LetterJson, step: &LetterStep) -> Markup {
 }
 
 /// The id of the sentence about a way. A notice that must be on paper goes by registered post.
-fn way_id(by: &str, is_paper: bool) -> String {
-    format!("letter-by-{}", if is_paper && by == "post" { "registered" } else { by })
+fn way_id(by: Medium, is_paper: bool) -> String {
+    format!("letter-by-{}", if is_paper && by == Medium::Post { "registered" } else { by.word() })
 }
 
 /// A text to select, which the script gives a button that copies it.
-fn to_copy(context: &PageContext, id: &str, text: &str, lang: &str) -> Markup {
-    let locale = &context.locale;
+fn to_copy(id: &str, text: &str, lang: &str) -> Markup {
     html! {
-        div.field data-copy=(locale.text("letter-do-copy")) data-copied=(locale.text("letter-copied")) {
-            label for=(id) { (locale.say(format!("letter-{id}"))) }
+        div.field data-copy=(say_text("letter-do-copy")) data-copied=(say_text("letter-copied")) {
+            label for=(id) { (say(format!("letter-{id}"))) }
             textarea id=(id) readonly rows=(if text.contains('\n') { 12 } else { 2 }) lang=(lang) { (text) }
         }
     }
 }
 
 /// Opens the letter in the mail program, or has it copied into webmail.
-fn by_email(context: &PageContext, letter: &Letter, has_enclosures: bool) -> Markup {
-    let locale = &context.locale;
+fn by_email(letter: &Letter, has_enclosures: bool) -> Markup {
     html! {
         div.part {
-            div.actions { a.button href=(letter_format::mailto(letter)) { (locale.say("letter-open-mail")) } }
-            p.soft { (locale.say(if has_enclosures { "letter-open-mail-enclosed" } else { "letter-open-mail-hint" })) }
+            (action_to(letter_format::mailto(letter), "letter-open-mail"))
+            (aside(if has_enclosures { "letter-open-mail-enclosed" } else { "letter-open-mail-hint" }))
             details {
-                summary { (locale.say("letter-webmail")) }
+                (summary_line("letter-webmail"))
                 div.opened {
-                    (to_copy(context, "copy-to", &letter.email, &letter.lang))
-                    (to_copy(context, "copy-subject", &letter.subject, &letter.lang))
-                    (to_copy(context, "copy", &letter.text(), &letter.lang))
+                    (to_copy("copy-to", &letter.email, &letter.lang))
+                    (to_copy("copy-subject", &letter.subject, &letter.lang))
+                    (to_copy("copy", &letter.text(), &letter.lang))
                 }
             }
         }
     }
 }
 
-fn downloads(context: &PageContext, proceeding: &Proceeding, place: usize, best: &str) -> Markup {
+fn downloads(proceeding: &Proceeding, place: usize, best: &str) -> Markup {
     let mut formats = FORMATS.to_vec();
     formats.retain(|format| *format == "pdf" || standing::paper_ways(proceeding, place).is_none());
     formats.sort_by_key(|format| *format != best);
@@ -246,7 +241,7 @@ fn downloads(context: &PageContext, proceeding: &Proceeding, place: usize, best:
         div.actions {
             @for format in formats {
                 a.button[format == best] href={ (path(&proceeding.request)) "/letter/" (place) "?format=" (format) } {
-                    (context.locale.say(format!("letter-as-{format}")))
+                    (say(format!("letter-as-{format}")))
                 }
             }
         }
@@ -256,55 +251,52 @@ fn downloads(context: &PageContext, proceeding: &Proceeding, place: usize, best:
 /// Offers the newest letter in the chosen format, and asks when it was sent.
 async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult {
     let view = load(&context, &id).await?;
-    let (proceeding, locale, home) = (&view.proceeding, &context.locale, path(&id));
+    let (proceeding, home) = (&view.proceeding, path(&id));
     let place = proceeding.newest();
     let (step, before) = (&proceeding.steps[place], proceeding.sent(place));
-    let by = step_of(&context, &id, &sent).by.or(before.and_then(|step| step.by)).unwrap_or(Medium::Email);
+    let by = step_of(&id, &sent).by.or(before.and_then(|step| step.by)).unwrap_or(Medium::Email);
     let (paper, letter) = (standing::paper_ways(proceeding, place), step.letter.clone().unwrap_or_default());
     let by = paper.filter(|ways| !ways.contains(&by)).map_or(by, |ways| ways[0]);
     let is_printed = matches!(by, Medium::Post | Medium::Hand);
     let on = String::from(before.map_or(view.standing.today, |step| step.on));
     let received = before.and_then(|step| step.received).map(String::from).unwrap_or_default();
-    let title = locale.text(if before.is_some() { "letter-when" } else { "letter-send-now" });
+    let title = say_text(if before.is_some() { "letter-when" } else { "letter-send-now" });
     let content = html! {
-        (back(&format!("{home}/letter/{place}"), locale.say("letter-read")))
+        (back(format!("{home}/letter/{place}"), "letter-read"))
         div.top data-still {
             h1 { (title) }
             @if before.is_none() && !by.needs_no_letter() {
-                p.lead { (locale.say(format!("{}-hint", way_id(by.word(), paper.is_some())))) }
+                (lead_line(say(format!("{}-hint", way_id(by, paper.is_some())))))
             }
         }
         @if before.is_none() {
             @if by == Medium::Form {
-                (to_copy(&context, "copy", &letter.text(), &letter.lang))
+                (to_copy("copy", &letter.text(), &letter.lang))
                 @if step.web.starts_with("https://") {
                     p { a href=(step.web) target="_blank" rel="noreferrer" { (bdi(&step.web)) } }
                 }
             }
-            @if by == Medium::Email { (by_email(&context, &letter, !proceeding.enclosed(place).is_empty())) }
+            @if by == Medium::Email { (by_email(&letter, !proceeding.enclosed(place).is_empty())) }
             @if is_printed && place == 0 && letter.from.len() < 3 {
                 p.note {
-                    (locale.say("letter-no-return")) " "
-                    a href={ "/requests/new?return=yes&draft=" (proceeding.request) } { (locale.say("letter-return")) }
+                    (say("letter-no-return")) " "
+                    a href={ "/requests/new?return=yes&draft=" (proceeding.request) } { (say("letter-return")) }
                 }
             }
-            (downloads(&context, proceeding, place, if is_printed { "pdf" } else { "" }))
+            (downloads(proceeding, place, if is_printed { "pdf" } else { "" }))
         }
-        form.part method="post" action=(context.to(&format!("{home}/step"))) {
-            @if before.is_none() { h2 { (locale.say("letter-when")) } }
-            p { (locale.say("letter-when-why")) }
-            input type="hidden" name="by" value=(by.word());
-            (Field { name: "on", label: locale.say("letter-sent-on"), kind: "date", complete: "off", value: &on })
+        form.part method="post" action=(context.to(format!("{home}/step"))) {
+            @if before.is_none() { (subheading("letter-when")) }
+            (paragraph("letter-when-why"))
+            (hidden_field("by", by.word()))
+            (Field::date("on", "letter-sent-on", &on))
             @if by == Medium::Post || before.is_some() {
-                @let label = html! {
-                    (locale.say("letter-came-on")) " "
-                    span.hint { (wording::say(&view, locale.lang(), "letter-came-on-hint", step.on)) }
-                };
-                (Field { name: "received", label, kind: "date", complete: "off", value: &received })
+                @let hint = wording::say(&view, lang(), "letter-came-on-hint", step.on);
+                (Field::date("received", hinted("letter-came-on", hint.render()), &received))
             }
             div.actions {
-                button name="what" value="sent" { (locale.say("letter-i-sent")) }
-                (locale.link("/requests", "page-not-now"))
+                button name="what" value="sent" { (say("letter-i-sent")) }
+                (link_to("/requests", "page-not-now"))
             }
         }
     };

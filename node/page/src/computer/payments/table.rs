@@ -2,13 +2,16 @@
 
 use allod_api::{OWN, PAYMENT_PREFIX, PaymentJson, PaymentsTotalJson};
 use allod_core::finance::sums::Flow;
-use allod_messages::insights::figures::{counted, group_name, month_name, number};
-use maud::{Markup, html};
+use allod_messages::insights::figures::{counted, group_name};
+use maud::{Markup, Render, html};
 use rust_decimal::Decimal;
 
 use crate::{
-    computer::corrections::{category_control, correct_link, credit_controls, form},
-    framework::{PageContext, bdi, record_path},
+    computer::{
+        corrections::{category_controls, correct_link, credit_controls, form},
+        insights::{amounts::money, chart::short_month},
+    },
+    framework::{PageContext, bdi, parts::*, record_path},
 };
 
 /// The rows of one page. Each has a list of all categories, and with more of them a page would pass 100 KB.
@@ -16,16 +19,15 @@ pub const ROWS: usize = 25;
 
 /// Renders payments, and below them the totals of all pages. `caption` is a message id.
 pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], totals: &[PaymentsTotalJson]) -> Markup {
-    let locale = &context.locale;
     html! {
         table.statement {
-            caption { (locale.say(caption)) }
+            caption { (say(caption)) }
             thead {
                 tr {
                     @for id in ["payments-column-date", "payments-column-payee", "insights-column-category"] {
-                        th scope="col" { (locale.say(id)) }
+                        th scope="col" { (say(id)) }
                     }
-                    th.number scope="col" { (locale.say("insights-column-sum")) }
+                    th.number scope="col" { (say("insights-column-sum")) }
                 }
             }
             tbody { @for payment in payments { (row(context, payment)) } }
@@ -33,9 +35,9 @@ pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], tot
                 @for total in totals {
                     tr {
                         th scope="row" colspan="3" {
-                            (locale.say(msg!("payments-total", lines = counted(locale, total))))
+                            (msg!("payments-total", lines = counted(&locale(), total)))
                         }
-                        td.number { (locale.money(number(&total.amount), &total.currency)) }
+                        td.number { (money(&total.amount, &total.currency)) }
                     }
                 }
             }
@@ -44,44 +46,44 @@ pub fn table(context: &PageContext, caption: &str, payments: &[PaymentJson], tot
 }
 
 fn row(context: &PageContext, payment: &PaymentJson) -> Markup {
-    let (locale, amount) = (&context.locale, payment.amount.parse::<Decimal>());
+    let amount = payment.amount.parse::<Decimal>();
     let name = match &payment.payee {
         Some(payee) => bdi(payee),
-        None if payment.category == "cash" => html! { (group_name(locale, &payment.category)) },
-        None => locale.say("payments-no-payee"),
+        None if payment.category == "cash" => group_name(&locale(), &payment.category).render(),
+        None => say("payments-no-payee"),
     };
     html! {
         tr {
             td.day {
                 @if let Ok(day) = payment.date.parse::<jiff::civil::Date>() {
-                    (day.day()) " " (month_name(locale, "insights-months", day)) " " (day.year())
+                    (day.day()) " " (short_month(day)) " " (day.year())
                 }
             }
             th scope="row" {
                 a.yours href=(record_path(&payment.record)) { (name) } " " span.hint { (bdi(&payment.label)) }
             }
             td.sort { (category(context, payment)) }
-            td.number { @if let Ok(amount) = amount { (locale.money(amount, &payment.currency)) } }
+            td.number { @if let Ok(amount) = amount { (locale().money(amount, &payment.currency)) } }
         }
     }
 }
 
 /// Renders a payment's category with the way to correct it. A debit is corrected for its payee, so it needs one.
 fn category(context: &PageContext, payment: &PaymentJson) -> Markup {
-    let (locale, back, category) = (&context.locale, context.here.to_string(), payment.category.as_str());
-    let (name, is_spent) = (group_name(locale, category), Flow::of(category) == Flow::Spending);
+    let (back, category) = (context.here.to_string(), payment.category.as_str());
+    let (name, is_spent) = (group_name(&locale(), category), Flow::of(category) == Flow::Spending);
     match &payment.payee {
-        _ if category.is_empty() => locale.say("payments-in-no-sum"),
+        _ if category.is_empty() => say("payments-in-no-sum"),
         payee if payment.credit => {
             let id = payment.record.strip_prefix(PAYMENT_PREFIX).unwrap_or_default();
-            let controls = credit_controls(locale, id, category, payment.guessed);
+            let controls = credit_controls(id, category, payment.guessed);
             form(context, payee.as_deref().unwrap_or_default(), &back, controls)
         }
         Some(payee) if is_spent || category == OWN => {
-            category_control(context, payee, category, payment.guessed, &back)
+            form(context, payee, &back, category_controls(payee, category, payment.guessed))
         }
-        Some(payee) => html! { (name) " " (correct_link(locale, payee, &back)) },
-        None if payment.guessed => locale.say(msg!("payments-guess", category = name)),
-        None => html! { (name) },
+        Some(payee) => html! { (name) " " (correct_link(payee, &back)) },
+        None if payment.guessed => say(msg!("payments-guess", category = name)),
+        None => name.render(),
     }
 }

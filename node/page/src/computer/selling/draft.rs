@@ -2,15 +2,19 @@
 //!
 //! A file can say more than the form. When such an offer is changed, those parts stay as they are.
 
-use allod_formats::offer::{HourRange, facts};
+use allod_api::Text;
+use allod_formats::offer::facts;
 use allod_messages::{Lang, answers, selling, typed};
 use allod_protocol::model::{
     market::{Category, ComputedAnswer},
     value::Type,
 };
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use crate::framework::{FormData, Locale, ask_form, time};
+use crate::{
+    computer::offer_file::{Criterion, OfferFile, Price, Rate},
+    framework::{FormData, ask_form, parts::*, time},
+};
 
 /// The answers that the form can bound. Those about electricity come last.
 const BOUNDED: [ComputedAnswer; 5] = [
@@ -34,10 +38,10 @@ pub fn bound_name(answer: ComputedAnswer, bound: &str) -> String {
 /// The parts of a file that the form does not show.
 #[derive(Default)]
 pub struct Rest {
-    asks: Vec<Value>,
-    requires: Vec<Value>,
-    /// `kwh`, `zone` and `rates`, if the form can't hold them.
-    pub energy: Option<Value>,
+    asks: Vec<String>,
+    requires: Vec<Criterion>,
+    /// The price, if the form can't hold its `kwh`, `zone` and `rates`.
+    pub energy: Option<Price>,
 }
 
 impl Rest {
@@ -46,67 +50,56 @@ impl Rest {
     }
 }
 
-/// The file that a form describes. It is the route that checks it.
-///
-/// # Errors
-/// The off-peak hours can't be read.
-pub fn file(locale: &Locale, category: Category, sent: &FormData, rest: &Rest) -> Result<Value, BadHours> {
-    let number = |name: &str| sent.some(name).map(|text| number(text, locale.lang()));
-    let mut price = json!({
-        "currency": sent.one("price-currency"), "once": number("price-once"), "monthly": number("price-monthly"),
-        "kwh": number("price-kwh"),
-    });
-    if let Some(energy) = &rest.energy {
-        ["kwh", "zone", "rates"].into_iter().for_each(|name| price[name] = energy[name].clone());
-    } else if number("price-rates").is_some() || sent.some("hours").is_some() {
-        price["rates"] = rates(sent.some("hours"), number("price-rates"))?;
-        price["zone"] = sent.one("price-zone").into();
+/// The file that a form describes, or `None` if its off-peak hours can't be read. The route checks the rest.
+pub fn file(category: Category, sent: &FormData, rest: Rest) -> Option<OfferFile> {
+    let text = |name| sent.some(name).map(str::to_owned);
+    let figure = |name: &str| sent.some(name).map(|text| number(text, lang()));
+    let mut energy = Price { kwh: figure("price-kwh"), ..Price::default() };
+    if let Some(kept) = rest.energy {
+        energy = kept;
+    } else if sent.has("price-rates") || sent.has("hours") {
+        energy.rates = Rate::off_peak(sent.some("hours"), figure("price-rates"))?;
+        energy.zone = Some(sent.one("price-zone").into());
     }
     let fact = |fact: &facts::Fact| {
         let text = sent.some(&format!("facts-{}", fact.name))?;
+        let written = number(text, lang());
         let value = match fact.of {
-            Type::Boolean => json!(text == "true"),
-            Type::Integer => {
-                let written = self::number(text, locale.lang());
-                written.parse::<u64>().map_or(json!(written), Value::from)
-            }
-            Type::Decimal => json!(self::number(text, locale.lang())),
-            _ => json!(text),
+            Type::Boolean => Value::Bool(text.parse().unwrap_or(false)),
+            Type::Integer => written.parse::<u64>().map_or(written.into(), Value::from),
+            Type::Decimal => written.into(),
+            _ => text.into(),
         };
         Some((fact.name.clone(), value))
     };
     let bounds = bounded(category).iter().filter_map(|answer| {
-        let [min, max] = ["min", "max"].map(|bound| number(&bound_name(*answer, bound)));
-        (min.is_some() || max.is_some()).then(|| json!({ "answer": answer.as_str(), "min": min, "max": max }))
+        let [min, max] = ["min", "max"].map(|bound| figure(&bound_name(*answer, bound)));
+        (min.is_some() || max.is_some()).then(|| Criterion { answer: answer.as_str().into(), min, max, is: None })
     });
-    let requires = sent.some("adult").map(|_| adult()).into_iter().chain(bounds).chain(rest.requires.iter().cloned());
     let ticked = ask_form::offered().into_iter().filter(|(name, _)| sent.all("asks").contains(&name.as_str()));
-    let asks = ticked.flat_map(|(_, selectors)| selectors).map(Value::from).chain(rest.asks.iter().cloned());
-    let areas = sent.some("areas").map(|text| Vec::from_iter(text.split([',', ';', ' ']).filter(|a| !a.is_empty())));
-    Ok(json!({
-        "name": sent.some("name"), "category": category.as_str(), "areas": areas, "valid": sent.some("valid"),
-        "price": price, "requires": Vec::from_iter(requires),
-        "facts": facts::of(category).iter().filter_map(fact).collect::<serde_json::Map<_, _>>(),
-        "asks": Vec::from_iter(asks), "purpose": sent.some("purpose"), "keeps": sent.some("keeps"),
-    }))
+    let areas = |text: &str| text.split([',', ';', ' ']).filter(|area| !area.is_empty()).map(str::to_owned).collect();
+    Some(OfferFile {
+        name: text("name"),
+        category: Some(category.as_str().into()),
+        areas: sent.some("areas").map(areas),
+        valid: text("valid"),
+        price: Price {
+            currency: sent.one("price-currency").into(),
+            once: figure("price-once"),
+            monthly: figure("price-monthly"),
+            ..energy
+        },
+        requires: sent.some("adult").map(|_| adult()).into_iter().chain(bounds).chain(rest.requires).collect(),
+        facts: facts::of(category).iter().filter_map(fact).collect(),
+        asks: ticked.flat_map(|(_, selectors)| selectors).chain(rest.asks).collect(),
+        purpose: text("purpose"),
+        keeps: text("keeps"),
+        terms: Vec::new(),
+    })
 }
 
-/// Off-peak hours that are no ranges of times.
-#[derive(Debug)]
-pub struct BadHours;
-
-fn rates(hours: Option<&str>, kwh: Option<String>) -> Result<Value, BadHours> {
-    let Some(hours) = hours else { return Ok(json!([{ "hours": "meter", "kwh": kwh }])) };
-    let rate = |range: HourRange| {
-        let text = range.to_string();
-        let (from, to) = text.split_once('-').unwrap_or_default();
-        json!({ "from": from, "to": to, "kwh": kwh })
-    };
-    Ok(HourRange::parse_all(hours).ok_or(BadHours)?.into_iter().map(rate).collect())
-}
-
-fn adult() -> Value {
-    json!({ "answer": ComputedAnswer::Over18.as_str(), "is": true })
+fn adult() -> Criterion {
+    Criterion { answer: ComputedAnswer::Over18.as_str().into(), min: None, max: None, is: Some(true.into()) }
 }
 
 /// A typed number as the file writes it. In either language `0,270` is less than one.
@@ -116,53 +109,58 @@ fn number(text: &str, lang: Lang) -> String {
 }
 
 /// The form as it is filled in for this file, and what it leaves out.
-pub fn filled(locale: &Locale, category: Category, file: &Value) -> (FormData, Rest) {
-    let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-    let number = |value: &Value| text(value).replace('.', if locale.lang() == Lang::French { "," } else { "." });
-    let list = |value: &Value| value.as_array().cloned().unwrap_or_default();
-    let (price, mut rest) = (&file["price"], Rest { asks: list(&file["asks"]), ..Rest::default() });
-    let mut pairs = Vec::from(["name", "purpose", "keeps"].map(|name| (name.to_owned(), text(&file[name]))));
-    let mut set = |name: &str, value: String| pairs.push((name.to_owned(), value));
-    set("areas", Vec::from_iter(list(&file["areas"]).iter().map(text)).join(", "));
-    let last_day = time(&text(&file["valid"])).and_then(|until| locale.local_date(until));
-    set("valid", last_day.map(|day| day.to_string()).unwrap_or_default());
-    set("price-currency", text(&price["currency"]));
-    for name in ["once", "monthly", "kwh"].into_iter().filter(|name| !price[name].is_null()) {
-        set(&format!("price-{name}"), selling::amount(locale.lang(), &text(&price[name])));
+pub fn filled(category: Category, file: OfferFile) -> (FormData, Rest) {
+    let number = |text: &str| text.replace('.', if lang() == Lang::French { "," } else { "." });
+    let last_day = time(file.valid.as_text()).and_then(|until| locale().local_date(until));
+    let mut form = FormData::of(&[
+        ("name", file.name.as_text()),
+        ("purpose", file.purpose.as_text()),
+        ("keeps", file.keeps.as_text()),
+        ("areas", &file.areas_text()),
+        ("valid", &last_day.map(|day| day.to_string()).unwrap_or_default()),
+        ("price-currency", &file.price.currency),
+    ]);
+    let (price, mut rest) = (file.price, Rest { asks: file.asks, ..Rest::default() });
+    for (name, amount) in [("price-once", &price.once), ("price-monthly", &price.monthly), ("price-kwh", &price.kwh)] {
+        if let Some(amount) = amount {
+            form.push(name, selling::amount(lang(), amount));
+        }
     }
-    let rates = list(&price["rates"]);
-    let ranges = rates.iter().map(|rate| Some(format!("{}-{}", rate["from"].as_str()?, rate["to"].as_str()?)));
+    let ranges = price.rates.iter().map(|rate| Some(format!("{}-{}", rate.from.as_ref()?, rate.to.as_ref()?)));
     let hours = ranges.collect::<Option<Vec<_>>>().map(|ranges| ranges.join(", "));
-    let kwh = rates.first().map(|first| text(&first["kwh"]));
-    let is_shown = rates.is_empty() || self::rates(hours.as_deref(), kwh).is_ok_and(|same| same == price["rates"]);
-    if !is_shown || category != Category::Energy && !price["kwh"].is_null() {
-        rest.energy = Some(price.clone());
-    } else if let Some(first) = rates.first() {
-        set("price-rates", number(&first["kwh"]));
-        set("hours", hours.unwrap_or_default());
-        set("price-zone", text(&price["zone"]));
+    let first = price.rates.first();
+    let is_shown =
+        first.is_none_or(|first| Rate::off_peak(hours.as_deref(), first.kwh.clone()).as_ref() == Some(&price.rates));
+    if !is_shown || category != Category::Energy && price.kwh.is_some() {
+        rest.energy = Some(price);
+    } else if let Some(first) = first {
+        form.push("price-rates", number(first.kwh.as_text()));
+        form.push("hours", hours.as_text());
+        form.push("price-zone", price.zone.as_text());
     }
-    for fact in facts::of(category).iter().filter(|fact| !file["facts"][&fact.name].is_null()) {
-        let value = &file["facts"][&fact.name];
-        set(&format!("facts-{}", fact.name), if fact.of == Type::Decimal { number(value) } else { text(value) });
+    for fact in facts::of(category) {
+        let Some(value) = file.facts.get(&fact.name) else { continue };
+        let text = value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+        form.push(format!("facts-{}", fact.name), if fact.of == Type::Decimal { number(&text) } else { text });
     }
     let mut free = bounded(category).to_vec();
-    for criterion in list(&file["requires"]) {
-        let place = free.iter().position(|answer| criterion["answer"] == answer.as_str() && criterion["is"].is_null());
+    for criterion in file.requires {
+        let place = free.iter().position(|answer| criterion.answer == answer.as_str() && criterion.is.is_none());
         match place.map(|place| free.remove(place)) {
-            Some(answer) => (["min", "max"].into_iter().filter(|bound| !criterion[bound].is_null()))
-                .for_each(|bound| set(&bound_name(answer, bound), number(&criterion[bound]))),
-            None if criterion == adult() => set("adult", "yes".to_owned()),
+            Some(answer) => {
+                criterion.bounds().for_each(|(bound, text)| form.push(bound_name(answer, bound), number(text)));
+            }
+            None if criterion == adult() => form.push("adult", "yes"),
             None => rest.requires.push(criterion),
         }
     }
     for (name, selectors) in ask_form::offered() {
-        if selectors.iter().all(|selector| rest.asks.iter().any(|asked| asked == selector)) {
-            rest.asks.retain(|asked| selectors.iter().all(|selector| asked != selector));
-            set("asks", name);
+        if selectors.iter().all(|selector| rest.asks.contains(selector)) {
+            rest.asks.retain(|asked| !selectors.contains(asked));
+            form.push("asks", name);
         }
     }
-    (FormData::of(&Vec::from_iter(pairs.iter().map(|(name, value)| (name.as_str(), value.as_str())))), rest)
+    (form, rest)
 }
 
 #[cfg(test)]
@@ -171,6 +169,8 @@ mod tests {
         offer::{Defaults, from_value, write},
         time_text::now,
     };
+    use allod_messages::locale::Locale;
+    use serde_json::json;
 
     use super::*;
 
@@ -190,9 +190,11 @@ mod tests {
                     "asks": ["contact/me/name", "contact/me/city"],
                 });
                 let whole = |file: &Value| write(&from_value(file, now(), &Defaults::default()).unwrap());
-                let (sent, rest) = filled(&locale, Category::Energy, &whole(&written));
-                assert_eq!((rest.energy.is_none(), rest.asks.len(), rest.requires.len()), (is_shown, 1, 1));
-                assert_eq!(whole(&file(&locale, Category::Energy, &sent, &rest).unwrap()), whole(&written));
+                locale.sync_scope(|| {
+                    let (sent, rest) = filled(Category::Energy, serde_json::from_value(whole(&written)).unwrap());
+                    assert_eq!((rest.energy.is_none(), rest.asks.len(), rest.requires.len()), (is_shown, 1, 1));
+                    assert_eq!(whole(&file(Category::Energy, &sent, rest).unwrap().to_json()), whole(&written));
+                });
             }
         }
     }

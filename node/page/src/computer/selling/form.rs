@@ -2,6 +2,7 @@
 //!
 //! A control is named after its member of the offer's file, so that a refusal of the route finds its place.
 
+use allod_api::SellingJson;
 use allod_client::ClientError;
 use allod_formats::{offer::facts, time_text};
 use allod_messages::{
@@ -9,10 +10,18 @@ use allod_messages::{
     customers::{labels, purpose_name},
 };
 use allod_protocol::model::{limits::NAME_MAX_BYTES, market::Category, value::Type};
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 
 use super::draft::{Rest, bound_name, bounded};
-use crate::framework::{Choice, FormData, Locale, PageContext, PageError, ask_form, bdi};
+use crate::{
+    computer::offer_file::OfferFile,
+    framework::{
+        Choice, FormData, PageContext, PageError,
+        ask_form::{self, PURPOSES},
+        bdi,
+        parts::*,
+    },
+};
 
 /// How long the company may keep what it asks for.
 const KEEPS: [&str; 3] = ["30d", "1y", "3y"];
@@ -25,14 +34,14 @@ pub struct Wrong {
 }
 
 impl Wrong {
-    pub fn at(locale: &Locale, control: &str, id: &str) -> Self {
-        Self { control: control.to_owned(), said: locale.say(id) }
+    pub fn at(control: &str, id: &str) -> Self {
+        Self { control: control.to_owned(), said: say(id) }
     }
 
     /// Takes the control's own sentence, or else that of the fault.
-    pub fn of(locale: &Locale, control: &str, fault: &str) -> Self {
+    pub fn of(control: &str, fault: &str) -> Self {
         let ids = [control, fault].map(|end| format!("offers-wrong-{end}"));
-        Self::at(locale, control, ids.iter().find(|id| locale.has(id)).map_or("offers-wrong-other", String::as_str))
+        Self::at(control, ids.iter().find(|id| locale().has(id)).map_or("offers-wrong-other", String::as_str))
     }
 
     /// Words the route's refusal.
@@ -40,7 +49,7 @@ impl Wrong {
         match error {
             ClientError::Answered(error) if error.id == "node-bad-offer" => {
                 let member = error.fact("member").split('[').next().unwrap_or_default();
-                Ok(Self::of(&context.locale, &member.replace('.', "-"), error.fact("fault")))
+                Ok(Self::of(&member.replace('.', "-"), error.fact("fault")))
             }
             error => Ok(Self { control: String::new(), said: bdi(&context.refusal(error)?) }),
         }
@@ -49,7 +58,6 @@ impl Wrong {
 
 /// One showing of the form.
 pub struct Form<'f> {
-    pub locale: &'f Locale,
     pub category: Category,
     pub sent: &'f FormData,
     pub rest: &'f Rest,
@@ -65,9 +73,8 @@ impl Form<'_> {
     }
 
     pub fn controls(&self) -> Markup {
-        let locale = self.locale;
         html! {
-            @if !self.rest.is_empty() { p.note { (locale.say("offers-form-rest")) } }
+            @if !self.rest.is_empty() { p.note { (say("offers-form-rest")) } }
             div.part {
                 (self.line("name", "text"))
                 @if !self.is_quote { (self.line("areas", "text")) }
@@ -79,23 +86,22 @@ impl Form<'_> {
                 (self.drawer("offers-form-requires", "requires", self.requires()))
             }
             (self.line("valid", "date"))
-            p.soft { (locale.say("offers-form-terms")) }
+            (aside("offers-form-terms"))
         }
     }
 
     fn price(&self) -> Markup {
-        let locale = self.locale;
         html! {
             fieldset.part {
-                legend { (locale.say("offers-form-price")) }
-                p.soft { (locale.say("offers-form-price-how")) }
+                (legend("offers-form-price"))
+                (aside("offers-form-price-how"))
                 div.filters {
                     (self.line("price-once", "decimal")) (self.line("price-monthly", "decimal"))
                     (self.line("price-currency", "text"))
                 }
                 @if self.category == Category::Energy && self.rest.energy.is_none() {
                     div.filters { (self.line("price-kwh", "decimal")) (self.line("price-rates", "decimal")) }
-                    p.hint { (locale.say("offers-form-kwh-how")) }
+                    p.hint { (say("offers-form-kwh-how")) }
                     div.filters { (self.line("hours", "text")) (self.line("price-zone", "text")) }
                 }
             }
@@ -103,49 +109,45 @@ impl Form<'_> {
     }
 
     fn asks(&self) -> Markup {
-        let (locale, sent) = (self.locale, self.sent);
+        let is_ticked = |name: &str| self.sent.all("asks").contains(&name);
         let tick = |(name, selectors): &(String, Vec<String>)| {
-            let is_ticked = sent.all("asks").contains(&name.as_str());
-            let label = html! { (labels(locale, selectors).concat()) };
-            Choice::new("checkbox", "asks", &format!("asks-{name}"), name).checked(is_ticked).label(label)
+            let label = labels(&locale(), selectors).concat().render();
+            Choice::checkbox("asks", &format!("asks-{name}"), name).checked(is_ticked(name)).label(label)
         };
         let (answers, things): (Vec<_>, Vec<_>) =
             ask_form::offered().into_iter().partition(|(_, selectors)| selectors[0].starts_with("answer/"));
-        let purposes = ask_form::PURPOSES.into_iter();
-        let purposes = purposes.chain(sent.some("purpose").filter(|own| !ask_form::PURPOSES.contains(own)));
         html! {
             fieldset.part {
-                legend { (locale.say("offers-form-asks")) }
-                p.soft { (locale.say("offers-form-asks-how")) }
+                (legend("offers-form-asks"))
+                (aside("offers-form-asks-how"))
                 div.choices { @for thing in &things { (tick(thing)) } }
-                details open[answers.iter().any(|(name, _)| sent.all("asks").contains(&name.as_str()))] {
-                    summary { span { (locale.say("answers-asking")) } }
+                details open[answers.iter().any(|(name, _)| is_ticked(name))] {
+                    summary { span { (say("answers-asking")) } }
                     div.choices { @for answer in &answers { (tick(answer)) } }
                 }
                 div.filters {
-                    (self.select("purpose", locale.say("page-asking-purpose"),
-                        purposes.map(|purpose| (purpose, purpose_name(locale, purpose)))))
-                    (self.select("keeps", locale.say("page-asking-days"), self.spans()))
+                    (self.usual_or_own("purpose", "page-asking-purpose", &PURPOSES, |one| purpose_name(&locale(), one)))
+                    (self.usual_or_own("keeps", "page-asking-days", &KEEPS, span))
                 }
             }
         }
     }
 
-    fn spans(&self) -> impl Iterator<Item = (&str, String)> {
-        let all = KEEPS.into_iter().chain(self.sent.some("keeps").filter(|own| !KEEPS.contains(own)));
-        all.map(|typed| (typed, span(self.locale, typed)))
+    /// A list of the usual values, followed by the offer's own if that is another.
+    fn usual_or_own(&self, name: &str, label: impl Phrase, usual: &[&str], text: fn(&str) -> String) -> Markup {
+        let all = usual.iter().copied().chain(self.sent.some(name).filter(|own| !usual.contains(own)));
+        self.select(name, label, all.map(|value| (value, text(value))))
     }
 
     fn facts(&self) -> Markup {
-        let locale = self.locale;
         let answers = [("", "offers-not-stated"), ("true", "page-yes"), ("false", "page-no")];
         html! {
-            p.soft { (locale.say("offers-form-facts-how")) }
+            (aside("offers-form-facts-how"))
             @for fact in facts::of(self.category) {
-                @let (name, label) = (format!("facts-{}", fact.name), html! { (fact.label(locale.lang())) });
+                @let (name, label) = (format!("facts-{}", fact.name), html! { (fact.label(lang())) });
                 @match fact.of {
                     Type::Boolean => {
-                        (self.select(&name, label, answers.into_iter().map(|(value, id)| (value, locale.text(id)))))
+                        (self.select(&name, label, answers.into_iter().map(|(value, id)| (value, say_text(id)))))
                     }
                     Type::Text => (self.input(&name, "text", label)),
                     _ => (self.input(&name, "decimal", label)),
@@ -155,20 +157,19 @@ impl Form<'_> {
     }
 
     fn requires(&self) -> Markup {
-        let locale = self.locale;
         html! {
-            p.soft { (locale.say("offers-form-requires-how")) }
-            (Choice::new("checkbox", "adult", "adult", "yes").checked(self.sent.some("adult").is_some())
-                .label(locale.say("offers-form-adult")))
+            (aside("offers-form-requires-how"))
+            (Choice::checkbox("adult", "adult", "yes").checked(self.sent.has("adult"))
+                .label("offers-form-adult"))
             @for answer in bounded(self.category) {
                 fieldset.tight {
                     legend.label {
-                        (answers::label(locale.lang(), *answer)) " "
-                        span.hint { (locale.say(format!("offers-unit-{}", answers::key(*answer)))) }
+                        (answers::label(lang(), *answer)) " "
+                        span.hint { (say(format!("offers-unit-{}", answers::key(*answer)))) }
                     }
                     div.filters {
-                        (self.input(&bound_name(*answer, "min"), "decimal", locale.say("offers-form-min")))
-                        (self.input(&bound_name(*answer, "max"), "decimal", locale.say("offers-form-max")))
+                        (self.input(&bound_name(*answer, "min"), "decimal", "offers-form-min"))
+                        (self.input(&bound_name(*answer, "max"), "decimal", "offers-form-max"))
                     }
                 }
             }
@@ -183,26 +184,20 @@ impl Form<'_> {
         };
         let is_open = self.sent.filled("").iter().any(|(name, _)| is_its(name))
             || self.wrong.is_some_and(|wrong| is_its(&wrong.control));
-        html! { details open[is_open] { summary { span { (self.locale.say(title)) } } div.opened { (content) } } }
+        html! { details open[is_open] { summary { span { (say(title)) } } div.opened { (content) } } }
     }
 
     /// A control whose label and hint are named after it.
     fn line(&self, name: &str, kind: &str) -> Markup {
-        let (label, hint) = (format!("offers-form-{name}"), format!("offers-form-{name}-how"));
-        let hint = self.locale.has(&hint).then(|| self.locale.say(&hint));
-        self.input(
-            name,
-            kind,
-            html! { (self.locale.say(&label)) @if let Some(hint) = hint { " " span.hint { (hint) } } },
-        )
+        self.input(name, kind, label_with_hint(&format!("offers-form-{name}"), "how"))
     }
 
     /// `kind` is `text`, `date` or `decimal`.
-    fn input(&self, name: &str, kind: &str, label: Markup) -> Markup {
+    fn input(&self, name: &str, kind: &str, label: impl Phrase) -> Markup {
         let is_wrong = self.wrong.is_some_and(|wrong| wrong.control == name);
         html! {
             div.field {
-                label for=(name) { (label) }
+                label for=(name) { (label.markup()) }
                 input type=(if kind == "date" { kind } else { "text" }) id=(name) name=(name) autocomplete="off"
                     inputmode=[(kind == "decimal").then_some(kind)] value=(self.sent.one(name))
                     maxlength=[(name == "name").then_some(NAME_MAX_BYTES)] autofocus[is_wrong]
@@ -211,10 +206,10 @@ impl Form<'_> {
         }
     }
 
-    fn select<'v>(&self, name: &str, label: Markup, options: impl Iterator<Item = (&'v str, String)>) -> Markup {
+    fn select<'v>(&self, name: &str, label: impl Phrase, options: impl Iterator<Item = (&'v str, String)>) -> Markup {
         html! {
             div.field {
-                label for=(name) { (label) }
+                label for=(name) { (label.markup()) }
                 select id=(name) name=(name) {
                     @for (value, text) in options {
                         option value=(value) selected[self.sent.one(name) == value] { (text) }
@@ -226,22 +221,23 @@ impl Form<'_> {
 }
 
 /// A duration of a file, such as `30d`, in words.
-pub fn span(locale: &Locale, typed: &str) -> String {
+pub fn span(typed: &str) -> String {
     let Some(span) = time_text::parse_duration(typed) else { return typed.to_owned() };
     let units = [(365 * 86_400, "offers-years"), (86_400, "offers-days")];
     match units.into_iter().find(|(seconds, _)| span.as_secs().is_multiple_of(*seconds)) {
-        Some((seconds, id)) => locale.text(msg!(id, count = span.as_secs() / seconds)),
-        None => time_text::show_duration(span, locale.lang()),
+        Some((seconds, id)) => say_text(msg!(id, count = span.as_secs() / seconds)),
+        None => time_text::show_duration(span, lang()),
     }
 }
 
-/// A new form. The currency and the areas are those that the company used last.
-pub fn empty(locale: &Locale, name: &str, currency: &str, areas: &str) -> FormData {
-    let (zone, last_day) = (jiff::tz::TimeZone::system(), locale.day_ahead(30).to_string());
+/// A new form. The currency and the areas are those of the newest standing offer.
+pub fn empty(selling: &SellingJson, name: &str) -> FormData {
+    let last = selling.standing.last().map(OfferFile::of);
+    let (zone, last_day) = (jiff::tz::TimeZone::system(), locale().day_ahead(30).to_string());
     FormData::of(&[
         ("name", name),
-        ("areas", areas),
-        ("price-currency", currency),
+        ("areas", &last.as_ref().map(OfferFile::areas_text).unwrap_or_default()),
+        ("price-currency", last.as_ref().map_or("EUR", |last| &last.price.currency)),
         ("price-zone", zone.iana_name().unwrap_or_default()),
         ("purpose", "RequestedServiceProvision"),
         ("keeps", KEEPS[0]),

@@ -11,7 +11,7 @@ use maud::{Markup, html};
 use super::{WISHES, path};
 use crate::{
     computer::customers::link,
-    framework::{Item, Locale, Rank, Reader, bdi},
+    framework::{Item, Rank, Reader, parts::*},
 };
 
 /// A choice stays on Today for this long.
@@ -22,18 +22,18 @@ const OFFERS_READ: usize = 200;
 
 /// The news for the notifications.
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
-    Ok(waiting(&reader.locale, &reader.call(ShowSelling::new()).await?).into_iter().collect())
+    Ok(waiting(&reader.call(ShowSelling::new()).await?).into_iter().collect())
 }
 
-fn waiting(locale: &Locale, selling: &SellingJson) -> Option<Item> {
-    let (title, line) = (locale.text(msg!("offers-today-wishes", count = selling.unanswered)), "offers-today-how");
-    let item = Item::new(Rank::Waits, html! { (title) }, format!("{WISHES}?from=customers"), locale.say(line));
-    (selling.unanswered > 0).then(|| item.notice(title, locale.text(line)))
+fn waiting(selling: &SellingJson) -> Option<Item> {
+    let (title, line) = (say_text(msg!("offers-today-wishes", count = selling.unanswered)), "offers-today-how");
+    let item = Item::new(Rank::Waits, html! { (title) }, format!("{WISHES}?from=customers"), line);
+    (selling.unanswered > 0).then(|| item.notice(title, line))
 }
 
 /// What waits for the company, and a section with what does not: choices, and the wishes of strangers.
 pub async fn today(reader: &Reader) -> Result<(Option<Item>, Option<Markup>), ClientError> {
-    let (selling, locale) = (reader.call(ShowSelling::new()).await?, &reader.locale);
+    let selling = reader.call(ShowSelling::new()).await?;
     let newest = reader.items(ListOwnOffers::new().limit(OFFERS_READ)).await?;
     let offers = selling.standing.iter().chain(newest.iter().filter(|offer| offer.followers.is_none()));
     let mut choices = Vec::from_iter(offers.flat_map(|offer| offer.choices.iter().map(move |choice| (offer, choice))));
@@ -41,22 +41,22 @@ pub async fn today(reader: &Reader) -> Result<(Option<Item>, Option<Markup>), Cl
     choices.sort_by_key(|(_, choice)| Reverse(choice.at));
     let section = html! {
         section.part {
-            h2 { (locale.say("offers-place")) }
+            (subheading("offers-place"))
             @if selling.on_boards > 0 {
                 p {
                     a href={ (WISHES) "?from=markets" } {
-                        (locale.say(msg!("offers-today-markets", count = selling.on_boards)))
+                        (msg!("offers-today-markets", count = selling.on_boards))
                     }
                 }
             }
             ul.happened {
                 @for (offer, choice) in choices.iter().take(CHOICES_SHOWN) {
-                    @let chosen = html! { a href=(path(&offer.offer)) { (bdi(&offer.name)) } };
-                    @let said = msg!("offers-today-chosen", who = link(locale, &choice.who), offer = chosen);
-                    li { (when(locale, choice.at)) p { (locale.say(said)) } }
+                    @let chosen = name_link(path(&offer.offer), &offer.name);
+                    @let said = msg!("offers-today-chosen", who = link(&choice.who), offer = chosen);
+                    li { (when(&locale(), choice.at)) p { (said) } }
                 }
             }
         }
     };
-    Ok((waiting(locale, &selling), (selling.on_boards > 0 || !choices.is_empty()).then_some(section)))
+    Ok((waiting(&selling), (selling.on_boards > 0 || !choices.is_empty()).then_some(section)))
 }

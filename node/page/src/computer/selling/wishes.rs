@@ -6,110 +6,103 @@ use allod_api::{IntentJson, ListIntents, MakeQuote, OwnOfferJson, QuoteRequest, 
 use allod_client::ClientError;
 use allod_messages::{customers::name, selling as wording};
 use allod_protocol::model::market::Category;
-use axum::{http::StatusCode, response::IntoResponse};
-use maud::{Markup, html};
+use axum::response::Response;
+use maud::{Markup, Render, html};
 use serde_json::Value;
 
 use super::{
     WISHES, category_of,
-    draft::{self, BadHours, Rest},
+    draft::{self, Rest},
     fetch,
-    form::{Form, Wrong},
-    fresh, markets, path, places, selling,
+    form::{self, Form, Wrong},
+    markets, path, places, selling,
 };
 use crate::{
     computer::customers::link,
-    framework::{Choice, FormData, LINES, Locale, PageContext, PageError, PageResult, Tab, back, bdi, late},
+    framework::{
+        Choice, FormData, LINES, PageContext, PageError, PageResult, Select, Tab, bad_request_if, bdi, late, parts::*,
+    },
     terms,
 };
 
 const FILTERS: [&str; 3] = ["category", "area", "from"];
 
-fn here(wish: &str) -> String {
-    Url::new(WISHES).part(wish).as_str().to_owned()
+fn here(wish: &str) -> Url {
+    Url::new(WISHES).part(wish)
 }
 
 pub async fn list(context: PageContext, asked: FormData) -> PageResult {
-    let (selling, locale) = (selling(&context).await?, &context.locale);
+    let selling = selling(&context).await?;
     let filtered = FILTERS.iter().fold(Url::new(WISHES), |url, name| url.with_some(name, asked.some(name)));
     let [category, area, from] = FILTERS.map(|name| asked.some(name));
     let request = ListIntents::new().category(category).area(area).from(from).newest(true).offline(true);
-    let found = context.try_call(request.limit(LINES).after(asked.some("after"))).await;
-    let page = found.map_err(|error| context.refused(WISHES, &error))?;
-    let is_filtered = FILTERS.iter().any(|name| asked.some(name).is_some());
+    let page = context.call_or_back(request.limit(LINES).after(asked.some("after")), WISHES).await?;
+    let is_filtered = FILTERS.iter().any(|name| asked.has(name));
     let title = if is_filtered { "offers-wishes-found" } else { "offers-wishes-title" };
     let content = html! {
-        div.top { h1 { (locale.say(msg!(title, count = page.found))) } (places(locale, WISHES)) }
-        @for market in &page.behind { p.note { (locale.say(msg!("offers-behind", market))) } }
-        @if page.cut { p.note { (locale.say("offers-cut")) } }
-        @if page.found > 1 || is_filtered { (filters(locale, &asked)) }
-        ul.ledger { @for wish in &page.items { (row(locale, wish)) } }
+        div.top { h1 { (msg!(title, count = page.found)) } (places(WISHES)) }
+        @for market in &page.behind { p.note { (msg!("offers-behind", market)) } }
+        @if page.cut { p.note { (say("offers-cut")) } }
+        @if page.found > 1 || is_filtered { (filters(&asked)) }
+        (ledger(&page.items, row))
         @if let Some(next) = &page.next {
-            p { a rel="next" href=(filtered.with("after", next).as_str()) { (locale.say("page-more")) } }
+            p { a rel="next" href=(filtered.with("after", next).as_str()) { (say("page-more")) } }
         }
         section.part {
-            h2 { (locale.say("offers-wishes-whence")) }
-            p { (locale.say("offers-wishes-whence-how")) }
-            (markets(locale, &selling))
+            (subheading("offers-wishes-whence"))
+            (paragraph("offers-wishes-whence-how"))
+            (markets(&selling))
         }
     };
-    Ok(context.screen(Tab::Offers, &locale.text("offers-place-wishes"), &content))
+    Ok(context.screen(Tab::Offers, "offers-place-wishes", &content))
 }
 
-fn filters(locale: &Locale, asked: &FormData) -> Markup {
-    let select = |name: &str, options: Vec<(&str, String)>| {
-        html! {
-            div.field {
-                label for=(name) { (locale.say(format!("offers-filter-{name}"))) }
-                select id=(name) name=(name) {
-                    option value="" { (locale.say("offers-filter-any")) }
-                    @for (value, text) in options { option value=(value) selected[asked.one(name) == value] { (text) } }
-                }
-            }
-        }
+fn filters(asked: &FormData) -> Markup {
+    let select = |name| {
+        Select::new(name, say(format!("offers-filter-{name}")))
+            .option("", "offers-filter-any")
+            .selected(asked.one(name))
     };
-    let categories = Category::ALL.map(|one| (one.as_str(), wording::category(locale.lang(), one.as_str())));
-    let sources = ["customers", "markets"].map(|word| (word, locale.text(format!("offers-from-{word}"))));
+    let categories = Category::ALL.map(|one| (one.as_str(), wording::category(lang(), one.as_str()).render()));
+    let sources = ["customers", "markets"].map(|word| (word, say_text(format!("offers-from-{word}")).render()));
     html! {
         form.filters role="search" action=(WISHES) {
-            (select("from", sources.into())) (select("category", categories.into()))
+            (select("from").options(sources)) (select("category").options(categories))
             div.field {
-                label for="area" { (locale.say("offers-filter-area")) }
+                label for="area" { (say("offers-filter-area")) }
                 input #area type="text" name="area" maxlength="5" autocomplete="off" value=(asked.one("area"));
             }
-            button.second { (locale.say("customers-show")) }
+            (second_button("customers-show"))
         }
     }
 }
 
-fn title(locale: &Locale, wish: &IntentJson) -> Markup {
-    let category = wording::category(locale.lang(), &wish.category);
-    locale.say(msg!("offers-wish-title", category, area = &wish.area))
+fn title(wish: &IntentJson) -> Markup {
+    let category = wording::category(lang(), &wish.category);
+    say(msg!("offers-wish-title", category, area = &wish.area))
 }
 
-fn until(locale: &Locale, wish: &IntentJson) -> Markup {
+fn until(wish: &IntentJson) -> Markup {
     // It ends with its last day in UTC, which is the next day further east.
-    locale.say(msg!("page-until", day = locale.date(wish.until.0.before(Duration::from_secs(12 * 3_600)))))
+    say(msg!("page-until", day = locale().date(wish.until.0.before(Duration::from_secs(12 * 3_600)))))
 }
 
-fn row(locale: &Locale, wish: &IntentJson) -> Markup {
-    let told = Vec::from_iter(wording::tells(locale.lang(), wish).iter().map(|(_, value)| bdi(value)));
+fn row(wish: &IntentJson) -> Markup {
+    let told = Vec::from_iter(wording::tells(lang(), wish).into_iter().map(|(_, value)| value));
     html! {
-        li {
-            div.row {
-                h2.name { a href=(here(&wish.intent)) { (title(locale, wish)) } }
-                p.end.until { (until(locale, wish)) }
-            }
-            @if let Some(says) = &wish.says { p { q { (bdi(says)) } } }
-            @if !told.is_empty() { p { (locale.say(msg!("offers-wish-tells", answers = locale.list(&told)))) } }
-            p.soft {
-                @match &wish.who {
-                    Some(who) => (locale.say(msg!("offers-wish-of-customer", who = name(locale, who)))),
-                    None => (locale.say("offers-wish-of-stranger")),
-                }
-            }
-            @if !wish.quotes.is_empty() { p { span.best { (locale.say("offers-wish-answered")) } } }
+        div.row {
+            h2.name { (link_to(here(&wish.intent), title(wish))) }
+            p.end.until { (until(wish)) }
         }
+        @if let Some(says) = &wish.says { p { (quoted(says)) } }
+        @if !told.is_empty() { p { (msg!("offers-wish-tells", answers = all_names(told))) } }
+        p.soft {
+            @match &wish.who {
+                Some(who) => (msg!("offers-wish-of-customer", who = name(&locale(), who))),
+                None => (say("offers-wish-of-stranger")),
+            }
+        }
+        @if !wish.quotes.is_empty() { p { (succeeded("offers-wish-answered")) } }
     }
 }
 
@@ -121,7 +114,7 @@ async fn open(context: &PageContext, id: &str) -> Result<(IntentJson, Category),
             Ok((wish, category))
         }
         Err(ClientError::Answered(error)) if matches!(error.code.as_str(), "expired" | "not_found") => {
-            Err(context.tell(WISHES, late(context.locale.say("offers-wish-gone"))).into())
+            Err(context.tell(WISHES, late(say("offers-wish-gone"))).into())
         }
         Err(error) => Err(context.trouble(&error)),
     }
@@ -133,106 +126,95 @@ pub async fn one(context: PageContext, id: String) -> PageResult {
 
 /// The wish, and below it the ways to answer. `tried` is a form that was refused.
 async fn answering(context: &PageContext, id: &str, tried: Option<(&FormData, Wrong)>) -> PageResult {
-    let (selling, (wish, category), locale) = (selling(context).await?, open(context, id).await?, &context.locale);
-    let empty = fresh(locale, &selling, &locale.text("offers-plain-name"));
+    let (selling, (wish, category)) = (selling(context).await?, open(context, id).await?);
+    let empty = form::empty(&selling, &say_text("offers-plain-name"));
     let (sent, wrong) = tried.as_ref().map_or((&empty, None), |(sent, wrong)| (*sent, Some(wrong)));
-    let form = Form { locale, category, sent, rest: &Rest::default(), wrong, is_quote: true };
+    let form = Form { category, sent, rest: &Rest::default(), wrong, is_quote: true };
     let mut quotes = Vec::new();
     for quote in &wish.quotes {
         quotes.push(fetch(context, quote).await?);
     }
     let fitting = Vec::from_iter(selling.standing.iter().filter(|offer| category_of(offer) == category));
     let content = html! {
-        (back(WISHES, locale.say("offers-place-wishes")))
-        div.top data-still { h1 { (title(locale, &wish)) } p.until { (until(locale, &wish)) } }
+        (back(WISHES, "offers-place-wishes"))
+        div.top data-still { h1 { (title(&wish)) } p.until { (until(&wish)) } }
         (form.alert())
-        (details(locale, &wish))
+        (details(&wish))
         @if !quotes.is_empty() {
             section.part {
-                h2 { (locale.say("offers-wish-answered")) }
-                ul.ledger { @for quote in &quotes { (super::row(locale, quote)) } }
+                (subheading("offers-wish-answered"))
+                (ledger(&quotes, super::row))
             }
         }
         @if wish.quotes_left == Some(0) {
-            p.note { (locale.say("offers-wish-full")) }
+            p.note { (say("offers-wish-full")) }
         } @else {
             @if !fitting.is_empty() { (reusing(context, &wish, &fitting)) }
-            form.stack #answer method="post" action=(context.to(&here(&wish.intent))) {
-                h2 { (locale.say("offers-answer-title")) }
+            form.stack #answer method="post" action=(context.to(here(&wish.intent))) {
+                (subheading("offers-answer-title"))
                 (form.controls())
-                (terms_choice(locale, &wish, sent, "terms"))
+                (terms_choice(&wish, sent, "terms"))
                 div.part {
-                    @let how = if wish.who.is_some() { "offers-answer-how" } else { "offers-answer-market-how" };
-                    p { (locale.say(how)) }
-                    (locale.submit("offers-answer"))
+                    (paragraph(if wish.who.is_some() { "offers-answer-how" } else { "offers-answer-market-how" }))
+                    (submit("offers-answer"))
                 }
             }
         }
     };
-    let status = if wrong.is_some() { StatusCode::BAD_REQUEST } else { StatusCode::OK };
-    Ok((status, context.question(Tab::Offers, &locale.text("offers-place-wishes"), &content)).into_response())
+    Ok(bad_request_if(wrong.is_some(), context.question(Tab::Offers, "offers-place-wishes", &content)))
 }
 
 /// All that the wish holds.
-fn details(locale: &Locale, wish: &IntentJson) -> Markup {
+fn details(wish: &IntentJson) -> Markup {
     html! {
         div.part {
             dl.record {
-                div {
-                    dt { (locale.say("offers-column-from")) }
-                    @let customer = wish.who.as_ref().map(|who| link(locale, who));
-                    dd { (customer.unwrap_or_else(|| locale.say("offers-wish-of-stranger"))) }
-                }
-                @if let Some(says) = &wish.says {
-                    div { dt { (locale.say("offers-column-says")) } dd { q { (bdi(says)) } } }
-                }
-                @for (label, value) in wording::tells(locale.lang(), wish) {
-                    div { dt { (label) } dd { (bdi(&value)) } }
-                }
+                (detail("offers-column-from", wish.who.as_ref().map_or_else(|| say("offers-wish-of-stranger"), link)))
+                @if let Some(says) = &wish.says { (detail("offers-column-says", quoted(says))) }
+                @for (label, value) in wording::tells(lang(), wish) { (detail(label.render(), bdi(&value))) }
             }
-            @if !wish.tells.is_empty() { p.soft { (locale.say("offers-wish-unproven")) } }
+            @if !wish.tells.is_empty() { (aside("offers-wish-unproven")) }
         }
         @if let Some(accepts) = wish.accepts_terms {
             section.part {
-                h2 { (locale.say("offers-wish-terms")) }
-                (terms::numbered(locale, &wish.clauses))
-                p { (locale.say(if accepts { "offers-wish-terms-accepted" } else { "offers-wish-terms-open" })) }
+                (subheading("offers-wish-terms"))
+                (terms::numbered(&wish.clauses))
+                (paragraph(if accepts { "offers-wish-terms-accepted" } else { "offers-wish-terms-open" }))
             }
         }
     }
 }
 
-fn terms_choice(locale: &Locale, wish: &IntentJson, sent: &FormData, id: &str) -> Markup {
+fn terms_choice(wish: &IntentJson, sent: &FormData, id: &str) -> Markup {
     html! {
         @if wish.accepts_terms == Some(false) {
-            (Choice::new("checkbox", "terms", id, "yes").checked(sent.some("terms").is_some())
-                .label(locale.say("offers-take-terms")))
+            (Choice::checkbox("terms", id, "yes").checked(sent.has("terms"))
+                .label("offers-take-terms"))
         }
     }
 }
 
 fn reusing(context: &PageContext, wish: &IntentJson, fitting: &[&OwnOfferJson]) -> Markup {
-    let locale = &context.locale;
     html! {
-        form.part #reuse method="post" action=(context.to(&format!("{}/reuse", here(&wish.intent)))) {
+        form.part #reuse method="post" action=(context.to(here(&wish.intent).word("reuse"))) {
             fieldset {
-                legend { (locale.say("offers-reuse-title")) }
+                (legend("offers-reuse-title"))
                 @for offer in fitting {
-                    (Choice::new("radio", "offer", &offer.offer, &offer.offer).required(true)
-                        .titled(bdi(&offer.name), html! { (wording::price(locale.lang(), &offer.file)) }))
+                    (Choice::radio("offer", &offer.offer, &offer.offer).required(true)
+                        .titled(bdi(&offer.name), html! { (wording::price(lang(), &offer.file)) }))
                 }
             }
-            (terms_choice(locale, wish, &FormData::default(), "reused-terms"))
-            div.actions { button.second { (locale.say("offers-reuse")) } }
+            (terms_choice(wish, &FormData::default(), "reused-terms"))
+            (second_submit("offers-reuse"))
         }
     }
 }
 
 pub async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {
     let (_, category) = open(&context, &id).await?;
-    let wrong = match draft::file(&context.locale, category, &sent, &Rest::default()) {
-        Err(BadHours) => Wrong::of(&context.locale, "hours", ""),
-        Ok(file) => match send(&context, &id, file, &sent).await {
+    let wrong = match draft::file(category, &sent, Rest::default()) {
+        None => Wrong::of("hours", ""),
+        Some(file) => match send(&context, &id, file.to_json(), &sent).await {
             Ok(done) => return Ok(done),
             Err(error) => Wrong::refused(&context, &error)?,
         },
@@ -242,16 +224,11 @@ pub async fn answer(context: PageContext, id: String, sent: FormData) -> PageRes
 
 pub async fn reuse(context: PageContext, id: String, sent: FormData) -> PageResult {
     let offer = fetch(&context, sent.one("offer")).await?;
-    send(&context, &id, offer.file, &sent).await.map_err(|error| context.refused(&here(&id), &error))
+    send(&context, &id, offer.file, &sent).await.map_err(|error| context.refused(here(&id), &error))
 }
 
-async fn send(
-    context: &PageContext,
-    id: &str,
-    file: Value,
-    sent: &FormData,
-) -> Result<axum::response::Response, ClientError> {
-    let body = QuoteRequest { file: Some(file), takes_terms: sent.some("terms").is_some(), ..QuoteRequest::default() };
+async fn send(context: &PageContext, id: &str, file: Value, sent: &FormData) -> Result<Response, ClientError> {
+    let body = QuoteRequest { file: Some(file), takes_terms: sent.has("terms"), ..QuoteRequest::default() };
     let quote = context.try_call(MakeQuote::new(id, body)).await?;
-    Ok(context.done(&path(&quote.offer), context.locale.say("offers-saved")))
+    Ok(context.done(path(&quote.offer), "offers-saved"))
 }

@@ -3,11 +3,8 @@
 use std::collections::BTreeMap;
 
 use allod_api::{ID_PREFIX, PaidJson, PayeeGuessJson};
-use allod_app::server::{Api, input::record_path, rows::fingerprint};
-use allod_core::{
-    failure::Failure,
-    finance::corrections::{Change, Correction, Corrections, Said},
-};
+use allod_app::server::{Api, Reply, input::record_path, rows::fingerprint};
+use allod_core::finance::corrections::{Change, Correction, Corrections, Said};
 use allod_formats::import::{
     mail::{Sender, key},
     record_name,
@@ -187,12 +184,7 @@ impl Entry {
     }
 
     /// Writes what the person typed to `typed`, or else to a new record. This lists a removed company again.
-    pub async fn write(
-        &self,
-        api: &Api,
-        typed: Option<&StoredRecord>,
-        mut fields: Vec<(&str, Value)>,
-    ) -> Result<(), Failure> {
+    pub async fn write(&self, api: &Api, typed: Option<&StoredRecord>, mut fields: Vec<(&str, Value)>) -> Reply<()> {
         for removal in self.corrections.iter().filter(|one| one.change == Change::NoCompany) {
             undo(api, removal).await?;
         }
@@ -213,7 +205,7 @@ impl Entry {
     }
 
     /// Removes what the person typed about it, and its corrections.
-    pub async fn forget(&self, api: &Api) -> Result<(), Failure> {
+    pub async fn forget(&self, api: &Api) -> Reply<()> {
         for typed in &self.typed {
             remove(api, typed.path.clone()).await?;
         }
@@ -225,11 +217,11 @@ impl Entry {
 }
 
 /// Undoes a correction by removing its record.
-pub async fn undo(api: &Api, correction: &Correction) -> Result<(), Failure> {
+pub async fn undo(api: &Api, correction: &Correction) -> Reply<()> {
     remove(api, record_path(&format!("company/{}", correction.id))?).await
 }
 
-fn record(name: &str, ending: &str) -> Result<RecordPath, Failure> {
+fn record(name: &str, ending: &str) -> Reply<RecordPath> {
     let (mut id, key) = (record_name(name), key(name));
     // A long name is cut short in an id, and another one may begin the same way.
     if self::key(&id) != key {

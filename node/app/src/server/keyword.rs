@@ -1,0 +1,49 @@
+//! The keywords of JSON Schema that the OpenAPI document adds to the derived schemas.
+
+use serde::Serialize;
+use serde_json::{Value, json};
+
+/// One member of a schema.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum Keyword {
+    #[serde(rename = "$ref")]
+    Ref(String),
+    Type(&'static str),
+    Description(&'static str),
+    Format(&'static str),
+    Const(Value),
+    Enum(Vec<&'static str>),
+    Minimum(u64),
+    Maximum(u64),
+    MinLength(usize),
+    MaxLength(usize),
+    Pattern(String),
+    Items(Value),
+    MinItems(usize),
+    MaxItems(usize),
+    UniqueItems(bool),
+    Required(Vec<&'static str>),
+    Properties(Value),
+    AdditionalProperties(bool),
+    Not(Value),
+    AllOf(Vec<Value>),
+    AnyOf(Vec<Value>),
+    OneOf(Vec<Value>),
+}
+
+/// The schema that has these keywords.
+pub fn schema_of(keywords: impl IntoIterator<Item = Keyword>) -> Value {
+    let mut schema = Value::Null;
+    extend(&mut schema, keywords);
+    schema
+}
+
+/// Adds keywords to a schema, and replaces those that it has.
+pub fn extend(schema: &mut Value, keywords: impl IntoIterator<Item = Keyword>) {
+    for keyword in keywords {
+        if let Value::Object(member) = json!(keyword) {
+            member.into_iter().for_each(|(name, value)| schema[name] = value);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+//! The fields and the calls that all forms for a new letter share.
+
+use allod_api::{
+    AddLetterStep, FieldJson, RequestJson, RequestState, RightWord, ShowRight, StepKind, Who, WriteLetter,
+};
+use allod_client::ClientError;
+use maud::{Markup, html};
+
+use super::hinted_label;
+use crate::framework::{Choice, Field, FormData, PageContext, own_detail, parts::*};
+
+/// The email address and the postal address to fill in. A guess is left out, because submitting would confirm it.
+pub fn addresses<'a>(chosen: &'a FormData, company: &'a Who, is_confirmed: bool) -> [&'a str; 2] {
+    [("email", &company.email), ("address", &company.address)]
+        .map(|(name, noted)| chosen.some(name).or(noted.as_deref().filter(|_| is_confirmed)).unwrap_or_default())
+}
+
+/// Asks for the user's name, unless it is known.
+pub fn own_name(chosen: &FormData, card: &[FieldJson]) -> Markup {
+    html! {
+        @if own_detail(card, "name").is_empty() {
+            (Field { complete: "name", ..Field::text("name", "letter-your-name", chosen.one("name")) })
+        }
+    }
+}
+
+fn chosen_lang(sent: &FormData) -> &str {
+    sent.some("lang").unwrap_or(lang().as_str())
+}
+
+pub fn language(chosen: &FormData) -> Markup {
+    html! {
+        div.field {
+            label for="lang" { (say("letter-language")) }
+            select #lang name="lang" {
+                @for (tag, name) in [("en", "English"), ("fr", "Français")] {
+                    option value=(tag) lang=(tag) selected[tag == chosen_lang(chosen)] { (name) }
+                }
+            }
+        }
+    }
+}
+
+/// Offers to put the user's postal address on the letter.
+pub fn return_address(chosen: &FormData, card: &[FieldJson]) -> Markup {
+    let is_wanted = chosen.some("return").is_some();
+    html! {
+        @if card.iter().any(|field| field.path == "contact/me/street") {
+            (Choice::checkbox("return", "return", "yes")
+                .checked(is_wanted)
+                .label(hinted_label("letter-return")))
+        } @else if is_wanted {
+            p { (say("letter-no-address")) " " (link_to("/data/contact/me", "page-place-data")) }
+        }
+    }
+}
+
+/// A letter with what the form says about its language and its return address.
+pub fn new_letter(who: &str, right: RightWord, sent: &FormData) -> WriteLetter {
+    WriteLetter::new(who, right).lang(chosen_lang(sent)).return_address(sent.some("return").is_some())
+}
+
+/// Closes the draft that a new letter replaces. A letter that went out meanwhile stays.
+pub async fn drop_draft(context: &PageContext, draft: &str) -> Result<(), ClientError> {
+    if find_draft(context, draft).await?.is_some_and(|former| former.state == RequestState::Draft) {
+        context.try_call(AddLetterStep::new(draft, StepKind::Withdrawn)).await?;
+    }
+    Ok(())
+}
+
+pub async fn find_draft(context: &PageContext, draft: &str) -> Result<Option<RequestJson>, ClientError> {
+    if draft.is_empty() { Ok(None) } else { context.try_call_or_none(ShowRight::new(draft)).await }
+}
+
+/// Whether the form is for this right.
+pub fn is_for(sent: &FormData, right: RightWord) -> bool {
+    sent.one("right") == right.word()
+}

@@ -1,0 +1,278 @@
+//! The small parts that screens are made of, in the [`locale`] of the request. Each screen imports all of them.
+//!
+//! A `msg!` renders itself. A part takes a [`Phrase`] wherever it shows a sentence.
+
+pub use allod_messages::locale::locale;
+use allod_messages::{Lang, Message, locale::bdi};
+use maud::{Markup, Render, html};
+
+/// A message, the id of one without arguments, or finished markup.
+///
+/// An id is `'static`, so that nothing which a user or a peer wrote can be taken for one.
+pub trait Phrase {
+    fn markup(self) -> Markup;
+}
+
+impl Phrase for &'static str {
+    fn markup(self) -> Markup {
+        say(self)
+    }
+}
+
+impl Phrase for Message {
+    fn markup(self) -> Markup {
+        say(self)
+    }
+}
+
+impl Phrase for Markup {
+    fn markup(self) -> Markup {
+        self
+    }
+}
+
+/// A window's title: a message, the id of one without arguments, or finished text in a `String`.
+pub trait Title {
+    fn text(self) -> String;
+}
+
+impl Title for &'static str {
+    fn text(self) -> String {
+        say_text(self)
+    }
+}
+
+impl Title for Message {
+    fn text(self) -> String {
+        say_text(self)
+    }
+}
+
+impl Title for String {
+    fn text(self) -> String {
+        self
+    }
+}
+
+impl Title for &String {
+    fn text(self) -> String {
+        self.clone()
+    }
+}
+
+pub fn say(message: impl Into<Message>) -> Markup {
+    locale().say(message)
+}
+
+/// A message as plain text, for an attribute or a notification.
+pub fn say_text(message: impl Into<Message>) -> String {
+    locale().text(message)
+}
+
+/// A sentence about one company.
+pub fn say_about(id: &str, peer: &str) -> Markup {
+    say(msg!(id, peer))
+}
+
+pub fn paragraph(text: impl Phrase) -> Markup {
+    html! { p { (text.markup()) } }
+}
+
+/// A paragraph of less importance.
+pub fn aside(text: impl Phrase) -> Markup {
+    html! { p.soft { (text.markup()) } }
+}
+
+/// A screen's title.
+pub fn headline(title: impl Phrase) -> Markup {
+    html! { div.top { h1 { (title.markup()) } } }
+}
+
+/// A screen's title, with a leading sentence below it.
+pub fn heading(title: impl Phrase, lead: impl Phrase) -> Markup {
+    html! { div.top { h1 { (title.markup()) } (lead_line(lead)) } }
+}
+
+/// The leading sentence below a screen's title.
+pub fn lead_line(text: impl Phrase) -> Markup {
+    html! { p.lead { (text.markup()) } }
+}
+
+/// The title of a section.
+pub fn subheading(text: impl Phrase) -> Markup {
+    html! { h2 { (text.markup()) } }
+}
+
+/// The line that unfolds a `details`.
+pub fn summary_line(text: impl Phrase) -> Markup {
+    html! { summary { (text.markup()) } }
+}
+
+/// An item of a `ul.terms`, which lists what an action will do.
+pub fn term_item(text: impl Phrase) -> Markup {
+    html! { li { span { (text.markup()) } } }
+}
+
+/// A sentence that says what succeeded.
+pub fn succeeded(text: impl Phrase) -> Markup {
+    html! { span.best { (text.markup()) } }
+}
+
+/// A note with a title, such as a warning above a form's button.
+pub fn note(title: impl Phrase, text: impl Phrase) -> Markup {
+    html! { section.note { (subheading(title)) (paragraph(text)) } }
+}
+
+/// A note of one paragraph, without a title.
+pub fn remark(text: impl Phrase) -> Markup {
+    html! { div.note { (paragraph(text)) } }
+}
+
+pub fn link_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+    html! { a href=(path.as_ref()) { (text.markup()) } }
+}
+
+/// A link in a paragraph of its own.
+pub fn link_line(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+    html! { p { (link_to(path, text)) } }
+}
+
+/// A link that looks like a screen's main button.
+pub fn button_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+    html! { a.button href=(path.as_ref()) { (text.markup()) } }
+}
+
+pub fn second_button_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+    html! { a.button.second href=(path.as_ref()) { (text.markup()) } }
+}
+
+/// A row of actions with only this link, which looks like the main button.
+pub fn action_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+    html! { div.actions { (button_to(path, text)) } }
+}
+
+/// The same for an action of less importance.
+pub fn second_action_to(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+    html! { div.actions { (second_button_to(path, text)) } }
+}
+
+/// The link back to the previous screen.
+pub fn back(path: impl AsRef<str>, name: impl Phrase) -> Markup {
+    html! { a.back href=(path.as_ref()) { (name.markup()) } }
+}
+
+/// A list with one line for each item.
+pub fn ledger<T>(items: impl IntoIterator<Item = T>, mut line: impl FnMut(T) -> Markup) -> Markup {
+    html! { ul.ledger { @for item in items { li { (line(item)) } } } }
+}
+
+/// A row of a `dl.record`.
+pub fn detail(label: impl Phrase, value: impl Render) -> Markup {
+    html! { div { dt { (label.markup()) } dd { (value) } } }
+}
+
+/// The text of a field's label, with a hint after it.
+pub fn hinted(label: impl Phrase, hint: impl Phrase) -> Markup {
+    html! { (label.markup()) " " span.hint { (hint.markup()) } }
+}
+
+pub fn hidden_field(name: &str, value: impl Render) -> Markup {
+    html! { input type="hidden" name=(name) value=(value); }
+}
+
+/// A form's only button.
+pub fn submit(button: impl Phrase) -> Markup {
+    html! { div.actions { button { (button.markup()) } } }
+}
+
+/// A form's button, beside a link that leaves the form.
+pub fn submit_or(button: impl Phrase, path: impl AsRef<str>, leave: impl Phrase) -> Markup {
+    html! { div.actions { button { (button.markup()) } (link_to(path, leave)) } }
+}
+
+pub fn bold(text: impl Phrase) -> Markup {
+    html! { b { (text.markup()) } }
+}
+
+/// Words of less importance within a line.
+pub fn soft(text: impl Phrase) -> Markup {
+    html! { span.soft { (text.markup()) } }
+}
+
+pub fn legend(text: impl Phrase) -> Markup {
+    html! { legend { (text.markup()) } }
+}
+
+/// Content that is hidden until its summary is clicked.
+pub fn folded(summary: impl Phrase, content: impl Render) -> Markup {
+    html! { details { (summary_line(summary)) div.opened { (content) } } }
+}
+
+/// A link whose text is a name that somebody wrote.
+pub fn name_link(path: impl AsRef<str>, name: &str) -> Markup {
+    link_to(path, bdi(name))
+}
+
+/// Lists names in a sentence. A long list ends with the number of the others.
+pub fn some_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Markup {
+    locale().some_of(&names.into_iter().map(|name| bdi(name.as_ref())).collect::<Vec<_>>())
+}
+
+/// The text of a control that repeats in a list, with its subject for screen readers.
+pub fn with_unseen(text: impl Phrase, subject: impl Render) -> Markup {
+    html! { (text.markup()) span.unseen { " " (subject) } }
+}
+
+/// A small paragraph that explains what stands above it.
+pub fn footnote(text: impl Phrase) -> Markup {
+    html! { p.soft.small { (text.markup()) } }
+}
+
+/// A link in a navigation, which may lead to the screen that shows it.
+pub fn nav_link(path: impl AsRef<str>, is_current: bool, text: impl Render) -> Markup {
+    html! { a href=(path.as_ref()) aria-current=[is_current.then_some("page")] { (text) } }
+}
+
+pub fn second_button(text: impl Phrase) -> Markup {
+    html! { button.second { (text.markup()) } }
+}
+
+/// A form's only button, for an action of less importance.
+pub fn second_submit(button: impl Phrase) -> Markup {
+    html! { div.actions { (second_button(button)) } }
+}
+
+/// A button of less importance that adds a field to what its form sends.
+pub fn value_button(name: &str, value: &str, text: impl Phrase) -> Markup {
+    html! { button.second name=(name) value=(value) { (text.markup()) } }
+}
+
+/// The language of the request.
+pub fn lang() -> Lang {
+    locale().lang()
+}
+
+/// Lists names in a sentence, however many they are.
+pub fn all_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Markup {
+    locale().list(&Vec::from_iter(names.into_iter().map(|name| bdi(name.as_ref()))))
+}
+
+/// Somebody's own words, in quotation marks.
+pub fn quoted(words: &str) -> Markup {
+    html! { q { (bdi(words)) } }
+}
+
+pub fn bold_line(text: impl Phrase) -> Markup {
+    paragraph(bold(text))
+}
+
+/// A paragraph that says what failed or is overdue.
+pub fn late_line(text: impl Phrase) -> Markup {
+    html! { p.late { (text.markup()) } }
+}
+
+/// The message `id` as a field's label. Its hint is the message `id-ending`, if there is one.
+pub fn label_with_hint(id: &str, ending: &str) -> Markup {
+    let hint = format!("{id}-{ending}");
+    if locale().has(&hint) { hinted(say(id), say(hint)) } else { say(id) }
+}
