@@ -55,13 +55,13 @@ use boxes::Review;
 use census::Census;
 use first_word::FirstWord;
 use former_homes::Probes;
-use links::wants_contact;
 use moving::Search;
 use rand_core::CryptoRng;
 use sync::Heard;
 use waits::Waits;
 
 use crate::{
+    dispatch::cases::wants_contact,
     engine::blame::Blame,
     exchanges::rekey,
     link::{
@@ -93,9 +93,9 @@ use crate::{
         effect::{Channel, Effect, Message, Serves},
         event::Event,
         job::{Job, ResealStage},
-        store::{Batch, StoreFault, View},
+        store::{Batch, StoreResult, View},
         table::Key,
-        tx::{RecordChange, StepError, Tx},
+        tx::{RecordChange, StepError, StepResult, Tx},
     },
     wire::hint::MAILBOXES,
 };
@@ -213,7 +213,7 @@ impl Engine {
         settings: Settings,
         now: Now,
         rng: &mut dyn CryptoRng,
-    ) -> Result<(Self, Step), StoreFault> {
+    ) -> StoreResult<(Self, Step)> {
         let dialler = Dialler::of(settings.kind, now.running);
         let live = Live {
             sessions: Sessions::new(settings.kind),
@@ -266,14 +266,8 @@ impl Engine {
     /// Handles one event. A refusal or a misbehaving peer yields a step without writes.
     ///
     /// # Errors
-    /// [`StoreFault`] if the store fails or is damaged. The driver must report it and stop.
-    pub fn handle(
-        &mut self,
-        event: Event,
-        now: Now,
-        rng: &mut dyn CryptoRng,
-        view: &dyn View,
-    ) -> Result<Step, StoreFault> {
+    /// `StoreFault` if the store fails or is damaged. The driver must report it and stop.
+    pub fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> StoreResult<Step> {
         if matches!(event, Event::Tick | Event::VaultReplaced)
             && let Some(step) = self.rotate(&event, now, rng, view)?
         {
@@ -310,7 +304,7 @@ impl Engine {
         now: Now,
         rng: &mut dyn CryptoRng,
         view: &dyn View,
-    ) -> Result<Option<Vec<u8>>, StoreFault> {
+    ) -> StoreResult<Option<Vec<u8>>> {
         let mut tx = Tx::new(view, &self.vault, rng, now);
         let (session, answers, outbound_id) = match message {
             Message::Bytes(bytes) => return Ok(Some(bytes)),
@@ -359,7 +353,7 @@ impl Engine {
         now: Now,
         rng: &mut dyn CryptoRng,
         view: &dyn View,
-    ) -> Result<Option<Step>, StoreFault> {
+    ) -> StoreResult<Option<Step>> {
         if self.live.rotation == Rotation::Replacing {
             if matches!(event, Event::VaultReplaced) {
                 self.live.rotation = Rotation::Idle;
@@ -389,7 +383,7 @@ impl Engine {
 
 impl Live {
     /// Resumes the work of an earlier run. A vendor's waiting peers are read later, by the dialler.
-    fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn take_up(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         crate::operations::migrate_ids::older_home(tx)?;
         crate::sharing::gift::acceptance::older_home(tx)?;
         crate::record::packing::older_home(tx)?;
@@ -416,7 +410,7 @@ impl Live {
         Ok(self.pairings.take_up(tx)?)
     }
 
-    fn on(&mut self, event: Event, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn on(&mut self, event: Event, tx: &mut Tx<'_>) -> StepResult<()> {
         match event {
             Event::Command { ticket, command } => self.command(tx, ticket, command),
             Event::Tick => self.tick(tx),
@@ -425,7 +419,7 @@ impl Live {
                 Ok(())
             }
             Event::NetworkChanged => {
-                self.dialler.hurry_all(tx.now.running, &mut *tx.rng);
+                self.dialler.hurry_all(tx.now.running, tx.rng);
                 self.keeper.plan_all(tx.now.running);
                 Ok(())
             }
@@ -487,7 +481,7 @@ impl Live {
         OutboundId(self.next_outbound_id)
     }
 
-    fn write_uses(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn write_uses(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.uses.write(tx)? {
             if self.sessions.takes_report(id)
                 && let Some(relationship) = Relationship::find(tx, id)?
@@ -511,7 +505,7 @@ impl Live {
     }
 
     /// Ends a step. It sends new entries to connected peers, and dials the others and publishes hints for them.
-    fn follow_up(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn follow_up(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.read_notes(tx)?;
         for id in tx.take_erased() {
             self.sessions.drop_peer(id);
@@ -537,6 +531,7 @@ impl Live {
                 if session.link.is_through_market() {
                     self.keeper.plan(id, tx.now.running + REST);
                 }
+                self.wait_for_vendor(tx, id)?;
                 continue;
             }
             let Some(mut relationship) = Relationship::find(tx, id)? else { continue };

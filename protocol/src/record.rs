@@ -31,9 +31,9 @@ use crate::{
     peer::about::{self, AmongRow, is_companys},
     step::{
         command::{ExportedRecord, FieldView, Listing, Page, RecordView, Removed, Written},
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -114,7 +114,7 @@ pub struct Present {
 }
 
 /// The counts of the store.
-pub fn counts(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
+pub fn counts(tx: &Tx<'_>) -> StoreResult<Counts> {
     Ok(tx.get(&Key::meta("counts"))?.unwrap_or_default())
 }
 
@@ -123,23 +123,23 @@ fn key_of(tx: &Tx<'_>, record: &RecordPath) -> (Key, [u8; 16]) {
     (Key::record(tx.kind_tag(&record.kind), tag), tag)
 }
 
-pub(crate) fn row_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<RecordRow>, StoreFault> {
+pub(crate) fn row_of(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<RecordRow>> {
     tx.packed(&key_of(tx, record).0)
 }
 
 /// Whether no record had this tag when the step began, and none has it now.
-pub(crate) fn is_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> Result<bool, StoreFault> {
+pub(crate) fn is_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> StoreResult<bool> {
     let was_removed = tx.had_rows(Table::Tombstones)? && tx.has(&Key::tombstone(tag))?;
     Ok(!was_removed && !tx.has_packed::<RecordRow>(&Key::record(kind, tag))?)
 }
 
-fn existing(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordRow, StepError> {
+fn existing(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordRow> {
     Ok(row_of(tx, record)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?)
 }
 
 /// Notes that a record stops being about a peer. Its versions up to here were about that peer, except those just
 /// `written`.
-pub(crate) fn changes_hands(tx: &mut Tx<'_>, record: &RecordPath, written: &[Written]) -> Result<(), StoreFault> {
+pub(crate) fn changes_hands(tx: &mut Tx<'_>, record: &RecordPath, written: &[Written]) -> StoreResult<()> {
     let Some(row) = row_of(tx, record)? else { return Ok(()) };
     let new = written.iter().filter(|one| !one.unchanged && one.path.record == *record);
     let last_version = new.map(|one| one.version.saturating_sub(1)).min().unwrap_or(row.last_version);
@@ -149,12 +149,12 @@ pub(crate) fn changes_hands(tx: &mut Tx<'_>, record: &RecordPath, written: &[Wri
 }
 
 /// The last version from before a record changed hands, or 0.
-pub(crate) fn last_about_another(tx: &Tx<'_>, record: &RecordPath) -> Result<u64, StoreFault> {
+pub(crate) fn last_about_another(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<u64> {
     let row: Option<GraveRow> = tx.get(&Key::last_about_another(tx.record_tag(record)))?;
     Ok(row.map_or(0, |row| row.last_version))
 }
 
-pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<Value, StoreFault> {
+pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<Value> {
     match &field.value {
         Kept::Here(value) => Ok(value.clone()),
         Kept::Apart => {
@@ -166,7 +166,7 @@ pub(crate) fn load(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<Va
 
 /// A field's current value, if there is one. The built-in field `id` holds the record's id, at [`ID_VERSION`]. A
 /// computed answer has the value that left last.
-pub fn present(tx: &Tx<'_>, path: &FieldPath) -> Result<Option<Present>, StoreFault> {
+pub fn present(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Option<Present>> {
     if let Some(answer) = ComputedAnswer::at(path) {
         return answers::newest(tx, answer, |_, _| true);
     }
@@ -174,7 +174,7 @@ pub fn present(tx: &Tx<'_>, path: &FieldPath) -> Result<Option<Present>, StoreFa
     present_in(tx, &row, &path.field)
 }
 
-pub(crate) fn present_in(tx: &Tx<'_>, row: &RecordRow, field: &FieldName) -> Result<Option<Present>, StoreFault> {
+pub(crate) fn present_in(tx: &Tx<'_>, row: &RecordRow, field: &FieldName) -> StoreResult<Option<Present>> {
     if field.is_id() {
         let at = row.fields.iter().map(|field| field.at).min().unwrap_or_default();
         return Ok(Some(Present { value: Value::text(row.id.as_str()), version: ID_VERSION, at }));
@@ -187,7 +187,7 @@ pub(crate) fn present_in(tx: &Tx<'_>, row: &RecordRow, field: &FieldName) -> Res
 }
 
 /// A field as it was at one version, unless it was removed since.
-pub(crate) fn at_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> Result<Option<Present>, StoreFault> {
+pub(crate) fn at_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> StoreResult<Option<Present>> {
     if let Some(answer) = ComputedAnswer::at(path) {
         return answers::newest(tx, answer, |_, its| its == version);
     }
@@ -198,17 +198,17 @@ pub(crate) fn at_version(tx: &Tx<'_>, path: &FieldPath, version: u64) -> Result<
     }
 }
 
-fn view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> Result<FieldView, StoreFault> {
+fn view(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<FieldView> {
     Ok(FieldView::new(path.to_string(), load(tx, path, field)?, field.version, field.at, field.source.clone()))
 }
 
 /// One field of ours.
-pub fn field(tx: &Tx<'_>, path: &FieldPath) -> Result<FieldView, StepError> {
+pub fn field(tx: &Tx<'_>, path: &FieldPath) -> StepResult<FieldView> {
     let row = existing(tx, &path.record)?;
     field_of(tx, &row, path)?.ok_or_else(|| no_field(&row, path).into())
 }
 
-fn field_of(tx: &Tx<'_>, row: &RecordRow, path: &FieldPath) -> Result<Option<FieldView>, StoreFault> {
+fn field_of(tx: &Tx<'_>, row: &RecordRow, path: &FieldPath) -> StoreResult<Option<FieldView>> {
     let about = about::named(tx, &path.record)?;
     if path.field.is_id()
         && let Some(present) = present_in(tx, row, &path.field)?
@@ -227,7 +227,7 @@ fn no_field(row: &RecordRow, path: &FieldPath) -> Refusal {
 }
 
 /// All fields of one record of ours.
-pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldView>, StepError> {
+pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<FieldView>> {
     let row = existing(tx, record)?;
     let about = about::named(tx, record)?;
     let mut views = Vec::with_capacity(row.fields.len());
@@ -239,19 +239,19 @@ pub fn fields(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldView>, StepEr
 }
 
 /// A page of our records, of one kind or of all. The cursor is a record's path.
-pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<RecordView>, StepError> {
+pub fn list(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Listing<RecordView>> {
     let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
     let items = rows.iter().map(|row| record_view(tx, row)).collect::<Result<_, _>>()?;
     Ok(Listing { items, next })
 }
 
 /// What `list` shows of one record.
-pub fn one(tx: &Tx<'_>, record: &RecordPath) -> Result<RecordView, StepError> {
+pub fn one(tx: &Tx<'_>, record: &RecordPath) -> StepResult<RecordView> {
     let row = existing(tx, record)?;
     Ok(record_view(tx, &row)?)
 }
 
-fn record_view(tx: &Tx<'_>, row: &RecordRow) -> Result<RecordView, StoreFault> {
+fn record_view(tx: &Tx<'_>, row: &RecordRow) -> StoreResult<RecordView> {
     let record = row.path();
     Ok(RecordView {
         id: record.to_string(),
@@ -263,7 +263,7 @@ fn record_view(tx: &Tx<'_>, row: &RecordRow) -> Result<RecordView, StoreFault> {
 }
 
 /// One row more than the page holds, so that the caller sees whether there is a next one.
-pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Vec<RecordRow>, StepError> {
+pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Vec<RecordRow>> {
     let after = match &page.after {
         Some(cursor) => {
             let record: RecordPath = cursor.parse().map_err(|error| Refusal::bad_path(cursor, &error))?;
@@ -290,12 +290,7 @@ pub(crate) fn rows(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Vec<
 }
 
 /// Up to `limit` records of a kind, after this one. [`covered`] selects those that a `*` covers for a peer.
-pub(crate) fn chunk(
-    tx: &Tx<'_>,
-    kind: &Kind,
-    after: Option<&RecordPath>,
-    limit: usize,
-) -> Result<Vec<RecordRow>, StepError> {
+pub(crate) fn chunk(tx: &Tx<'_>, kind: &Kind, after: Option<&RecordPath>, limit: usize) -> StepResult<Vec<RecordRow>> {
     let page = Page { limit, after: after.map(ToString::to_string) };
     let mut rows = rows(tx, Some(kind), &page)?;
     rows.truncate(limit);
@@ -310,8 +305,8 @@ pub fn columns(
     kind: &Kind,
     fields: &[&FieldName],
     most: usize,
-    is_left_out: impl Fn(&FieldPath) -> Result<bool, StoreFault>,
-) -> Result<Vec<Vec<FieldView>>, StepError> {
+    is_left_out: impl Fn(&FieldPath) -> StoreResult<bool>,
+) -> StepResult<Vec<Vec<FieldView>>> {
     const ROWS_AT_ONCE: usize = 1_000;
     let mut columns: Vec<Vec<FieldView>> = vec![Vec::new(); fields.len()];
     let mut after = None;
@@ -338,12 +333,12 @@ pub fn columns(
 }
 
 /// All versions of a field, newest first. The cursor is a version number.
-pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> Result<Listing<FieldView>, StepError> {
+pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> StepResult<Listing<FieldView>> {
     let (record_tag, field_tag) = (tx.record_tag(&path.record), tx.field_tag(&path.field));
     let row = existing(tx, &path.record)?;
     let present = row.fields.iter().find(|field| field.name == path.field);
     let mut versions: Vec<FieldRow> = tx
-        .scan::<VersionRow>(&Key::versions_of(record_tag, field_tag), None, usize::MAX)?
+        .scan_all::<VersionRow>(&Key::versions_of(record_tag, field_tag))?
         .into_iter()
         .map(|(_, row)| row.0)
         .collect();
@@ -365,7 +360,7 @@ pub fn history(tx: &Tx<'_>, path: &FieldPath, page: &Page) -> Result<Listing<Fie
 }
 
 /// Every field of a record, including its id, with its version.
-pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, StepError> {
+pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> StepResult<Vec<Removed>> {
     let row = existing(tx, record)?;
     let mut all: Vec<Removed> = row
         .fields
@@ -377,7 +372,7 @@ pub(crate) fn all_of(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<Removed>, S
 }
 
 /// A page of whole records with their values. Unless all are asked for, it ends early after [`EXPORT_PAGE_MAX_BYTES`].
-pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<ExportedRecord>, StepError> {
+pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> StepResult<Listing<ExportedRecord>> {
     let Listing { items: rows, next } = page.cut(rows(tx, kind, page)?.into_iter(), |row| row.path().to_string());
     let (mut items, mut bytes) = (Vec::<ExportedRecord>::new(), 0);
     for row in rows {
@@ -404,7 +399,7 @@ pub fn export(tx: &Tx<'_>, kind: Option<&Kind>, page: &Page) -> Result<Listing<E
 }
 
 /// Recounts everything: what [`counts`] should say.
-pub(crate) fn recount(tx: &Tx<'_>) -> Result<Counts, StoreFault> {
+pub(crate) fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
     let mut counts = Counts::default();
     let mut after = None;
     loop {
@@ -427,7 +422,7 @@ pub(crate) fn covered(
     kind: &Kind,
     after: Option<&RecordPath>,
     limit: usize,
-) -> Result<Vec<RecordRow>, StepError> {
+) -> StepResult<Vec<RecordRow>> {
     if !is_companys(tx)? {
         return chunk(tx, kind, after, limit);
     }

@@ -11,7 +11,7 @@ use crate::{
     },
     step::{
         command::PeerState,
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{Misbehaviour, StepError, StepResult, Tx},
     },
     wire::{
         body::{Closed, Profile, Revoked},
@@ -22,7 +22,7 @@ use crate::{
 };
 
 /// Acts on a new entry, or puts it into the backlog.
-pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> Result<Verdict, StepError> {
+pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> StepResult<Verdict> {
     let (kind, sequence) = (entry.wire().kind, entry.sequence());
     let verdict = kinds::hear(tx, peer, &mut entry)?;
     if verdict != Verdict::Applied && peer.state == PeerState::Pending {
@@ -53,7 +53,7 @@ pub fn admit(tx: &mut Tx<'_>, peer: &mut Relationship, mut entry: Verified) -> R
 }
 
 /// Reads a backlog again. All of it is one step, so that nobody reads under a grant whose revocation still waits.
-pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
+pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
     let mut backlog = Backlog::of(tx, id)?;
     let (mut done, mut is_behind) = (Vec::new(), false);
     for entry in &backlog.entries {
@@ -77,12 +77,12 @@ pub(crate) fn reread(tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepErro
     Ok(())
 }
 
-fn tell_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &Deferred) -> Result<(), StepError> {
+fn tell_dropped(tx: &mut Tx<'_>, peer: &Relationship, entry: &Deferred) -> StepResult<()> {
     notify(tx, peer, entry, Notice::Dropped { sequence: entry.sequence, kind: entry.kind })
 }
 
 /// Sends a notice about an unreadable entry, but never about a notice, or two nodes could loop for ever.
-fn notify(tx: &mut Tx<'_>, peer: &Relationship, about: &Deferred, notice: Notice) -> Result<(), StepError> {
+fn notify(tx: &mut Tx<'_>, peer: &Relationship, about: &Deferred, notice: Notice) -> StepResult<()> {
     if about.is_unreadable && about.kind != Notice::KIND && peer.may_be_told() {
         log::append(tx, peer, &notice, None)?;
     }

@@ -5,7 +5,7 @@ use crate::{
     exchanges::breach,
     model::id::GrantId,
     peer::{
-        capabilities::{self, Vocabulary},
+        capabilities::{self, Capabilities},
         domain,
         entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
         log,
@@ -14,8 +14,8 @@ use crate::{
     },
     sharing::clauses::sets,
     step::{
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::{
         body::Paired,
@@ -27,23 +27,23 @@ use crate::{
 
 /// Appends the first entry of a log, with our list. A profile also gets the proof of our domain, the terms that we
 /// accept, and our boxes.
-pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> Result<(), StepError> {
+pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: impl Into<Draft>) -> StepResult<()> {
     let (told, first) = (Body::spoken(), first.into());
     let proof = if first.kind == Paired::KIND { domain::tell(tx, peer)? } else { None };
     let accepted = if first.kind == Paired::KIND { sets::tell(tx, peer.id)? } else { None };
     let boxes = peer.box_list().filter(|_| first.kind == Paired::KIND);
     let extras = Extras::of(Some(&told)).with_some(proof).with_some(accepted).with_some(boxes);
     log::append_with(tx, peer, first, &extras, None)?;
-    Vocabulary { told, ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
+    Capabilities { told, ..Capabilities::of(tx, peer.id)? }.save(tx, peer.id);
     Ok(())
 }
 
 /// Appends our list if it differs from the one last sent to the peer.
-pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
-    let (row, told) = (Vocabulary::of(tx, peer.id)?, Body::spoken());
+pub(crate) fn tell_if_changed(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
+    let (row, told) = (Capabilities::of(tx, peer.id)?, Body::spoken());
     if row.told != told && peer.may_be_told() {
         log::append(tx, peer, &told, None)?;
-        Vocabulary { told, ..row }.save(tx, peer.id);
+        Capabilities { told, ..row }.save(tx, peer.id);
     }
     Ok(())
 }
@@ -53,16 +53,12 @@ impl EntryHandler for Speaks {
     const LINES: Lines = &[("log-speaks", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         Ok(capabilities::heard(tx, peer.id, said.body().clone())?)
-    }
-
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        Ok(LogLine::new("log-speaks"))
     }
 }
 
@@ -72,19 +68,19 @@ impl EntryHandler for Notice {
         &[("log-too-old", &["seq"]), ("log-dropped", &["seq"]), ("log-breach", &["selectors", "text"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if matches!(said.body(), Self::TooOld { .. }) {
-            Vocabulary { too_old: Some(tx.wall()), ..Vocabulary::of(tx, peer.id)? }.save(tx, peer.id);
+            Capabilities { too_old: Some(tx.wall()), ..Capabilities::of(tx, peer.id)? }.save(tx, peer.id);
         }
         watch_event::of_peer(tx, peer, "notice");
         Ok(breach::heard(tx, peer, said.body())?)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(match self {
             Self::TooOld { sequence, .. } => LogLine::new("log-too-old").fact("seq", sequence),
             Self::Dropped { sequence, .. } => LogLine::new("log-dropped").fact("seq", sequence),

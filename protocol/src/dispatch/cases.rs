@@ -5,13 +5,13 @@ use std::{marker::PhantomData, time::Duration};
 
 use crate::{
     model::{id::RelationshipId, time::Timestamp},
-    peer::{capabilities::unless_too_old, case::Case, pairing::erase_unconfirmed, relationship::Relationship},
+    peer::{capabilities::unless_too_old, case::Case, log, pairing::erase_unconfirmed, relationship::Relationship},
     step::{
         command::PeerState,
         deadline::{Deadline, OFFER, WISH},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{Note, StepError, Tx},
+        tx::{Note, StepResult, Tx},
     },
     wire::{
         body::Resumed,
@@ -50,7 +50,7 @@ const AT_ONCE: usize = 64;
 pub type OneSide<'a, 'tx> = (&'a Tx<'tx>, RelationshipId);
 
 /// Acts on the deadlines that have passed. Returns the next one.
-pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> Result<Option<Timestamp>, StepError> {
+pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> StepResult<Option<Timestamp>> {
     let time = |key: &Key| Timestamp::from_millis(key.number(1));
     for (key, row) in tx.scan::<Deadline>(&Key::table(Table::Ends), None, AT_ONCE)? {
         if time(&key) > tx.wall() {
@@ -75,7 +75,7 @@ pub(crate) fn meet_deadlines(tx: &mut Tx<'_>) -> Result<Option<Timestamp>, StepE
 
 /// Erases a pairing that nobody confirmed. If our person did, the peer is redialled after 1, 2, 4, … up to 1,024
 /// minutes.
-fn pairing_is_due(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> Result<(), StoreFault> {
+fn pairing_is_due(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> StoreResult<()> {
     if !erase_unconfirmed(tx, peer, tx.now)? {
         tx.touch(peer.id);
         let again = tx.wall().after(Duration::from_secs(60 << row.tries.min(10)));
@@ -85,40 +85,49 @@ fn pairing_is_due(tx: &mut Tx<'_>, peer: &Relationship, row: Deadline) -> Result
 }
 
 /// Lists all open cases with a peer, for the statement after a restore.
-pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> Result<Resumed, StoreFault> {
+pub(crate) fn statement(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Resumed> {
     let open: Result<Vec<_>, _> = CASES.iter().map(|(_, of)| of.open((tx, peer))).collect();
     Ok(Resumed::of(open?.into_iter().flatten()))
 }
 
 /// Reconciles each case with the peer's statement.
-pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), StepError> {
+pub(crate) fn resume(tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> StepResult<()> {
     CASES.iter().try_for_each(|(_, of)| of.resume(tx, peer, said))?;
     crate::exchanges::wishes::repeat_choices(tx, peer)?;
     crate::exchanges::rights::repeat_undone(tx, peer)
 }
 
+/// Whether a relationship is open, or has something left to exchange.
+pub(crate) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
+    if relationship.state != PeerState::Closed {
+        return Ok(true);
+    }
+    // The peer has not yet acknowledged the end, or some case is still unsettled.
+    Ok(log::own(tx, relationship)?.is_ahead() || remain(tx, relationship.id)?)
+}
+
 /// Whether something remains to be settled after the end of a relationship.
-pub(crate) fn remain(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
+pub(crate) fn remain(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     CASES.iter().try_fold(false, |any, (_, of)| Ok(any || of.remains((tx, peer))?))
 }
 
 /// The ids of the cases that one side began, and that the other lacks or sees differently.
-pub fn disagreements(ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> Result<Vec<String>, StoreFault> {
+pub fn disagreements(ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreResult<Vec<String>> {
     let ids: Result<Vec<_>, _> = CASES.iter().map(|(_, of)| of.disagreements(ours, theirs)).collect();
     Ok(ids?.concat())
 }
 
 /// A type of case as a trait object, so that the types can be listed.
 trait CaseType {
-    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> Result<(), StepError>;
-    fn open(&self, side: OneSide<'_, '_>) -> Result<Vec<Open>, StoreFault>;
-    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), StepError>;
-    fn remains(&self, side: OneSide<'_, '_>) -> Result<bool, StoreFault>;
-    fn disagreements(&self, ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> Result<Vec<String>, StoreFault>;
+    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> StepResult<()>;
+    fn open(&self, side: OneSide<'_, '_>) -> StoreResult<Vec<Open>>;
+    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> StepResult<()>;
+    fn remains(&self, side: OneSide<'_, '_>) -> StoreResult<bool>;
+    fn disagreements(&self, ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreResult<Vec<String>>;
 }
 
 impl<C: Case> CaseType for PhantomData<C> {
-    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> Result<(), StepError> {
+    fn wake(&self, tx: &mut Tx<'_>, peer: &Relationship, id: [u8; 16]) -> StepResult<()> {
         match C::find(tx, peer.id, id.into())? {
             Some(case) if !case.is_over() && case.due().is_some_and(|due| due <= tx.wall()) => case.overdue(peer, tx),
             Some(case) if case.is_over() => case.expire(peer, tx),
@@ -126,7 +135,7 @@ impl<C: Case> CaseType for PhantomData<C> {
         }
     }
 
-    fn open(&self, (tx, peer): OneSide<'_, '_>) -> Result<Vec<Open>, StoreFault> {
+    fn open(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<Vec<Open>> {
         let mut open = Vec::new();
         for case in C::open_with(tx, peer)? {
             open.push(Open { case: C::TYPE, id: case.key().1.into(), mine: case.is_ours(), state: case.state() });
@@ -135,7 +144,7 @@ impl<C: Case> CaseType for PhantomData<C> {
         Ok(open)
     }
 
-    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> Result<(), StepError> {
+    fn resume(&self, tx: &mut Tx<'_>, peer: &Relationship, said: &Resumed) -> StepResult<()> {
         for case in C::with(tx, peer.id)? {
             let theirs = said.find(C::TYPE, &case.key().1.into(), !case.is_ours());
             if theirs.is_some() || !case.is_settled() {
@@ -146,11 +155,11 @@ impl<C: Case> CaseType for PhantomData<C> {
         Ok(())
     }
 
-    fn remains(&self, (tx, peer): OneSide<'_, '_>) -> Result<bool, StoreFault> {
+    fn remains(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<bool> {
         Ok(C::OUTLIVES && C::with(tx, peer)?.iter().any(|case| !case.is_settled()))
     }
 
-    fn disagreements(&self, ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> Result<Vec<String>, StoreFault> {
+    fn disagreements(&self, ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreResult<Vec<String>> {
         let mut ids = Vec::new();
         for case in C::with(ours.0, ours.1)?.iter().filter(|case| case.is_ours()) {
             let id = case.key().1;

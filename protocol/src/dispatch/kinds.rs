@@ -13,8 +13,8 @@ use crate::{
         relationship::Relationship,
     },
     step::{
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::{
         body::{self, WireBody},
@@ -67,7 +67,7 @@ macro_rules! kinds {
                 match self { $( $(#[$only])* Self::$name(_) => $number, )* Self::Unknown { kind, .. } => *kind }
             }
 
-            pub(crate) fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+            pub(crate) fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
                 match self {
                     $( $(#[$only])* Self::$name(body) => body.line(names), )*
                     Self::Unknown { kind, .. } => Ok(unread(*kind)),
@@ -130,7 +130,7 @@ struct Known {
     lines: Lines,
     newest_version: fn() -> u16,
     read: fn(&[u8]) -> Decoded,
-    hear: fn(&mut Tx<'_>, &mut Relationship, &mut Verified) -> Result<Verdict, StepError>,
+    hear: fn(&mut Tx<'_>, &mut Relationship, &mut Verified) -> StepResult<Verdict>,
 }
 
 fn known(kind: u16) -> Option<&'static Known> {
@@ -189,7 +189,7 @@ impl Body {
 }
 
 /// Passes a verified entry to the handler of its kind.
-pub(crate) fn hear(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mut Verified) -> Result<Verdict, StepError> {
+pub(crate) fn hear(tx: &mut Tx<'_>, peer: &mut Relationship, entry: &mut Verified) -> StepResult<Verdict> {
     known(entry.wire().kind).map_or(Ok(Verdict::Unreadable), |known| (known.hear)(tx, peer, entry))
 }
 
@@ -199,12 +199,7 @@ pub(crate) fn lines() -> impl Iterator<Item = Lines> {
 }
 
 /// Reads a stored entry of any kind. One that this version cannot read is returned as [`Body::Unknown`].
-pub fn kept_body(
-    tx: &Tx<'_>,
-    peer: &Relationship,
-    log: LogId,
-    sequence: u64,
-) -> Result<Option<(WireBody, Body)>, StoreFault> {
+pub fn kept_body(tx: &Tx<'_>, peer: &Relationship, log: LogId, sequence: u64) -> StoreResult<Option<(WireBody, Body)>> {
     let Some(wire) = log::kept(tx, peer, log, sequence)? else { return Ok(None) };
     let body = body_of(&wire);
     Ok(Some((wire, body)))

@@ -9,8 +9,8 @@ use crate::{
         watch_event,
     },
     step::{
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::extras::{WithinLimits, made_up::RELEASE},
 };
@@ -28,16 +28,16 @@ impl EntryHandler for Greeted {
     const LINES: Lines = &[];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         watch_event::of_peer(tx, peer, if *said.body() == Self::Waved { "waved" } else { "bowed" });
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new("log-unknown"))
     }
 }

@@ -3,8 +3,9 @@
 //! A link through a box is an ordinary link, with two differences. It serves only whom its box is for, or two peers
 //! could find out that they know the same node. And a failure on it may be the market's, so it is never the peer's no.
 
-use super::{Live, links::wants_contact};
+use super::Live;
 use crate::{
+    dispatch::cases::wants_contact,
     model::{
         address::any_is_open_to_all,
         id::{InvitationId, Link, OutboundId, RelationshipId},
@@ -17,9 +18,9 @@ use crate::{
     },
     step::{
         effect::{Effect, Errand, Route, Serves},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{body::Profile, pair::PairRequest},
 };
@@ -54,15 +55,15 @@ pub(super) fn dial_inviter(
     outbound_id: OutboundId,
     addresses: Vec<String>,
     scanned: &Scanned,
-) -> Result<(), StoreFault> {
+) -> StoreResult<()> {
     let ours = markets::ours(tx)?;
     let routes = boxes::routes_to(tx, &ours, &scanned.boxes());
     tx.effect(dial(outbound_id, addresses, routes));
     Ok(())
 }
 
-/// Calls a person who chose an offer. Anybody can choose, so only her boxes at our own markets are called.
-pub(super) fn dial_chooser(tx: &mut Tx<'_>, outbound_id: OutboundId, scanned: &Scanned) -> Result<(), StoreFault> {
+/// Calls a person who chose an offer. Anybody can choose, so only their boxes at our own markets are called.
+pub(super) fn dial_chooser(tx: &mut Tx<'_>, outbound_id: OutboundId, scanned: &Scanned) -> StoreResult<()> {
     let (ours, mut named) = (markets::ours(tx)?, scanned.boxes());
     named.retain(|its| ours.iter().any(|market| market.url == its.market));
     let routes = boxes::routes_to(tx, &ours, &named);
@@ -71,7 +72,7 @@ pub(super) fn dial_chooser(tx: &mut Tx<'_>, outbound_id: OutboundId, scanned: &S
 }
 
 /// Opens and closes a relationship's boxes, so that they fit our markets and its state.
-pub(super) fn tend(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StoreFault> {
+pub(super) fn tend(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StoreResult<()> {
     if relationship.boxes.is_needed {
         let mut boxes = relationship.boxes.clone();
         let is_in_use = wants_contact(tx, relationship)? || Postings::of(tx, relationship.id)?.owes != Owed::Nothing;
@@ -88,7 +89,7 @@ impl Live {
         tx: &mut Tx<'_>,
         relationship: &mut Relationship,
         ours: &Profile,
-    ) -> Result<(), StoreFault> {
+    ) -> StoreResult<()> {
         let is_public =
             any_is_open_to_all(&ours.addresses) || any_is_open_to_all(&relationship.their_profile.addresses);
         if !relationship.boxes.is_needed && (!is_public || self.is_through_market(relationship.id)) {
@@ -99,14 +100,14 @@ impl Live {
         tend(tx, relationship)
     }
 
-    pub(super) fn markets_changed(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn markets_changed(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         entrances::follow_markets(tx)?;
         self.review = Some(Review { after: None, is_first: self.review.is_some_and(|review| review.is_first) });
         self.review_boxes(tx)
     }
 
     /// Takes the next step of the review.
-    pub(super) fn review_boxes(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn review_boxes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(Review { after, is_first }) = self.review.take() else { return Ok(()) };
         let page = tx.scan::<PeerRef>(&Key::table(Table::Boxed), after.map(Key::boxed).as_ref(), REVIEWED_AT_ONCE)?;
         if page.len() == REVIEWED_AT_ONCE {
@@ -135,7 +136,7 @@ impl Live {
     }
 
     /// Whether we answer this peer's hello over a link that came through one of our boxes. `None` for other links.
-    pub(super) fn box_admits(&self, tx: &Tx<'_>, link: Link, peer: RelationshipId) -> Result<Option<bool>, StoreFault> {
+    pub(super) fn box_admits(&self, tx: &Tx<'_>, link: Link, peer: RelationshipId) -> StoreResult<Option<bool>> {
         Ok(match self.boxed.get(&link) {
             None => None,
             Some(Serves::Peer(own)) => Some(*own == peer),
@@ -163,7 +164,7 @@ impl Live {
     }
 
     /// Tries the boxes of a pairing at whose address a stranger answered. Returns whether there are any to try.
-    pub(super) fn pair_through_boxes(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<bool, StepError> {
+    pub(super) fn pair_through_boxes(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<bool> {
         let Some((link, scanned)) = self.pairings.fall_back(tx, id)? else { return Ok(false) };
         self.let_go(tx, link, None);
         let outbound_id = self.outbound_id();
@@ -172,7 +173,7 @@ impl Live {
         Ok(true)
     }
 
-    pub(super) fn close_invitation_boxes(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn close_invitation_boxes(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let (boxed, protected) = (&self.boxed, &self.protected);
         let has_session = |id| protected.iter().any(|link| boxed.get(link) == Some(&Serves::Invitation(id)));
         self.pairings.close_boxes(tx, has_session)

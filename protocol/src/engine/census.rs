@@ -15,7 +15,7 @@ use crate::{
     step::{
         command::{Command, Direction, NodeKind, PeerState, Status, StatusView, Ticket},
         job::Round,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -55,13 +55,13 @@ struct OpenGrants {
 }
 
 impl Census {
-    fn begin(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+    fn begin(tx: &Tx<'_>) -> StoreResult<Self> {
         let mut census = Self { cursor: Some(Key::table(Table::Grants)), ..Self::default() };
         census.count_pages(tx, PAGES_FIRST)?;
         Ok(census)
     }
 
-    fn count_pages(&mut self, tx: &Tx<'_>, pages: usize) -> Result<(), StoreFault> {
+    fn count_pages(&mut self, tx: &Tx<'_>, pages: usize) -> StoreResult<()> {
         for _ in 0..pages {
             let Some(after) = self.cursor.clone() else { break };
             self.cursor = if Table::of(after.as_bytes()) == Some(Table::Grants) {
@@ -80,14 +80,14 @@ impl Census {
         table: Table,
         after: &Key,
         count: Count<T>,
-    ) -> Result<Option<Key>, StoreFault> {
+    ) -> StoreResult<Option<Key>> {
         let page = tx.scan::<T>(&Key::table(table), Some(after), PAGE)?;
         let last = page.get(PAGE - 1).map(|(key, _)| key.clone());
         page.into_iter().for_each(|(_, row)| count(self, row, 1));
         Ok(last)
     }
 
-    fn follow(&mut self, tx: &Tx<'_>) -> Result<(), StoreFault> {
+    fn follow(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
         for (key, _) in tx.written_keys() {
             if self.cursor.as_ref().is_some_and(|cursor| key > *cursor) {
                 break;
@@ -101,7 +101,7 @@ impl Census {
         Ok(())
     }
 
-    fn count_again<T: Coded>(&mut self, tx: &Tx<'_>, key: &Key, count: Count<T>) -> Result<(), StoreFault> {
+    fn count_again<T: Coded>(&mut self, tx: &Tx<'_>, key: &Key, count: Count<T>) -> StoreResult<()> {
         for (row, times) in [(tx.before(key)?, -1), (tx.get(key)?, 1)] {
             if let Some(row) = row {
                 count(self, row, times);
@@ -153,7 +153,7 @@ fn whole(count: i64) -> u64 {
 
 impl Live {
     /// Answers `status` as soon as all is counted. It must be called before the step writes anything.
-    pub(super) fn status(&mut self, tx: &mut Tx<'_>, ticket: Ticket) -> Result<(), StoreFault> {
+    pub(super) fn status(&mut self, tx: &mut Tx<'_>, ticket: Ticket) -> StoreResult<()> {
         let census = match &mut self.census {
             Some(census) => census,
             none => none.insert(Census::begin(tx)?),
@@ -168,12 +168,12 @@ impl Live {
     }
 
     /// Takes the next step of the first count. It must be called before the step writes anything.
-    pub(super) fn count_on(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn count_on(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.census.iter_mut().try_for_each(|census| census.count_pages(tx, PAGES_LATER))?;
         self.answer_status(tx)
     }
 
-    fn answer_status(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    fn answer_status(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let Some(census) = self.census.as_ref().filter(|census| census.cursor.is_none()) else { return Ok(()) };
         let view = self.status_view(tx, census)?;
         for ticket in self.census.iter_mut().flat_map(|census| census.waiting.drain(..)) {
@@ -182,9 +182,9 @@ impl Live {
         Ok(())
     }
 
-    fn status_view(&self, tx: &Tx<'_>, census: &Census) -> Result<StatusView, StoreFault> {
+    fn status_view(&self, tx: &Tx<'_>, census: &Census) -> StoreResult<StatusView> {
         let (counts, addresses) = (record::counts(tx)?, self.reachable());
-        let marks = tx.scan_raw(&Key::table(Table::Due), None, DUE_COUNTED_MAX)?.len() as u64;
+        let marks = tx.count_up_to(&Key::table(Table::Due), DUE_COUNTED_MAX)? as u64;
         let mut older_than = Vec::from_iter(census.older_than.values().cloned());
         older_than.sort();
         Ok(StatusView {
@@ -203,7 +203,7 @@ impl Live {
     }
 
     /// Ends a step: counts what it wrote, and paces the resealing of a company that has grown large.
-    pub(super) fn count(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn count(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let is_company = self.settings.kind == NodeKind::Vendor;
         match &mut self.census {
             Some(census) => census.follow(tx)?,

@@ -40,11 +40,12 @@ use crate::{
     },
     step::{
         command::{
-            self, AnyCommand, AskDirection, AskState, Command, Direction, EntryView, FieldView, GrantView, GrantedView,
-            Hindrance, ImportPage, Lending, Listing, Missing, Mode, Page, PeerState, PeerView, Ticket, UsedView,
+            self, AnyCommand, AskDirection, AskState, Command, EntryView, FieldView, GrantView, GrantedView, Hindrance,
+            ImportPage, Lending, Listing, Missing, Mode, Page, PeerState, PeerView, Ticket, UsedView,
         },
+        store::StoreResult,
         task::AnyTask,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::body::AskEnd,
 };
@@ -72,7 +73,7 @@ fn needs_room(command: &AnyCommand) -> bool {
 }
 
 impl Live {
-    pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: AnyCommand) -> Result<(), StepError> {
+    pub(super) fn command(&mut self, tx: &mut Tx<'_>, ticket: Ticket, command: AnyCommand) -> StepResult<()> {
         if self.is_disk_full && needs_room(&command) {
             return Err(Refusal::DiskFull {}.into());
         }
@@ -284,7 +285,7 @@ impl Live {
     }
 
     /// Runs a task. The reply waits until each peer that it wrote to has received that, or has proved unreachable.
-    fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> Result<(), StepError> {
+    fn task(&mut self, tx: &mut Tx<'_>, ticket: Ticket, task: Box<dyn AnyTask>) -> StepResult<()> {
         let (may_write, before) = (!self.is_disk_full || task.may_use_reserve(), tx.written());
         let awaits_delivery = task.awaits_delivery();
         let output = task.run_boxed(tx)?;
@@ -300,13 +301,18 @@ impl Live {
         for id in tx.take_touched() {
             let peer = Relationship::load(tx, id)?;
             if awaits_delivery {
-                telling.push(self.telling(&peer, log::own(tx, &peer)?.next - 1));
+                telling.push(self.telling_newest(tx, &peer)?);
             }
             self.wait_for(tx, &peer)?;
             tx.touch(id);
         }
         self.waits.tell(tx, ticket, output, telling);
         Ok(())
+    }
+
+    /// [`Self::telling`] for our newest entry.
+    pub(super) fn telling_newest(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Telling> {
+        Ok(self.telling(peer, log::own(tx, peer)?.next - 1))
     }
 
     /// The delivery that a reply waits for. It waits only for a peer that is within reach.
@@ -327,7 +333,7 @@ impl Live {
         if self.is_within_reach(id) { Hindrance::Unanswered } else { Hindrance::Offline }
     }
 
-    fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> Result<Vec<PeerView>, StepError> {
+    fn sync_now(&mut self, tx: &mut Tx<'_>, peer: Option<&str>) -> StepResult<Vec<PeerView>> {
         let relationships = Relationship::named_or_all(tx, peer)?;
         let mut peers = Vec::new();
         for relationship in relationships {
@@ -343,7 +349,7 @@ impl Live {
     }
 
     /// Resumes a peer's grants that were suspended by a restore, or because a `*` changed its meaning.
-    fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> Result<Vec<GrantView>, StepError> {
+    fn resume(&mut self, tx: &mut Tx<'_>, peer: &str) -> StepResult<Vec<GrantView>> {
         let mut relationship = Relationship::named(tx, peer)?;
         let restored = relationship.state == PeerState::Restored;
         if restored && incarnation::waits(tx, &relationship)? {
@@ -353,7 +359,7 @@ impl Live {
         let mut going = if restored { restore::resume(tx, &mut relationship)? } else { Vec::new() };
         if paused && !restored {
             going = Grant::open_with(tx, relationship.id)?;
-            going.retain(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
+            going.retain(|grant| grant.is_lending(tx.wall()));
         }
         let suspended = suspended::resume(tx, relationship.id)?;
         if !restored && !paused && suspended.is_empty() {
@@ -382,7 +388,7 @@ impl Live {
         ask: &mut Ask,
         end: AskEnd,
         reason: Option<&str>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let relationship = Relationship::load(tx, ask.relationship)?;
         let sequence = ask::end(tx, &relationship, ask, end, reason)?;
         let telling = vec![self.telling(&relationship, sequence)];
@@ -390,13 +396,7 @@ impl Live {
         Ok(())
     }
 
-    fn grant(
-        &mut self,
-        tx: &mut Tx<'_>,
-        ticket: Ticket,
-        relationship: &Relationship,
-        terms: Terms,
-    ) -> Result<(), StepError> {
+    fn grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, relationship: &Relationship, terms: Terms) -> StepResult<()> {
         let selectors = terms.selectors.clone();
         let (row, answers) = self.lend(tx, relationship, terms)?;
         let sequence = log::own(tx, relationship)?.next - 1;
@@ -423,7 +423,7 @@ impl Live {
         tx: &mut Tx<'_>,
         relationship: &Relationship,
         terms: Terms,
-    ) -> Result<(Grant, Option<Grant>), StepError> {
+    ) -> StepResult<(Grant, Option<Grant>)> {
         let (terms, answers) = split(tx, relationship, terms)?;
         let mut lend_one = |terms| {
             let row = give(tx, relationship, terms)?;
@@ -433,12 +433,7 @@ impl Live {
     }
 
     /// Delivers as much of a new grant as is possible now.
-    fn deliver_new(
-        &mut self,
-        tx: &mut Tx<'_>,
-        relationship: &Relationship,
-        mut row: Grant,
-    ) -> Result<Grant, StepError> {
+    fn deliver_new(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, mut row: Grant) -> StepResult<Grant> {
         if let Some(ask) = row.ask {
             ask::answered_by(tx, relationship, ask, &row)?;
         }
@@ -459,7 +454,7 @@ impl Live {
     }
 }
 
-fn own_fields(tx: &Tx<'_>, paths: &[Path]) -> Result<Vec<FieldView>, StepError> {
+fn own_fields(tx: &Tx<'_>, paths: &[Path]) -> StepResult<Vec<FieldView>> {
     let mut views = Vec::new();
     for path in paths {
         match path {
@@ -481,7 +476,7 @@ fn chosen(ask: &Ask, only: Vec<Selector>) -> Result<Vec<Selector>, Refusal> {
     }
 }
 
-fn grant_detail(tx: &Tx<'_>, id: &str) -> Result<(GrantView, Vec<EntryView>, Vec<UsedView>), StepError> {
+fn grant_detail(tx: &Tx<'_>, id: &str) -> StepResult<(GrantView, Vec<EntryView>, Vec<UsedView>)> {
     let grant = Grant::named(tx, id)?;
     let relationship = Relationship::load(tx, grant.relationship)?;
     let shown = view::grant(tx, &grant)?.ok_or_else(|| Refusal::NoSuchGrant { id: id.to_owned() })?;
@@ -490,7 +485,7 @@ fn grant_detail(tx: &Tx<'_>, id: &str) -> Result<(GrantView, Vec<EntryView>, Vec
     Ok((shown, entries, used))
 }
 
-fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> Result<Listing<UsedView>, StepError> {
+fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> StepResult<Listing<UsedView>> {
     let relationships = Relationship::named_or_all(tx, peer)?;
     let mut items = Vec::new();
     for relationship in &relationships {

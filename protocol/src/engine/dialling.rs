@@ -14,19 +14,19 @@ use crate::{
     peer::{
         domain,
         relationship::{PeerRef, Relationship},
-        whereabouts::Turn,
+        whereabouts::DialTarget,
     },
     step::{
         command::{NodeKind, PeerState},
         effect::Effect,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
 impl Live {
-    pub(super) fn dial(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn dial(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if let Some(last) = self.dialler.turn(tx.now.running) {
             let rows = tx.scan::<PeerRef>(&Key::table(Table::Waiting), last.map(Key::waiting).as_ref(), TURNS_MAX)?;
             let next: Vec<RelationshipId> = rows.into_iter().map(|(_, PeerRef(id))| id).collect();
@@ -55,7 +55,7 @@ impl Live {
 
     /// Dials a peer. Once a stranger has answered at an address, which would always win, the boxes get every second
     /// turn for themselves.
-    fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
+    fn dial_peer(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let (turn, met_stranger) = (self.dialler.turn_of(relationship.id), self.dialler.met_stranger(relationship.id));
         let routes = relationship.boxes.routes(&relationship.box_seed());
         let turns = if met_stranger && !routes.is_empty() { 2 } else { 1 };
@@ -97,12 +97,12 @@ impl Live {
         }
     }
 
-    pub(super) fn dial_failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> Result<(), StepError> {
+    pub(super) fn dial_failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> StepResult<()> {
         if let Some(id) = self.dialler.dialled(outbound_id) {
             if self.is_through_market(id) {
                 return Ok(());
             }
-            self.dialler.failed(id, "peer-unreachable", tx.now, &mut *tx.rng);
+            self.dialler.failed(id, "peer-unreachable", tx.now, tx.rng);
             self.unreached(tx, id)?;
             self.release_reads_of(tx, id)?;
         } else if let Some(id) = self.pairings.take_outbound(outbound_id) {
@@ -111,7 +111,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn hinted(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> Result<(), StepError> {
+    pub(super) fn hinted(&mut self, tx: &mut Tx<'_>, bytes: &[u8]) -> StepResult<()> {
         // After a system sleep, the hint tags may be hours out of date.
         self.hints_stale = self.hints.refresh(tx)?;
         let Some(id) = self.hints.heard(tx, bytes)? else { return Ok(()) };
@@ -127,19 +127,14 @@ impl Live {
 }
 
 /// The addresses for one turn of dials. Some turns may go to the other shards of a company.
-fn addresses_of_turn(
-    tx: &Tx<'_>,
-    peer: &Relationship,
-    turn: usize,
-    met_stranger: bool,
-) -> Result<Vec<String>, StoreFault> {
+fn addresses_of_turn(tx: &Tx<'_>, peer: &Relationship, turn: usize, met_stranger: bool) -> StoreResult<Vec<String>> {
     let told = &peer.their_profile.addresses;
     if peer.their_profile.kind != NodeKind::Vendor {
         return Ok(peer.whereabouts.to_dial(told, turn, met_stranger));
     }
     Ok(match domain::shards(tx, peer.id)?.turn(turn, met_stranger, tx.wall()) {
-        Turn::Other(addresses) => addresses,
-        Turn::Own(turn) if met_stranger => peer.whereabouts.to_dial_past_one(told, turn),
-        Turn::Own(turn) => peer.whereabouts.to_dial(told, turn, false),
+        DialTarget::Other(addresses) => addresses,
+        DialTarget::Own(turn) if met_stranger => peer.whereabouts.to_dial_past_one(told, turn),
+        DialTarget::Own(turn) => peer.whereabouts.to_dial(told, turn, false),
     })
 }

@@ -26,7 +26,7 @@ use crate::{
         command::{Command, NodeKind, PeerState, Ticket},
         effect::{Channel, Effect, Message},
         event::Event,
-        store::{Batch, Row, StoreFault, View},
+        store::{Batch, Row, StoreResult, View},
         tx::Tx,
     },
     wire::{
@@ -80,11 +80,11 @@ impl Memory {
 }
 
 impl View for Memory {
-    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
+    fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>> {
         Ok(self.0.get(key).cloned())
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
         let rows = self.0.range(prefix.to_vec()..).take_while(|(key, _)| key.starts_with(prefix));
         let rows = rows.filter(|(key, _)| after.is_none_or(|after| key.as_slice() > after)).take(limit);
         let rows: Vec<Row> = rows.map(|(key, value)| (key.clone(), value.clone())).collect();
@@ -464,7 +464,7 @@ impl Peer {
             let (answerer, asker) = (keys.their_route.as_bytes(), keys.my_route.as_bytes());
             let prologue = [PROTOCOL, answerer, asker, &[role.byte()], &keys.generation.to_le_bytes()].concat();
             let (mine, psk) = (relationship.agreement(), keys.psk.key());
-            let started = SessionInitiator::start(&mine, &relationship.their_static, &psk, &prologue, &mut *tx.rng);
+            let started = SessionInitiator::start(&mine, &relationship.their_static, &psk, &prologue, tx.rng);
             let (initiator, noise) = started.unwrap();
             let (route, generation) = (keys.their_route, keys.generation);
             (initiator, SessionRequest::Hello { route, generation, session, noise })
@@ -480,8 +480,7 @@ impl Peer {
             let role = relationship.side.role().other();
             let prologue = [PROTOCOL, answerer, asker, &[role.byte()], &generation.to_le_bytes()].concat();
             let (mine, psk) = (relationship.agreement(), keys.psk.key());
-            let (noise, _) =
-                answer(&mine, &relationship.their_static, &psk, &prologue, noise, &[], &mut *tx.rng).unwrap();
+            let (noise, _) = answer(&mine, &relationship.their_static, &psk, &prologue, noise, &[], tx.rng).unwrap();
             SessionAnswer::Welcome { noise }.encode()
         })
     }

@@ -17,7 +17,7 @@ use crate::{
     step::{
         effect::{Channel, Effect, Message, SessionRef},
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{doubt::Objection, session::SessionAnswer},
 };
@@ -45,9 +45,9 @@ impl Probes {
 }
 
 impl Live {
-    pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn look_for_former_homes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let (now, probes) = (tx.now, &mut self.probes);
-        let rows = tx.scan::<FormerKeys>(&Key::table(Table::FormerKeys), None, usize::MAX)?;
+        let rows = tx.scan_all::<FormerKeys>(&Key::table(Table::FormerKeys))?;
         probes.next_at = (!rows.is_empty()).then_some(now.running + PROBE_EVERY);
         probes.pause_ends = None;
         for (key, former) in rows {
@@ -72,7 +72,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn probe_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> Result<(), StepError> {
+    pub(super) fn probe_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> StepResult<()> {
         self.link_up(tx, link, Some(dial))?;
         let Some((id, keys)) = self.probes.under_way.remove(&dial) else { return Ok(()) };
         let (outbound_id, relationship) = (self.outbound_id(), Relationship::load(tx, id)?);
@@ -89,7 +89,7 @@ impl Live {
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
         answer: Option<&[u8]>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let Some((id, _)) = self.probes.under_way.remove(&outbound_id) else { return Ok(()) };
         if let Some(hello) = self.sessions.take_hello(outbound_id) {
             let link = hello.link;
@@ -115,7 +115,7 @@ impl Live {
         session: SessionRef,
         (route, generation): (RouteId, u32),
         noise: &[u8],
-    ) -> Result<Option<Vec<u8>>, StepError> {
+    ) -> StepResult<Option<Vec<u8>>> {
         let former = FormerKeys::of(tx, relationship.id)?;
         let mut sets = former.named(route, generation, tx.wall());
         let answer = sets.find_map(|set| self.sessions.answer_hello(tx, relationship, session, set, noise));
@@ -126,7 +126,7 @@ impl Live {
     }
 
     /// A pause ends when its time is over and the last probes have found nobody.
-    fn lift_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
+    fn lift_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         let mut relationship = Relationship::load(tx, id)?;
         let is_due = relationship.doubts.paused_until.is_some_and(|until| until <= tx.wall());
         if is_due && !self.probes.is_probing(id) && claim::lift(tx, &mut relationship)? && self.sessions.is_live(id) {

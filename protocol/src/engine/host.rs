@@ -29,9 +29,9 @@ use crate::{
         command::{self, AnyCommand, Command, NodeKind, Outcome, PeerState, Ticket, WordsAre, downcast},
         effect::{Effect, Message},
         event::Event,
-        store::{Overlay, Row, StoreFault, View},
+        store::{Overlay, Row, StoreFault, StoreResult, View},
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -68,7 +68,7 @@ enum Side {
 }
 
 /// One step of the host, under way.
-struct Turn<'a> {
+struct HostStep<'a> {
     host: &'a mut Host,
     view: &'a dyn View,
     rng: &'a mut dyn CryptoRng,
@@ -88,11 +88,11 @@ impl Host {
         settings: Settings,
         now: Now,
         rng: &mut dyn CryptoRng,
-    ) -> Result<(Self, Step), StoreFault> {
+    ) -> StoreResult<(Self, Step)> {
         let is_protected = vault.protection() == ProtectionKind::Passphrase;
         let (person, step) = Engine::open(view, vault, settings, now, rng)?;
         let mut host = Self { person, holders: BTreeMap::new(), last_number: INSIDE, sweeps: true };
-        let mut turn = Turn::new(&mut host, view, rng, now);
+        let mut turn = HostStep::new(&mut host, view, rng, now);
         turn.step = step;
         let agents = turn.read(Agent::all)?;
         for agent in &agents {
@@ -114,19 +114,13 @@ impl Host {
     }
 
     /// As [`Engine::handle`].
-    pub fn handle(
-        &mut self,
-        event: Event,
-        now: Now,
-        rng: &mut dyn CryptoRng,
-        view: &dyn View,
-    ) -> Result<Step, StoreFault> {
+    pub fn handle(&mut self, event: Event, now: Now, rng: &mut dyn CryptoRng, view: &dyn View) -> StoreResult<Step> {
         let is_ours =
             matches!(event, Event::Command { command: AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..), .. });
         if self.holders.is_empty() && !self.sweeps && !is_ours {
             return self.person.handle(event, now, rng, view);
         }
-        let mut turn = Turn::new(self, view, rng, now);
+        let mut turn = HostStep::new(self, view, rng, now);
         match event {
             Event::Command { ticket, command } => turn.command(ticket, command)?,
             Event::Tick => turn.tick()?,
@@ -165,7 +159,7 @@ impl Host {
     }
 }
 
-impl<'a> Turn<'a> {
+impl<'a> HostStep<'a> {
     fn new(host: &'a mut Host, view: &'a dyn View, rng: &'a mut dyn CryptoRng, now: Now) -> Self {
         Self {
             host,
@@ -179,7 +173,7 @@ impl<'a> Turn<'a> {
         }
     }
 
-    fn command(&mut self, ticket: Ticket, command: AnyCommand) -> Result<(), StoreFault> {
+    fn command(&mut self, ticket: Ticket, command: AnyCommand) -> StoreResult<()> {
         let outcome = match command {
             AnyCommand::AsAgent(id, command) if self.host.holders.contains_key(&id) => {
                 self.connect(id)?;
@@ -197,7 +191,7 @@ impl<'a> Turn<'a> {
         Ok(())
     }
 
-    fn add(&mut self, name: String, company: Option<String>) -> Result<(), StepError> {
+    fn add(&mut self, name: String, company: Option<String>) -> StepResult<()> {
         self.ask(Side::Person, Change::MakeRoom(name.clone()))?;
         let (id, mut space) = (AgentId::of(&name), [0; 16]);
         self.rng.fill_bytes(&mut space);
@@ -210,7 +204,7 @@ impl<'a> Turn<'a> {
     }
 
     /// Pairs an assistant with the person. No words are compared, because the invitation never leaves this step.
-    fn pair(&mut self, id: AgentId, name: &str) -> Result<RelationshipId, StepError> {
+    fn pair(&mut self, id: AgentId, name: &str) -> StepResult<RelationshipId> {
         let (agent, failed) = (Side::Agent(id), || StepError::from(Refusal::PairingFailed {}));
         let confirm = |id| command::Confirm { id, words: WordsAre::TheSame };
         let invite = command::Invite { lifetime: INVITATION_LIFETIME, account: None };
@@ -229,7 +223,7 @@ impl<'a> Turn<'a> {
         vault: Vault,
         space: [u8; 16],
         relationship: Option<RelationshipId>,
-    ) -> Result<(), StoreFault> {
+    ) -> StoreResult<()> {
         let (id, settings) =
             (AgentId::of(name), Settings { name: name.to_owned(), kind: NodeKind::Agent, carrier: false });
         let view = Space { all: Overlay::new(self.view, &self.step.writes), space };
@@ -239,7 +233,7 @@ impl<'a> Turn<'a> {
         self.run(Side::Agent(id), Event::Listening { addresses: vec![address(space)] })
     }
 
-    fn connect(&mut self, id: AgentId) -> Result<(), StoreFault> {
+    fn connect(&mut self, id: AgentId) -> StoreResult<()> {
         match *self.host.holder(id) {
             Holder { link: None, relationship: Some(peer), .. } => self.tell(command::Sync { peer: Some(peer.long()) }),
             _ => Ok(()),
@@ -248,7 +242,7 @@ impl<'a> Turn<'a> {
 
     /// One engine works per tick, because the step in which the person's engine changes a key of its vault must write
     /// nothing.
-    fn tick(&mut self) -> Result<(), StoreFault> {
+    fn tick(&mut self) -> StoreResult<()> {
         match self.host.holders.keys().copied().find(|id| self.host.is_due(*id, self.now)) {
             Some(id) => self.run(Side::Agent(id), Event::Tick),
             None if self.host.sweeps => self.sweep(),
@@ -257,7 +251,7 @@ impl<'a> Turn<'a> {
     }
 
     /// Deletes one page of the rows that belong to no assistant.
-    fn sweep(&mut self) -> Result<(), StoreFault> {
+    fn sweep(&mut self) -> StoreResult<()> {
         let mut after = None;
         while let Some((key, _)) = self.view.scan(&[Table::AgentRows.byte()], after.as_deref(), 1)?.pop() {
             let space = Key::from_stored(key).sixteen(0);
@@ -274,7 +268,7 @@ impl<'a> Turn<'a> {
     }
 
     /// Removes the assistants whose relationship ended in this step, or never began.
-    fn finish(mut self) -> Result<Step, StoreFault> {
+    fn finish(mut self) -> StoreResult<Step> {
         for (id, peer) in Vec::from_iter(self.host.holders.iter().map(|(id, holder)| (*id, holder.relationship))) {
             if let Some(peer) = peer
                 && (self.step.writes.written(Key::relationship(peer).as_bytes()).is_none()
@@ -300,21 +294,21 @@ impl<'a> Turn<'a> {
         look(&Tx::new(&Overlay::new(self.view, &self.step.writes), self.host.person.vault_mut(), self.rng, self.now))
     }
 
-    fn state(&mut self, peer: RelationshipId) -> Result<PeerState, StoreFault> {
+    fn state(&mut self, peer: RelationshipId) -> StoreResult<PeerState> {
         Ok(self.read(|tx| Relationship::load(tx, peer))?.state)
     }
 
-    fn ask<C: Command>(&mut self, side: Side, command: C) -> Result<C::Output, StepError> {
+    fn ask<C: Command>(&mut self, side: Side, command: C) -> StepResult<C::Output> {
         self.run(side, Event::Command { ticket: AWAITED, command: command.erase() })?;
         Ok(self.reply.take().transpose()?.and_then(downcast).ok_or(Refusal::PairingFailed {})?.0)
     }
 
-    fn tell(&mut self, command: impl Command) -> Result<(), StoreFault> {
+    fn tell(&mut self, command: impl Command) -> StoreResult<()> {
         self.run(Side::Person, Event::Command { ticket: IGNORED, command: command.erase() })
     }
 
     /// Handles an event and all that follows from it between the engines.
-    fn run(&mut self, side: Side, event: Event) -> Result<(), StoreFault> {
+    fn run(&mut self, side: Side, event: Event) -> StoreResult<()> {
         self.queue.push_back((side, event));
         while let Some((side, event)) = self.queue.pop_front() {
             let step = self.with(side, |engine, now, rng, view| engine.handle(event, now, rng, view))?;
@@ -339,7 +333,7 @@ impl<'a> Turn<'a> {
         }
     }
 
-    fn take(&mut self, side: Side, step: Step) -> Result<(), StoreFault> {
+    fn take(&mut self, side: Side, step: Step) -> StoreResult<()> {
         if let Side::Agent(id) = side {
             let space = self.host.holder(id).space;
             for (key, value) in step.writes.writes() {
@@ -355,7 +349,7 @@ impl<'a> Turn<'a> {
         step.effects.into_iter().try_for_each(|effect| self.perform(side, effect))
     }
 
-    fn perform(&mut self, side: Side, effect: Effect) -> Result<(), StoreFault> {
+    fn perform(&mut self, side: Side, effect: Effect) -> StoreResult<()> {
         match (side, effect) {
             (_, Effect::Reply { ticket: AWAITED, outcome }) => self.reply = Some(outcome),
             (
@@ -400,7 +394,7 @@ impl<'a> Turn<'a> {
         Ok(())
     }
 
-    fn bytes(&mut self, side: Side, message: Message) -> Result<Option<Vec<u8>>, StoreFault> {
+    fn bytes(&mut self, side: Side, message: Message) -> StoreResult<Option<Vec<u8>>> {
         self.with(side, |engine, now, rng, view| engine.message_bytes(message, now, rng, view))
     }
 
@@ -444,11 +438,11 @@ struct Space<'a> {
 }
 
 impl View for Space<'_> {
-    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
+    fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>> {
         self.all.get(&within(self.space, key))
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
         let after = after.map(|key| within(self.space, key));
         let rows = self.all.scan(&within(self.space, prefix), after.as_deref(), limit)?;
         Ok(rows.into_iter().map(|(key, value)| (key[1 + self.space.len()..].to_vec(), value)).collect())

@@ -99,7 +99,7 @@ fn cell_of(
         };
         let content = CellContent { at_s: 1, value: Value::text(format!("version {version}")) }.encode();
         let key = record_key(&StoredKey::from_bytes(&[key; 32]).key(), record);
-        seal(&key, Domain::Cell, &place.aad(), &content, padding(record), &mut *tx.rng)
+        seal(&key, Domain::Cell, &place.aad(), &content, padding(record), tx.rng)
     });
     (CellRef { selector: 0, record, epoch, version, gone: false }, sealed)
 }

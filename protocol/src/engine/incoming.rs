@@ -11,7 +11,7 @@ use crate::{
     peer::relationship::Relationship,
     step::{
         effect::{Channel, Effect, Message, SessionRef},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         pair::{PairAnswer, PairRequest},
@@ -26,7 +26,7 @@ impl Live {
         link: Link,
         exchange: Exchange,
         bytes: &[u8],
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let Some(request) = PairRequest::decode(bytes).ok().filter(|request| self.may_pair(tx, link, request)) else {
             tx.effect(Effect::Refuse { exchange });
             return Ok(());
@@ -48,7 +48,7 @@ impl Live {
         }
     }
 
-    pub(super) fn answered(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId, bytes: &[u8]) -> Result<(), StepError> {
+    pub(super) fn answered(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId, bytes: &[u8]) -> StepResult<()> {
         if self.take_decline(tx, outbound_id) {
             return Ok(());
         }
@@ -109,7 +109,7 @@ impl Live {
         }
     }
 
-    pub(super) fn failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> Result<(), StepError> {
+    pub(super) fn failed(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId) -> StepResult<()> {
         if self.take_decline(tx, outbound_id) {
             return Ok(());
         }
@@ -131,7 +131,7 @@ impl Live {
         link: Link,
         exchange: Exchange,
         bytes: &[u8],
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let Ok(request) = SessionRequest::decode(bytes) else {
             tx.effect(Effect::Refuse { exchange });
             return Ok(());

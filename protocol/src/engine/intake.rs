@@ -27,7 +27,7 @@ use crate::{
         command::{Concern, NodeKind, PeerState},
         effect::SessionRef,
         table::Key,
-        tx::{Note, StepError, Tx},
+        tx::{Note, StepResult, Tx},
     },
     wire::{doubt::Doubt, header::SignedHead, session::Sync},
 };
@@ -46,7 +46,7 @@ pub(super) enum Source {
 impl Live {
     /// Processes one message: verifies its `have`, applies its entries, then records the `have`, and last takes its
     /// heads.
-    pub(super) fn sync(&mut self, tx: &mut Tx<'_>, source: Source, sync: Sync) -> Result<(), StepError> {
+    pub(super) fn sync(&mut self, tx: &mut Tx<'_>, source: Source, sync: Sync) -> StepResult<()> {
         let (id, session) = match source {
             Source::Kept { peer, .. } => (peer, None),
             Source::Session(session) => match self.sessions.get_mut(session) {
@@ -110,7 +110,7 @@ impl Live {
         (id, session): (RelationshipId, Option<SessionRef>),
         sync: &Sync,
         noted: &mut Noted,
-    ) -> Result<bool, StepError> {
+    ) -> StepResult<bool> {
         let mut wanted = false;
         let has_quota = self.has_quota(tx, id)?;
         if !has_quota {
@@ -170,7 +170,7 @@ impl Live {
         relationship: &mut Relationship,
         head: &SignedHead,
         noted: Option<&mut Noted>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let (id, is_live) = (relationship.id, noted.is_some());
         let received = log::receive_head(tx, relationship, head)?;
         if let Some(noted) = noted {
@@ -200,7 +200,7 @@ impl Live {
         id: RelationshipId,
         sync: &Sync,
         noted: &mut Noted,
-    ) -> Result<Vec<(u64, Claim)>, StepError> {
+    ) -> StepResult<Vec<(u64, Claim)>> {
         let mut claims = Vec::new();
         for have in &sync.have {
             let Some(mut relationship) = Relationship::find(tx, id)? else { break };
@@ -218,7 +218,7 @@ impl Live {
     }
 
     /// Handles the peer's acknowledgement of our log up to `through`.
-    fn arrived(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> Result<(), StepError> {
+    fn arrived(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> StepResult<()> {
         let at = tx.wall();
         let grants = delivery::arrived(tx, relationship, through, at)?;
         self.heard.push(Heard::Arrived { relationship: relationship.id, through });
@@ -242,7 +242,7 @@ impl Live {
     }
 
     /// Freezes the relationship, or erases it if the pairing was never confirmed.
-    fn freeze(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship, why: Freeze) -> Result<(), StepError> {
+    fn freeze(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship, why: Freeze) -> StepResult<()> {
         if relationship.state == PeerState::Pending {
             self.sessions.drop_peer(relationship.id);
             return Ok(relationship.erase(tx)?);
@@ -260,12 +260,7 @@ impl Live {
     }
 
     /// Notes that an answer came from an older copy of the peer's home: its head is below what we had when we asked.
-    pub(super) fn note_older_copy(
-        &mut self,
-        tx: &mut Tx<'_>,
-        session: SessionRef,
-        height: u64,
-    ) -> Result<(), StepError> {
+    pub(super) fn note_older_copy(&mut self, tx: &mut Tx<'_>, session: SessionRef, height: u64) -> StepResult<()> {
         let Some(id) =
             self.sessions.get_mut(session).filter(|known| height < known.floor).map(|known| known.relationship)
         else {
@@ -283,7 +278,7 @@ impl Live {
 
     /// Handles hearing from the newer of two copies after the older one. The older one learns of it from our `have`,
     /// and the newer one is told here.
-    fn met_both_copies(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
+    fn met_both_copies(&mut self, tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
         relationship.met_older_copy = false;
         relationship.save(tx);
         let before = log::own(tx, relationship)?.next;

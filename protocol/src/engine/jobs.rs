@@ -10,7 +10,7 @@ use crate::{
     step::{
         job::{Announce, Job, ResealStage, Round},
         table::{Key, Sealing, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::body::Purged,
 };
@@ -19,12 +19,7 @@ const ROWS_PER_STEP: usize = 900;
 
 /// Reseals across tables until the step is full, since most tables are empty in one bucket and each step costs a
 /// commit.
-fn reseal_rows(
-    tx: &mut Tx<'_>,
-    bucket: u8,
-    mut table: u8,
-    mut after: Option<Vec<u8>>,
-) -> Result<ResealStage, StepError> {
+fn reseal_rows(tx: &mut Tx<'_>, bucket: u8, mut table: u8, mut after: Option<Vec<u8>>) -> StepResult<ResealStage> {
     const ROWS_AT_ONCE: usize = ROWS_PER_STEP / 4;
     let mut left = ROWS_AT_ONCE;
     while let Some(present) = Table::ALL.get(usize::from(table)).copied() {
@@ -46,7 +41,7 @@ fn reseal_rows(
 
 impl Job {
     /// Runs one step of the job stored under `key`, and deletes the job when it is done.
-    pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> Result<(), StepError> {
+    pub fn step(self, tx: &mut Tx<'_>, key: &Key) -> StepResult<()> {
         match self {
             Self::Reread { after } => match Backlog::next(tx, after)? {
                 Some(id) => {
@@ -151,7 +146,7 @@ impl Job {
 }
 
 impl Live {
-    pub(super) fn job(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn job(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.next_bucket.is_none() {
             self.next_bucket = Round::of(tx)?.next_in(tx.wall()).map(|wait| tx.now.running + wait);
         }
@@ -161,7 +156,7 @@ impl Live {
                 ask_everybody::stop(tx)?;
                 tx.delete(&key);
             }
-            // Each follower catches up when she next connects.
+            // Each follower catches up at the next connection.
             Some((key, Job::TellFollowers { .. })) if self.is_disk_full => tx.delete(&key),
             // Loose rows can be read, so the room is left to what needs it. The next start packs them.
             Some((key, Job::Pack { .. })) if self.is_short_of_room || self.is_disk_full => tx.delete(&key),
@@ -174,7 +169,7 @@ impl Live {
     }
 
     /// Moves the round of resealing on. The next step of the jobs plans the bucket after this one.
-    pub(super) fn advance_round(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn advance_round(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_bucket = None;
         Ok(Round::advance(tx)?)
     }

@@ -31,11 +31,11 @@ use crate::{
     },
     sharing::{delivery, grant::Grant, holding, revocation, usage},
     step::{
-        command::{Direction, Hindrance, PeerState},
+        command::{Hindrance, PeerState},
         effect::{Effect, Errand},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         extras::Extras,
@@ -82,7 +82,7 @@ impl Live {
     }
 
     /// Looks at one peer whose time has come.
-    pub(super) fn keep(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn keep(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some((id, failures)) = self.keeper.take_due(tx.now.running) else { return Ok(()) };
         let mut is_whole = false;
         // A peer whose laptop was closed seems connected until a request times out, and by then we may be gone too.
@@ -96,7 +96,7 @@ impl Live {
     }
 
     /// Returns whether it made a post that carries all that the peer lacks.
-    fn post_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId, failures: u32) -> Result<bool, StepError> {
+    fn post_if_due(&mut self, tx: &mut Tx<'_>, id: RelationshipId, failures: u32) -> StepResult<bool> {
         let Some(key) = key_to_post(tx, id)? else { return Ok(false) };
         self.gather(tx, id)?;
         let (relationship, row) = (Relationship::load(tx, id)?, Postings::of(tx, id)?);
@@ -105,7 +105,7 @@ impl Live {
         let budget = Budget { bytes: KEPT_MAX_BYTES, takes_one: true };
         let entries = outgoing::entries(tx, &relationship, first, budget)?;
         let mut given = Grant::open_with(tx, id)?;
-        given.retain(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
+        given.retain(|grant| grant.is_lending(tx.wall()));
         let has_all = first + entries.len() as u64 == own.next;
         let (mut is_whole, mut has_head) = (has_all, true);
         for grant in &given {
@@ -118,10 +118,9 @@ impl Live {
         let left_out = if has_all { Vec::new() } else { revocation::unacknowledged(tx, &relationship)? };
         let (digest, lease) =
             (digest(&relationship, &entries, has_head, &left_out), given.iter().filter_map(Grant::lease).min());
-        let due_in = row.due_in(tx.wall(), (own.acknowledged + 1 < own.next).then_some(digest), lease);
+        let due_in = row.due_in(tx.wall(), own.is_ahead().then_some(digest), lease);
         if due_in != Some(Duration::ZERO) {
-            let has_uses =
-                relationship.state == PeerState::Paired && !tx.scan_raw(&Key::uses_of(id), None, 1)?.is_empty();
+            let has_uses = relationship.state == PeerState::Paired && tx.has_any(&Key::uses_of(id))?;
             if let Some(wait) = due_in.or(has_uses.then_some(LOOK_WITHIN)) {
                 self.keeper.plan(id, tx.now.running + wait.min(LOOK_WITHIN));
             }
@@ -139,7 +138,7 @@ impl Live {
     }
 
     /// Appends what a session would send at its beginning, as far as a post has room.
-    fn gather(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
+    fn gather(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         let relationship = Relationship::load(tx, id)?;
         for mut grant in delivery::due_to(tx, id)? {
             if has_room(tx, &relationship)? {
@@ -171,11 +170,11 @@ impl Live {
         key: &SecretKey,
         kept: Kept,
         (digest, failures): (Hash, u32),
-    ) -> Result<(), StoreFault> {
+    ) -> StoreResult<()> {
         let (own, their) = (log::own(tx, relationship)?, log::theirs(tx, relationship)?);
         let (tag, writer) = (relationship.tag, relationship.side.role());
         let binding = Binding { tag, writer, writers_log: own.log, readers_log: their.log };
-        let post = kept.seal(key, &binding, slot(&relationship.box_seed()), &mut *tx.rng);
+        let post = kept.seal(key, &binding, slot(&relationship.box_seed()), tx.rng);
         // A full market refuses a large post, and a post that leaves entries out is large too.
         if post.len() > KEPT_SMALL_BYTES {
             self.recall(tx, relationship, key, &binding)?;
@@ -196,25 +195,20 @@ impl Live {
         relationship: &Relationship,
         key: &SecretKey,
         binding: &Binding,
-    ) -> Result<(), StoreFault> {
+    ) -> StoreResult<()> {
         let loans = revocation::unacknowledged(tx, relationship)?;
         if loans.is_empty() {
             return Ok(());
         }
         let recall = Recall::new(loans, binding, |bytes| relationship.sign(tx, Recall::SIGNED_AS, bytes));
-        let post = recall.seal(key, binding, recall_slot(&relationship.box_seed()), &mut *tx.rng);
+        let post = recall.seal(key, binding, recall_slot(&relationship.box_seed()), tx.rng);
         let (outbound_id, boxes) = (self.outbound_id(), relationship.boxes.shared().collect());
         tx.effect(Effect::Market(Errand::Keep { outbound_id, boxes, post }));
         Ok(())
     }
 
     /// Handles a market's answer to a post.
-    pub(super) fn posted(
-        &mut self,
-        tx: &mut Tx<'_>,
-        outbound_id: OutboundId,
-        is_stored: bool,
-    ) -> Result<(), StepError> {
+    pub(super) fn posted(&mut self, tx: &mut Tx<'_>, outbound_id: OutboundId, is_stored: bool) -> StepResult<()> {
         let Some((flight, failures)) = self.keeper.ended(outbound_id, is_stored, tx.now.running) else { return Ok(()) };
         self.waits.advance(tx, flight.peer, Posting::UnderWay, if is_stored { Posting::Stored } else { Posting::No });
         let Some(mut relationship) = Relationship::find(tx, flight.peer)? else { return Ok(()) };
@@ -231,7 +225,7 @@ impl Live {
     }
 
     /// Takes a post that lay in a peer's box. Anybody may have put it there, so one that does not open is dropped.
-    pub(super) fn collected(&mut self, tx: &mut Tx<'_>, id: RelationshipId, post: &[u8]) -> Result<(), StepError> {
+    pub(super) fn collected(&mut self, tx: &mut Tx<'_>, id: RelationshipId, post: &[u8]) -> StepResult<()> {
         let Some(mut relationship) = Relationship::find(tx, id)? else { return Ok(()) };
         let binding = incoming_binding(tx, &relationship)?;
         let open = |(generation, key)| Some((generation, Kept::open(post, &key, &binding)?));
@@ -278,7 +272,7 @@ impl Live {
 
 /// The key for a post to this peer; none if it can't be posted to. It is of the generation that our hellos use, which
 /// the peer has even in the middle of a change of keys.
-fn key_to_post(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<SecretKey>, StoreFault> {
+fn key_to_post(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<SecretKey>> {
     let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.boxes.is_shared()) else { return Ok(None) };
     let reads = capabilities::peer_reads(tx, id, (Kept::KIND, 1), &Extras::default())?;
     if !reads || peer.state == PeerState::Pending || incarnation::waits(tx, &peer)? {
@@ -289,13 +283,13 @@ fn key_to_post(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<SecretKey>, Sto
 
 /// What this peer's posts are bound to. A restored home has a new log, so it opens none of those that could revive what
 /// has ended since its backup.
-fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> Result<Binding, StoreFault> {
+fn incoming_binding(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Binding> {
     let (writers_log, readers_log) = (log::theirs(tx, peer)?.log, log::own(tx, peer)?.log);
     Ok(Binding { tag: peer.tag, writer: peer.side.role().other(), writers_log, readers_log })
 }
 
 /// Whether so little waits for the peer that more may be cut, and a revocation still fits behind it.
-fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+fn has_room(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let own = log::own(tx, relationship)?;
     let (waiting, mut bytes) = (own.acknowledged + 1..own.next, 0);
     if waiting.end - waiting.start >= KEPT_AHEAD_MAX {

@@ -11,7 +11,7 @@ use crate::{
     peer::relationship::Relationship,
     step::{
         command::ReachedView,
-        store::StoreFault,
+        store::StoreResult,
         tx::{Note, Tx},
     },
 };
@@ -30,10 +30,10 @@ impl Live {
         has_share
     }
 
-    pub(super) fn limits_reached(&self, tx: &Tx<'_>) -> Result<Vec<ReachedView>, StoreFault> {
+    pub(super) fn limits_reached(&self, tx: &Tx<'_>) -> StoreResult<Vec<ReachedView>> {
         let mut views = Vec::new();
         for (&limit, &(at, peer)) in self.reached.iter().filter(|(_, (at, _))| tx.wall().since(*at) < REPORTED_FOR) {
-            let peer = peer.map(|id| Relationship::find(tx, id)).transpose()?.flatten();
+            let peer = Relationship::find_optional(tx, peer)?;
             views.push(ReachedView { limit, peer: peer.map(|peer| peer.petname), at });
         }
         Ok(views)

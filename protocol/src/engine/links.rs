@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use super::{Live, boxes};
 use crate::{
-    dispatch::cases,
+    dispatch::cases::wants_contact,
     model::{
         address::any_is_open_to_all,
         codec::Coded,
@@ -20,10 +20,10 @@ use crate::{
         watch_event,
     },
     step::{
-        command::{NodeKind, PeerState},
+        command::NodeKind,
         effect::{Channel, Effect, Message, SessionRef},
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::pair::PairRequest,
 };
@@ -36,12 +36,7 @@ const DISOWNED_AFTER: Duration = Duration::from_secs(7 * 86_400);
 const DISOWNED_CALLS: u32 = 500;
 
 impl Live {
-    pub(super) fn link_up(
-        &mut self,
-        tx: &mut Tx<'_>,
-        link: Link,
-        outbound_id: Option<OutboundId>,
-    ) -> Result<(), StepError> {
+    pub(super) fn link_up(&mut self, tx: &mut Tx<'_>, link: Link, outbound_id: Option<OutboundId>) -> StepResult<()> {
         let is_new = self.links.insert(link);
         let Some(outbound_id) = outbound_id else { return Ok(()) };
         if is_new {
@@ -61,7 +56,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn hello(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, link: Link) -> Result<(), StoreFault> {
+    pub(super) fn hello(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, link: Link) -> StoreResult<()> {
         // A peer that refuses us may have been restored and know only the pairing's keys. Every second hello uses
         // those.
         let refused = self.dialler.failed_hellos(relationship.id) % 2 == 1;
@@ -89,7 +84,7 @@ impl Live {
     /// Whether we answer a hello of this relationship over this link. A company that we dialled could otherwise relay
     /// another company's hello, and learn from the answer that we are that company's customer too. A company answers
     /// any hello that comes directly, since its identity is public.
-    pub(super) fn may_greet(&self, tx: &Tx<'_>, link: Link, id: RelationshipId) -> Result<bool, StoreFault> {
+    pub(super) fn may_greet(&self, tx: &Tx<'_>, link: Link, id: RelationshipId) -> StoreResult<bool> {
         Ok(self.box_admits(tx, link, id)?.unwrap_or_else(|| {
             self.settings.kind == NodeKind::Vendor && !link.is_through_market()
                 || self.dialled.get(&link).is_none_or(|greeted| greeted.contains(&id))
@@ -97,28 +92,28 @@ impl Live {
         }))
     }
 
-    pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), StepError> {
+    pub(super) fn link_down(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
         self.links.remove(&link);
         self.protected.remove(&link);
         self.dialled.remove(&link);
         self.boxed.remove(&link);
         self.pairings.link_down(link);
         for id in self.sessions.link_down(link) {
-            self.dialler.lost(id, tx.now.running, &mut *tx.rng);
+            self.dialler.lost(id, tx.now.running, tx.rng);
             self.unreached(tx, id)?;
         }
         self.searches_cut(tx, link)
     }
 
     /// Handles a hello that was refused or not answered.
-    pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> Result<(), StepError> {
+    pub(super) fn not_welcome(&mut self, tx: &mut Tx<'_>, id: RelationshipId, link: Link) -> StepResult<()> {
         if self.is_through_market(id) {
             // The session goes on, perhaps over this very link.
             self.let_go(tx, link, None);
             return Ok(());
         }
         if link.is_through_market() {
-            self.dialler.unanswered(id, tx.now, &mut *tx.rng);
+            self.dialler.unanswered(id, tx.now, tx.rng);
         } else {
             self.refused(tx, id)?;
         }
@@ -140,9 +135,9 @@ impl Live {
     }
 
     /// Records a refused hello. Where a company has shards, that says nothing about the one that knows us.
-    pub(super) fn refused(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
+    pub(super) fn refused(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         let why = if domain::shards(tx, id)?.are_listed() { "peer-unreachable" } else { "peer-refused" };
-        self.dialler.refused(id, why, tx.now, &mut *tx.rng);
+        self.dialler.refused(id, why, tx.now, tx.rng);
         Ok(())
     }
 
@@ -180,7 +175,7 @@ impl Live {
     }
 
     /// Closes the links of ended sessions and pairings, and marks their peers offline.
-    pub(super) fn follow_ended(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn follow_ended(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for link in self.pairings.take_compared() {
             self.let_go(tx, link, None);
         }
@@ -193,16 +188,16 @@ impl Live {
         Ok(())
     }
 
-    fn offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
+    fn offline(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         self.waits.gone(tx, id);
-        self.dialler.lost(id, tx.now.running, &mut *tx.rng);
+        self.dialler.lost(id, tx.now.running, tx.rng);
         if let Some(mut relationship) = Relationship::find(tx, id)? {
             boxes::tend(tx, &mut relationship)?;
             if relationship.boxes.is_shared() {
                 self.keeper.lost(id, tx.now.running);
             }
             let own = log::own(tx, &relationship)?;
-            let lacks_entries = own.acknowledged + 1 < own.next;
+            let lacks_entries = own.is_ahead();
             self.dialler.follow_dismissal(id, !lacks_entries);
             if lacks_entries && relationship.can_be_dialled() {
                 // The peer still lacks entries, and may not know our present address.
@@ -220,7 +215,7 @@ impl Live {
 
     /// Disconnects from the peer of an ended relationship once both logs are in sync, so that it no longer sees when
     /// and where we are online.
-    pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> Result<(), StepError> {
+    pub(super) fn part(&mut self, tx: &Tx<'_>, session: SessionRef) -> StepResult<()> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let (id, is_quiet) = (known.relationship, !known.wanted && !known.resuming);
         if is_quiet && self.sessions.of(id) == Some(session) && is_over(tx, id)? {
@@ -259,17 +254,8 @@ impl Live {
     }
 }
 
-pub(super) fn wants_contact(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
-    if relationship.state != PeerState::Closed {
-        return Ok(true);
-    }
-    let own = log::own(tx, relationship)?;
-    // The peer has not yet acknowledged the end, or some case is still unsettled.
-    Ok(own.acknowledged + 1 < own.next || cases::remain(tx, relationship.id)?)
-}
-
 /// Whether a relationship has ended and nothing remains to be exchanged.
-pub(super) fn is_over(tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StoreFault> {
+pub(super) fn is_over(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
     match Relationship::find(tx, id)? {
         Some(relationship) => Ok(!wants_contact(tx, &relationship)?),
         None => Ok(false),

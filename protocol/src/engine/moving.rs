@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use super::{Live, boxes};
 use crate::{
+    dispatch::cases::wants_contact,
     model::{
         address::by_place,
         codec::Coded,
@@ -21,7 +22,7 @@ use crate::{
     step::{
         command::{self, Command, PeerState, Ticket},
         effect::Effect,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::session::SessionAnswer,
 };
@@ -46,12 +47,12 @@ pub(super) struct Search {
 
 impl Live {
     /// Dials an invitation's ways for a known peer. The invitation's secret is not used, so it may have expired.
-    pub(super) fn search(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, peer: &str) -> Result<(), StepError> {
+    pub(super) fn search(&mut self, tx: &mut Tx<'_>, ticket: Ticket, text: &str, peer: &str) -> StepResult<()> {
         let relationship = Relationship::named(tx, peer)?;
         if relationship.state == PeerState::Pending {
             return Err(Refusal::PeerPending { peer: relationship.petname }.into());
         }
-        if !super::wants_contact(tx, &relationship)? {
+        if !wants_contact(tx, &relationship)? {
             return Err(Refusal::PeerClosed { peer: relationship.petname }.into());
         }
         let scanned = read_invitation(text)?;
@@ -70,12 +71,12 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn search_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> Result<(), StepError> {
+    pub(super) fn search_connected(&mut self, tx: &mut Tx<'_>, link: Link, dial: OutboundId) -> StepResult<()> {
         self.link_up(tx, link, Some(dial))?;
         self.searches.remove(&dial).map_or(Ok(()), |search| self.search_greets(tx, search, link))
     }
 
-    fn search_greets(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> Result<(), StepError> {
+    fn search_greets(&mut self, tx: &mut Tx<'_>, search: Search, link: Link) -> StepResult<()> {
         let Some(relationship) = Relationship::find(tx, search.peer)? else { return self.give_up(tx, search, false) };
         let keys = restore::keys_to_ask(tx, &relationship, search.is_second)?;
         let search = Search { greeted: Some((link, tx.now.running)), ..search };
@@ -92,7 +93,7 @@ impl Live {
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
         answer: Option<&[u8]>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let Some(search) = self.searches.remove(&outbound_id) else { return Ok(()) };
         let (Some((link, at)), Some(hello)) = (search.greeted, self.sessions.take_hello(outbound_id)) else {
             return self.give_up(tx, search, false);
@@ -108,7 +109,7 @@ impl Live {
             self.tell_profile(tx, Relationship::load(tx, search.peer)?)?;
             // The reply waits for the entries that the peer missed, so that it can say whether they arrived.
             let own = log::own(tx, &relationship)?;
-            let telling = (own.acknowledged + 1 < own.next).then(|| self.telling(&relationship, own.next - 1));
+            let telling = own.is_ahead().then(|| self.telling(&relationship, own.next - 1));
             let answer = command::Moved::output((relationship.petname, search.addresses));
             self.waits.tell(tx, search.ticket, answer, telling.into_iter().collect());
             return Ok(());
@@ -121,13 +122,13 @@ impl Live {
         self.give_up(tx, search, is_refused && !link.is_through_market())
     }
 
-    pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> Result<(), StepError> {
+    pub(super) fn searches_cut(&mut self, tx: &mut Tx<'_>, link: Link) -> StepResult<()> {
         let cut = self.searches.extract_if(.., |_, search| search.greeted.is_some_and(|(its, _)| its == link));
         cut.collect::<Vec<_>>().into_iter().try_for_each(|(_, search)| self.give_up(tx, search, false))
     }
 
     /// Gives up the addresses that were dialled, and with the last of them the search.
-    fn give_up(&mut self, tx: &mut Tx<'_>, mut search: Search, is_refused: bool) -> Result<(), StepError> {
+    fn give_up(&mut self, tx: &mut Tx<'_>, mut search: Search, is_refused: bool) -> StepResult<()> {
         if let Some((link, _)) = search.greeted {
             self.let_go(tx, link, None);
             self.dial_again_later(tx, search.peer);
@@ -147,7 +148,7 @@ impl Live {
 
     /// Handles a dial that did not reach a peer, by scheduling a new read of its domain's file. Both are retried sooner
     /// while the end of a grant is undelivered.
-    pub(super) fn unreached(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
+    pub(super) fn unreached(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         if !self.sessions.is_live(id) {
             // A reply may wait for this dial, if the peer had only dismissed us.
             self.waits.gone(tx, id);

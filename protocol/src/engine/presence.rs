@@ -11,7 +11,7 @@ use crate::{
     peer::relationship::Relationship,
     step::{
         command::{NodeKind, PeerState},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{body::Profile, hint::MAILBOXES},
 };
@@ -32,11 +32,11 @@ impl Live {
         self.listening = addresses;
         self.subscribe(tx);
         if is_elsewhere {
-            self.dialler.hurry_all(tx.now.running, &mut *tx.rng);
+            self.dialler.hurry_all(tx.now.running, tx.rng);
         }
     }
 
-    pub(super) fn tell_where_we_are(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn tell_where_we_are(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.sessions.relationships() {
             if let Some(relationship) = Relationship::find(tx, id)? {
                 self.tell_profile(tx, relationship)?;
@@ -47,11 +47,7 @@ impl Live {
 
     /// Queues a dial to each offline peer that knows an outdated address of ours, one page per tick. A person dials all
     /// peers anyway.
-    pub(super) fn dial_who_cannot_find_us(
-        &mut self,
-        tx: &mut Tx<'_>,
-        after: Option<RelationshipId>,
-    ) -> Result<(), StepError> {
+    pub(super) fn dial_who_cannot_find_us(&mut self, tx: &mut Tx<'_>, after: Option<RelationshipId>) -> StepResult<()> {
         self.looked_through = None;
         if self.settings.kind == NodeKind::Person || self.reachable().is_empty() {
             return Ok(());
@@ -100,9 +96,8 @@ impl Live {
     /// Our profile during pairing. Its mailbox is a placeholder: the real one follows after confirmation, before any
     /// hint.
     pub(super) fn first_profile(&self, tx: &mut Tx<'_>) -> Profile {
-        let mut mailbox = [0];
-        tx.rng.fill_bytes(&mut mailbox);
-        self.profile_with(mailbox[0] % MAILBOXES)
+        let [mailbox] = tx.random_bytes();
+        self.profile_with(mailbox % MAILBOXES)
     }
 
     fn profile_with(&self, mailbox: u8) -> Profile {

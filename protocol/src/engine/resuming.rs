@@ -8,7 +8,7 @@ use crate::{
     peer::{incarnation, log, relationship::Relationship},
     step::{
         effect::{Channel, Effect, Message, SessionRef},
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{
         doubt::{Doubt, Objection},
@@ -31,7 +31,7 @@ impl Live {
         session: SessionRef,
         said: Resumption,
         asking: Asking,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let Resumption { offer, sync, objection, dismissal } = said;
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         let (id, link, generation, resuming) = (known.relationship, known.link, known.generation, known.resuming);
@@ -157,11 +157,11 @@ impl Live {
     /// Resumes dialling a peer after a handshake that did not lead to a session.
     pub(super) fn dial_again_later(&mut self, tx: &mut Tx<'_>, id: RelationshipId) {
         if !self.sessions.is_coming(id) && !self.dialler.is_dialling(id) {
-            self.dialler.lost(id, tx.now.running, &mut *tx.rng);
+            self.dialler.lost(id, tx.now.running, tx.rng);
         }
     }
 
-    pub(super) fn note_rival(&mut self, tx: &mut Tx<'_>, session: SessionRef, counter: u64) -> Result<(), StepError> {
+    pub(super) fn note_rival(&mut self, tx: &mut Tx<'_>, session: SessionRef, counter: u64) -> StepResult<()> {
         if self.sessions.meets_challenge(session, counter)
             && let Some(known) = self.sessions.get_mut(session)
         {
@@ -171,7 +171,7 @@ impl Live {
     }
 
     /// Forgets our log's first chain value once the peer has acknowledged the first entry.
-    fn beginning_arrived(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
+    fn beginning_arrived(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         match Relationship::find(tx, id)? {
             Some(relationship) if log::own(tx, &relationship)?.acknowledged > 0 => {
                 Ok(restore::arrived(tx, &relationship)?)

@@ -6,13 +6,13 @@ use crate::{
     model::id::{AskId, RelationshipId},
     peer::{arrival::Arrival, case::Case, relationship::Relationship, watch_event},
     sharing::ask::{self, Ask},
-    step::tx::{StepError, Tx},
+    step::tx::{StepError, StepResult, Tx},
     wire::body::AskEnd,
 };
 
 impl Live {
     /// This runs once the whole message is read, since a later entry may withdraw the ask or report a breach.
-    pub(super) fn apply_rules(&mut self, tx: &mut Tx<'_>, peer: RelationshipId, ask: AskId) -> Result<(), StepError> {
+    pub(super) fn apply_rules(&mut self, tx: &mut Tx<'_>, peer: RelationshipId, ask: AskId) -> StepResult<()> {
         let Some(mut ask) = Ask::find(tx, peer, ask)?.filter(|ask| !ask.is_over() && !self.is_short_of_room) else {
             return Ok(());
         };

@@ -22,9 +22,8 @@ use crate::{
     step::{
         command::{Direction, FieldView, NodeKind, PeerState},
         effect::{Effect, SessionRef},
-        store::StoreFault,
         table::Key,
-        tx::{Misbehaviour, Note, StepError, Tx},
+        tx::{Misbehaviour, Note, StepResult, Tx},
     },
     wire::{
         body::{Paired, Served, ServedOutcome},
@@ -51,7 +50,7 @@ pub(super) enum Heard {
 
 impl Live {
     /// Marks a session as authenticated, once the peer has shown that it holds the keys.
-    pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), StepError> {
+    pub(super) fn proved(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> StepResult<()> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         if known.proved || known.objection.is_some() {
             return Ok(());
@@ -81,7 +80,7 @@ impl Live {
         relationship: Relationship,
         link: Link,
         was_live: bool,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let id = relationship.id;
         if Arrival::is_chosen_seller(tx, &relationship)? {
             self.confirm_here(tx, Relationship::load(tx, id)?)?;
@@ -119,7 +118,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn cut_all(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
+    pub(super) fn cut_all(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         for mut grant in delivery::due_to(tx, relationship.id)? {
             delivery::cut(tx, relationship, &mut grant)?;
         }
@@ -127,10 +126,10 @@ impl Live {
     }
 
     /// Schedules the renewal of our head at half of the shortest lease that we lend to this peer.
-    pub(super) fn plan_renewal(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
+    pub(super) fn plan_renewal(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let Some(session) = self.sessions.of(relationship.id) else { return Ok(()) };
         let grants = Grant::open_with(tx, relationship.id)?;
-        let active = grants.iter().filter(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall()));
+        let active = grants.iter().filter(|grant| grant.is_lending(tx.wall()));
         let shortest = active.filter_map(Grant::lease).min();
         if let Some(session) = self.sessions.get_mut(session) {
             session.renew_every = shortest.map(|lease| lease / 2);
@@ -141,7 +140,7 @@ impl Live {
 
     /// A head from the future renews no lease, and the lender sends the next one only after half a lease. So we ask for
     /// it.
-    pub(super) fn plan_asking(&mut self, tx: &Tx<'_>, id: RelationshipId, head: HeadReceived) -> Result<(), StepError> {
+    pub(super) fn plan_asking(&mut self, tx: &Tx<'_>, id: RelationshipId, head: HeadReceived) -> StepResult<()> {
         let is_leased = |grant: &Grant| grant.direction == Direction::Held && grant.lease().is_some();
         let lacks_head = head == HeadReceived::FromTheFuture && Grant::open_with(tx, id)?.iter().any(is_leased);
         if let Some(session) = self.sessions.of(id).and_then(|session| self.sessions.get_mut(session))
@@ -153,7 +152,7 @@ impl Live {
     }
 
     /// Sends our profile if it changed since this peer last got it.
-    pub(super) fn tell_profile(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), StepError> {
+    pub(super) fn tell_profile(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> StepResult<()> {
         let mut profile = self.profile(&relationship);
         if let Some(told) = relationship.told_profile.as_ref().filter(|told| self.is_cut_off_from(told)) {
             // The old addresses may work again once the network is back.
@@ -184,7 +183,7 @@ impl Live {
 
     /// Puts a peer on a vendor's stored waiting list, so that it is dialled, also after a restart, until it has all our
     /// entries.
-    pub(super) fn wait_for(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
+    pub(super) fn wait_for(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         let waits = Key::waiting(relationship.id);
         let by_itself = self.settings.kind == NodeKind::Vendor && relationship.can_be_dialled();
         if by_itself && !tx.has(&waits)? {
@@ -193,14 +192,25 @@ impl Live {
         Ok(())
     }
 
+    /// Lists a connected vendor that lacks entries. Unlike a person, it would not call back if we crashed now.
+    pub(super) fn wait_for_vendor(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
+        if self.settings.kind == NodeKind::Vendor
+            && let Some(peer) = Relationship::find(tx, id)?.filter(|peer| peer.their_profile.kind == NodeKind::Vendor)
+            && log::own(tx, &peer)?.is_ahead()
+        {
+            self.wait_for(tx, &peer)?;
+        }
+        Ok(())
+    }
+
     /// Sees to it that a peer learns of an end, by a dial or by a post.
-    pub(super) fn press_end(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
+    pub(super) fn press_end(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
         self.replace_post(tx, relationship);
         self.wait_for(tx, relationship)
     }
 
     /// Lets this step's answer carry the entries that were appended in it, so that no request of our own is needed.
-    pub(super) fn carried_by_answer(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> Result<(), StoreFault> {
+    pub(super) fn carried_by_answer(&mut self, tx: &mut Tx<'_>, session: SessionRef) -> StepResult<()> {
         let Some(known) = self.sessions.get_mut(session) else { return Ok(()) };
         if known.objection.is_some() {
             return Ok(());
@@ -210,14 +220,16 @@ impl Live {
         // disconnect.
         known.wanted = std::mem::take(&mut known.is_doubtful) || is_over(tx, id)?;
         for other in tx.take_touched() {
-            if other != id {
+            if other == id {
+                self.wait_for_vendor(tx, id)?;
+            } else {
                 tx.touch(other);
             }
         }
         Ok(())
     }
 
-    pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_short: bool) -> Result<(), StepError> {
+    pub(super) fn room(&mut self, tx: &mut Tx<'_>, is_short: bool) -> StepResult<()> {
         self.is_short_of_room = is_short;
         self.pairings.room(is_short);
         if is_short {
@@ -231,7 +243,7 @@ impl Live {
 
     /// Whether this peer is held to its quota, so that it cannot fill the disk and block our revocations. A pending
     /// peer is exempt, since it writes one entry at most.
-    pub(super) fn has_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StepError> {
+    pub(super) fn has_quota(&self, tx: &Tx<'_>, id: RelationshipId) -> StepResult<bool> {
         if !self.is_short_of_room {
             return Ok(false);
         }
@@ -239,7 +251,7 @@ impl Live {
     }
 
     /// Updates the in-memory state from the notes that the step has left so far.
-    pub(super) fn read_notes(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn read_notes(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for note in tx.take_notes() {
             match note {
                 Note::Deadline(at) => self.ends_at = Some(self.ends_at.map_or(at, |known| known.min(at))),
@@ -267,7 +279,7 @@ impl Live {
     }
 
     /// Records that our user confirmed that the words match.
-    pub(super) fn confirm_here(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), StepError> {
+    pub(super) fn confirm_here(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> StepResult<()> {
         if relationship.confirmed_here {
             return Ok(());
         }
@@ -278,7 +290,7 @@ impl Live {
         self.pair_if_both(tx, relationship)
     }
 
-    fn pair_if_both(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> Result<(), StepError> {
+    fn pair_if_both(&mut self, tx: &mut Tx<'_>, mut relationship: Relationship) -> StepResult<()> {
         if !relationship.confirmed_here || !relationship.confirmed_there || relationship.state != PeerState::Pending {
             return Ok(());
         }
@@ -306,8 +318,8 @@ impl Live {
         tx: &Tx<'_>,
         relationship: &Relationship,
         body: &Served,
-        value: Option<Result<FieldView, StepError>>,
-    ) -> Result<(), StepError> {
+        value: Option<StepResult<FieldView>>,
+    ) -> StepResult<()> {
         let Some(read) = self.waits.read_of(relationship.id, &body.nonce) else { return Ok(()) };
         let asked = (read.grant, read.selector, read.record);
         if asked != (body.grant, body.selector, body.record) {
@@ -332,7 +344,7 @@ impl Live {
     }
 
     /// Passes the step's news to waiting commands, once the whole message was accepted.
-    pub(super) fn tell_those_who_wait(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn tell_those_who_wait(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for heard in std::mem::take(&mut self.heard) {
             match heard {
                 Heard::Word(id) => {

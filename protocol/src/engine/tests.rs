@@ -202,7 +202,7 @@ fn a_vendor_calls_all_for_whom_there_is_something_however_many_they_are() {
         ours.begins_again_with(|tx| {
             for number in 0..1_500 {
                 let mut relationship = Relationship::load(tx, first).unwrap();
-                relationship.id = RelationshipId::random(&mut *tx.rng);
+                relationship.id = RelationshipId::random(tx.rng);
                 relationship.their_profile.addresses = vec![format!("/ip4/192.0.2.1/tcp/{number}")];
                 relationship.told_profile = Some(relationship.their_profile.clone());
                 relationship.save(tx);

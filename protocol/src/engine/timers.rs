@@ -13,13 +13,13 @@ use crate::{
     sharing::usage,
     step::{
         command::PeerState,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
 /// Returns the time until a timer is due, or `None` if it is not set.
 type Left = fn(&Live, Now) -> Option<Duration>;
-type Work = fn(&mut Live, &mut Tx<'_>) -> Result<(), StepError>;
+type Work = fn(&mut Live, &mut Tx<'_>) -> StepResult<()>;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Runs {
@@ -73,7 +73,7 @@ impl Live {
         TIMERS.iter().filter_map(|(_, left, _)| left(self, now)).min()
     }
 
-    pub(super) fn tick(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn tick(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for (runs, left, work) in TIMERS {
             if *runs == Runs::EveryTick || left(self, tx.now) == Some(Duration::ZERO) {
                 work(self, tx)?;
@@ -82,46 +82,46 @@ impl Live {
         Ok(())
     }
 
-    fn expire_pairings(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn expire_pairings(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         Ok(self.pairings.tick(tx)?)
     }
 
-    fn expire_waits(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn expire_waits(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.waits.tick(tx);
         Ok(())
     }
 
     /// Answers the reads that have waited long enough for news from their lender.
-    fn release_reads(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn release_reads(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for id in self.first_word.late(tx.now.running) {
             self.release_reads_of(tx, id)?;
         }
         Ok(())
     }
 
-    fn renew_heads(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn renew_heads(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_renewal = self.sessions.renew(tx.now.running);
         Ok(())
     }
 
-    fn begin_visits(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn begin_visits(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.dialler.begin_visits(tx.now);
         Ok(())
     }
 
-    fn meet_deadlines(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn meet_deadlines(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.ends_at = cases::meet_deadlines(tx)?;
         Ok(())
     }
 
-    fn refresh_hints(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn refresh_hints(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.hints_stale = self.hints.refresh(tx)?;
         Ok(())
     }
 
     /// For each connected peer, changes keys if that is due, sends the reports of use that were held back, and tries
     /// again to leave a market.
-    fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn rekey_and_report(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.next_rekey = tx.now.running + rekey::LOOK_EVERY;
         for id in self.sessions.relationships() {
             if let Some(mut relationship) = Relationship::find(tx, id)? {
@@ -138,7 +138,7 @@ impl Live {
     }
 
     /// Tells peers our addresses once these have settled, a page of peers at a time.
-    fn announce(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn announce(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.settles_at.is_some_and(|at| at <= tx.now.running) {
             self.settles_at = None;
             self.tell_where_we_are(tx)?;

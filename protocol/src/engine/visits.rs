@@ -17,8 +17,8 @@ use crate::{
     step::{
         command::{Mode, NodeKind, PeerState},
         effect::{Channel, Effect, Message, SessionRef},
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::{dismissal::Dismissal, extras::Extras},
 };
@@ -36,7 +36,7 @@ impl Live {
     }
 
     /// Ends the idle sessions that are too many.
-    pub(super) fn dismiss(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn dismiss(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.sessions.drop_spares();
         self.follow_ended(tx)?;
         let surplus = self.sessions.surplus(self.protected.len());
@@ -73,7 +73,7 @@ impl Live {
     }
 
     /// Notes when to return to a peer that is about to hang up.
-    pub(super) fn dismissed(&mut self, tx: &Tx<'_>, peer: RelationshipId, said: Dismissal) -> Result<(), StepError> {
+    pub(super) fn dismissed(&mut self, tx: &Tx<'_>, peer: RelationshipId, said: Dismissal) -> StepResult<()> {
         let wait = said.wait().min(longest_absence(tx, peer)?).max(AWAY_MIN);
         self.dialler.dismissed(peer, wait, tx.now);
         Ok(())
@@ -91,7 +91,7 @@ impl Live {
     }
 }
 
-fn guest_of(tx: &Tx<'_>, peer: RelationshipId) -> Result<Guest, StoreFault> {
+fn guest_of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Guest> {
     if Relationship::find(tx, peer)?.is_none_or(|peer| peer.state == PeerState::Pending) {
         return Ok(Guest::Pairing);
     }
@@ -103,7 +103,7 @@ fn guest_of(tx: &Tx<'_>, peer: RelationshipId) -> Result<Guest, StoreFault> {
 }
 
 /// A quarter of the shortest lease in either direction, and [`VISIT_WITHIN`] at most.
-fn longest_absence(tx: &Tx<'_>, peer: RelationshipId) -> Result<Duration, StoreFault> {
+fn longest_absence(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Duration> {
     let grants = Grant::open_with(tx, peer)?;
     let leases = grants.iter().filter(|grant| grant.is_active(tx.wall())).filter_map(Grant::lease);
     Ok(leases.map(|lease| lease / 4).fold(VISIT_WITHIN, Duration::min))

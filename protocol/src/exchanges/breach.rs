@@ -15,10 +15,10 @@ use crate::{
     sharing::grant::{Grant, hex, overlap},
     step::{
         command::{Direction, Mode},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::notice::Notice,
 };
@@ -41,7 +41,7 @@ pub struct Tell {
 impl Task for Tell {
     type Output = (Vec<String>, Option<RelationshipId>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         if self.selectors.is_empty() || self.text.trim().is_empty() || self.since > Some(tx.wall()) {
             return Err(Refusal::BadBreach {}.into());
         }
@@ -61,7 +61,7 @@ impl Task for Tell {
 }
 
 impl Tell {
-    fn touched(&self, tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<(GrantId, u16)>, StoreFault> {
+    fn touched(&self, tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<(GrantId, u16)>> {
         let mut touched = Vec::new();
         for grant in Grant::with(tx, peer)?.iter().filter(|grant| !grant.is_ours() && grant.mode != Mode::Give) {
             for (place, lent) in (0..).zip(&grant.selectors) {
@@ -98,7 +98,7 @@ fn prefix(peer: RelationshipId) -> Key {
 }
 
 /// Stores a peer's notice, limited to our loans to that peer. A repeated notice is stored once.
-pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> Result<(), StoreFault> {
+pub(crate) fn heard(tx: &mut Tx<'_>, peer: &Relationship, notice: &Notice) -> StoreResult<()> {
     let Notice::Breach { touched: named, since, text } = notice else { return Ok(()) };
     let mut touched = Vec::new();
     for (id, place) in named {
@@ -126,7 +126,7 @@ fn shown(id: [u8; 16]) -> String {
     hex(&id[..4])
 }
 
-pub(crate) fn last(tx: &Tx<'_>, peer: RelationshipId) -> Result<Option<Timestamp>, StoreFault> {
+pub(crate) fn last(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
     Ok(tx.scan::<Breach>(&prefix(peer), None, KEPT_MAX)?.iter().map(|(_, breach)| breach.at).max())
 }
 
@@ -147,9 +147,9 @@ pub struct List;
 impl Task for List {
     type Output = Vec<View>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<View>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<View>> {
         let mut views = Vec::new();
-        for (key, breach) in tx.scan::<Breach>(&Key::table(Table::Breaches), None, usize::MAX)? {
+        for (key, breach) in tx.scan_all::<Breach>(&Key::table(Table::Breaches))? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
             let selectors: Vec<Selector> = breach.touched.iter().map(|(_, selector)| selector.clone()).collect();
             let still_lent = crate::sharing::revocation::still_lent(tx, peer.id, &selectors)?
@@ -170,8 +170,8 @@ pub struct Done(pub String);
 impl Task for Done {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
-        let all = tx.scan::<Breach>(&Key::table(Table::Breaches), None, usize::MAX)?;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let all = tx.scan_all::<Breach>(&Key::table(Table::Breaches))?;
         let found = all.into_iter().find(|(key, _)| shown(key.last_id()) == self.0);
         let (key, breach) = found.ok_or(Refusal::NoSuchCase { id: self.0, verb: "breaches".to_owned() })?;
         tx.put(&key, &Breach { is_done: true, ..breach });

@@ -37,9 +37,9 @@ use crate::{
     sharing::terms,
     step::{
         command::{Listing, Page},
-        store::StoreFault,
+        store::StoreResult,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::offer::Offer,
 };
@@ -57,9 +57,9 @@ pub struct OwnView {
     /// The customer whose wish that is.
     pub peer: Option<String>,
     pub person: Option<RelationshipId>,
-    /// Whether that customer has acknowledged all that we sent her, and so this quote or its withdrawal.
+    /// Whether that customer has acknowledged all that we sent them, and so this quote or its withdrawal.
     pub is_delivered: bool,
-    /// Whether we sign that customer's terms when she chooses it.
+    /// Whether we sign that customer's terms when they choose it.
     pub takes_terms: bool,
     /// Why it can no longer be chosen.
     pub ended: Option<Ending>,
@@ -69,7 +69,7 @@ pub struct OwnView {
     pub chosen_by: Vec<ChosenBy>,
 }
 
-/// Somebody who chose an offer. She may not have lent anything yet.
+/// Somebody who chose an offer. They may not have lent anything yet.
 #[derive(Clone, Debug)]
 pub struct ChosenBy {
     pub peer: String,
@@ -77,7 +77,7 @@ pub struct ChosenBy {
     pub at: Timestamp,
 }
 
-fn view(tx: &Tx<'_>, own: OwnOffer) -> Result<OwnView, StoreFault> {
+fn view(tx: &Tx<'_>, own: OwnOffer) -> StoreResult<OwnView> {
     let mut chosen_by = Vec::new();
     for (person, at) in own.chosen_by(tx, CHOSEN_SHOWN_MAX)? {
         chosen_by.extend(Relationship::find(tx, person)?.map(|peer| ChosenBy { peer: peer.petname, person, at }));
@@ -121,7 +121,7 @@ pub struct Publish(pub Offer);
 impl Task for Publish {
     type Output = OwnView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
         if self.0.areas.is_empty() {
             return Err(Refusal::OfferWithoutArea {}.into());
         }
@@ -138,8 +138,9 @@ impl Task for Publish {
     }
 }
 
-/// Ends an offer, and tells those who have it. A stranger's quote stays in her box, and her choice of it is refused.
-fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> Result<OwnOffer, StepError> {
+/// Ends an offer, and tells those who have it. A stranger's quote stays in their box, and their choice of it is
+/// refused.
+fn withdraw(tx: &mut Tx<'_>, mut own: OwnOffer) -> StepResult<OwnOffer> {
     own.ended = Some(Ending::Withdrawn);
     match own.audience {
         Audience::Everybody => return Ok(standing::take_down(tx, own, Ending::Withdrawn, None)?),
@@ -163,7 +164,7 @@ pub struct Withdraw(pub String);
 impl Task for Withdraw {
     type Output = OwnView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
         let own = OwnOffer::named(tx, &self.0)?;
         let own = if own.ending(tx.wall()).is_none() { withdraw(tx, own)? } else { own };
         Ok(view(tx, own)?)
@@ -177,7 +178,7 @@ pub struct Show(pub String);
 impl Task for Show {
     type Output = OwnView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
         Ok(view(tx, OwnOffer::named(tx, &self.0)?)?)
     }
 }
@@ -189,7 +190,7 @@ pub struct List(pub Page);
 impl Task for List {
     type Output = Listing<OwnView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<OwnView>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<OwnView>> {
         let after = self.0.after.as_ref().and_then(|cursor| cursor.parse().ok()).map(Timestamp::from_millis);
         let newest = OwnOffer::issued_before(tx, after, self.0.limit.saturating_add(1))?;
         let Listing { items, next } = self.0.cut(newest.into_iter(), |own| own.offer.issued.as_millis().to_string());
@@ -204,13 +205,13 @@ pub struct Standing;
 impl Task for Standing {
     type Output = Vec<OwnView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<OwnView>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<OwnView>> {
         Ok(OwnOffer::standing(tx)?.into_iter().map(|own| view(tx, own)).collect::<Result<_, _>>()?)
     }
 }
 
 /// Does what is due for an offer: its end, or its removal.
-pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> Result<(), StoreFault> {
+pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> StoreResult<()> {
     let Some(mut own) = OwnOffer::find(tx, id)? else { return Ok(()) };
     if own.outgoing.take_if(|outgoing| outgoing.until <= tx.wall()).is_some() {
         own.save(tx);
@@ -223,7 +224,7 @@ pub(crate) fn wake(tx: &mut Tx<'_>, id: OfferId) -> Result<(), StoreFault> {
 }
 
 /// Drops the wishes and the following of a relationship that is closed.
-pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
+pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     terms::promised::forget(tx, peer.id)?;
     PeerWish::open_with(tx, peer.id)?.into_iter().try_for_each(|wish| wish.remove(tx))?;
     Following::open_with(tx, peer.id)?.into_iter().try_for_each(|following| following.remove(tx))

@@ -21,8 +21,8 @@ use crate::{
     step::{
         command::{Direction, PeerState},
         job::Announce,
-        store::StoreFault,
-        tx::{Note, StepError, Tx},
+        store::StoreResult,
+        tx::{Note, StepResult, Tx},
     },
     wire::body::{Closed, Paired, Profile},
 };
@@ -33,11 +33,11 @@ impl EntryHandler for Paired {
         &[("log-paired", &["name"]), ("log-paired-by-code", &["name"]), ("log-paired-by-offer", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         peer.confirmed_there = true;
         peer.describe(said.body().profile.clone(), said.extras());
         domain::plan_check(tx, peer)?;
@@ -47,7 +47,7 @@ impl EntryHandler for Paired {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let id = match Arrival::of(names.tx, names.peer.id)? {
             Arrival { by_code: Some(_), .. } => "log-paired-by-code",
             Arrival { by_offer: Some(_), .. } => "log-paired-by-offer",
@@ -62,18 +62,18 @@ impl EntryHandler for Profile {
     const LINES: Lines = &[("log-profile", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         peer.describe(said.body().clone(), said.extras());
         domain::plan_check(tx, peer)?;
         peer.save(tx);
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new("log-profile").fact("name", &self.name))
     }
 }
@@ -83,21 +83,17 @@ impl EntryHandler for Closed {
     const LINES: Lines = &[("log-closed", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         closed_there(tx, peer, said.at())
-    }
-
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        Ok(LogLine::new("log-closed"))
     }
 }
 
 /// Handles the peer's end of the relationship: drops what we hold from it, and revokes what we lent to it.
-fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp) -> Result<(), StepError> {
+fn closed_there(tx: &mut Tx<'_>, relationship: &mut Relationship, at: Timestamp) -> StepResult<()> {
     if relationship.state == PeerState::Pending {
         relationship.erase(tx)?;
         return Ok(());

@@ -27,17 +27,17 @@ use crate::{
     },
     peer::{
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines},
         incarnation, log,
         relationship::{KeySet, PeerRef, Rekey, RekeyStage, Relationship, ReservedKeys, Side, terms_since_pairing},
     },
     sharing::{field_keys::next_epoch, grant::Grant},
     step::{
-        command::{Direction, PeerState},
+        command::PeerState,
         secret::StoredKey,
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{Misbehaviour, Note, StepError, Tx},
+        tx::{Misbehaviour, Note, StepResult, Tx},
     },
     wire::{
         body::{self, RekeyStep},
@@ -55,7 +55,7 @@ pub(crate) enum Progress {
     TakenUp,
 }
 
-pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
+pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     let due = relationship.side == Side::Inviter
         && relationship.state == PeerState::Paired
         && relationship.rekey.is_none()
@@ -63,9 +63,9 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     if !due {
         return Ok(());
     }
-    let secret = XWingSecret::generate(&mut *tx.rng);
+    let secret = XWingSecret::generate(tx.rng);
     let generation = relationship.speaks + 1;
-    let route = RouteId::random(&mut *tx.rng);
+    let route = RouteId::random(tx.rng);
     let step = RekeyStep::Start { public: secret.public().to_vec(), route };
     let said = say(tx, relationship, generation, step)?;
     relationship.rekey = Some(Rekey {
@@ -78,7 +78,7 @@ pub(crate) fn start_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     Ok(())
 }
 
-fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: RekeyStep) -> Result<Vec<u8>, StepError> {
+fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: RekeyStep) -> StepResult<Vec<u8>> {
     let body = body::Rekey { generation, step };
     log::append(tx, relationship, &body, None)?;
     Ok(Draft::from(&body).bytes)
@@ -87,12 +87,8 @@ fn say(tx: &mut Tx<'_>, relationship: &Relationship, generation: u32, step: Reke
 /// Handles the peer's step of a rotation.
 ///
 /// # Errors
-/// [`StepError::Misbehaved`] if it is not the step that comes next.
-pub(crate) fn received(
-    tx: &mut Tx<'_>,
-    relationship: &mut Relationship,
-    heard: &body::Rekey,
-) -> Result<Progress, StepError> {
+/// `StepError::Misbehaved` if it is not the step that comes next.
+pub(crate) fn received(tx: &mut Tx<'_>, relationship: &mut Relationship, heard: &body::Rekey) -> StepResult<Progress> {
     let bytes = Draft::from(heard).bytes;
     let from_inviter = relationship.side == Side::Scanner;
     match (&heard.step, relationship.rekey.take(), from_inviter) {
@@ -102,13 +98,13 @@ pub(crate) fn received(
                 encapsulate(tx, public)?;
                 relationship.rekey = Some(Rekey {
                     generation: heard.generation,
-                    my_route: RouteId::random(&mut *tx.rng),
+                    my_route: RouteId::random(tx.rng),
                     said: bytes,
                     stage: RekeyStage::Early { public: public.clone(), their_route: *route },
                 });
                 relationship.save(tx);
             } else {
-                let my_route = RouteId::random(&mut *tx.rng);
+                let my_route = RouteId::random(tx.rng);
                 reply(tx, relationship, heard.generation, public, (my_route, *route), bytes)?;
             }
             Ok(Progress::UnderWay)
@@ -140,7 +136,7 @@ fn is_early(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> bool {
     u128::from(generation) > terms_since_pairing(tx, relationship) + u128::from(REKEYS_AHEAD_MAX)
 }
 
-pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
+pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     let early = relationship.rekey.as_ref().filter(|rekey| matches!(rekey.stage, RekeyStage::Early { .. }));
     let due = early.is_some_and(|rekey| !is_early(tx, relationship, rekey.generation));
     if !due || relationship.state != PeerState::Paired {
@@ -154,13 +150,13 @@ pub(crate) fn reply_if_due(tx: &mut Tx<'_>, relationship: &mut Relationship) -> 
     Ok(())
 }
 
-fn encapsulate(tx: &mut Tx<'_>, public: &[u8]) -> Result<(Vec<u8>, SecretKey), StepError> {
+fn encapsulate(tx: &mut Tx<'_>, public: &[u8]) -> StepResult<(Vec<u8>, SecretKey)> {
     let public = public.try_into().map_err(|_| Misbehaviour::Malformed)?;
-    let (ciphertext, secret) = xwing::encapsulate(public, &mut *tx.rng).map_err(|_| Misbehaviour::Malformed)?;
+    let (ciphertext, secret) = xwing::encapsulate(public, tx.rng).map_err(|_| Misbehaviour::Malformed)?;
     Ok((ciphertext.to_vec(), secret))
 }
 
-fn decapsulate(secret: &StoredKey, ciphertext: &[u8]) -> Result<SecretKey, StepError> {
+fn decapsulate(secret: &StoredKey, ciphertext: &[u8]) -> StepResult<SecretKey> {
     let ciphertext = ciphertext.try_into().map_err(|_| Misbehaviour::Malformed)?;
     let opened = XWingSecret::from_bytes(secret.bytes()).decapsulate(ciphertext);
     Ok(opened.map_err(|_| Misbehaviour::Malformed)?)
@@ -173,9 +169,9 @@ fn reply(
     public: &[u8],
     (my_route, their_route): (RouteId, RouteId),
     heard: Vec<u8>,
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let (ciphertext, for_inviter) = encapsulate(tx, public)?;
-    let secret = XWingSecret::generate(&mut *tx.rng);
+    let secret = XWingSecret::generate(tx.rng);
     let step = RekeyStep::Reply { ciphertext, public: secret.public().to_vec(), route: my_route };
     let said = [heard, say(tx, relationship, generation, step)?].concat();
     relationship.rekey = Some(Rekey {
@@ -201,7 +197,7 @@ fn finish(
     public: &[u8],
     their_route: RouteId,
     heard: &[u8],
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let RekeyStage::Started { secret } = &rekey.stage else { return Err(Misbehaviour::NotAllowed.into()) };
     let for_inviter = decapsulate(secret, ciphertext)?;
     let (ciphertext, for_scanner) = encapsulate(tx, public)?;
@@ -227,7 +223,7 @@ fn done(
     rekey: Rekey,
     ciphertext: &[u8],
     heard: &[u8],
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let RekeyStage::Replied { secret, for_inviter, their_route } = &rekey.stage else {
         return Err(Misbehaviour::NotAllowed.into());
     };
@@ -258,7 +254,7 @@ fn take_up(
     for_inviter: SecretKey,
     for_scanner: SecretKey,
     said: &[u8],
-) -> Result<NewChains, StoreFault> {
+) -> StoreResult<NewChains> {
     incarnation::keep_first_routes(tx, relationship)?;
     let next = RelationshipSecret::next(&relationship.rekey_key.key(), for_inviter, for_scanner, said);
     let keys = next.schedule();
@@ -280,7 +276,7 @@ fn take_up(
 
 /// Drops older keys once the peer has sealed a message under this generation. Answering a hello is not proof enough: a
 /// peer answers two generations, and may not have switched to the newer one.
-pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generation: u32) -> Result<(), StoreFault> {
+pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generation: u32) -> StoreResult<()> {
     if relationship.key_sets.iter().all(|set| set.generation >= generation) {
         return Ok(());
     }
@@ -294,9 +290,9 @@ pub(crate) fn proved(tx: &mut Tx<'_>, relationship: &mut Relationship, generatio
 }
 
 /// Starts the next epoch of each of our following grants, with fresh random keys sent in one entry per grant.
-pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
+pub(crate) fn next_epochs(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     for mut grant in Grant::open_with(tx, relationship.id)? {
-        let follows = grant.direction == Direction::Given && grant.mode.follows() && grant.is_active(tx.wall());
+        let follows = grant.mode.follows() && grant.is_lending(tx.wall());
         if !follows {
             continue;
         }
@@ -316,11 +312,11 @@ impl EntryHandler for body::Rekey {
         if matches!(self.step, RekeyStep::Start { .. }) { AfterEnd::Ignored } else { Self::AFTER_END }
     }
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let progress = received(tx, peer, said.body())?;
         // The peer may send hints under the new keys as soon as it has our answer.
         tx.note(Note::Rekeyed(peer.id));
@@ -328,10 +324,6 @@ impl EntryHandler for body::Rekey {
             next_epochs(tx, peer)?;
         }
         Ok(())
-    }
-
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        Ok(LogLine::new("log-rekey"))
     }
 }
 

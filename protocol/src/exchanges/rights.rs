@@ -47,9 +47,9 @@ use crate::{
     sharing::systems,
     step::{
         deadline::Deadline,
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{extras::Extras, kind::Draft, statement::Open},
 };
@@ -160,7 +160,7 @@ impl Request {
     }
 
     /// Records a step of either side.
-    pub(crate) fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> Result<(), StoreFault> {
+    pub(crate) fn take(&mut self, tx: &mut Tx<'_>, step: Answered) -> StoreResult<()> {
         if !self.is_ours && self.body.right == Right::Erase && matches!(step.step, Step::Done | Step::Partly) {
             crate::sharing::downloads::erased(tx, self.relationship)?;
         }
@@ -194,7 +194,7 @@ impl Request {
         self.end.as_ref().map(|end| end.at.max(self.body.received.unwrap_or(end.at)).after(PROOF_KEPT))
     }
 
-    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, StepError> {
+    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
         log::append_with(tx, peer, &self.body, &Extras::of(self.answer_key.as_ref()), None)
     }
 
@@ -209,7 +209,7 @@ impl Request {
         !self.body.right.brings_records() && self.outcome.as_ref().is_some_and(changed)
     }
 
-    fn line(names: &Names<'_, '_>, line: &'static str, id: RequestId) -> Result<LogLine, StoreFault> {
+    fn line(names: &Names<'_, '_>, line: &'static str, id: RequestId) -> StoreResult<LogLine> {
         Ok(LogLine::new(line).fact("id", names.case::<Self>(id)?.map_or(id, |request| request.shown)))
     }
 
@@ -218,7 +218,7 @@ impl Request {
         Answered { request: self.body.request, step, at, explanation: Explanation::default() }
     }
 
-    fn has_room(tx: &Tx<'_>, peer: &Relationship, is_ours: bool) -> Result<bool, StoreFault> {
+    fn has_room(tx: &Tx<'_>, peer: &Relationship, is_ours: bool) -> StoreResult<bool> {
         Ok(Self::open_with(tx, peer.id)?.iter().filter(|request| request.is_ours == is_ours).count() < OPEN_MAX)
     }
 }
@@ -229,7 +229,7 @@ fn offer(
     peer: &Relationship,
     body: impl Into<Draft>,
     payload: Option<&[u8]>,
-) -> Result<Option<u64>, StepError> {
+) -> StepResult<Option<u64>> {
     if peer.frozen == Some(Freeze::WeAreOlder) {
         return Ok(None);
     }
@@ -238,7 +238,7 @@ fn offer(
 
 /// After a restore, resends the requests for which a company erased or corrected records. A company that still knows
 /// them ignores the repetition.
-pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+pub(crate) fn repeat_undone(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let mut all = Request::with(tx, peer.id)?.into_iter().filter(|one| one.is_ours && one.changed_records());
     all.try_for_each(|request| offer(tx, peer, &request.body, None).map(drop))
 }
@@ -280,7 +280,7 @@ impl Case for Request {
         }
     }
 
-    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.alarm == Alarm::AnswerDue {
             watch_event::of_case(tx, peer, "right_overdue", self.shown);
             self.alarm = Alarm::StopCalling;
@@ -293,7 +293,7 @@ impl Case for Request {
         Ok(())
     }
 
-    fn expire(self, _: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn expire(self, _: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.proof_until().is_some_and(|until| until <= tx.wall()) {
             for ended in [Self::prefix(Shelf::Ended), Parcel::prefix(Shelf::Ended)] {
                 tx.delete(&ended.and(self.relationship.as_bytes()).and(self.body.request.as_bytes()));
@@ -309,7 +309,7 @@ impl Case for Request {
     }
 
     /// Each side resends what the other may have lost. A restore alone never ends a request.
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let (extras, none) = (self.answer_extras(), Extras::default());
         let steps = match (self.is_ours, theirs) {
             (true, None) => return self.send(tx, peer).map(drop),

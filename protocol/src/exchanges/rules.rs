@@ -27,9 +27,9 @@ use crate::{
     sharing::{ask::Ask, grant::Terms},
     step::{
         command::{NodeKind, PeerState},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -47,7 +47,7 @@ pub struct Rule {
 
 impl Rule {
     /// All rules with their ids. Incomplete records are skipped.
-    fn all(tx: &Tx<'_>) -> Result<Vec<(String, Self)>, StepError> {
+    fn all(tx: &Tx<'_>) -> StepResult<Vec<(String, Self)>> {
         let mut rules = Vec::new();
         for row in record::chunk(tx, &Kind::parse("rule").expect("it is a kind"), None, usize::MAX)? {
             let action = words(tx, &row, "action")?.concat();
@@ -83,7 +83,7 @@ impl Rule {
     }
 }
 
-fn words(tx: &Tx<'_>, row: &RecordRow, field: &str) -> Result<Vec<String>, StoreFault> {
+fn words(tx: &Tx<'_>, row: &RecordRow, field: &str) -> StoreResult<Vec<String>> {
     let present = record::present_in(tx, row, &FieldName::parse(field).expect("it is a field name"))?;
     Ok(match present.as_ref().map(|present| &present.value) {
         Some(Value::Scalar(Scalar::Text(text))) => text.split_whitespace().map(str::to_owned).collect(),
@@ -114,11 +114,7 @@ fn is_about(thing: &str, selector: &Selector) -> bool {
 
 /// Finds the rule that answers an ask. Returns its id, and the terms to lend unless it refuses. Refusing rules take
 /// precedence.
-pub(crate) fn decide(
-    tx: &Tx<'_>,
-    peer: &Relationship,
-    ask: &Ask,
-) -> Result<Option<(String, Option<Terms>)>, StepError> {
+pub(crate) fn decide(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> StepResult<Option<(String, Option<Terms>)>> {
     if peer.their_profile.kind == NodeKind::Agent || peer.state != PeerState::Paired {
         return Ok(None);
     }
@@ -160,7 +156,7 @@ impl Ruled {
         tx: &Tx<'_>,
         peer: RelationshipId,
         ask: Option<crate::model::id::AskId>,
-    ) -> Result<bool, StoreFault> {
+    ) -> StoreResult<bool> {
         ask.map_or(Ok(false), |ask| tx.has(&Self::prefix(peer).and(ask.as_bytes())))
     }
 }

@@ -1,8 +1,8 @@
-//! A person's wishes, the offers that she compares for them, and her choice (`docs/PROTOCOL.md` §24).
+//! A person's wishes, the offers that are compared for them, and the choice (`docs/PROTOCOL.md` §24).
 //!
-//! A wish stays at home until she publishes it at markets or sends it to a company. Her own text, highest price and
-//! typed-in offers never leave. The node judges prices and criteria, and does all HTTP: it asks [`Errands`] what to do,
-//! and answers with [`Report`] and [`TakeQuotes`]. An offer is chosen with [`crate::step::command::ChooseOffer`].
+//! A wish stays at home until the user publishes it at markets or sends it to a company. Their own text, highest price
+//! and typed-in offers never leave. The node judges prices and criteria, and does all HTTP: it asks [`Errands`] what to
+//! do, and answers with [`Report`] and [`TakeQuotes`]. An offer is chosen with [`crate::step::command::ChooseOffer`].
 
 mod compared;
 mod deal;
@@ -37,7 +37,7 @@ use crate::{
     sharing::clauses::sets,
     step::{
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
     wire::post::Need,
 };
@@ -70,11 +70,11 @@ pub struct WishView {
     pub text: String,
     pub category: Category,
     pub area: Option<Area>,
-    /// Her highest price.
+    /// The user's highest price.
     pub most: Option<Amount>,
     pub added: Timestamp,
     pub until: Timestamp,
-    /// The name of her terms for it. `None` means her default.
+    /// The name of the user's terms for it. `None` means the default.
     pub terms: Option<String>,
     pub state: WishState,
     pub ended: Option<Timestamp>,
@@ -84,7 +84,7 @@ pub struct WishView {
     pub markets: Vec<(MarketUrl, bool)>,
     /// The companies at which it is open.
     pub sent: Vec<SentView>,
-    /// Her newest choice, also if it failed.
+    /// The user's newest choice, also if it failed.
     pub deal: Option<DealView>,
 }
 
@@ -99,17 +99,17 @@ pub struct SentView {
 /// A choice, and what has become of it.
 #[derive(Clone, Debug)]
 pub struct DealView {
-    /// The offer as she saw it.
+    /// The offer as the user saw it.
     pub offer: OfferView,
     pub at: Timestamp,
     pub lends: Vec<FieldPath>,
     pub route: Route,
-    /// The seller's petname, once she is connected with it.
+    /// The seller's petname, once the user is connected with it.
     pub peer: Option<String>,
     pub state: DealState,
 }
 
-fn view(tx: &Tx<'_>, wish: WishRow) -> Result<WishView, StepError> {
+fn view(tx: &Tx<'_>, wish: WishRow) -> StepResult<WishView> {
     let mut sent = Vec::new();
     for one in PeerWish::copies(tx, &wish.copies)? {
         let peer = Relationship::load(tx, one.relationship)?;
@@ -127,7 +127,7 @@ fn view(tx: &Tx<'_>, wish: WishRow) -> Result<WishView, StepError> {
         _ => WishState::Queued,
     };
     let deal = wish.deal.map(|deal| {
-        let peer = deal.peer.map(|id| Relationship::find(tx, id)).transpose()?.flatten().map(|peer| peer.petname);
+        let peer = Relationship::find_optional(tx, deal.peer)?.map(|peer| peer.petname);
         let offer = deal.offer.view(tx, true)?;
         Ok::<_, StepError>(DealView {
             offer,
@@ -159,7 +159,7 @@ pub struct Add {
 impl Task for Add {
     type Output = WishView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         let (Self { text, category, area, most, until, terms }, now) = (self, tx.wall());
         if about::is_companys(tx)? {
             return Err(Refusal::OnlyPeopleWish {}.into());
@@ -183,7 +183,7 @@ impl Task for Add {
             ended.min_by_key(|wish| (wish.publication.is_some(), wish.ended)).map(|old| old.remove(tx)).transpose()?;
         }
         let wish = WishRow {
-            id: IntentId::random(&mut *tx.rng),
+            id: IntentId::random(tx.rng),
             text,
             category,
             area,
@@ -210,7 +210,7 @@ pub struct List;
 impl Task for List {
     type Output = Vec<WishView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<WishView>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<WishView>> {
         let mut all = WishRow::all(tx)?;
         all.sort_by_key(|wish| std::cmp::Reverse(wish.added));
         all.into_iter().map(|wish| view(tx, wish)).collect()
@@ -224,7 +224,7 @@ pub struct Show(pub String);
 impl Task for Show {
     type Output = WishView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         view(tx, WishRow::named(tx, &self.0)?)
     }
 }
@@ -238,7 +238,7 @@ impl Task for Cancel {
 
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         let mut wish = WishRow::named(tx, &self.0)?;
         if wish.deal.as_ref().is_some_and(|deal| matches!(deal.state, DealState::Lent(_))) {
             return Err(Refusal::CaseIsOver { id: wish.id.to_string(), verb: "intent".to_owned() }.into());
@@ -258,7 +258,7 @@ impl Task for Close {
 
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         let mut wish = WishRow::named(tx, &self.0)?;
         deal::give_up(tx, &mut wish, Failure::Cancelled)?;
         wish.end(tx)?;

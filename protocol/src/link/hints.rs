@@ -14,7 +14,7 @@ use allod_crypto::SecretKey;
 use crate::{
     model::{id::RelationshipId, limits::HINT_EVERY, time::Timestamp},
     peer::relationship::{HintKeyRow, Relationship, Side},
-    step::{command::PeerState, store::StoreFault, table::Key, tx::Tx},
+    step::{command::PeerState, store::StoreResult, table::Key, tx::Tx},
     wire::hint,
 };
 
@@ -40,7 +40,7 @@ pub struct Hints {
 
 impl Hints {
     /// Computes the next page of tags, and starts over in a new hour. Returns whether there is more to do.
-    pub fn refresh(&mut self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
+    pub fn refresh(&mut self, tx: &Tx<'_>) -> StoreResult<bool> {
         let hour = hint::hour(tx.wall());
         if self.hour != Some(hour) {
             self.hour = Some(hour);
@@ -80,7 +80,7 @@ impl Hints {
     }
 
     /// The peer that sent a hint, if the hint is genuine, new and within the rate limit.
-    pub fn heard(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> Result<Option<RelationshipId>, StoreFault> {
+    pub fn heard(&mut self, tx: &Tx<'_>, bytes: &[u8]) -> StoreResult<Option<RelationshipId>> {
         let Some(hint) = hint::decode(bytes, tx.wall()) else { return Ok(None) };
         let Some(id) = self.whose(hint.tag) else { return Ok(None) };
         for key in [Key::hint_key(id), Key::former_hint_key(id)] {
@@ -112,7 +112,7 @@ impl Hints {
     }
 
     /// A hint for a peer that is not connected, if it is time for one: topic and bytes.
-    pub fn send(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<(u8, Vec<u8>)>, StoreFault> {
+    pub fn send(&mut self, tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<(u8, Vec<u8>)>> {
         // A hint asks the peer to dial. If it can't, the hint would only show our neighbours the same bytes from the
         // same customer.
         let is_useless = relationship.told_profile.as_ref().is_some_and(|told| told.addresses.is_empty());

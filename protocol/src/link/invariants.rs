@@ -26,7 +26,7 @@ use crate::{
     step::{
         command::Direction,
         short_id::ShownRow,
-        store::StoreFault,
+        store::StoreResult,
         table::{EntryPart, Key, Table},
         tx::Tx,
     },
@@ -36,7 +36,7 @@ use crate::{
 ///
 /// # Panics
 /// If the step would break an invariant.
-pub fn hold(tx: &Tx<'_>) -> Result<(), StoreFault> {
+pub fn hold(tx: &Tx<'_>) -> StoreResult<()> {
     for (key, is_put) in tx.written_keys() {
         match Table::of(key.as_bytes()) {
             Some(Table::OwnLogs) if is_put => own_log(tx, &key)?,
@@ -49,7 +49,7 @@ pub fn hold(tx: &Tx<'_>) -> Result<(), StoreFault> {
     Ok(())
 }
 
-fn own_log(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
+fn own_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let (Some(was), Some(now)) = (tx.before::<OwnLog>(key)?, tx.get::<OwnLog>(key)?) else { return Ok(()) };
     if was.log != now.log {
         assert!(ended(tx, key, was.log)?, "I4: our log to a peer became another");
@@ -61,7 +61,7 @@ fn own_log(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
     Ok(())
 }
 
-fn their_log(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
+fn their_log(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let (Some(was), Some(now)) = (tx.before::<TheirLog>(key)?, tx.get::<TheirLog>(key)?) else { return Ok(()) };
     if was.log != now.log {
         assert!(ended(tx, key, was.log)?, "I4: a peer's log to us became another");
@@ -75,14 +75,14 @@ fn their_log(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
 }
 
 /// Whether a log ended in this very step, which allows another to begin.
-fn ended(tx: &Tx<'_>, key: &Key, log: LogId) -> Result<bool, StoreFault> {
+fn ended(tx: &Tx<'_>, key: &Key, log: LogId) -> StoreResult<bool> {
     let row = Key::incarnation(RelationshipId::from_bytes(key.sixteen(0)));
     let holds = |row: Option<Incarnation>| row.is_some_and(|row| row.former.iter().any(|former| former.log == log));
     Ok(holds(tx.get(&row)?) && !holds(tx.before(&row)?))
 }
 
 /// Checks that a grant's terms never change, and that its end and revocations are never undone.
-fn grant(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
+fn grant(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let Some(was) = tx.before::<Grant>(key)? else { return Ok(()) };
     let Some(now) = Grant::find(tx, was.relationship, was.id)? else {
         let is_known = tx.has(&Key::relationship(was.relationship))?;
@@ -102,7 +102,7 @@ fn grant(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
 }
 
 /// Checks that a payload belongs to an active grant of ours to this very peer.
-fn flight(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
+fn flight(tx: &Tx<'_>, key: &Key) -> StoreResult<()> {
     let Some(row) = tx.get::<FlightRow>(key)? else { return Ok(()) };
     if tx.before::<FlightRow>(key)?.is_some_and(|was| was.grant == row.grant) {
         // The row is only being resealed. If its grant has expired, a later step withdraws the payload.
@@ -122,7 +122,7 @@ fn flight(tx: &Tx<'_>, key: &Key) -> Result<(), StoreFault> {
 }
 
 /// Loads the grant under which a payload is sent, and checks that it is ours and not revoked.
-fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Grant, StoreFault> {
+fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> StoreResult<Grant> {
     let grant = Grant::find(tx, relationship, id)?.expect("I1: something is lent under no grant");
     assert!(grant.direction == Direction::Given, "I1: something is lent under a grant of another");
     assert!(
@@ -137,7 +137,7 @@ fn lends(tx: &Tx<'_>, relationship: RelationshipId, id: GrantId) -> Result<Grant
 ///
 /// # Panics
 /// If something would leave that was taken back, or to another peer.
-pub(crate) fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64) -> Result<bool, StoreFault> {
+pub(crate) fn may_leave(tx: &Tx<'_>, relationship: &Relationship, sequence: u64) -> StoreResult<bool> {
     let own = tx.get::<OwnLog>(&Key::own_log(relationship.id))?.expect("I3: something would leave in no log");
     let flight = tx.get::<FlightRow>(&Key::flight(own.log, sequence))?;
     let (peer, entry) = (relationship.id, (own.log, sequence));

@@ -4,7 +4,7 @@ use crate::{
     link::invariants,
     model::limits::{ENTRIES_PER_SYNC_MAX, LEASE_MAX},
     peer::{log, relationship::Relationship},
-    step::{command::PeerState, store::StoreFault, tx::Tx},
+    step::{command::PeerState, store::StoreResult, tx::Tx},
     wire::{body::Acknowledged, header::WireEntry, session::Sync},
 };
 
@@ -22,7 +22,7 @@ pub(crate) fn entries(
     relationship: &Relationship,
     first: u64,
     budget: Budget,
-) -> Result<Vec<WireEntry>, StoreFault> {
+) -> StoreResult<Vec<WireEntry>> {
     let own = log::own(tx, relationship)?;
     let (mut entries, mut bytes) = (Vec::new(), 0);
     for sequence in (first..own.next).take(ENTRIES_PER_SYNC_MAX) {
@@ -43,7 +43,7 @@ pub(crate) fn entries(
 }
 
 /// A message with these entries, our head, and how far we have the peer's log.
-pub(crate) fn sync(tx: &Tx<'_>, relationship: &Relationship, entries: Vec<WireEntry>) -> Result<Sync, StoreFault> {
+pub(crate) fn sync(tx: &Tx<'_>, relationship: &Relationship, entries: Vec<WireEntry>) -> StoreResult<Sync> {
     let their = log::theirs(tx, relationship)?;
     let reliable = relationship.state == PeerState::Paired;
     let until = if reliable { tx.wall().after(LEASE_MAX) } else { tx.wall() };

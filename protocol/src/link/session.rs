@@ -24,7 +24,7 @@ use crate::{
     peer::{incarnation::Incarnation, log, relationship::Relationship},
     step::{
         effect::SessionRef,
-        store::StoreFault,
+        store::StoreResult,
         tx::{Misbehaviour, Tx},
     },
     wire::{
@@ -67,7 +67,7 @@ pub struct Session {
     /// The value of `have` when our newest request was built.
     had: u64,
     /// The other side has sent its `have` in this session.
-    told: bool,
+    has_peer_position: bool,
     /// How often a head must be renewed for the shortest lease that we give here; none if no lease is given.
     pub renew_every: Option<Duration>,
     /// The peer lends under a lease, and its last head lay ahead of our clock. We keep asking for one that we can rely
@@ -449,7 +449,7 @@ impl Sessions {
         if own_began {
             session.have = 0;
             session.sent = 0;
-            session.told = false;
+            session.has_peer_position = false;
         }
         let relationship = session.relationship;
         self.hellos.retain(|_, hello| hello.relationship != relationship);
@@ -465,7 +465,7 @@ impl Sessions {
         id: SessionRef,
         answers: Option<u64>,
         outbound_id: Option<OutboundId>,
-    ) -> Result<Option<Vec<u8>>, StoreFault> {
+    ) -> StoreResult<Option<Vec<u8>>> {
         let Some(session) = self.live.get_mut(&id) else { return Ok(None) };
         let Some(relationship) = Relationship::find(tx, session.relationship)? else { return Ok(None) };
         let own = log::own(tx, &relationship)?;
@@ -475,7 +475,7 @@ impl Sessions {
         let waits = incarnation.as_ref().is_some_and(Incarnation::waits);
         let first = session.have.max(session.sent) + 1;
         let silent = session.resuming && !waits || session.objection.is_some();
-        let is_first_word = answers.is_none() && !session.told;
+        let is_first_word = answers.is_none() && !session.has_peer_position;
         // One entry may exceed the budget. In the first request, only a log's first entry may.
         let bytes = if is_first_word { FIRST_BUDGET_BYTES } else { SYNC_BUDGET_BYTES };
         let budget = Budget { bytes, takes_one: !is_first_word || first == 1 };
@@ -503,7 +503,7 @@ impl Sessions {
         assert!(plain.len() <= crate::model::limits::MESSAGE_MAX_BYTES, "a sync message of {} bytes", plain.len());
         let message = match answers {
             Some(counter) => {
-                let sealed = session.keys.seal_message(counter, MessageKind::Answer, &plain, &mut *tx.rng);
+                let sealed = session.keys.seal_message(counter, MessageKind::Answer, &plain, tx.rng);
                 SessionAnswer::Sealed { sealed }.encode()
             }
             None => {
@@ -514,7 +514,7 @@ impl Sessions {
                 if let Some(outbound_id) = outbound_id {
                     self.requests.insert(outbound_id, (id, counter));
                 }
-                let sealed = session.keys.seal_message(counter, MessageKind::Request, &plain, &mut *tx.rng);
+                let sealed = session.keys.seal_message(counter, MessageKind::Request, &plain, tx.rng);
                 SessionRequest::Sealed { session: id.id, counter, sealed }.encode()
             }
         };
@@ -527,10 +527,10 @@ impl Sessions {
         let Some(session) = self.live.get_mut(&id) else { return false };
         // The peer may name any number, if it lies or our home is an older copy.
         let have = have.min(next.saturating_sub(1));
-        let progress = have > session.have || !session.told;
-        if !session.told {
+        let progress = have > session.have || !session.has_peer_position;
+        if !session.has_peer_position {
             // The first `have` is authoritative: a restored peer has less than it acknowledged earlier.
-            session.told = true;
+            session.has_peer_position = true;
             session.have = have;
             session.sent = have;
         }

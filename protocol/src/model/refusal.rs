@@ -3,7 +3,7 @@
 //! Each case has a stable code for programs, named facts, and the id of its two lines in the node's message catalogues.
 //! No case holds a field's value.
 
-use crate::model::{path::PathError, time::Timestamp, value::ValueError, words::words};
+use crate::model::{id::some_of, path::PathError, time::Timestamp, value::ValueError, words::words};
 
 words! {
     /// The stable error code that programs match on.
@@ -264,7 +264,7 @@ refusals! {
     OfferPurposeUnknown { id: Text } = "trade-offer-purpose", Declined;
     /// The seller does not say that it signs the terms with this name.
     OfferAgainstTerms { id: Text, name: Text } = "trade-offer-against-terms", Declined;
-    /// The offer asks for a delicate field, and the person has not named what she lends.
+    /// The offer asks for a delicate field, and the person has not named what they lend.
     OfferAsksDelicate { id: Text, path: Text } = "trade-offer-delicate", Usage;
     OfferDoesNotAsk { path: Text } = "trade-offer-does-not-ask", Usage;
     /// No ask has that id.
@@ -509,6 +509,11 @@ refusals! {
 }
 
 impl Refusal {
+    /// Refuses a beginning that fits all these ids.
+    pub(crate) fn ambiguous(beginning: &str, ids: impl Iterator<Item = String>) -> Self {
+        Self::Ambiguous { beginning: beginning.to_owned(), fits: some_of(ids) }
+    }
+
     /// The refusal for a text that is not a path.
     #[must_use]
     pub fn bad_path(path: &str, error: &PathError) -> Self {

@@ -18,9 +18,9 @@ use crate::{
     sharing::{feed::Head, reassign},
     step::{
         command::{PeerState, Whose},
-        store::StoreFault,
+        store::StoreResult,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -28,7 +28,7 @@ use crate::{
 pub const NUMBER: &str = "customer_number";
 
 /// The one customer who has this number. Customers who left count, and names never do.
-fn with_number(tx: &Tx<'_>, number: &str) -> Result<Option<Relationship>, StoreFault> {
+fn with_number(tx: &Tx<'_>, number: &str) -> StoreResult<Option<Relationship>> {
     let mut found = Vec::new();
     for peer in Relationship::chosen_as(tx, number)? {
         if peer.state != PeerState::Pending && Chosen::of(tx, peer.id)?.number() == Some(normalised(number)) {
@@ -39,13 +39,13 @@ fn with_number(tx: &Tx<'_>, number: &str) -> Result<Option<Relationship>, StoreF
 }
 
 /// The customer who has the number that a record carries.
-fn numbered(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<Relationship>, StoreFault> {
+fn numbered(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<Relationship>> {
     let number = record::present(tx, &record.field(FieldName::known(NUMBER)))?;
     number.map_or(Ok(None), |number| with_number(tx, &number.value.to_string()))
 }
 
 /// Makes records that are about nobody be about one customer. Refuses one that is missing or about somebody else.
-pub(crate) fn link(tx: &mut Tx<'_>, records: &[RecordPath], person: RelationshipId) -> Result<(), StepError> {
+pub(crate) fn link(tx: &mut Tx<'_>, records: &[RecordPath], person: RelationshipId) -> StepResult<()> {
     for record in records {
         record::one(tx, record)?;
         if ![Whose::Nobody, Whose::Peer(person)].contains(&about::whose(tx, record)?) {
@@ -57,7 +57,7 @@ pub(crate) fn link(tx: &mut Tx<'_>, records: &[RecordPath], person: Relationship
     apply(tx, &links)
 }
 
-fn apply(tx: &mut Tx<'_>, links: &[(RecordPath, Whose)]) -> Result<(), StepError> {
+fn apply(tx: &mut Tx<'_>, links: &[(RecordPath, Whose)]) -> StepResult<()> {
     let marked = reassign::records(tx, links, &[])?;
     tx.marked.extend(marked);
     Ok(())
@@ -70,7 +70,7 @@ pub struct WithNumbers(pub Vec<String>);
 impl Task for WithNumbers {
     type Output = Vec<Option<RelationshipId>>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         Head::of(tx)?;
         self.0.iter().map(|number| Ok(with_number(tx, number)?.map(|peer| peer.id))).collect()
     }
@@ -94,7 +94,7 @@ pub struct Standings(pub Vec<RecordPath>);
 impl Task for Standings {
     type Output = Vec<Standing>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         Head::of(tx)?;
         let standing = |record| {
             Ok(match about::whose(tx, record)? {
@@ -120,7 +120,7 @@ pub struct Link {
 impl Task for Link {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         match about::read(tx, &self.customer, Origin::Typed)? {
             Whose::Peer(person) => link(tx, &[self.record], person),
             _ => Err(Refusal::AboutUnknown { name: self.customer }.into()),
@@ -135,7 +135,7 @@ pub struct LinkByNumber(pub Vec<RecordPath>);
 impl Task for LinkByNumber {
     type Output = u64;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<u64, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<u64> {
         let mut links = Vec::new();
         for record in self.0 {
             if about::whose(tx, &record)? == Whose::Nobody {

@@ -10,10 +10,10 @@ use crate::{
     sharing::{ask::Ask, systems::System, terms},
     step::{
         command::{AskView, FieldView, Page},
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::Key,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -47,7 +47,7 @@ pub struct DealingsWith(pub String);
 impl Task for DealingsWith {
     type Output = Dealings;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Dealings, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Dealings> {
         let peer = Relationship::named(tx, &self.0)?;
         let mut asks = Ask::with(tx, peer.id)?;
         asks.sort_by_key(|ask| (ask.is_over(), Reverse(ask.at)));
@@ -77,7 +77,7 @@ impl Task for DealingsWith {
 }
 
 /// The records about a customer, the last changed first.
-fn rows_about(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<RecordRow>, StoreFault> {
+fn rows_about(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<RecordRow>> {
     let mut rows = Vec::<RecordRow>::new();
     for (key, _) in tx.scan_raw(&Key::all_among(peer), None, RECORDS_COUNTED)? {
         let row = tx.packed(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?;
@@ -87,9 +87,9 @@ fn rows_about(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<RecordRow>, Store
     Ok(rows)
 }
 
-fn waits_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<String>, StoreFault> {
+fn waits_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<String>> {
     let mut names = Vec::new();
-    if !tx.scan_raw(&Key::held_purges_of(peer), None, 1)?.is_empty() {
+    if tx.has_any(&Key::held_purges_of(peer))? {
         for system in System::all(tx)? {
             if !system.has_followed(tx, peer)? {
                 names.push(system.name);

@@ -32,7 +32,7 @@ use crate::{
     step::{
         command::{Gone, Whose},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -65,7 +65,7 @@ pub struct Plan {
 }
 
 impl Plan {
-    fn of(tx: &Tx<'_>, peer: &Relationship, request: &Request, step: Step, keep: &[String]) -> Result<Self, StepError> {
+    fn of(tx: &Tx<'_>, peer: &Relationship, request: &Request, step: Step, keep: &[String]) -> StepResult<Self> {
         let Parts { given, waiting_for } = Parts::of(tx, request)?;
         let (systems, theirs): (Vec<_>, Vec<_>) = given.into_iter().unzip();
         let mut plan = Self { systems, waiting_for, ..Self::default() };
@@ -222,7 +222,7 @@ impl Plan {
         }
     }
 
-    fn carry_out(self, tx: &mut Tx<'_>, peer: &Relationship, request: &Request) -> Result<Outcome, StepError> {
+    fn carry_out(self, tx: &mut Tx<'_>, peer: &Relationship, request: &Request) -> StepResult<Outcome> {
         for (record, only) in self.erase {
             let mut fields = if only.is_none() { record::remove(tx, &record, None)? } else { Vec::new() };
             for field in only.iter().flatten() {
@@ -242,7 +242,7 @@ impl Plan {
         let mut parts = Vec::new();
         for (part, contents) in (0..).zip(Contents::cut(self.give)) {
             let place = Place { tag: &peer.tag, request: request.body.request, part };
-            let sealed = request.answer_key.as_ref().and_then(|key| contents.seal(key, place, &mut *tx.rng));
+            let sealed = request.answer_key.as_ref().and_then(|key| contents.seal(key, place, tx.rng));
             let too_old = || Refusal::TakesNoAnswer { peer: peer.petname.clone(), id: request.shown.to_string() };
             parts.push(sealed.ok_or_else(too_old)?);
         }
@@ -257,7 +257,7 @@ pub struct Preview(pub String);
 impl Task for Preview {
     type Output = Option<Plan>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Plan>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Plan>> {
         let request = Request::named(tx, &self.0)?;
         if request.is_ours || request.is_over() {
             return Ok(None);
@@ -281,7 +281,7 @@ pub struct Fulfil {
 impl Task for Fulfil {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Self { reply, keep, until } = self;
         let mut request = reply.checked(tx)?;
         let (right, step, id) = (request.body.right, reply.step, request.shown.to_string());
@@ -343,7 +343,7 @@ pub struct Including {
 impl Task for Including {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         if !self.records.is_empty() {
             let (reply, request) = (&self.answer.reply, self.answer.reply.checked(tx)?);
             if !matches!(reply.step, Step::Done | Step::Partly) || !clues::takes_records(request.body.right) {

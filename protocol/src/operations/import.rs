@@ -20,7 +20,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use holders::Holders;
 use matching::{Circumstances, Who};
-use places::{Former, Place, Slot};
+use places::{ExistingRecord, Place, Slot};
 pub use plan::{Plan, Tagging};
 use undo::{FieldChange, ImportRow, Wrote};
 pub use undo::{Undone, list, undo};
@@ -49,9 +49,9 @@ use crate::{
             AboutOtherView, BroughtView, Consent, HeldBackView, ImportItem, ImportPage, ImportSoFar, ImportedView,
             Removed, Settled, WatchEvent, Whose, Written,
         },
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -106,8 +106,8 @@ pub struct Import {
 
 impl Import {
     /// Begins a page. Its items are passed to [`Import::take`] one by one.
-    pub fn begin(tx: &mut Tx<'_>, page: ImportPage) -> Result<Self, StoreFault> {
-        let none = tx.scan_raw(&Key::table(Table::Tombstones), None, 1)?.is_empty();
+    pub fn begin(tx: &mut Tx<'_>, page: ImportPage) -> StoreResult<Self> {
+        let none = !tx.has_any(&Key::table(Table::Tombstones))?;
         let tombstones = if none { Tombstones::None } else { Tombstones::Some };
         let ImportPage { mut source, dry_run, consent, is_me, is_watched, so_far, .. } = page;
         // The source is stored with every field, so it is truncated.
@@ -115,7 +115,7 @@ impl Import {
         source.truncate(end.unwrap_or(0));
         let import = match so_far.import {
             None if dry_run => None,
-            None => Some(ImportId::random(&mut *tx.rng)),
+            None => Some(ImportId::random(tx.rng)),
             known => known,
         };
         let me = own_card();
@@ -145,8 +145,8 @@ impl Import {
     /// card.
     ///
     /// # Errors
-    /// [`StepError::Refused`] if a value or the number of fields exceeds the limits.
-    pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem, settled: Option<Settled>) -> Result<Taken, StepError> {
+    /// `StepError::Refused` if a value or the number of fields exceeds the limits.
+    pub fn take(&mut self, tx: &mut Tx<'_>, item: ImportItem, settled: Option<Settled>) -> StepResult<Taken> {
         record::answers::refuse_writing(&item.record.kind)?;
         if let Some(settled) = settled
             && self.may_write_whole(tx, &item, settled)?
@@ -260,7 +260,7 @@ impl Import {
     }
 
     /// Whether this is a record that never existed, whose fields need no places, and of which nobody has to be told.
-    fn may_write_whole(&mut self, tx: &Tx<'_>, item: &ImportItem, settled: Settled) -> Result<bool, StoreFault> {
+    fn may_write_whole(&mut self, tx: &Tx<'_>, item: &ImportItem, settled: Settled) -> StoreResult<bool> {
         let is_plain = !item.fields.is_empty()
             && item.about.is_none()
             && !places::has_lists(&item.record.kind)
@@ -272,7 +272,7 @@ impl Import {
     }
 
     /// Writes such a record without a path or an event for each field.
-    fn write_whole(&mut self, tx: &mut Tx<'_>, item: ImportItem, settled: Settled) -> Result<Taken, StepError> {
+    fn write_whole(&mut self, tx: &mut Tx<'_>, item: ImportItem, settled: Settled) -> StepResult<Taken> {
         let (name, Settled { kind, tag }) = (self.listed_name(&item), settled);
         let ImportItem { record, fields, .. } = item;
         let checked = |(name, value): (FieldName, Value)| match value.checked() {
@@ -304,7 +304,7 @@ impl Import {
         news: Vec<(FieldName, Value)>,
         gone: Vec<FieldName>,
         changes: &mut FieldChanges,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         if news.is_empty() && gone.is_empty() {
             return Ok(());
         }
@@ -363,7 +363,7 @@ impl Import {
     }
 
     /// Updates the counts and records the writes for undoing. Call it after the last item of the step.
-    pub fn finish(self, tx: &mut Tx<'_>) -> Result<Imported, StoreFault> {
+    pub fn finish(self, tx: &mut Tx<'_>) -> StoreResult<Imported> {
         add(tx, self.added)?;
         if let Some(import) = self.import.filter(|_| !self.dry_run) {
             ImportRow::add(tx, import, self.source, &self.done.view.counts, &self.wrote)?;
@@ -386,7 +386,7 @@ fn own_card() -> RecordPath {
     RecordPath { kind: Kind::parse("contact").expect("a name"), id: RecordId::parse("me").expect("an id") }
 }
 
-fn holds_all(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+fn holds_all(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     for (name, value) in &item.fields {
         if record::present_in(tx, row, name)?.is_none_or(|present| present.value != *value) {
             return Ok(false);
@@ -423,16 +423,16 @@ struct Standing<'a, 't> {
     writing: &'a Writing<'a>,
 }
 
-impl Former for Standing<'_, '_> {
+impl ExistingRecord for Standing<'_, '_> {
     fn names(&self) -> Vec<&FieldName> {
         self.writing.row.fields.iter().map(|field| &field.name).collect()
     }
 
-    fn knows(&self, name: &FieldName, value: &Value) -> Result<bool, StoreFault> {
+    fn knows(&self, name: &FieldName, value: &Value) -> StoreResult<bool> {
         Ok(self.writing.was_brought(self.tx, name, value)? || self.writing.holds(self.tx, name, value)?)
     }
 
-    fn is_typed(&self, name: &FieldName) -> Result<bool, StoreFault> {
+    fn is_typed(&self, name: &FieldName) -> StoreResult<bool> {
         let Ok(place) = self.writing.place(name) else { return Ok(false) };
         let was_brought = self.writing.brought.as_ref().and_then(|brought| brought.of(self.tx, name)).is_some();
         Ok(self.writing.row.fields[place].source == SOURCE_TYPED && !was_brought)
@@ -441,7 +441,7 @@ impl Former for Standing<'_, '_> {
 
 impl Writing<'_> {
     /// Whether the last import that knew this field brought this value.
-    fn was_brought(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> Result<bool, StoreFault> {
+    fn was_brought(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> StoreResult<bool> {
         if let Some(digest) = self.brought.as_ref().and_then(|brought| brought.of(tx, name)) {
             return Ok(digest == tx.value_tag(value));
         }

@@ -22,14 +22,14 @@ use crate::{
     },
     step::{
         command::{AskDirection, Direction, PeerState},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
 };
 
 /// Prepares the feed at the start of a company's node. A home from before the feed gets one with all its customers.
-pub(crate) fn take_up(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(crate) fn take_up(tx: &mut Tx<'_>) -> StoreResult<()> {
     match Head::find(tx)? {
         None => {
             Head::default().begin_era(tx);
@@ -50,7 +50,7 @@ pub(crate) fn take_up(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
 }
 
 /// Makes every reader and system begin again, because the home was restored from a backup.
-pub(crate) fn restored(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(crate) fn restored(tx: &mut Tx<'_>) -> StoreResult<()> {
     if let Some(head) = Head::find(tx)? {
         head.begin_era(tx);
     }
@@ -59,7 +59,7 @@ pub(crate) fn restored(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
 }
 
 /// Ends a step: moves the customers whom it changed.
-pub(crate) fn follow(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
     if tx.written().0 == 0 || !about::is_companys(tx)? {
         return Ok(());
     }
@@ -99,7 +99,7 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
     Ok(())
 }
 
-fn follow_state(tx: &mut Tx<'_>, key: &Key, person: RelationshipId) -> Result<(), StoreFault> {
+fn follow_state(tx: &mut Tx<'_>, key: &Key, person: RelationshipId) -> StoreResult<()> {
     let now = tx.wall();
     let standing = |row: Option<Relationship>| {
         let row = row.filter(|row| row.state != PeerState::Pending);
@@ -118,7 +118,7 @@ fn follow_state(tx: &mut Tx<'_>, key: &Key, person: RelationshipId) -> Result<()
 
 /// Notes from when a new head moves a customer: after a third of the shortest lease. A lender renews after half of it,
 /// so each such renewal reaches the systems before their copy runs out.
-fn plan_renewal(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
+fn plan_renewal(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(listed) = tx.get::<Listed>(&Key::listed(peer.id))? else { return Ok(()) };
     let grants = Grant::open_with(tx, peer.id)?;
     let shortest = grants.iter().filter(|grant| grant.direction == Direction::Held).filter_map(Grant::lease).min();

@@ -8,7 +8,7 @@ use crate::{
     step::{
         job::Job,
         short_id::ShownRow,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -17,8 +17,8 @@ use crate::{
 const OF_A_LOG: [Table; 3] = [Table::Entries, Table::EntryKeys, Table::ForkProofs];
 const OF_A_GRANT: [Table; 2] = [Table::FieldKeys, Table::Cells];
 
-pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
-    let logs = tx.scan::<PeerRef>(&Key::table(Table::LogIds), None, usize::MAX)?;
+pub(crate) fn older_home(tx: &mut Tx<'_>) -> StoreResult<()> {
+    let logs = tx.scan_all::<PeerRef>(&Key::table(Table::LogIds))?;
     if logs.is_empty() {
         return Ok(());
     }
@@ -27,7 +27,7 @@ pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
         move_rows(tx, &OF_A_LOG, &log, relationship.scope(log).as_bytes())?;
         tx.delete(&key);
     }
-    let mut jobs = tx.scan::<Job>(&Key::table(Table::Jobs), None, usize::MAX)?;
+    let mut jobs = tx.scan_all::<Job>(&Key::table(Table::Jobs))?;
     for grant in Grant::all(tx)? {
         move_rows(tx, &OF_A_GRANT, grant.id.as_bytes(), grant.scoped().as_bytes())?;
         for (key, job) in &mut jobs {
@@ -48,7 +48,7 @@ pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
     Ok(())
 }
 
-pub(crate) fn move_rows(tx: &mut Tx<'_>, tables: &[Table], from: &[u8; 16], to: &[u8; 16]) -> Result<(), StoreFault> {
+pub(crate) fn move_rows(tx: &mut Tx<'_>, tables: &[Table], from: &[u8; 16], to: &[u8; 16]) -> StoreResult<()> {
     for table in tables {
         for (key, stored) in tx.scan_raw(&Key::table(*table).and(from), None, usize::MAX)? {
             let mut moved = key.as_bytes().to_vec();

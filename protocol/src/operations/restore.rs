@@ -39,9 +39,9 @@ use crate::{
     step::{
         command::{NodeKind, PeerState},
         secret::StoredKey,
-        store::{Batch, StoreFault, View},
+        store::{Batch, StoreFault, StoreResult, View},
         table::{EntryPart, Key, Table},
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{Misbehaviour, StepError, StepResult, Tx},
     },
     wire::{
         body::Closed,
@@ -64,9 +64,9 @@ impl Incarnation {
     }
 
     /// Ends our log, withdraws its payloads, and begins a new one.
-    fn renew_own(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+    fn renew_own(&mut self, tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
         let own = log::own(tx, relationship)?;
-        for (key, _) in tx.scan_raw(&Key::flights_of(own.log), None, usize::MAX)? {
+        for key in tx.keys(&Key::flights_of(own.log))? {
             tx.delete(&Key::entry(relationship.id.scope(own.log), key.number(16), EntryPart::Payload));
             tx.delete(&key);
         }
@@ -84,7 +84,7 @@ impl Incarnation {
         Ok(())
     }
 
-    fn renew_theirs(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, offer: &Offer) -> Result<(), StoreFault> {
+    fn renew_theirs(&mut self, tx: &mut Tx<'_>, relationship: &Relationship, offer: &Offer) -> StoreResult<()> {
         let their = log::theirs(tx, relationship)?;
         self.former.push(FormerLog { log: their.log, sent: false, next: their.next, last: their.last });
         log::begin_theirs(tx, relationship, offer.log, &offer.chain)
@@ -97,7 +97,7 @@ fn may_begin_anew(relationship: &Relationship) -> bool {
 }
 
 /// The keys for our hello. A restored side has only the restore keys, and a side that was `refused` tries them too.
-pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> Result<KeySet, StoreFault> {
+pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> StoreResult<KeySet> {
     let may = may_begin_anew(relationship);
     let incarnation = Incarnation::of(tx, relationship)?.filter(|row| may && (row.waits || refused));
     Ok(incarnation.map_or_else(|| relationship.speaking().duplicate(), |row| row.keys(relationship)))
@@ -105,7 +105,7 @@ pub fn keys_to_ask(tx: &Tx<'_>, relationship: &Relationship, refused: bool) -> R
 
 /// The keys for answering a hello of this generation. A restored side accepts only the restore keys until the peer has
 /// answered.
-pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> Result<Option<KeySet>, StoreFault> {
+pub fn keys_to_answer(tx: &Tx<'_>, relationship: &Relationship, generation: u32) -> StoreResult<Option<KeySet>> {
     let incarnation = Incarnation::of(tx, relationship)?;
     if generation == RESTORE_GENERATION {
         let may = may_begin_anew(relationship);
@@ -126,7 +126,7 @@ pub fn begin(
     now: Now,
     rng: &mut dyn rand_core::CryptoRng,
     after: Option<RelationshipId>,
-) -> Result<(Batch, Option<RelationshipId>), StoreFault> {
+) -> StoreResult<(Batch, Option<RelationshipId>)> {
     /// How many relationships one page has. Each writes one row per grant, and a few more.
     const AT_ONCE: usize = 8;
     let mut tx = Tx::new(view, vault, rng, now);
@@ -149,7 +149,7 @@ pub fn begin(
     Ok((writes, next))
 }
 
-fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) -> Result<(), StepError> {
+fn begin_one(tx: &mut Tx<'_>, mut relationship: Relationship, kind: NodeKind) -> StepResult<()> {
     let older = matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced));
     match relationship.state {
         PeerState::Pending => return Ok(relationship.erase(tx)?),
@@ -197,7 +197,7 @@ fn forget_what_was_told(relationship: &mut Relationship) {
 ///
 /// # Errors
 /// [`StepError::Misbehaved`] if the offered log was used before.
-pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &Offer) -> Result<Taken, StepError> {
+pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &Offer) -> StepResult<Taken> {
     let known = log::theirs(tx, relationship)?.log == offer.log;
     if known && !waits(tx, relationship)? {
         return Ok(Taken::Known);
@@ -232,7 +232,7 @@ pub(crate) fn offered(tx: &mut Tx<'_>, relationship: &mut Relationship, offer: &
 
 /// Whether an offer of the peer's current log may open a session. That log's id is in the peer's backups, so the id
 /// alone proves nothing. The offer must be the one that began the log.
-pub(crate) fn may_be_repeated(tx: &Tx<'_>, relationship: &Relationship, offer: &Offer) -> Result<bool, StoreFault> {
+pub(crate) fn may_be_repeated(tx: &Tx<'_>, relationship: &Relationship, offer: &Offer) -> StoreResult<bool> {
     let first = log::wire_entry(tx, relationship.id.scope(offer.log), 1)?;
     let began_it = first.is_some_and(|first| log::acknowledged_by_first(relationship, offer, &first).is_ok());
     Ok(began_it && is_resumed(tx, relationship)?)
@@ -245,7 +245,7 @@ fn take_keys(
     incarnation: &Incarnation,
     mine: (LogId, &[u8; 32]),
     theirs: (LogId, &[u8; 32]),
-) -> Result<(), StoreFault> {
+) -> StoreResult<()> {
     let (inviter, scanner) = match relationship.side {
         Side::Inviter => (mine, theirs),
         Side::Scanner => (theirs, mine),
@@ -278,7 +278,7 @@ fn take_keys(
 
 /// Forgets our log's first chain value once the peer has it: it acknowledged the first entry, or used the keys derived
 /// from it.
-pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+pub(crate) fn arrived(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     if let Some(mut row) = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?
         && row.offer.is_some()
         && !row.waits

@@ -1,20 +1,16 @@
 //! A company's review of its keys, counter codes and systems after a restore.
 
 use crate::{
-    model::{
-        id::{self, CodeId},
-        refusal::Refusal,
-        time::Timestamp,
-    },
+    model::{id::CodeId, refusal::Refusal, time::Timestamp},
     peer::{pairing::code::CodeRow, unreviewed::Unreviewed},
     sharing::{
         api_keys::{self, ApiKey},
         systems::{self, System},
     },
     step::{
-        store::StoreFault,
+        store::StoreResult,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -32,7 +28,7 @@ pub struct Waiting {
 }
 
 /// Turns off all keys and codes of a company's restored home, and holds its confirmations of purges.
-pub(crate) fn begin(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(crate) fn begin(tx: &mut Tx<'_>) -> StoreResult<()> {
     let keys = api_keys::all(tx)?.into_iter().map(|key| key.id.into());
     let codes = CodeRow::in_use(tx)?.into_iter().map(|code| code.id.into());
     Unreviewed { systems: true, ids: keys.chain(codes).collect() }.save(tx);
@@ -40,7 +36,7 @@ pub(crate) fn begin(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
 }
 
 /// What waits. A key or a code that was removed or has ended needs no review.
-pub fn waiting(tx: &Tx<'_>) -> Result<Waiting, StoreFault> {
+pub fn waiting(tx: &Tx<'_>) -> StoreResult<Waiting> {
     let row = Unreviewed::of(tx)?;
     let names = System::all(tx)?.into_iter().map(|system| system.name);
     let mut keys = api_keys::all(tx)?;
@@ -56,7 +52,7 @@ pub struct List;
 impl Task for List {
     type Output = Waiting;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Waiting, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Waiting> {
         Ok(waiting(tx)?)
     }
 }
@@ -70,7 +66,7 @@ impl Task for Approve {
     type Output = Waiting;
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Waiting, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Waiting> {
         let (mut row, Waiting { keys, codes, .. }) = (Unreviewed::of(tx)?, waiting(tx)?);
         let keys = keys.iter().map(|key| (key.id.long(), key.id.into()));
         let mut fitting: Vec<(String, [u8; 16])> =
@@ -85,8 +81,7 @@ impl Task for Approve {
             [] => return Err(Refusal::NothingToReview { id: self.0.chars().take(32).collect() }.into()),
             [(_, only)] => row.ids.retain(|id| id != only),
             _ => {
-                let fits = id::some_of(fitting.into_iter().map(|(shown, _)| shown));
-                return Err(Refusal::Ambiguous { beginning: self.0, fits }.into());
+                return Err(Refusal::ambiguous(&self.0, fitting.into_iter().map(|(shown, _)| shown)).into());
             }
         }
         row.save(tx);

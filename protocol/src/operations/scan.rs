@@ -14,8 +14,8 @@ use crate::{
     sharing::gift::acceptance,
     step::{
         command::{Page, Whose},
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
 };
 
@@ -47,7 +47,7 @@ pub fn page(
     after: Option<&RecordPath>,
     limit: usize,
     visit: &mut dyn FnMut(&Scanned<'_>),
-) -> Result<Option<RecordPath>, StepError> {
+) -> StepResult<Option<RecordPath>> {
     let rows = record::rows(tx, None, &Page { limit, after: after.map(ToString::to_string) })?;
     let mut long_bytes = 0;
     for (row, count) in rows.iter().zip(1..) {
@@ -60,7 +60,7 @@ pub fn page(
 }
 
 /// Visits these records, or the first of them if they hold long values. Returns how many it visited.
-pub fn these(tx: &Tx<'_>, records: &[RecordPath], visit: &mut dyn FnMut(&Scanned<'_>)) -> Result<usize, StoreFault> {
+pub fn these(tx: &Tx<'_>, records: &[RecordPath], visit: &mut dyn FnMut(&Scanned<'_>)) -> StoreResult<usize> {
     let mut long_bytes = 0;
     for (count, path) in records.iter().enumerate() {
         if long_bytes > EXPORT_PAGE_MAX_BYTES {
@@ -76,7 +76,7 @@ pub fn these(tx: &Tx<'_>, records: &[RecordPath], visit: &mut dyn FnMut(&Scanned
 }
 
 /// Visits one record, and returns the size of the long values that had to be read from rows of their own.
-fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> Result<usize, StoreFault> {
+fn lend(tx: &Tx<'_>, row: &RecordRow, visit: &mut dyn FnMut(&Scanned<'_>)) -> StoreResult<usize> {
     let path = row.path();
     let (mut fields, mut giver, mut long_bytes) = (Vec::with_capacity(row.fields.len()), None, 0);
     for field in &row.fields {

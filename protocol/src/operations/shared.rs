@@ -20,10 +20,10 @@ use crate::{
     sharing::{api_keys, mirror, systems},
     step::{
         shared::{self, Membership, Sort},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -86,11 +86,11 @@ impl<'n> Known<'n> {
         Key::unpublished(self.sort.rank, tx.shared_tag(self.name))
     }
 
-    fn agreed(&self, tx: &Tx<'_>) -> Result<i64, StoreFault> {
+    fn agreed(&self, tx: &Tx<'_>) -> StoreResult<i64> {
         Ok(tx.get::<Agreed>(&Key::agreed(tx.shared_tag(self.name)))?.map_or(0, |row| row.version))
     }
 
-    fn value(&self, tx: &Tx<'_>) -> Result<Zeroizing<Vec<u8>>, StoreFault> {
+    fn value(&self, tx: &Tx<'_>) -> StoreResult<Zeroizing<Vec<u8>>> {
         Ok(Zeroizing::new((self.sort.read)(tx, self.id)?.unwrap_or_default()))
     }
 
@@ -104,7 +104,7 @@ impl<'n> Known<'n> {
 }
 
 /// Ends a step: marks the shared items that it changed, apart from those that it adopted.
-pub(crate) fn follow(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
     if tx.shared.is_empty() && tx.changed.is_empty() || !about::is_companys(tx)? || shared::shard(tx)?.is_none() {
         return Ok(());
     }
@@ -127,7 +127,7 @@ impl Task for Join {
     type Output = bool;
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<bool, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
         let mut row = Membership { shard: self.0, ..tx.get(&Membership::key())?.unwrap_or_default() };
         let mut names = Vec::new();
         if row.is_listed {
@@ -155,7 +155,7 @@ pub struct Versions(pub Option<String>);
 impl Task for Versions {
     type Output = Vec<(String, i64)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let after = self.0.map(|name| Key::agreed(tx.shared_tag(&name)));
         let rows = tx.scan::<Agreed>(&Key::table(Table::Agreed), after.as_ref(), LISTED_AT_ONCE)?;
         Ok(rows.into_iter().map(|(_, row)| (row.name, row.version)).collect())
@@ -169,7 +169,7 @@ pub struct Unpublished;
 impl Task for Unpublished {
     type Output = (Vec<Item>, bool);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let marks = tx.scan::<Agreed>(&Key::table(Table::Unpublished), None, LISTED_AT_ONCE)?;
         let (mut items, mut size_bytes) = (Vec::new(), 0);
         for item in marks.iter().filter_map(|(_, mark)| Known::of(&mark.name)) {
@@ -193,7 +193,7 @@ impl Task for Published {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for sent in &self.0 {
             let Some(item) = Known::of(&sent.name) else { continue };
             item.agree(tx, sent.version);
@@ -242,7 +242,7 @@ impl Task for Adopt {
     // A shard speaks to no customer until it has adopted everything.
     const AWAITS_DELIVERY: bool = false;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Adopted, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Adopted> {
         let mut outcome = Adopted::default();
         for theirs in &self.0 {
             match Known::of(&theirs.name) {
@@ -254,7 +254,7 @@ impl Task for Adopt {
     }
 }
 
-fn compare(tx: &mut Tx<'_>, item: &Known<'_>, theirs: &Item, outcome: &mut Adopted) -> Result<(), StoreFault> {
+fn compare(tx: &mut Tx<'_>, item: &Known<'_>, theirs: &Item, outcome: &mut Adopted) -> StoreResult<()> {
     let agreed = item.agreed(tx)?;
     if theirs.version == agreed {
         return Ok(());

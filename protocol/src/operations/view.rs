@@ -37,10 +37,10 @@ use crate::{
             AskDirection, AskView, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView, Listing,
             LogQuery, Missing, Page, PeerState, PeerView, Purge, Unconfirmed, Untold, Via, Whose,
         },
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
     wire::body::{Paired, Profile},
 };
@@ -88,7 +88,7 @@ pub(crate) fn page_of_peers(
     tx: &Tx<'_>,
     after: Option<RelationshipId>,
     limit: usize,
-) -> Result<Vec<Relationship>, StoreFault> {
+) -> StoreResult<Vec<Relationship>> {
     use Table::{Arrivals, Chosen, Concerns, Grants, OwnLogs, TheirLogs, Vocabularies};
     let page = Relationship::page(tx, after, limit)?;
     tx.prefetch(
@@ -99,12 +99,7 @@ pub(crate) fn page_of_peers(
 }
 
 /// The current view of a peer.
-pub fn peer(
-    tx: &Tx<'_>,
-    relationship: &Relationship,
-    sessions: &Sessions,
-    dialler: &Dialler,
-) -> Result<PeerView, StoreFault> {
+pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, dialler: &Dialler) -> StoreResult<PeerView> {
     let own = log::own(tx, relationship)?;
     let their = log::theirs(tx, relationship)?;
     let grants = Grant::open_with(tx, relationship.id)?;
@@ -153,14 +148,14 @@ pub fn peer(
 }
 
 /// What a peer can still read, because it has not heard that it was taken back or removed.
-pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Untold>, StoreFault> {
+pub fn untold(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Untold>> {
     // An older copy of a home cannot know what the peer has received or how long it can read. It shows a different
     // message.
     if matches!(relationship.frozen, Some(Freeze::WeAreOlder | Freeze::Replaced)) {
         return Ok(None);
     }
     let (own, now) = (log::own(tx, relationship)?, tx.wall());
-    let waits = own.acknowledged + 1 < own.next || !tx.scan_raw(&Key::overdue_of(relationship.id), None, 1)?.is_empty();
+    let waits = own.is_ahead() || tx.has_any(&Key::overdue_of(relationship.id))?;
     let grants = if waits { Grant::with(tx, relationship.id)? } else { Grant::open_with(tx, relationship.id)? };
     let mut all: Option<Untold> = None;
     for grant in grants.iter().filter(|grant| grant.direction == Direction::Given) {
@@ -195,10 +190,10 @@ pub struct AllUntold;
 impl Task for AllUntold {
     type Output = BTreeMap<String, Untold>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
-        let logs = tx.scan::<log::OwnLog>(&Key::table(Table::OwnLogs), None, usize::MAX)?;
-        let behind = logs.into_iter().filter(|(_, own)| own.acknowledged + 1 < own.next).map(|(key, _)| key);
-        let overdue = tx.scan_raw(&Key::table(Table::Overdue), None, usize::MAX)?.into_iter().map(|(key, _)| key);
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let logs = tx.scan_all::<log::OwnLog>(&Key::table(Table::OwnLogs))?;
+        let behind = logs.into_iter().filter(|(_, own)| own.is_ahead()).map(|(key, _)| key);
+        let overdue = tx.keys(&Key::table(Table::Overdue))?;
         let mut peers = delivery::peers_with_due_removals(tx)?;
         peers.extend(behind.chain(overdue).map(|key| RelationshipId::from_bytes(key.sixteen(0))));
         let mut all = BTreeMap::new();
@@ -241,7 +236,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         Self { tx, known: BTreeMap::new() }
     }
 
-    fn facts(&mut self, id: RelationshipId) -> Result<Option<PeerFacts>, StoreFault> {
+    fn facts(&mut self, id: RelationshipId) -> StoreResult<Option<PeerFacts>> {
         if let Some(known) = self.known.get(&id) {
             return Ok(known.clone());
         }
@@ -260,7 +255,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         Ok(facts)
     }
 
-    fn grant(&mut self, grant: &Grant) -> Result<Option<GrantView>, StoreFault> {
+    fn grant(&mut self, grant: &Grant) -> StoreResult<Option<GrantView>> {
         let Some(facts) = self.facts(grant.relationship)? else { return Ok(None) };
         // The lease of our own grant runs from the last head that the peer got, which dates from the last contact.
         let heard = match grant.direction {
@@ -288,7 +283,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
     }
 
     /// The latest time at which the peer can have received a head of ours, which is when we last heard from it.
-    fn given_heard(&self, grant: &Grant) -> Result<Option<(Timestamp, Timestamp)>, StoreFault> {
+    fn given_heard(&self, grant: &Grant) -> StoreResult<Option<(Timestamp, Timestamp)>> {
         let their: Option<log::TheirLog> = self.tx.get(&Key::their_log(grant.relationship))?;
         let at = their.and_then(|their| their.last_contact()).unwrap_or(grant.not_before);
         Ok(Some((at, Timestamp::NEVER)))
@@ -301,7 +296,7 @@ pub fn grants(
     relationship: Option<RelationshipId>,
     wanted: impl Fn(&Grant) -> bool,
     of: &Page,
-) -> Result<Listing<GrantView>, StoreFault> {
+) -> StoreResult<Listing<GrantView>> {
     let mut found = match relationship {
         Some(id) => Grant::with(tx, id)?,
         None => Grant::all(tx)?,
@@ -312,7 +307,7 @@ pub fn grants(
     Ok(Listing { items: grant_views(tx, &items)?, next })
 }
 
-fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> Result<Vec<GrantView>, StoreFault> {
+fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
     let mut peers = Peers::new(tx);
     let views = grants.iter().map(|grant| peers.grant(grant)).collect::<Result<Vec<_>, _>>()?;
     Ok(views.into_iter().flatten().collect())
@@ -320,7 +315,7 @@ fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> Result<Vec<GrantView>, StoreFau
 
 /// The grants under which a field is or was lent, oldest first. For a peer that confirmed its purges, only the latest
 /// is listed.
-pub fn access(tx: &Tx<'_>, path: &FieldPath) -> Result<Vec<GrantView>, StoreFault> {
+pub fn access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>> {
     let whose = about::whose(tx, &path.record)?;
     let mut all = Vec::new();
     for grant in Grant::all(tx)?.iter().filter_map(|grant| grant.as_holding(path, tx.wall())) {
@@ -340,12 +335,12 @@ pub fn access(tx: &Tx<'_>, path: &FieldPath) -> Result<Vec<GrantView>, StoreFaul
 }
 
 /// One grant as people see it.
-pub fn grant(tx: &Tx<'_>, row: &Grant) -> Result<Option<GrantView>, StoreFault> {
+pub fn grant(tx: &Tx<'_>, row: &Grant) -> StoreResult<Option<GrantView>> {
     Peers::new(tx).grant(row)
 }
 
 /// Lists the asks of one direction or of both, oldest first.
-pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> Result<Listing<AskView>, StoreFault> {
+pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> StoreResult<Listing<AskView>> {
     listed_asks(tx, Ask::all(tx)?, direction, of)
 }
 
@@ -356,7 +351,7 @@ pub struct OpenAsks(pub Option<AskDirection>, pub Page);
 impl Task for OpenAsks {
     type Output = Listing<AskView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         Ok(listed_asks(tx, Ask::all_open(tx)?, self.0, &self.1)?)
     }
 }
@@ -366,7 +361,7 @@ fn listed_asks(
     mut found: Vec<Ask>,
     direction: Option<AskDirection>,
     of: &Page,
-) -> Result<Listing<AskView>, StoreFault> {
+) -> StoreResult<Listing<AskView>> {
     found.sort_by_key(|ask| (ask.at, ask.id));
     found.retain(|ask| direction.is_none_or(|wanted| wanted == ask.direction));
     let Listing { items, next } = of.of(found, |ask| ask.shown.long());
@@ -385,7 +380,7 @@ pub fn preview(
     peer: Option<RelationshipId>,
     selectors: &[Selector],
     missing: Missing,
-) -> Result<Vec<FieldView>, StepError> {
+) -> StepResult<Vec<FieldView>> {
     let mut views = Vec::new();
     let mut columns: BTreeMap<(&Kind, &FieldName), Vec<FieldView>> = BTreeMap::new();
     for selector in selectors {
@@ -422,7 +417,7 @@ fn column_of<'a>(selector: &'a Selector, of: &Kind) -> Option<&'a FieldName> {
 }
 
 /// The entries of the logs, oldest first.
-pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> Result<Listing<EntryView>, StepError> {
+pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> StepResult<Listing<EntryView>> {
     let relationships = Relationship::named_or_all(tx, query.peer.as_deref())?;
     let mut views = Vec::new();
     for relationship in &relationships {
@@ -442,7 +437,7 @@ fn log_entries(
     log: LogId,
     direction: &'static str,
     wanted: impl Fn(Timestamp, &Body) -> bool,
-) -> Result<Vec<EntryView>, StoreFault> {
+) -> StoreResult<Vec<EntryView>> {
     let mut views = Vec::new();
     let mut last: Option<Profile> = None;
     for sequence in 1.. {
@@ -473,11 +468,7 @@ fn log_entries(
 }
 
 /// The entries of one grant, both ways, oldest first.
-pub(crate) fn entries_of(
-    tx: &Tx<'_>,
-    relationship: &Relationship,
-    grant: &Grant,
-) -> Result<Vec<EntryView>, StoreFault> {
+pub(crate) fn entries_of(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreResult<Vec<EntryView>> {
     let mut views = Vec::new();
     for (log, direction) in incarnation::logs(tx, relationship)? {
         views.extend(log_entries(tx, relationship, log, direction, |_, body| body.concerns(grant.id))?);
@@ -494,7 +485,7 @@ fn entry(
     direction: &'static str,
     at: Timestamp,
     body: &Body,
-) -> Result<EntryView, StoreFault> {
+) -> StoreResult<EntryView> {
     let names = Names { tx, peer: relationship };
     let LogLine { mut id, mut facts, selectors, grant: mut grant_id } = body.line(&names)?;
     if let Some(grant) = grant_id.map(|grant| names.case::<Grant>(grant)).transpose()?.flatten() {
@@ -523,7 +514,7 @@ fn entry(
 }
 
 /// Whether a grant may have delivered a field. A `*` from before this home's present rule covered every record.
-pub(crate) fn may_have_gone(tx: &Tx<'_>, whose: Whose, grant: &Grant, path: &FieldPath) -> Result<bool, StoreFault> {
+pub(crate) fn may_have_gone(tx: &Tx<'_>, whose: Whose, grant: &Grant, path: &FieldPath) -> StoreResult<bool> {
     let selectors = grant.selectors.iter().map(|lent| &lent.selector).filter(|selector| selector.covers(path));
     let mut is_theirs = false;
     for selector in selectors {

@@ -22,10 +22,10 @@ use crate::{
     },
     step::{
         command::{PeerState, Whose},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -53,12 +53,12 @@ pub(crate) struct RuleRow {
 
 impl Coded for RuleRow {}
 
-pub(crate) fn rule(tx: &Tx<'_>) -> Result<Option<RuleRow>, StoreFault> {
+pub(crate) fn rule(tx: &Tx<'_>) -> StoreResult<Option<RuleRow>> {
     tx.get(&Key::meta("about"))
 }
 
 /// Whether this home keeps records about others.
-pub(crate) fn is_companys(tx: &Tx<'_>) -> Result<bool, StoreFault> {
+pub(crate) fn is_companys(tx: &Tx<'_>) -> StoreResult<bool> {
     if let Some(known) = tx.companys.get() {
         return Ok(*known);
     }
@@ -66,8 +66,13 @@ pub(crate) fn is_companys(tx: &Tx<'_>) -> Result<bool, StoreFault> {
     Ok(*tx.companys.get_or_init(|| found))
 }
 
+/// Refuses unless this is a company's home.
+pub(crate) fn require_company(tx: &Tx<'_>) -> StepResult<()> {
+    if is_companys(tx)? { Ok(()) } else { Err(Refusal::OnlyCompanies {}.into()) }
+}
+
 /// Whom a record of ours is about.
-pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
+pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whose> {
     if !is_companys(tx)? {
         return Ok(Whose::Ours);
     }
@@ -75,7 +80,7 @@ pub fn whose(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
 }
 
 /// Whom a company's record was about before this step.
-pub(crate) fn whose_before(tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
+pub(crate) fn whose_before(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whose> {
     Ok(of_row(tx.before(&Key::about(tx.record_tag(record)))?))
 }
 
@@ -84,7 +89,7 @@ fn of_row(row: Option<AboutRow>) -> Whose {
 }
 
 /// Whom a record is about, in a word that [`read`] takes: a typed name, an account, an id, or `everybody`.
-pub fn named(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<String>, StoreFault> {
+pub fn named(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<String>> {
     Ok(match whose(tx, record)? {
         Whose::Ours | Whose::Nobody => None,
         Whose::Everybody => Some(EVERYBODY.to_owned()),
@@ -93,7 +98,7 @@ pub fn named(tx: &Tx<'_>, record: &RecordPath) -> Result<Option<String>, StoreFa
 }
 
 /// The first word that means this peer and no other.
-pub(crate) fn word_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<String, StoreFault> {
+pub(crate) fn word_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<String> {
     for word in Chosen::of(tx, peer)?.words() {
         if Chosen::holders(tx, word)? == [peer] {
             return Ok(word.to_owned());
@@ -103,7 +108,7 @@ pub(crate) fn word_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<String, Stor
 }
 
 /// Refuses a field whose record is about another peer.
-pub(crate) fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> Result<(), StepError> {
+pub(crate) fn refuse_another(tx: &Tx<'_>, peer: Option<RelationshipId>, path: &FieldPath) -> StepResult<()> {
     match whose(tx, &path.record)? {
         Whose::Peer(about) if Some(about) != peer => {
             let about = Relationship::load(tx, about)?.petname;
@@ -127,7 +132,7 @@ pub enum Origin {
 /// # Errors
 /// [`Refusal::AboutUs`] in a person's home, [`Refusal::AboutUnknown`], [`Refusal::AboutNotChosen`],
 /// [`Refusal::AboutSeveral`] or [`Refusal::PeerPending`].
-pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> Result<Whose, StepError> {
+pub fn read(tx: &Tx<'_>, word: &str, origin: Origin) -> StepResult<Whose> {
     if !is_companys(tx)? {
         return Err(Refusal::AboutUs {}.into());
     }
@@ -172,7 +177,7 @@ pub struct NoOthers(pub Vec<(RecordPath, String)>);
 impl Task for NoOthers {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for (record, name) in self.0 {
             if let (Whose::Peer(peer), now) = (whose(tx, &record)?, read(tx, &name, Origin::Typed)?)
                 && now != Whose::Peer(peer)
@@ -191,7 +196,7 @@ pub struct Unusable(pub Vec<String>);
 impl Task for Unusable {
     type Output = Vec<(String, Refusal)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut unusable = Vec::new();
         for word in self.0 {
             match read(tx, &word, Origin::File) {
@@ -213,7 +218,7 @@ fn among(tx: &Tx<'_>, record: &RecordPath, whose: Whose) -> Option<Key> {
 }
 
 /// Stores whom a record is about, without notifying any peer.
-pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> Result<(), StoreFault> {
+pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> StoreResult<()> {
     let before = whose(tx, record)?;
     if before == now || before == Whose::Ours {
         return Ok(());
@@ -234,7 +239,7 @@ pub(crate) fn note(tx: &mut Tx<'_>, record: &RecordPath, now: Whose) -> Result<(
 }
 
 /// The fields of a record that were given, one by one, to whom it is about.
-pub(crate) fn given(tx: &Tx<'_>, record: &RecordPath) -> Result<Vec<FieldName>, StoreFault> {
+pub(crate) fn given(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Vec<FieldName>> {
     let row: Option<AmongRow> = among(tx, record, whose(tx, record)?).map_or(Ok(None), |key| tx.get(&key))?;
     Ok(row.unwrap_or_default().given)
 }
@@ -244,7 +249,7 @@ pub(crate) fn note_given(
     tx: &mut Tx<'_>,
     record: &RecordPath,
     mut fields: Vec<FieldName>,
-) -> Result<Vec<FieldName>, StoreFault> {
+) -> StoreResult<Vec<FieldName>> {
     let mut given = given(tx, record)?;
     fields.retain(|field| !given.contains(field));
     if let Some(key) = among(tx, record, whose(tx, record)?).filter(|_| !fields.is_empty()) {
@@ -256,8 +261,8 @@ pub(crate) fn note_given(
 }
 
 /// Makes the records about an erased peer records about nobody.
-pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
-    for (key, _) in tx.scan_raw(&Key::all_among(peer), None, usize::MAX)? {
+pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
+    for key in tx.keys(&Key::all_among(peer))? {
         tx.delete(&Key::about(key.sixteen(24)));
         tx.delete(&key);
     }

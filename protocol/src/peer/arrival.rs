@@ -15,7 +15,7 @@ use crate::{
         time::Timestamp,
     },
     peer::relationship::{PeerRef, Relationship, Side},
-    step::{command::Mode, store::StoreFault, table::Key, tx::Tx},
+    step::{command::Mode, store::StoreResult, table::Key, tx::Tx},
     wire::extras::Clause,
 };
 
@@ -57,13 +57,13 @@ pub(crate) struct ByCode {
 impl Coded for Arrival {}
 
 impl Arrival {
-    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::arrival(id))?.unwrap_or_default())
     }
 
     /// The relationships that began when we scanned a code.
-    pub(crate) fn scanned(tx: &Tx<'_>, code: &[u8; 16]) -> Result<Vec<RelationshipId>, StoreFault> {
-        let rows = tx.scan::<PeerRef>(&Key::scanned(tx.invitation_tag(code)), None, usize::MAX)?;
+    pub(crate) fn scanned(tx: &Tx<'_>, code: &[u8; 16]) -> StoreResult<Vec<RelationshipId>> {
+        let rows = tx.scan_all::<PeerRef>(&Key::scanned(tx.invitation_tag(code)))?;
         Ok(rows.into_iter().map(|(_, PeerRef(id))| id).collect())
     }
 
@@ -71,7 +71,7 @@ impl Arrival {
         tx.put(&Key::scanned(tx.invitation_tag(code)).and(id.as_bytes()), &PeerRef(id));
     }
 
-    pub(crate) fn erase(tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
+    pub(crate) fn erase(tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         if let Some(by_code) = Self::of(tx, id)?.by_code {
             tx.delete(&Key::scanned(tx.invitation_tag(&by_code.name)).and(id.as_bytes()));
         }
@@ -80,7 +80,7 @@ impl Arrival {
     }
 
     /// Notes an ask that has just come, and returns whether it is the first of a peer whose code we scanned.
-    pub(crate) fn is_request_of_code(tx: &mut Tx<'_>, peer: &Relationship, ask: AskId) -> Result<bool, StoreFault> {
+    pub(crate) fn is_request_of_code(tx: &mut Tx<'_>, peer: &Relationship, ask: AskId) -> StoreResult<bool> {
         let mut arrival = Self::of(tx, peer.id)?;
         let is_first = |by_code: &&mut ByCode| by_code.request.is_none() && peer.side == Side::Scanner;
         let Some(by_code) = arrival.by_code.as_mut().filter(is_first) else { return Ok(false) };
@@ -90,13 +90,13 @@ impl Arrival {
     }
 
     /// Whether this peer scanned a code of ours or a choice led to it, so that our side confirms as soon as it has.
-    pub(crate) fn confirms_itself(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+    pub(crate) fn confirms_itself(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         let Self { by_code, by_offer, .. } = Self::of(tx, peer.id)?;
         Ok(!peer.confirmed_here && (by_offer.is_some() || peer.side == Side::Inviter && by_code.is_some()))
     }
 
     /// Whether this is the seller that our person chose, so that our side confirms as soon as a session is open.
-    pub(crate) fn is_chosen_seller(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+    pub(crate) fn is_chosen_seller(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         Ok(peer.side == Side::Inviter && !peer.confirmed_here && Self::of(tx, peer.id)?.by_offer.is_some())
     }
 

@@ -18,7 +18,7 @@ use crate::{
     },
     step::{
         job::Job,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -56,12 +56,12 @@ impl Drop for Payload {
 }
 
 impl Backlog {
-    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::backlog(id))?.unwrap_or(Self { id, entries: Vec::new() }))
     }
 
     /// The next relationship that has a backlog.
-    pub(crate) fn next(tx: &Tx<'_>, after: Option<RelationshipId>) -> Result<Option<RelationshipId>, StoreFault> {
+    pub(crate) fn next(tx: &Tx<'_>, after: Option<RelationshipId>) -> StoreResult<Option<RelationshipId>> {
         let rows = tx.scan_raw(&Key::table(Table::Backlogs), after.map(Key::backlog).as_ref(), 1)?;
         Ok(rows.first().map(|(key, _)| RelationshipId::from_bytes(key.sixteen(0))))
     }
@@ -72,7 +72,7 @@ impl Backlog {
         tx: &mut Tx<'_>,
         entry: Deferred,
         payload: Option<&[u8]>,
-    ) -> Result<Vec<Deferred>, StoreFault> {
+    ) -> StoreResult<Vec<Deferred>> {
         if let Some(payload) = payload.filter(|payload| !payload.is_empty()) {
             tx.put(&Key::backlog_payload(self.id, entry.sequence), &Payload(payload.to_vec()));
         }
@@ -88,11 +88,7 @@ impl Backlog {
     }
 
     /// Removes the matching entries, and readable ones that no unreadable entry precedes any more. Returns all of them.
-    pub(crate) fn remove(
-        &mut self,
-        tx: &mut Tx<'_>,
-        goes: impl Fn(&Deferred) -> bool,
-    ) -> Result<Vec<Deferred>, StoreFault> {
+    pub(crate) fn remove(&mut self, tx: &mut Tx<'_>, goes: impl Fn(&Deferred) -> bool) -> StoreResult<Vec<Deferred>> {
         let mut removed = Vec::new();
         for mut entry in std::mem::take(&mut self.entries) {
             if goes(&entry) || self.entries.is_empty() && !entry.is_unreadable {
@@ -111,7 +107,7 @@ impl Backlog {
     }
 
     /// Destroys all payloads. When something is taken back, we cannot tell which of them hold it.
-    pub(crate) fn shred_payloads(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(crate) fn shred_payloads(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.entries.iter().any(|entry| entry.payload_bytes > 0) {
             self.entries.iter_mut().try_for_each(|entry| shred(tx, self.id, entry))?;
             tx.put(&Key::backlog(self.id), self);
@@ -119,13 +115,13 @@ impl Backlog {
         Ok(())
     }
 
-    pub(crate) fn payload(&self, tx: &Tx<'_>, sequence: u64) -> Result<Option<Zeroizing<Vec<u8>>>, StoreFault> {
+    pub(crate) fn payload(&self, tx: &Tx<'_>, sequence: u64) -> StoreResult<Option<Zeroizing<Vec<u8>>>> {
         let row = tx.get::<Payload>(&Key::backlog_payload(self.id, sequence))?;
         Ok(row.map(|mut payload| Zeroizing::new(std::mem::take(&mut payload.0))))
     }
 }
 
-fn shred(tx: &mut Tx<'_>, id: RelationshipId, entry: &mut Deferred) -> Result<(), StoreFault> {
+fn shred(tx: &mut Tx<'_>, id: RelationshipId, entry: &mut Deferred) -> StoreResult<()> {
     if std::mem::take(&mut entry.payload_bytes) > 0 {
         tx.delete(&Key::backlog_payload(id, entry.sequence));
         Job::reseal(tx, id.as_bytes()[0])?;

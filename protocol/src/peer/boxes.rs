@@ -125,7 +125,7 @@ pub(crate) fn routes_to(tx: &mut Tx<'_>, ours: &[Market], boxes: &[BoxAddress]) 
     let route = |to: &BoxAddress| Route {
         market: markets::access(ours, &to.market),
         to: to.name,
-        reply: BoxSecret::random(&mut *tx.rng),
+        reply: BoxSecret::random(tx.rng),
     };
     boxes.iter().map(route).collect()
 }

@@ -17,7 +17,7 @@ use crate::{
         relationship::{Relationship, terms_since_pairing},
     },
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         tx::{Note, Tx},
     },
@@ -46,7 +46,7 @@ impl Coded for SpentRow {}
 
 impl Budget {
     /// Counts these bytes if they fit, and returns the new total. Otherwise the limit is reported.
-    pub(crate) fn charge(self, tx: &mut Tx<'_>, peer: &Relationship, bytes: u64) -> Result<Option<u64>, StoreFault> {
+    pub(crate) fn charge(self, tx: &mut Tx<'_>, peer: &Relationship, bytes: u64) -> StoreResult<Option<u64>> {
         let key = Key::budgets(peer.id);
         let mut row: SpentRow = tx.get(&key)?.unwrap_or_default();
         let total = row.0[self as usize].saturating_add(bytes);
@@ -69,7 +69,7 @@ pub(crate) fn weight<'s>(selectors: impl IntoIterator<Item = &'s Selector>, text
 }
 
 /// The size that this peer's log may have now.
-pub(crate) fn log_max_bytes(tx: &Tx<'_>, peer: &Relationship) -> Result<u64, StoreFault> {
+pub(crate) fn log_max_bytes(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<u64> {
     let first = if about::is_companys(tx)? { CUSTOMER_LOG_BYTES } else { PEER_LOG_BYTES };
     Ok(grown(first, terms_since_pairing(tx, peer)))
 }

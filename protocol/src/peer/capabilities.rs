@@ -8,16 +8,16 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{codec::Coded, id::RelationshipId, refusal::Refusal, time::Timestamp},
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
     wire::extras::{Extras, Speaks},
 };
 
 /// One relationship's row.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub struct Vocabulary {
+pub struct Capabilities {
     /// The peer's newest list.
     pub theirs: Speaks,
     /// Our list, as last sent to the peer.
@@ -26,11 +26,11 @@ pub struct Vocabulary {
     pub too_old: Option<Timestamp>,
 }
 
-impl Coded for Vocabulary {}
+impl Coded for Capabilities {}
 
-impl Vocabulary {
+impl Capabilities {
     /// Loads a relationship's row, or an empty one.
-    pub fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+    pub fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::vocabulary(id))?.unwrap_or_default())
     }
 
@@ -50,24 +50,24 @@ pub(crate) fn peer_reads(
     id: RelationshipId,
     (kind, version): (u16, u16),
     extras: &Extras,
-) -> Result<bool, StoreFault> {
+) -> StoreResult<bool> {
     if is_base(kind) && version == 1 && extras.even().next().is_none() {
         return Ok(true);
     }
-    Ok(Vocabulary::of(tx, id)?.theirs.kinds.iter().any(|spoken| {
+    Ok(Capabilities::of(tx, id)?.theirs.kinds.iter().any(|spoken| {
         spoken.kind == kind && spoken.version >= version && extras.even().all(|number| spoken.extras.contains(&number))
     }))
 }
 
 /// Replaces the peer's list.
-pub(crate) fn heard(tx: &mut Tx<'_>, id: RelationshipId, theirs: Speaks) -> Result<(), StoreFault> {
-    Vocabulary { theirs, too_old: None, ..Vocabulary::of(tx, id)? }.save(tx, id);
+pub(crate) fn heard(tx: &mut Tx<'_>, id: RelationshipId, theirs: Speaks) -> StoreResult<()> {
+    Capabilities { theirs, too_old: None, ..Capabilities::of(tx, id)? }.save(tx, id);
     Ok(())
 }
 
 /// Turns the refusal of an entry that the peer cannot read into `None`, for entries that must not block the rest of
 /// their step.
-pub(crate) fn unless_too_old<T>(sent: Result<T, StepError>) -> Result<Option<T>, StepError> {
+pub(crate) fn unless_too_old<T>(sent: StepResult<T>) -> StepResult<Option<T>> {
     match sent {
         Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(None),
         other => other.map(Some),

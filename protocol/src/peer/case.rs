@@ -14,9 +14,9 @@ use crate::{
     step::{
         deadline::Deadline,
         short_id::{self, ShownRow},
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::statement::Open,
 };
@@ -60,10 +60,10 @@ pub trait Case: Coded + Listed {
     fn due(&self) -> Option<Timestamp>;
 
     /// The deadline has come. This should end the case, or save it with a later deadline or none.
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError>;
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()>;
 
     /// A deadline has come after the case ended. A case that is kept only for a time deletes itself here.
-    fn expire(self, _peer: &Relationship, _tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn expire(self, _peer: &Relationship, _tx: &mut Tx<'_>) -> StepResult<()> {
         Ok(())
     }
 
@@ -77,7 +77,7 @@ pub trait Case: Coded + Listed {
 
     /// Reconciles it with `theirs`, the peer's statement of it after a restore. This is not called for a settled case
     /// that the peer does not state.
-    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError>;
+    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()>;
 
     /// Whether our case and the peer's row of it agree, as they must once each side has all entries of the other.
     fn agrees_with(&self, theirs: &Self) -> bool;
@@ -88,7 +88,7 @@ pub trait Case: Coded + Listed {
     }
 
     /// Stores a new case, with its shown id and its deadline.
-    fn begin(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    fn begin(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let (relationship, id) = (self.key().0, self.key().1.into());
         if self.is_ours() {
             tx.put(&Self::prefix(Shelf::Ids).and(&id), &ShownRow { relationship, id });
@@ -118,7 +118,7 @@ pub trait Case: Coded + Listed {
     }
 
     /// Finds a case by its wire id.
-    fn find(tx: &Tx<'_>, relationship: RelationshipId, id: Self::Id) -> Result<Option<Self>, StoreFault> {
+    fn find(tx: &Tx<'_>, relationship: RelationshipId, id: Self::Id) -> StoreResult<Option<Self>> {
         match tx.get(&place::<Self>(Shelf::Open, (relationship, id)))? {
             Some(open) => Ok(Some(open)),
             None => tx.get(&place::<Self>(Shelf::Ended, (relationship, id))),
@@ -126,18 +126,18 @@ pub trait Case: Coded + Listed {
     }
 
     /// Finds the case whose shown id starts with `beginning`. Refuses if none or several do.
-    fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
+    fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
         Self::named_among(tx, beginning, |_| true)
     }
 
     /// Like [`Case::named`], among the cases that `wanted` accepts.
-    fn named_among(tx: &Tx<'_>, beginning: &str, wanted: impl Fn(&Self) -> bool) -> Result<Self, StepError> {
+    fn named_among(tx: &Tx<'_>, beginning: &str, wanted: impl Fn(&Self) -> bool) -> StepResult<Self> {
         let bytes = beginning
             .strip_prefix(Self::Id::LETTER)
             .and_then(id::whole_bytes)
             .ok_or_else(|| Self::not_found(beginning))?;
         let mut fitting = Vec::new();
-        for (key, row) in tx.scan::<ShownRow>(&Self::prefix(Shelf::Ids).and(&bytes), None, usize::MAX)? {
+        for (key, row) in tx.scan_all::<ShownRow>(&Self::prefix(Shelf::Ids).and(&bytes))? {
             let shown = id::long(Self::Id::LETTER, &key.last_id());
             if shown.starts_with(beginning) {
                 let case = Self::find(tx, row.relationship, row.id.into())?;
@@ -148,15 +148,12 @@ pub trait Case: Coded + Listed {
         match fitting.len() {
             0 => Err(Self::not_found(beginning).into()),
             1 => Ok(fitting.remove(0).1),
-            _ => {
-                let fits = id::some_of(fitting.into_iter().map(|(shown, _)| shown));
-                Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
-            }
+            _ => Err(Refusal::ambiguous(beginning, fitting.into_iter().map(|(shown, _)| shown)).into()),
         }
     }
 
     /// The open cases with a peer, both ways.
-    fn open_with(tx: &Tx<'_>, relationship: RelationshipId) -> Result<Vec<Self>, StoreFault> {
+    fn open_with(tx: &Tx<'_>, relationship: RelationshipId) -> StoreResult<Vec<Self>> {
         let mut cases: Vec<Self> = rows(tx, &[Shelf::Open], relationship.as_bytes())?;
         // Older releases left ended asks among the open ones.
         cases.retain(|case| !case.is_over());
@@ -164,17 +161,17 @@ pub trait Case: Coded + Listed {
     }
 
     /// All cases with a peer, the open ones first.
-    fn with(tx: &Tx<'_>, relationship: RelationshipId) -> Result<Vec<Self>, StoreFault> {
+    fn with(tx: &Tx<'_>, relationship: RelationshipId) -> StoreResult<Vec<Self>> {
         rows(tx, &[Shelf::Open, Shelf::Ended], relationship.as_bytes())
     }
 
     /// The open cases with all peers.
-    fn all_open(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+    fn all_open(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         rows(tx, &[Shelf::Open], &[])
     }
 
     /// All cases, the open ones first.
-    fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+    fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         rows(tx, &[Shelf::Open, Shelf::Ended], &[])
     }
 }
@@ -191,10 +188,10 @@ fn place<C: Case>(shelf: Shelf, (relationship, id): (RelationshipId, C::Id)) -> 
     C::prefix(shelf).and(relationship.as_bytes()).and(&id.into())
 }
 
-fn rows<C: Case>(tx: &Tx<'_>, shelves: &[Shelf], within: &[u8]) -> Result<Vec<C>, StoreFault> {
+fn rows<C: Case>(tx: &Tx<'_>, shelves: &[Shelf], within: &[u8]) -> StoreResult<Vec<C>> {
     let mut cases = Vec::new();
     for shelf in shelves {
-        cases.extend(tx.scan::<C>(&C::prefix(*shelf).and(within), None, usize::MAX)?.into_iter().map(|(_, case)| case));
+        cases.extend(tx.rows::<C>(&C::prefix(*shelf).and(within))?);
     }
     Ok(cases)
 }

@@ -11,7 +11,7 @@ use unicode_normalization::UnicodeNormalization;
 use crate::{
     model::{codec::Coded, id::RelationshipId},
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -37,7 +37,7 @@ impl Coded for WordRow {}
 
 impl Chosen {
     /// Replaces the labels of a relationship. An empty label counts as none.
-    pub fn save(self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StoreFault> {
+    pub fn save(self, tx: &mut Tx<'_>, id: RelationshipId) -> StoreResult<()> {
         let kept = |word: Option<String>| word.as_deref().map(normalised).filter(|word| !word.is_empty());
         let now = Self { account: kept(self.account), name: kept(self.name), customer: kept(self.customer) };
         let before = Self::of(tx, id)?;
@@ -59,14 +59,14 @@ impl Chosen {
     }
 
     /// The labels of a relationship.
-    pub fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+    pub fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::chosen(id))?.unwrap_or_default())
     }
 
     /// The relationships that have this label. The match is case-sensitive.
-    pub(crate) fn holders(tx: &Tx<'_>, word: &str) -> Result<Vec<RelationshipId>, StoreFault> {
-        let rows = tx.scan_raw(&index(tx, &normalised(word)), None, usize::MAX)?;
-        Ok(rows.into_iter().map(|(key, _)| RelationshipId::from_bytes(key.last_id())).collect())
+    pub(crate) fn holders(tx: &Tx<'_>, word: &str) -> StoreResult<Vec<RelationshipId>> {
+        let keys = tx.keys(&index(tx, &normalised(word)))?;
+        Ok(keys.into_iter().map(|key| RelationshipId::from_bytes(key.last_id())).collect())
     }
 
     /// The customer number, or else the account.

@@ -14,10 +14,10 @@ use crate::{
         limits::{FALSE_CLAIM_SHOWN_FOR, KEYS_OLD_AFTER},
         time::Timestamp,
     },
-    peer::{capabilities::Vocabulary, log, relationship::Relationship},
+    peer::{capabilities::Capabilities, log, relationship::Relationship},
     step::{
         command::{Concern, PeerState},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         tx::Tx,
     },
@@ -41,7 +41,7 @@ pub(crate) struct Quota {
 impl Coded for Noted {}
 
 impl Noted {
-    pub(crate) fn of(tx: &Tx<'_>, peer: RelationshipId) -> Result<Self, StoreFault> {
+    pub(crate) fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::concerns(peer))?.unwrap_or_default())
     }
 
@@ -59,7 +59,7 @@ impl Noted {
 }
 
 /// All current warnings about a peer.
-pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Concern>, StoreFault> {
+pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Concern>> {
     let noted = Noted::of(tx, peer.id)?;
     let mut concerns = Vec::new();
     if noted.false_claim_at.is_some_and(|at| tx.wall().since(at) < FALSE_CLAIM_SHOWN_FOR) {
@@ -71,12 +71,12 @@ pub(crate) fn about(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Concern>, St
         let age = age_of_keys(tx, peer)?;
         concerns.extend((age > KEYS_OLD_AFTER).then_some(Concern::OldKeys { days: age.as_secs() / 86_400 }));
     }
-    concerns.extend(Vocabulary::of(tx, peer.id)?.too_old.map(|_| Concern::Older));
+    concerns.extend(Capabilities::of(tx, peer.id)?.too_old.map(|_| Concern::Older));
     concerns.extend(tx.has(&Key::backlog(peer.id))?.then_some(Concern::Newer));
     Ok(concerns)
 }
 
-fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> Result<Duration, StoreFault> {
+fn age_of_keys(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Duration> {
     if peer.rekeyed_at.as_millis() > 0 {
         return Ok(tx.wall().since(peer.rekeyed_at));
     }

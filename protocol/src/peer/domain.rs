@@ -23,10 +23,10 @@ use crate::{
         command::{NodeKind, PeerState},
         secret::StoredKey,
         shared::{self, Sort},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{Note, StepError, Tx},
+        tx::{Note, StepResult, Tx},
     },
     wire::{extras::DomainProof, header::Hash},
 };
@@ -58,7 +58,7 @@ struct Own {
 
 impl Coded for Own {}
 
-fn own(tx: &Tx<'_>) -> Result<Option<Own>, StoreFault> {
+fn own(tx: &Tx<'_>) -> StoreResult<Option<Own>> {
     tx.get(&Key::meta("domain"))
 }
 
@@ -88,7 +88,7 @@ pub(crate) fn sign(
     tx: &Tx<'_>,
     signed_as: &'static str,
     statement: impl FnOnce(&str) -> Vec<u8>,
-) -> Result<Option<(Claim, Vec<u8>)>, StoreFault> {
+) -> StoreResult<Option<(Claim, Vec<u8>)>> {
     let Some(Own { claim, seed }) = own(tx)? else { return Ok(None) };
     let signature = tx.sign(seed.bytes(), signed_as, &statement(&claim.domain));
     Ok(Some((claim, signature.to_vec())))
@@ -96,7 +96,7 @@ pub(crate) fn sign(
 
 /// Our proof for one side of a pairing. It never expires, since the company revokes it by removing the key from its
 /// file.
-pub(crate) fn proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> Result<Option<DomainProof>, StoreFault> {
+pub(crate) fn proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> StoreResult<Option<DomainProof>> {
     Ok(own(tx)?.map(|Own { claim: Claim { domain, key }, seed }| {
         let unsigned = DomainProof { domain, key, until: Timestamp::NEVER, signature: Vec::new() };
         let signature = tx.sign(seed.bytes(), DomainProof::SIGNED_AS, &unsigned.statement(tag, role));
@@ -105,7 +105,7 @@ pub(crate) fn proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> Result<Option<Domain
 }
 
 /// Our proof in a relationship, if we have a domain.
-pub(crate) fn proof_for(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<DomainProof>, StoreFault> {
+pub(crate) fn proof_for(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<DomainProof>> {
     proof(tx, &peer.tag, peer.side.role())
 }
 
@@ -114,12 +114,12 @@ fn told_key(peer: RelationshipId) -> Key {
 }
 
 /// Whether our domain or its key changed since this peer got our profile.
-pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
+pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     Ok(own(tx)?.map(|own| own.claim) != tx.get(&told_key(peer))?)
 }
 
 /// Our proof for a profile that is appended in this step.
-pub(crate) fn tell(tx: &mut Tx<'_>, peer: &Relationship) -> Result<Option<DomainProof>, StoreFault> {
+pub(crate) fn tell(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<Option<DomainProof>> {
     if is_untold(tx, peer.id)? {
         match own(tx)? {
             Some(own) => tx.put(&told_key(peer.id), &own.claim),
@@ -142,7 +142,7 @@ pub enum Ours {
 impl Task for Ours {
     type Output = Option<Claim>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Claim>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Claim>> {
         match self {
             Self::Show => {}
             Self::Prove(_) if !about::is_companys(tx)? => return Err(Refusal::OnlyCompaniesProve {}.into()),
@@ -150,7 +150,7 @@ impl Task for Ours {
                 let Some(domain) = read_domain(&name) else { return Err(Refusal::BadDomain { name }.into()) };
                 let seed = match own(tx)? {
                     Some(own) => own.seed,
-                    None => StoredKey::from_bytes(&SigningIdentity::random(&mut *tx.rng).to_bytes()),
+                    None => StoredKey::from_bytes(&SigningIdentity::random(tx.rng).to_bytes()),
                 };
                 let key = SigningIdentity::from_bytes(seed.bytes()).public().to_bytes();
                 replace_own(tx, Some(Own { claim: Claim { domain, key }, seed }));
@@ -199,7 +199,7 @@ impl Checks {
         Self::all().and(peer.as_bytes())
     }
 
-    fn of(tx: &Tx<'_>, peer: RelationshipId) -> Result<Self, StoreFault> {
+    fn of(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Self::key(peer))?.unwrap_or_default())
     }
 
@@ -214,7 +214,7 @@ fn claim_of(tx: &Tx<'_>, peer: &Relationship) -> Option<Claim> {
 }
 
 /// Plans a check if the peer's profile holds a claim that has not had one.
-pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
+pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(claim) = claim_of(tx, peer) else { return Ok(()) };
     let mut checks = Checks::of(tx, peer.id)?;
     if checks.found(&claim).is_none() {
@@ -229,7 +229,7 @@ pub(crate) fn plan_check(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), Sto
 
 /// Schedules a fetch of a proven domain's file after a failed dial, since it may list the peer's new address. Fetches
 /// slow down to once a day. `untold` is the time of the newest end that the peer has not received.
-pub(crate) fn unreached(tx: &mut Tx<'_>, peer: &Relationship, untold: Option<Timestamp>) -> Result<(), StoreFault> {
+pub(crate) fn unreached(tx: &mut Tx<'_>, peer: &Relationship, untold: Option<Timestamp>) -> StoreResult<()> {
     let Some(claim) = claim_of(tx, peer) else { return Ok(()) };
     let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
     if checks.is_sought || checks.proven.as_ref().is_none_or(|(proven, _)| *proven != claim) {
@@ -247,7 +247,7 @@ pub(crate) fn unreached(tx: &mut Tx<'_>, peer: &Relationship, untold: Option<Tim
 }
 
 /// The shards that the file of a peer's domain listed when it was last read.
-pub(crate) fn shards(tx: &Tx<'_>, peer: RelationshipId) -> Result<Shards, StoreFault> {
+pub(crate) fn shards(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Shards> {
     Ok(Checks::of(tx, peer)?.shards)
 }
 
@@ -258,7 +258,7 @@ pub(crate) fn erase(tx: &mut Tx<'_>, peer: RelationshipId) {
 }
 
 /// The status of a peer's domain, or `None` if it claims none and never proved one.
-pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Standing>, StoreFault> {
+pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Standing>> {
     let (claim, checks) = (claim_of(tx, peer), Checks::of(tx, peer.id)?);
     let found = claim.as_ref().and_then(|claim| checks.found(claim));
     let state = match (&checks.proven, found) {
@@ -289,12 +289,12 @@ pub struct Due(pub Option<String>);
 impl Task for Due {
     type Output = Option<Check>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Check>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Check>> {
         let check = |peer: Relationship, wait| claim_of(tx, &peer).map(|claim| Check { peer: peer.id, claim, wait });
         if let Some(name) = self.0 {
             return Ok(check(Relationship::named(tx, &name)?, Duration::ZERO));
         }
-        let mut rows = tx.scan::<Checks>(&Checks::all(), None, usize::MAX)?;
+        let mut rows = tx.scan_all::<Checks>(&Checks::all())?;
         rows.sort_by_key(|(_, checks)| (!checks.is_sought, checks.next));
         for (key, checks) in rows {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
@@ -350,7 +350,7 @@ impl Task for Checked {
 
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Self(Check { peer, claim, .. }, mut found, listed) = self;
         let Some(mut peer) = Relationship::find(tx, peer)? else { return Ok(()) };
         let (mut checks, now) = (Checks::of(tx, peer.id)?, tx.wall());
@@ -400,9 +400,9 @@ pub struct Lost;
 impl Task for Lost {
     type Output = Vec<(String, Standing)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut lost = Vec::new();
-        for (key, _) in tx.scan_raw(&Checks::all(), None, usize::MAX)? {
+        for key in tx.keys(&Checks::all())? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
             let gone = standing(tx, &peer)?.filter(|one| one.state == State::Gone && peer.state != PeerState::Closed);
             lost.extend(gone.map(|gone| (peer.petname, gone)));

@@ -11,8 +11,8 @@ use crate::{
     peer::{case::Case, incarnation, log::Verified, relationship::Relationship},
     step::{
         command::PeerState,
-        store::StoreFault,
-        tx::{Misbehaviour, StepError, Tx},
+        store::StoreResult,
+        tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{
         body::{Closed, Paired, Resumed},
@@ -39,18 +39,15 @@ pub trait EntryHandler: EntryKind {
     }
 
     /// The row that authorizes this entry from this peer, or `None` if it is not allowed.
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault>;
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>>;
 
     /// Applies the entry. An error drops the whole message that brought it.
-    fn apply(
-        said: &Authorized<Self>,
-        row: Self::Row,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError>;
+    fn apply(said: &Authorized<Self>, row: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()>;
 
-    /// How the log shows it, whichever side wrote it.
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault>;
+    /// How the log shows it, whichever side wrote it. The default suits a kind with one line and no facts.
+    fn line(&self, _names: &Names<'_, '_>) -> StoreResult<LogLine> {
+        Ok(LogLine::new(Self::LINES[0].0))
+    }
 
     /// Whether it belongs to the history of this grant.
     fn concerns(&self, _grant: GrantId) -> bool {
@@ -126,7 +123,7 @@ pub(crate) fn hear<T: EntryHandler>(
     tx: &mut Tx<'_>,
     peer: &mut Relationship,
     entry: &mut Verified,
-) -> Result<Verdict, StepError> {
+) -> StepResult<Verdict> {
     let (body, extras) = match T::read(&entry.wire().bytes) {
         Ok(read) => read,
         Err(DecodeError::Unknown | DecodeError::Newer(_)) => return Ok(Verdict::Unreadable),
@@ -142,12 +139,7 @@ pub(crate) fn hear<T: EntryHandler>(
     Ok(Verdict::Applied)
 }
 
-fn state_allows<T: EntryHandler>(
-    tx: &Tx<'_>,
-    peer: &Relationship,
-    sequence: u64,
-    body: &T,
-) -> Result<bool, StoreFault> {
+fn state_allows<T: EntryHandler>(tx: &Tx<'_>, peer: &Relationship, sequence: u64, body: &T) -> StoreResult<bool> {
     let first = [Paired::KIND, Resumed::KIND].contains(&T::KIND);
     if first != (sequence == 1) || first && (T::KIND == Resumed::KIND) != incarnation::is_resumed(tx, peer)? {
         return Ok(false);
@@ -199,7 +191,7 @@ pub struct Names<'a, 'tx> {
 
 impl Names<'_, '_> {
     /// Finds a case by its wire id.
-    pub fn case<C: Case>(&self, id: C::Id) -> Result<Option<C>, StoreFault> {
+    pub fn case<C: Case>(&self, id: C::Id) -> StoreResult<Option<C>> {
         C::find(self.tx, self.peer.id, id)
     }
 }

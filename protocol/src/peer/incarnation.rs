@@ -11,7 +11,7 @@ use crate::{
         log,
         relationship::{KeySet, Relationship},
     },
-    step::{secret::StoredKey, store::StoreFault, table::Key, tx::Tx},
+    step::{secret::StoredKey, store::StoreResult, table::Key, tx::Tx},
     wire::{
         header::Hash,
         session::{Offer, RESTORE_GENERATION},
@@ -38,7 +38,7 @@ impl Coded for Incarnation {}
 
 impl Incarnation {
     /// Reads the row; none if an older program dropped the first keys without writing it.
-    pub fn of(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Self>, StoreFault> {
+    pub fn of(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Self>> {
         if let Some(row) = tx.get(&Key::incarnation(relationship.id))? {
             return Ok(Some(row));
         }
@@ -90,12 +90,12 @@ pub struct FormerLog {
 }
 
 /// Whether this side was restored and has not heard the other since.
-pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+pub(crate) fn waits(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     Ok(Incarnation::of(tx, relationship)?.is_some_and(|row| row.waits))
 }
 
 /// Stores the first routes before the first key rotation deletes them.
-pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     if !tx.has(&Key::incarnation(relationship.id))?
         && let Some(row) = Incarnation::of(tx, relationship)?
     {
@@ -105,7 +105,7 @@ pub(crate) fn keep_first_routes(tx: &mut Tx<'_>, relationship: &Relationship) ->
 }
 
 /// Deletes the routes of generations below this one, except the pairing's: a restored peer knows no other.
-pub(crate) fn forget_routes(tx: &mut Tx<'_>, relationship: &Relationship, below: u32) -> Result<(), StoreFault> {
+pub(crate) fn forget_routes(tx: &mut Tx<'_>, relationship: &Relationship, below: u32) -> StoreResult<()> {
     let first = Incarnation::of(tx, relationship)?;
     for old in relationship.key_sets.iter().filter(|set| set.generation < below) {
         if first.as_ref().is_none_or(|first| first.my_route != old.my_route) {
@@ -116,13 +116,13 @@ pub(crate) fn forget_routes(tx: &mut Tx<'_>, relationship: &Relationship, below:
 }
 
 /// The logs of a relationship that ended, oldest first.
-pub(crate) fn former(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<FormerLog>, StoreFault> {
+pub(crate) fn former(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<FormerLog>> {
     let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
     Ok(row.map(|row| row.former).unwrap_or_default())
 }
 
 /// All logs of a relationship, those that ended first: (log, `sent` or `received`).
-pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<(LogId, &'static str)>, StoreFault> {
+pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<(LogId, &'static str)>> {
     let word = |sent| if sent { "sent" } else { "received" };
     let former = former(tx, relationship)?;
     let mut logs: Vec<_> = former.iter().map(|former| (former.log, word(former.sent))).collect();
@@ -132,7 +132,7 @@ pub fn logs(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<(LogId, &'st
 }
 
 /// Whether the other side's current log began with a restore.
-pub(crate) fn is_resumed(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+pub(crate) fn is_resumed(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let row = tx.get::<Incarnation>(&Key::incarnation(relationship.id))?;
     Ok(row.is_some_and(|row| row.former.iter().any(|former| !former.sent)))
 }

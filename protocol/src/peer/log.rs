@@ -20,9 +20,9 @@ use crate::{
     peer::{budget, capabilities, relationship::Relationship},
     step::{
         secret::StoredKey,
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::{EntryPart, Key},
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{
         body::{Acknowledged, WireBody, entry_aad},
@@ -62,6 +62,13 @@ pub struct TheirLog {
     receipt: Option<(LogId, u64)>,
     /// What its entries have counted towards the size that a peer's log may have.
     pub size_bytes: u64,
+}
+
+impl OwnLog {
+    /// Whether it has entries that the peer has not acknowledged.
+    pub(crate) fn is_ahead(&self) -> bool {
+        self.acknowledged + 1 < self.next
+    }
 }
 
 impl TheirLog {
@@ -154,8 +161,8 @@ pub fn create(tx: &mut Tx<'_>, relationship: &Relationship, mine: StoredKey, the
 
 /// Begins a new log of ours, and returns its first chain value. The former log is kept unchanged.
 pub fn begin_own(tx: &mut Tx<'_>, relationship: &Relationship) -> StoredKey {
-    let log = LogId::random(&mut *tx.rng);
-    let chain = StoredKey::keep(&SecretKey::random(&mut *tx.rng));
+    let log = LogId::random(tx.rng);
+    let chain = StoredKey::keep(&SecretKey::random(tx.rng));
     let own = OwnLog { log, next: 1, last: [0; 32], chain: chain.duplicate(), acknowledged: 0 };
     tx.put(&Key::own_log(relationship.id), &own);
     chain
@@ -167,7 +174,7 @@ pub(crate) fn begin_theirs(
     relationship: &Relationship,
     log: LogId,
     chain: &[u8; 32],
-) -> Result<(), StoreFault> {
+) -> StoreResult<()> {
     let last_seen = theirs(tx, relationship)?.last_seen;
     let chain = StoredKey::from_bytes(chain);
     let their = TheirLog { log, next: 1, last: [0; 32], chain, head: None, last_seen, receipt: None, size_bytes: 0 };
@@ -176,7 +183,7 @@ pub(crate) fn begin_theirs(
 }
 
 /// Removes both logs of a relationship that was never confirmed: they hold one entry a side at most.
-pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     for log in [relationship.my_log, relationship.their_log].map(|log| relationship.id.scope(log)) {
         for (key, _) in tx.scan_raw(&Key::entries_of(log), None, 64)? {
             tx.delete(&key);
@@ -190,12 +197,12 @@ pub fn erase(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFa
 }
 
 /// Our own log's row.
-pub fn own(tx: &Tx<'_>, relationship: &Relationship) -> Result<OwnLog, StoreFault> {
+pub fn own(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<OwnLog> {
     tx.get(&Key::own_log(relationship.id))?.ok_or_else(missing)
 }
 
 /// The other side's log's row.
-pub fn theirs(tx: &Tx<'_>, relationship: &Relationship) -> Result<TheirLog, StoreFault> {
+pub fn theirs(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<TheirLog> {
     tx.get(&Key::their_log(relationship.id))?.ok_or_else(missing)
 }
 
@@ -216,7 +223,7 @@ pub fn append(
     relationship: &Relationship,
     body: impl Into<Draft>,
     payload: Option<&[u8]>,
-) -> Result<u64, StepError> {
+) -> StepResult<u64> {
     append_with(tx, relationship, body, &Extras::default(), payload)
 }
 
@@ -230,7 +237,7 @@ pub fn append_with(
     body: impl Into<Draft>,
     extras: &Extras,
     payload: Option<&[u8]>,
-) -> Result<u64, StepError> {
+) -> StepResult<u64> {
     let body = body.into();
     if !body.is_within_limits || !extras.are_within_limits(body.kind) {
         return Err(Refusal::TooMuchToSay {}.into());
@@ -252,10 +259,10 @@ pub fn append_with(
     }
     .encode();
     let aad = entry_aad(b"body", &relationship.tag, own.log, sequence, &own.last);
-    let sealed_body = seal(&body_key, Domain::EntryBody, &aad, &plain, Padding::Padme, &mut *tx.rng);
+    let sealed_body = seal(&body_key, Domain::EntryBody, &aad, &plain, Padding::Padme, tx.rng);
     let sealed_payload = payload.map(|payload| {
         let aad = entry_aad(b"payload", &relationship.tag, own.log, sequence, &own.last);
-        seal(&payload_key, Domain::EntryPayload, &aad, payload, Padding::Padme, &mut *tx.rng)
+        seal(&payload_key, Domain::EntryPayload, &aad, payload, Padding::Padme, tx.rng)
     });
     let header = Header {
         log: own.log,
@@ -301,22 +308,14 @@ fn keep(
 }
 
 /// From the next entry on, our log takes its keys from another chain.
-pub(crate) fn change_own_chain(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    chain: StoredKey,
-) -> Result<(), StoreFault> {
+pub(crate) fn change_own_chain(tx: &mut Tx<'_>, relationship: &Relationship, chain: StoredKey) -> StoreResult<()> {
     let own = own(tx, relationship)?;
     tx.put(&Key::own_log(relationship.id), &OwnLog { chain, ..own });
     Ok(())
 }
 
 /// From the next entry on, the other side's log takes its keys from another chain.
-pub(crate) fn change_their_chain(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    chain: StoredKey,
-) -> Result<(), StoreFault> {
+pub(crate) fn change_their_chain(tx: &mut Tx<'_>, relationship: &Relationship, chain: StoredKey) -> StoreResult<()> {
     let their = theirs(tx, relationship)?;
     tx.put(&Key::their_log(relationship.id), &TheirLog { chain, ..their });
     Ok(())
@@ -330,8 +329,8 @@ pub fn drop_payload(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64) {
 /// Verifies and stores one entry of the other side.
 ///
 /// # Errors
-/// [`StepError::Misbehaved`] if it does not verify. Nothing of it is stored then.
-pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) -> Result<Received, StepError> {
+/// `StepError::Misbehaved` if it does not verify. Nothing of it is stored then.
+pub fn receive(tx: &mut Tx<'_>, relationship: &Relationship, entry: &WireEntry) -> StepResult<Received> {
     let header = entry.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
     let their = theirs(tx, relationship)?;
     if header.log != their.log {
@@ -388,7 +387,7 @@ pub(crate) fn reread(
     relationship: &Relationship,
     sequence: u64,
     payload: Option<Zeroizing<Vec<u8>>>,
-) -> Result<Verified, StepError> {
+) -> StepResult<Verified> {
     let log = theirs(tx, relationship)?.log;
     let wire = kept(tx, relationship, log, sequence)?.ok_or_else(their_entry_missing)?;
     Ok(Verified { sequence, wire, payload })
@@ -407,28 +406,28 @@ pub(crate) fn acknowledged_by_first(
     Ok(WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)?.acknowledged)
 }
 
-fn keep_fork_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &WireEntry) -> Result<(), StoreFault> {
+fn keep_fork_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &WireEntry) -> StoreResult<()> {
     let first = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))?.unwrap_or_default();
     let proof = [first.as_slice(), &second.header, &second.signature].concat();
     tx.put_raw(&Key::fork_proof(log, sequence), proof);
     Ok(())
 }
 
-fn keep_head_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &SignedHead) -> Result<(), StoreFault> {
+fn keep_head_proof(tx: &mut Tx<'_>, log: Scoped<LogId>, sequence: u64, second: &SignedHead) -> StoreResult<()> {
     let first = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))?.unwrap_or_default();
     tx.put_raw(&Key::fork_proof(log, sequence), [first, second.encode()].concat());
     Ok(())
 }
 
 /// The header of an entry that is kept.
-pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Option<Header>, StoreFault> {
+pub fn kept_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<Option<Header>> {
     let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
     let header = stored.first_chunk::<{ Header::BYTES }>().and_then(Header::from_bytes);
     header.map(Some).ok_or_else(|| StoreFault::damaged("an entry's header cannot be read"))
 }
 
 /// One of our entries as it is sent, or one of theirs as it was received.
-pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Option<WireEntry>, StoreFault> {
+pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResult<Option<WireEntry>> {
     let Some(signed) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else { return Ok(None) };
     let body = tx.get_raw(&Key::entry(log, sequence, EntryPart::Body))?.unwrap_or_default();
     let payload = tx.get_raw(&Key::entry(log, sequence, EntryPart::Payload))?.unwrap_or_default();
@@ -440,12 +439,7 @@ pub fn wire_entry(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> Result<Opti
 }
 
 /// An entry's body, opened with its kept key.
-pub fn kept(
-    tx: &Tx<'_>,
-    relationship: &Relationship,
-    log: LogId,
-    sequence: u64,
-) -> Result<Option<WireBody>, StoreFault> {
+pub fn kept(tx: &Tx<'_>, relationship: &Relationship, log: LogId, sequence: u64) -> StoreResult<Option<WireBody>> {
     let damaged = || StoreFault::damaged("an entry's body does not open");
     let scoped = relationship.id.scope(log);
     let Some(header) = kept_header(tx, scoped, sequence)? else { return Ok(None) };
@@ -463,12 +457,12 @@ pub(crate) fn kept_as<T: EntryKind>(
     peer: &Relationship,
     log: LogId,
     sequence: u64,
-) -> Result<Option<T>, StoreFault> {
+) -> StoreResult<Option<T>> {
     Ok(kept(tx, peer, log, sequence)?.and_then(|wire| wire.read()))
 }
 
 /// Signs our log's head, which the peer may rely on until `until`.
-pub(crate) fn sign_head(tx: &Tx<'_>, relationship: &Relationship, until: Timestamp) -> Result<SignedHead, StoreFault> {
+pub(crate) fn sign_head(tx: &Tx<'_>, relationship: &Relationship, until: Timestamp) -> StoreResult<SignedHead> {
     let own = own(tx, relationship)?;
     let head = Head { log: own.log, sequence: own.next - 1, hash: own.last, at: tx.wall(), until };
     Ok(head.signed_by(|domain, bytes| relationship.sign(tx, domain, bytes)))
@@ -495,12 +489,8 @@ pub enum HeadReceived {
 /// on.
 ///
 /// # Errors
-/// [`StepError::Misbehaved`] if it is forged or of another log.
-pub fn receive_head(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    signed: &SignedHead,
-) -> Result<HeadReceived, StepError> {
+/// `StepError::Misbehaved` if it is forged or of another log.
+pub fn receive_head(tx: &mut Tx<'_>, relationship: &Relationship, signed: &SignedHead) -> StepResult<HeadReceived> {
     let head = signed.verified(&relationship.their_key()).ok_or(Misbehaviour::Forged)?;
     let mut their = theirs(tx, relationship)?;
     if head.log != their.log {
@@ -539,7 +529,7 @@ pub fn receive_head(
 }
 
 /// Notes that the peer was heard.
-pub fn heard(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+pub fn heard(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     let mut their = theirs(tx, relationship)?;
     their.last_seen = Some(tx.wall());
     tx.put(&Key::their_log(relationship.id), &their);
@@ -581,7 +571,7 @@ mod tests {
             let relationship = Relationship::load(tx, peer.ours).unwrap();
             let (_, _, key) = ChainValue::from_bytes(*their.chain.bytes()).step(their.log.as_bytes(), sequence);
             let aad = entry_aad(b"payload", &relationship.tag, their.log, sequence, &their.last);
-            entry.payload = seal(&key, Domain::EntryPayload, &aad, b"made up", Padding::Padme, &mut *tx.rng);
+            entry.payload = seal(&key, Domain::EntryPayload, &aad, b"made up", Padding::Padme, tx.rng);
             receive(tx, &relationship, &entry)
         });
         let Ok(Received::New(verified)) = shown else { panic!("the signature tells the true value: {shown:?}") };

@@ -11,10 +11,10 @@ use crate::{
     },
     step::{
         shared::{self, Sort},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         task::Task,
-        tx::{Note, StepError, Tx},
+        tx::{Note, StepResult, Tx},
     },
 };
 
@@ -43,7 +43,7 @@ struct Row(Vec<Market>);
 impl Coded for Row {}
 
 impl Row {
-    fn stored(tx: &Tx<'_>) -> Result<Option<Self>, StoreFault> {
+    fn stored(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
         tx.get(&Key::meta("markets"))
     }
 
@@ -68,7 +68,7 @@ pub(crate) const SHARED: Sort = Sort {
 };
 
 /// Our markets, in ascending order of address.
-pub(crate) fn ours(tx: &Tx<'_>) -> Result<Vec<Market>, StoreFault> {
+pub(crate) fn ours(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
     Ok(Row::stored(tx)?.unwrap_or_default().0)
 }
 
@@ -91,7 +91,7 @@ pub enum Markets {
 impl Task for Markets {
     type Output = Vec<Market>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Market>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Market>> {
         let mut markets = ours(tx)?;
         match self {
             Self::List => return Ok(markets),

@@ -12,10 +12,10 @@ use crate::{
         relationship::{PeerRef, Relationship},
     },
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -29,7 +29,7 @@ pub(crate) fn check_account(account: &str) -> Result<(), Refusal> {
 }
 
 /// Frees a label in a company's home by numbering the petname of a peer that only named itself so. Returns that peer.
-pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> Result<Option<Relationship>, StoreFault> {
+pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> StoreResult<Option<Relationship>> {
     let word = normalised(word);
     let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&word)))? else { return Ok(None) };
     if !about::is_companys(tx)? || Chosen::of(tx, id)?.words().any(|chosen| chosen == word) {
@@ -41,7 +41,7 @@ pub(crate) fn make_way(tx: &mut Tx<'_>, word: &str) -> Result<Option<Relationshi
 }
 
 /// Gives a peer a name that was typed here. That may be the name that it has already.
-pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> Result<(), StepError> {
+pub(crate) fn rename(tx: &mut Tx<'_>, old: &str, new: &str) -> StepResult<()> {
     let mut peer = Relationship::named(tx, old)?;
     let holders = Chosen::holders(tx, new)?;
     if about::is_companys(tx)? && !holders.is_empty() && !holders.contains(&peer.id) {
@@ -61,7 +61,7 @@ pub struct SetAccount {
 impl Task for SetAccount {
     type Output = RelationshipId;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<RelationshipId, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
         let id = to_label(tx, &self.peer, self.account.as_deref())?;
         Chosen { account: self.account, ..Chosen::of(tx, id)? }.save(tx, id)?;
         Ok(id)
@@ -78,7 +78,7 @@ pub struct SetCustomer {
 impl Task for SetCustomer {
     type Output = RelationshipId;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<RelationshipId, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
         let id = to_label(tx, &self.peer, self.customer.as_deref())?;
         Chosen { customer: self.customer, ..Chosen::of(tx, id)? }.save(tx, id)?;
         Ok(id)
@@ -86,7 +86,7 @@ impl Task for SetCustomer {
 }
 
 /// Finds the customer that is to get a label, and frees that label.
-fn to_label(tx: &mut Tx<'_>, peer: &str, label: Option<&str>) -> Result<RelationshipId, StepError> {
+fn to_label(tx: &mut Tx<'_>, peer: &str, label: Option<&str>) -> StepResult<RelationshipId> {
     if !about::is_companys(tx)? {
         return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
     }

@@ -21,6 +21,7 @@ mod counter;
 pub(crate) mod entrances;
 pub mod invitation;
 mod inviter;
+mod redial;
 mod roster;
 mod scanner;
 mod shelf;
@@ -38,10 +39,10 @@ use self::{
     counter::Counter,
     entrances::Entrances,
     invitation::{InvitationRow, InvitationState},
+    redial::Redial,
     roster::Roster,
     shelf::Shelf,
     state::{Handshake, PairedRest, Pairing},
-    tries::Redial,
 };
 use crate::{
     model::{
@@ -60,9 +61,9 @@ use crate::{
     step::{
         command::{self, Command, PairingStage, PairingView, PeerState, Ticket},
         effect::Effect,
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{body::Profile, extras::Extras, kind::EntryKind, pair::PairRequest},
 };
@@ -106,7 +107,7 @@ fn profile_aad(transcript: &[u8; 32], role: Role) -> Vec<u8> {
 
 fn seal_profile(key: &SecretKey, transcript: &[u8; 32], role: Role, plain: &[u8], tx: &mut Tx<'_>) -> Vec<u8> {
     let aad = profile_aad(transcript, role);
-    seal(key, Domain::PairingMessage, &aad, plain, Padding::Padme, &mut *tx.rng)
+    seal(key, Domain::PairingMessage, &aad, plain, Padding::Padme, tx.rng)
 }
 
 fn open_profile(
@@ -122,20 +123,20 @@ fn open_profile(
 
 impl Pairings {
     /// Takes up the invitations of an earlier run.
-    pub(crate) fn take_up(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(crate) fn take_up(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.shelf = Shelf::load(tx)?;
         self.entrances = Entrances::take_up(tx)?;
         self.tick(tx)
     }
 
     /// Finds a pairing. One that began with a stored invitation is rebuilt if it is not in memory, without its words.
-    fn recall(&mut self, tx: &Tx<'_>, id: InvitationId) -> Result<&mut Pairing, StepError> {
+    fn recall(&mut self, tx: &Tx<'_>, id: InvitationId) -> StepResult<&mut Pairing> {
         if self.pairings.get(id).is_some() {
             return Ok(self.pairings.get_mut(id).expect("it is there"));
         }
         let row: InvitationRow = tx.get(&Key::invitation(id))?.ok_or(Refusal::NoSuchPairing {})?;
         let mut pairing = Pairing::new(Role::Inviter, tx.now.running + PENDING_LIFETIME);
-        let peer = row.relationship.map(|id| Relationship::find(tx, id)).transpose()?.flatten();
+        let peer = Relationship::find_optional(tx, row.relationship)?;
         (pairing.stage, pairing.ended) = match (row.state, &peer) {
             (InvitationState::Open, _) if row.expires > tx.wall() => {
                 pairing.deadline = tx.now.running + row.expires.since(tx.wall());
@@ -184,7 +185,7 @@ impl Pairings {
         keys: KeySchedule,
         paired: PairedRest,
         (their_profile, extras): (Profile, Extras),
-    ) -> Result<(), StoreFault> {
+    ) -> StoreResult<()> {
         // Up to here a pairing has an account only if our own invitation named it.
         let ours = self.pairings.get(id).expect("the caller holds this pairing");
         let chosen = Chosen {
@@ -279,7 +280,7 @@ impl Pairings {
     }
 
     /// Ends a pairing and erases what it left.
-    fn abandon(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> Result<(), StoreFault> {
+    fn abandon(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> StoreResult<()> {
         let Some(pairing) = self.pairings.get(id) else { return Ok(()) };
         if pairing.stage == PairingStage::Paired {
             return Ok(());
@@ -296,7 +297,7 @@ impl Pairings {
 
     /// Erases a relationship that the other person declined just as we became paired. Once the peer has acknowledged an
     /// entry, only a signed one can end it.
-    fn broken_off(&self, tx: &mut Tx<'_>, id: InvitationId) -> Result<(), StoreFault> {
+    fn broken_off(&self, tx: &mut Tx<'_>, id: InvitationId) -> StoreResult<()> {
         let paired = self.pairings.get(id).filter(|pairing| pairing.stage == PairingStage::Paired);
         if let Some(relationship) = paired.and_then(|pairing| pairing.relationship)
             && let Some(row) = Relationship::find(tx, relationship)?
@@ -308,18 +309,12 @@ impl Pairings {
     }
 
     /// Like [`Self::view`], also for an invitation that is only in the store.
-    pub(crate) fn look(&mut self, tx: &Tx<'_>, id: InvitationId) -> Result<PairingView, StepError> {
+    pub(crate) fn look(&mut self, tx: &Tx<'_>, id: InvitationId) -> StepResult<PairingView> {
         Ok(self.recall(tx, id)?.view(id))
     }
 
     /// Waits until a pairing has gone past `seen`, or answers at once.
-    pub fn watch(
-        &mut self,
-        tx: &mut Tx<'_>,
-        id: InvitationId,
-        seen: PairingStage,
-        ticket: Ticket,
-    ) -> Result<(), StepError> {
+    pub fn watch(&mut self, tx: &mut Tx<'_>, id: InvitationId, seen: PairingStage, ticket: Ticket) -> StepResult<()> {
         let pairing = self.recall(tx, id)?;
         if pairing.stage > seen || matches!(pairing.stage, PairingStage::Ended | PairingStage::Paired) {
             let view = pairing.view(id);
@@ -335,7 +330,7 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         id: InvitationId,
-    ) -> Result<Option<(RelationshipId, Option<Link>)>, StepError> {
+    ) -> StepResult<Option<(RelationshipId, Option<Link>)>> {
         let pairing = self.recall(tx, id)?;
         if pairing.stage != PairingStage::Comparing {
             return Ok(None);
@@ -348,7 +343,7 @@ impl Pairings {
     }
 
     /// Ends a pairing because our person says that the words differ. Returns the decline to send.
-    pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<(Link, PairRequest)>, StepError> {
+    pub fn differs(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<Option<(Link, PairRequest)>> {
         let pairing = self.recall(tx, id)?;
         if pairing.stage == PairingStage::Paired {
             // It is too late. The other side is paired or about to be, and would be left paired alone.
@@ -403,7 +398,7 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         has_session: impl Fn(InvitationId) -> bool,
-    ) -> Result<(), StoreFault> {
+    ) -> StoreResult<()> {
         let has_begun = |pairing: &Pairing| pairing.is_under_way() && pairing.attempt.is_some();
         self.entrances.close_spent(tx, |id| self.pairings.get(id).is_some_and(has_begun) || has_session(id))
     }
@@ -431,7 +426,7 @@ impl Pairings {
     }
 
     /// What people see of a pairing.
-    pub fn view(&self, id: InvitationId) -> Result<PairingView, StepError> {
+    pub fn view(&self, id: InvitationId) -> StepResult<PairingView> {
         Ok(self.pairings.get(id).ok_or(Refusal::NoSuchPairing {})?.view(id))
     }
 
@@ -443,7 +438,7 @@ impl Pairings {
     }
 
     /// Times out some pairings, and forgets some old pairings and invitations.
-    pub fn tick(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub fn tick(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         for _ in 0..LATE_AT_ONCE {
             let Some((_, id)) = self.pairings.next().filter(|(deadline, _)| *deadline <= tx.now.running) else { break };
             let pairing = self.pairings.get(id).expect("it has a deadline");
@@ -479,7 +474,7 @@ impl Pace {
 }
 
 /// Erases a pending relationship whose time is over, even one from an earlier run. Returns whether it did.
-pub(crate) fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> Result<bool, StoreFault> {
+pub(crate) fn erase_unconfirmed(tx: &mut Tx<'_>, row: &Relationship, now: Now) -> StoreResult<bool> {
     let late = row.state == PeerState::Pending && row.pending_until <= now.wall;
     if late {
         row.erase(tx)?;

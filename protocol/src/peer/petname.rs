@@ -5,7 +5,7 @@ use unicode_normalization::{UnicodeNormalization, is_nfc};
 use crate::{
     model::limits::PETNAME_MAX_BYTES,
     peer::chosen::Chosen,
-    step::{store::StoreFault, table::Key, tx::Tx},
+    step::{store::StoreResult, table::Key, tx::Tx},
 };
 
 /// The words for all peers and for none. No peer can have these names.
@@ -91,7 +91,7 @@ pub fn unadorned(name: &str) -> String {
 }
 
 /// A petname from what a peer calls itself: cleaned, and numbered if it is taken or was chosen for another.
-pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFault> {
+pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> StoreResult<String> {
     let is_seen = |c: &char| !c.is_control() && !is_unseen(*c);
     let clean: String = unadorned(wished).chars().filter(is_seen).nfc().collect();
     let clean = clean.replace('/', "-");
@@ -104,7 +104,7 @@ pub(crate) fn free_petname(tx: &Tx<'_>, wished: &str) -> Result<String, StoreFau
         base = "peer".to_owned();
     }
     let name = |number| if number == 1 { base.clone() } else { numbered(&base, number) };
-    let is_taken = |number| -> Result<bool, StoreFault> {
+    let is_taken = |number| -> StoreResult<bool> {
         let name = name(number);
         Ok(tx.has(&Key::petname(tx.petname_tag(&name)))? || !Chosen::holders(tx, &name)?.is_empty())
     };

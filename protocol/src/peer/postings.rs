@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{codec::Coded, id::RelationshipId, time::Timestamp},
-    step::{store::StoreFault, table::Key, tx::Tx},
+    step::{store::StoreResult, table::Key, tx::Tx},
     wire::header::Hash,
 };
 
@@ -52,16 +52,12 @@ pub(crate) enum Owed {
 }
 
 impl Postings {
-    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::postings(id))?.unwrap_or_default())
     }
 
     /// Changes a relationship's row, and writes it only if that made a difference.
-    pub(crate) fn change(
-        tx: &mut Tx<'_>,
-        id: RelationshipId,
-        change: impl FnOnce(&mut Self),
-    ) -> Result<(), StoreFault> {
+    pub(crate) fn change(tx: &mut Tx<'_>, id: RelationshipId, change: impl FnOnce(&mut Self)) -> StoreResult<()> {
         let before = Self::of(tx, id)?;
         let mut row = before.clone();
         change(&mut row);

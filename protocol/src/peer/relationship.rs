@@ -15,7 +15,7 @@ use crate::{
     model::{
         address::any_is_public,
         codec::Coded,
-        id::{self, LogId, Pseudonym, RelationshipId, RouteId},
+        id::{LogId, Pseudonym, RelationshipId, RouteId},
         limits::{PENDING_LIFETIME, REKEY_EVERY, UNHEARD_LIFETIME},
         path::RecordPath,
         refusal::Refusal,
@@ -32,9 +32,9 @@ use crate::{
     step::{
         command::PeerState,
         secret::StoredKey,
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         body::Profile,
@@ -147,7 +147,7 @@ pub struct Relationship {
     /// connects next, two nodes exist.
     pub(crate) met_older_copy: bool,
     pub boxes: Boxes,
-    /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever her profile names.
+    /// A stranger who chose an offer of ours is dialled only at public IP addresses, whatever their profile names.
     pub(crate) is_public_only: bool,
     /// The forward key of the older of two generations. It goes together with that generation's psk.
     pub(crate) former_forward: Option<StoredKey>,
@@ -175,10 +175,9 @@ pub struct NewRelationship {
 impl Relationship {
     /// The row of a new pairing, not yet stored.
     pub(crate) fn pending(tx: &mut Tx<'_>, new: &NewRelationship, pending_until: Timestamp) -> Self {
-        let mut mailbox = [0];
-        tx.rng.fill_bytes(&mut mailbox);
+        let [mailbox] = tx.random_bytes();
         Self {
-            id: RelationshipId::random(&mut *tx.rng),
+            id: RelationshipId::random(tx.rng),
             side: new.side,
             state: PeerState::Pending,
             frozen: None,
@@ -189,7 +188,7 @@ impl Relationship {
             confirmed_there: false,
             their_profile: new.their_profile.clone(),
             told_profile: None,
-            mailbox: mailbox[0] % crate::wire::hint::MAILBOXES,
+            mailbox: mailbox % crate::wire::hint::MAILBOXES,
             tag: new.tag,
             key_sets: vec![KeySet {
                 generation: 0,
@@ -212,7 +211,7 @@ impl Relationship {
             reserved_keys: Some(ReservedKeys::of(&new.keys)),
             their_domain: None,
             their_terms: AcceptedTerms::default(),
-            pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(&mut *tx.rng)),
+            pseudonym_key: StoredKey::keep(&allod_crypto::SecretKey::random(tx.rng)),
             doubts: Doubts::default(),
             whereabouts: Whereabouts::default(),
             met_older_copy: false,
@@ -306,7 +305,7 @@ impl Relationship {
     }
 
     /// The key for the hints that we send. The other side may not have the newest yet.
-    pub(crate) fn key_to_hint(&self, tx: &Tx<'_>) -> Result<allod_crypto::SecretKey, StoreFault> {
+    pub(crate) fn key_to_hint(&self, tx: &Tx<'_>) -> StoreResult<allod_crypto::SecretKey> {
         let speaks_newest = self.key_sets.iter().all(|set| set.generation <= self.speaks);
         let former = if speaks_newest { None } else { tx.get::<HintKeyRow>(&Key::former_hint_key(self.id))? };
         Ok(former.map_or_else(|| self.hint_key(), |former| former.key.key()))
@@ -317,7 +316,7 @@ impl Relationship {
         tx: &Tx<'_>,
         after: Option<RelationshipId>,
         limit: usize,
-    ) -> Result<Vec<(RelationshipId, HintKeyRow)>, StoreFault> {
+    ) -> StoreResult<Vec<(RelationshipId, HintKeyRow)>> {
         let after = after.map(Key::hint_key);
         let rows = tx.scan(&Key::table(Table::HintKeys), after.as_ref(), limit)?;
         Ok(rows.into_iter().map(|(key, row)| (RelationshipId::from_bytes(key.sixteen(0)), row)).collect())
@@ -327,17 +326,22 @@ impl Relationship {
     ///
     /// # Errors
     /// [`StoreFault::Damaged`] if it does not.
-    pub fn load(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+    pub fn load(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Self::find(tx, id)?.ok_or_else(|| StoreFault::damaged("a relationship is missing"))
     }
 
     /// Reads the row of an id, if there is one.
-    pub fn find(tx: &Tx<'_>, id: RelationshipId) -> Result<Option<Self>, StoreFault> {
+    pub fn find(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Option<Self>> {
         tx.get(&Key::relationship(id))
     }
 
+    /// Finds the relationship, if there is an id.
+    pub(crate) fn find_optional(tx: &Tx<'_>, id: Option<RelationshipId>) -> StoreResult<Option<Self>> {
+        id.map_or(Ok(None), |id| Self::find(tx, id))
+    }
+
     /// The relationship of a petname, of an account, or of an id or its beginning, in any state.
-    pub fn named(tx: &Tx<'_>, petname: &str) -> Result<Self, StepError> {
+    pub fn named(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
         match tx.get(&Key::petname(tx.petname_tag(petname)))? {
             Some(PeerRef(id)) => Ok(Self::load(tx, id)?),
             None => Self::identified(tx, petname),
@@ -345,20 +349,20 @@ impl Relationship {
     }
 
     /// The relationships whose ids start with this text.
-    pub(crate) fn beginning_with(tx: &Tx<'_>, beginning: &str) -> Result<Vec<Self>, StoreFault> {
+    pub(crate) fn beginning_with(tx: &Tx<'_>, beginning: &str) -> StoreResult<Vec<Self>> {
         let Some(bytes) = RelationshipId::beginning(beginning) else { return Ok(Vec::new()) };
-        let rows = tx.scan::<Self>(&Key::relationships(&bytes), None, usize::MAX)?;
-        Ok(rows.into_iter().map(|(_, row)| row).filter(|row| row.id.long().starts_with(beginning)).collect())
+        let rows = tx.rows::<Self>(&Key::relationships(&bytes))?;
+        Ok(rows.into_iter().filter(|row| row.id.long().starts_with(beginning)).collect())
     }
 
     /// The relationships for which our side chose this word.
-    pub(crate) fn chosen_as(tx: &Tx<'_>, word: &str) -> Result<Vec<Self>, StoreFault> {
+    pub(crate) fn chosen_as(tx: &Tx<'_>, word: &str) -> StoreResult<Vec<Self>> {
         Chosen::holders(tx, word)?.into_iter().map(|id| Self::load(tx, id)).collect()
     }
 
     /// Finds a relationship by a label that we chose, or else by the beginning of its id. A label wins even if it looks
     /// like such a beginning. A whole id is never read as a label, since a customer may have chosen their account.
-    fn identified(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
+    fn identified(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
         let is_whole = RelationshipId::whole(beginning).is_some();
         let mut fitting = if is_whole { Vec::new() } else { Self::chosen_as(tx, beginning)? };
         if fitting.is_empty() {
@@ -372,15 +376,12 @@ impl Relationship {
                 Err(Refusal::NoPeer { name: beginning.to_owned(), nearest: nearest.unwrap_or_default() }.into())
             }
             1 => Ok(fitting.remove(0)),
-            _ => {
-                let fits = id::some_of(fitting.iter().map(|relationship| relationship.id.long()));
-                Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
-            }
+            _ => Err(Refusal::ambiguous(beginning, fitting.iter().map(|relationship| relationship.id.long())).into()),
         }
     }
 
     /// Like [`Self::named`], but refuses unless the relationship allows lending and asking.
-    pub fn paired(tx: &Tx<'_>, petname: &str) -> Result<Self, StepError> {
+    pub fn paired(tx: &Tx<'_>, petname: &str) -> StepResult<Self> {
         let relationship = Self::named(tx, petname)?;
         let peer = petname.to_owned();
         match relationship.state {
@@ -394,7 +395,7 @@ impl Relationship {
     }
 
     /// The relationship that a route id leads to.
-    pub(crate) fn routed(tx: &Tx<'_>, route: RouteId) -> Result<Option<Self>, StoreFault> {
+    pub(crate) fn routed(tx: &Tx<'_>, route: RouteId) -> StoreResult<Option<Self>> {
         match tx.get::<PeerRef>(&Key::route(route))? {
             Some(PeerRef(id)) => Self::find(tx, id),
             None => Ok(None),
@@ -402,7 +403,7 @@ impl Relationship {
     }
 
     /// A page of all relationships.
-    pub fn page(tx: &Tx<'_>, after: Option<RelationshipId>, limit: usize) -> Result<Vec<Self>, StoreFault> {
+    pub fn page(tx: &Tx<'_>, after: Option<RelationshipId>, limit: usize) -> StoreResult<Vec<Self>> {
         let after = after.map(Key::relationship);
         let rows = tx.scan(&Key::table(Table::Relationships), after.as_ref(), limit)?;
         Ok(rows.into_iter().map(|(_, row)| row).collect())
@@ -410,17 +411,17 @@ impl Relationship {
 
     /// All relationships. This is a full scan, meant for listings that a person asked for and never for handling an
     /// entry.
-    pub fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+    pub fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         Self::page(tx, None, usize::MAX)
     }
 
     /// The relationship of a name, or all of them if no name is given.
-    pub(crate) fn named_or_all(tx: &Tx<'_>, name: Option<&str>) -> Result<Vec<Self>, StepError> {
+    pub(crate) fn named_or_all(tx: &Tx<'_>, name: Option<&str>) -> StepResult<Vec<Self>> {
         Ok(if let Some(name) = name { vec![Self::named(tx, name)?] } else { Self::all(tx)? })
     }
 
     /// Gives it another name.
-    pub fn rename(&mut self, tx: &mut Tx<'_>, petname: &str) -> Result<(), StepError> {
+    pub fn rename(&mut self, tx: &mut Tx<'_>, petname: &str) -> StepResult<()> {
         if !is_petname(petname) {
             return Err(Refusal::BadPetname { name: petname.to_owned() }.into());
         }

@@ -15,7 +15,7 @@ use crate::{
         effect::Serves,
         secret::StoredKey,
         shared,
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         tx::Tx,
     },
@@ -23,7 +23,7 @@ use crate::{
 
 impl Relationship {
     /// Makes the rows of a pending relationship.
-    pub fn create(tx: &mut Tx<'_>, new: NewRelationship, pending_until: Timestamp) -> Result<Self, StoreFault> {
+    pub fn create(tx: &mut Tx<'_>, new: NewRelationship, pending_until: Timestamp) -> StoreResult<Self> {
         let mut relationship = Self::pending(tx, &new, pending_until);
         relationship.id = shared::of_this_shard(tx, relationship.id)?;
         relationship.save(tx);
@@ -52,7 +52,7 @@ impl Relationship {
 
     /// Whether only our side may be paired: our `Paired` is unacknowledged, and neither log holds anything else. The
     /// other person may have cancelled just as ours confirmed.
-    pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
+    pub(crate) fn may_stand_alone(&self, tx: &Tx<'_>) -> StoreResult<bool> {
         let (own, their) = (crate::peer::log::own(tx, self)?, crate::peer::log::theirs(tx, self)?);
         // Logs that began after a restore have others before them.
         let is_first = own.log == self.my_log && their.log == self.their_log;
@@ -60,7 +60,7 @@ impl Relationship {
     }
 
     /// Erases a relationship that at most one side confirmed.
-    pub fn erase(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if self.state == PeerState::Paired {
             crate::peer::watch_event::of_peer(tx, self, "closed");
         }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::codec::Coded,
-    step::{store::StoreFault, table::Key, tx::Tx},
+    step::{store::StoreResult, table::Key, tx::Tx},
 };
 
 /// It is one shard's own, since each is restored by itself.
@@ -21,7 +21,7 @@ pub(crate) struct Unreviewed {
 impl Coded for Unreviewed {}
 
 impl Unreviewed {
-    pub(crate) fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+    pub(crate) fn of(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta("unreviewed"))?.unwrap_or_default())
     }
 

@@ -4,8 +4,8 @@
 //! company's proven domain, or from an invitation that the person attributes to it. Neither is trusted, since the
 //! session's handshake authenticates the peer.
 //!
-//! The file of a company with several shards lists each apart. Only one of them knows a customer, and she keeps away
-//! from the others while she can: the customers of a shard that is down would use up their allowance for strangers.
+//! The file of a company with several shards lists each apart. Only one of them knows a customer, who keeps away
+//! from the others while possible: the customers of a shard that is down would use up their allowance for strangers.
 
 use serde::{Deserialize, Serialize};
 
@@ -88,7 +88,7 @@ pub(crate) struct Shards {
 }
 
 /// Whose turn it is to be dialled.
-pub(crate) enum Turn {
+pub(crate) enum DialTarget {
     /// The peer's known addresses, counted without the turns of the others.
     Own(usize),
     /// A shard that may be the peer's.
@@ -115,19 +115,19 @@ impl Shards {
 
     /// Gives every second turn to one shard after the other while the peer's is not known. Where it is known, every
     /// fourth turn goes to them once a stranger has answered, since the file may have been wrong when we learned it.
-    pub(crate) fn turn(mut self, turn: usize, met_stranger: bool, now: Timestamp) -> Turn {
+    pub(crate) fn turn(mut self, turn: usize, met_stranger: bool, now: Timestamp) -> DialTarget {
         self.all.retain(|shard| !shard.is_empty());
         let every = match self.own {
             None if self.are_listed() => 2,
             Some(_) if self.are_listed() && met_stranger => 4,
-            _ => return Turn::Own(turn),
+            _ => return DialTarget::Own(turn),
         };
         if turn % every != every - 1 {
-            return Turn::Own(turn - turn / every);
+            return DialTarget::Own(turn - turn / every);
         }
         // The turns are counted in memory, so a computer that never runs for long begins at another shard each day.
         let day = usize::try_from(now.as_millis() / DAY_MS).unwrap_or_default();
-        Turn::Other(self.all.swap_remove((turn / every + day) % self.all.len()))
+        DialTarget::Other(self.all.swap_remove((turn / every + day) % self.all.len()))
     }
 }
 

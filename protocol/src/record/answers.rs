@@ -20,10 +20,10 @@ use crate::{
     },
     peer::about::is_companys,
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -52,7 +52,7 @@ struct AnswersRow(Vec<FixedAnswer>);
 
 impl Coded for AnswersRow {}
 
-fn all(tx: &Tx<'_>) -> Result<Vec<FixedAnswer>, StoreFault> {
+fn all(tx: &Tx<'_>) -> StoreResult<Vec<FixedAnswer>> {
     Ok(tx.get::<AnswersRow>(&Key::meta(ROW))?.unwrap_or_default().0)
 }
 
@@ -63,7 +63,7 @@ pub struct List;
 impl Task for List {
     type Output = Vec<FixedAnswer>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         Ok(all(tx)?)
     }
 }
@@ -75,13 +75,13 @@ pub struct Fix(pub MonthlyAnswers);
 impl Task for Fix {
     type Output = Vec<(ComputedAnswer, Scalar)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         fix(tx, self.0)
     }
 }
 
 /// Makes these the answers that are lent from now on. One that has left in that month keeps its value.
-pub(crate) fn fix(tx: &mut Tx<'_>, computed: MonthlyAnswers) -> Result<Vec<(ComputedAnswer, Scalar)>, StepError> {
+pub(crate) fn fix(tx: &mut Tx<'_>, computed: MonthlyAnswers) -> StepResult<Vec<(ComputedAnswer, Scalar)>> {
     let MonthlyAnswers { month, mut values } = computed;
     if values.is_empty() {
         return Ok(values);
@@ -110,7 +110,7 @@ pub(crate) fn newest(
     tx: &Tx<'_>,
     answer: ComputedAnswer,
     is_wanted: impl Fn(&FixedAnswer, u64) -> bool,
-) -> Result<Option<Present>, StoreFault> {
+) -> StoreResult<Option<Present>> {
     let found = all(tx)?.into_iter().zip(1..).filter(|(one, version)| one.answer == answer && is_wanted(one, *version));
     // A holder sees the time of lending. An earlier one would show that somebody else had the answer before.
     Ok(found.last().map(|(one, version)| Present {
@@ -121,7 +121,7 @@ pub(crate) fn newest(
 }
 
 /// Whether what was lent at this time is still the answer: its month is not over, and no other value has left since.
-pub(crate) fn holds_since(tx: &Tx<'_>, answer: ComputedAnswer, lent_at: Timestamp) -> Result<bool, StoreFault> {
+pub(crate) fn holds_since(tx: &Tx<'_>, answer: ComputedAnswer, lent_at: Timestamp) -> StoreResult<bool> {
     let newest = all(tx)?.into_iter().rfind(|one| one.answer == answer);
     Ok(newest.is_some_and(|one| one.at <= lent_at && tx.wall() < one.month.ends))
 }

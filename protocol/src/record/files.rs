@@ -15,9 +15,9 @@ use crate::{
         command::{Listing, Page},
         job::Job,
         secret::StoredKey,
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -54,13 +54,13 @@ struct Head {
 impl Coded for Head {}
 
 /// The file with this fingerprint, if all of it is stored.
-pub fn find(tx: &Tx<'_>, fingerprint: &str) -> Result<Option<File>, StoreFault> {
+pub fn find(tx: &Tx<'_>, fingerprint: &str) -> StoreResult<Option<File>> {
     let head = tx.get::<Head>(&Key::file(tx.file_tag(fingerprint)))?;
     Ok(head.filter(|head| head.parts == head.file.parts()).map(|head| head.file))
 }
 
 /// Writes one part. Part 0 begins the file anew, and any other is ignored unless it is the next one.
-pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> Result<(), StoreFault> {
+pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> StoreResult<()> {
     let tag = tx.file_tag(&file.fingerprint);
     let head = match tx.get::<Head>(&Key::file(tag))? {
         _ if number == 0 => Head { file: file.clone(), key: StoredKey::keep(&SecretKey::random(tx.rng)), parts: 0 },
@@ -75,7 +75,7 @@ pub fn write(tx: &mut Tx<'_>, file: &File, number: u32, bytes: &[u8]) -> Result<
 }
 
 /// Reads one part. Returns `None` if it is not stored.
-pub fn read(tx: &Tx<'_>, fingerprint: &str, number: u32) -> Result<Option<Zeroizing<Vec<u8>>>, StoreFault> {
+pub fn read(tx: &Tx<'_>, fingerprint: &str, number: u32) -> StoreResult<Option<Zeroizing<Vec<u8>>>> {
     let tag = tx.file_tag(fingerprint);
     let Some(head) = tx.get::<Head>(&Key::file(tag))?.filter(|head| number < head.parts) else { return Ok(None) };
     let place = Key::file_part(tag, number);
@@ -85,7 +85,7 @@ pub fn read(tx: &Tx<'_>, fingerprint: &str, number: u32) -> Result<Option<Zeroiz
 }
 
 /// Removes a file, whole or not, and has its key shredded.
-pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> Result<(), StoreFault> {
+pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> StoreResult<()> {
     let tag = tx.file_tag(fingerprint);
     let Some(head) = tx.get::<Head>(&Key::file(tag))? else { return Ok(()) };
     (0..head.file.parts()).for_each(|number| tx.delete(&Key::file_part(tag, number)));
@@ -94,7 +94,7 @@ pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> Result<(), StoreFault> {
 }
 
 /// The fingerprints of up to `limit` files after this one, including those that are not whole.
-pub fn stored(tx: &Tx<'_>, after: Option<&str>, limit: usize) -> Result<Vec<String>, StoreFault> {
+pub fn stored(tx: &Tx<'_>, after: Option<&str>, limit: usize) -> StoreResult<Vec<String>> {
     let after = after.map(|fingerprint| Key::file(tx.file_tag(fingerprint)));
     let heads = tx.scan::<Head>(&Key::table(Table::Files), after.as_ref(), limit)?;
     Ok(heads.into_iter().map(|(_, head)| head.file.fingerprint).collect())
@@ -102,7 +102,7 @@ pub fn stored(tx: &Tx<'_>, after: Option<&str>, limit: usize) -> Result<Vec<Stri
 
 /// The fingerprints that a page of a kind's records name. A given value names nothing, so that a company can't keep
 /// alive what the person removes.
-pub fn named(tx: &Tx<'_>, kind: &Kind, page: &Page) -> Result<Listing<String>, StepError> {
+pub fn named(tx: &Tx<'_>, kind: &Kind, page: &Page) -> StepResult<Listing<String>> {
     let (rows, mut items) = (super::rows(tx, Some(kind), page)?, Vec::new());
     for row in &rows {
         let own = row.fields.iter().filter(|field| !field.source.starts_with(super::SOURCE_GIVEN));

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::step::{
     pack::Packed,
-    store::StoreFault,
+    store::StoreResult,
     table::{Key, Table},
     tx::Tx,
 };
@@ -34,12 +34,12 @@ pub(crate) struct Known {
 pub(super) struct IdentityRow(Vec<Known>);
 
 /// The records that a mark leads to, the first known first.
-pub(crate) fn of(tx: &Tx<'_>, mark: [u8; 16]) -> Result<Vec<Known>, StoreFault> {
+pub(crate) fn of(tx: &Tx<'_>, mark: [u8; 16]) -> StoreResult<Vec<Known>> {
     Ok(tx.packed::<IdentityRow>(&Key::identity(mark))?.unwrap_or_default().0)
 }
 
 /// Lets a mark lead to a record. It writes nothing if that is so already, or if the mark has too many.
-pub(crate) fn note(tx: &mut Tx<'_>, mark: [u8; 16], known: Known) -> Result<(), StoreFault> {
+pub(crate) fn note(tx: &mut Tx<'_>, mark: [u8; 16], known: Known) -> StoreResult<()> {
     let mut all = of(tx, mark)?;
     match all.iter().position(|other| other.record == known.record) {
         Some(same) if known.given.is_some() && all[same] != known => all[same] = known,

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{codec::Coded, path::FieldName, value::Value},
-    step::{store::StoreFault, table::Key, tx::Tx},
+    step::{store::StoreResult, table::Key, tx::Tx},
 };
 
 /// Pairs of a blinded field name and a value's digest.
@@ -31,7 +31,7 @@ impl ImportDigests {
         Self { key: Key::brought(record), row: BroughtRow::default(), stood: false, changed: false }
     }
 
-    pub(crate) fn load(tx: &Tx<'_>, record: [u8; 16]) -> Result<Self, StoreFault> {
+    pub(crate) fn load(tx: &Tx<'_>, record: [u8; 16]) -> StoreResult<Self> {
         let key = Key::brought(record);
         let row: Option<BroughtRow> = tx.get(&key)?;
         Ok(Self { key, stood: row.is_some(), row: row.unwrap_or_default(), changed: false })

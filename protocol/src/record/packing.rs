@@ -13,7 +13,7 @@ use crate::{
     step::{
         job::Job,
         pack::Packed,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -56,7 +56,7 @@ impl Packed for RecordRow {
 }
 
 /// Starts the job if the home has loose rows. One that was interrupted begins again with those that are left.
-pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(crate) fn older_home(tx: &mut Tx<'_>) -> StoreResult<()> {
     if tx.had_rows(Table::Records)? || tx.had_rows(Table::Identities)? {
         tx.put(&Key::job(JOB), &Job::Pack { after: None });
         tx.note_job();
@@ -65,7 +65,7 @@ pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
 }
 
 /// Packs the next rows, records first. Returns the cursor, or `None` at the end.
-pub(crate) fn step(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> Result<Option<Vec<u8>>, StoreFault> {
+pub(crate) fn step(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StoreResult<Option<Vec<u8>>> {
     let table = after.as_deref().and_then(Table::of);
     let after = after.map(Key::from_stored);
     let last = if table == Some(Table::Identities) {

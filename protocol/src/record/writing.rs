@@ -17,9 +17,9 @@ use crate::{
     record::{answers, import_digests::ImportDigests},
     step::{
         command::{Input, Removed, SetItem, Whose, Written},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -30,7 +30,7 @@ const INLINE_MAX_BYTES: usize = 1_024;
 ///
 /// # Errors
 /// [`StepError::Refused`] for the first that cannot be written.
-pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> Result<Vec<Written>, StepError> {
+pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> StepResult<Vec<Written>> {
     let mut written = Vec::with_capacity(items.len());
     for item in items {
         let path = item.path.to_string();
@@ -59,7 +59,7 @@ pub fn set(tx: &mut Tx<'_>, items: &[SetItem]) -> Result<Vec<Written>, StepError
     Ok(written)
 }
 
-pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> Result<Written, StepError> {
+pub(crate) fn write(tx: &mut Tx<'_>, path: &FieldPath, value: Value, source: &str) -> StepResult<Written> {
     answers::refuse_writing(&path.record.kind)?;
     let mut writing = Writing::begin(tx, &path.record, Tombstones::Some)?;
     let written = writing.write(tx, &path.field, value, source)?;
@@ -77,7 +77,7 @@ pub(crate) fn insert(
     record: &RecordPath,
     values: Vec<(FieldName, Value)>,
     source: &str,
-) -> Result<Counts, StepError> {
+) -> StepResult<Counts> {
     let mut fields: Vec<FieldRow> = Vec::with_capacity(values.len());
     let mut version = 0;
     for (name, value) in values {
@@ -116,7 +116,7 @@ fn too_many_fields(record: &RecordPath) -> StepError {
 
 /// Removes one field, or the whole record if none is named. The caller then schedules the key rotation that makes the
 /// old bytes unreadable.
-pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> Result<Vec<Removed>, StepError> {
+pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> StepResult<Vec<Removed>> {
     if let Some(row) = row_of(tx, record)? {
         // Importing the same file again must not bring back what a person removed.
         let mut brought = ImportDigests::load(tx, tx.record_tag(record))?;
@@ -133,11 +133,7 @@ pub fn remove(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -
 }
 
 /// Removes like [`remove`], but lets an import bring the values back.
-pub(crate) fn take_out(
-    tx: &mut Tx<'_>,
-    record: &RecordPath,
-    field: Option<&FieldName>,
-) -> Result<Vec<Removed>, StepError> {
+pub(crate) fn take_out(tx: &mut Tx<'_>, record: &RecordPath, field: Option<&FieldName>) -> StepResult<Vec<Removed>> {
     let (key, record_tag) = key_of(tx, record);
     let mut row: RecordRow = tx.packed(&key)?.ok_or_else(|| Refusal::NoRecord { record: record.to_string() })?;
     let removed = |field: &FieldRow| Removed { path: record.field(field.name.clone()), version: field.version };
@@ -151,7 +147,7 @@ pub(crate) fn take_out(
                 Some(place) => removed(&row.fields.remove(place)),
                 // An import removed the field, and only its history is left.
                 None => {
-                    let past = tx.scan::<VersionRow>(&versions, None, usize::MAX)?.pop();
+                    let past = tx.scan_all::<VersionRow>(&versions)?.pop();
                     removed(&past.ok_or_else(|| no_field(&row, &record.field(name.clone())))?.1.0)
                 }
             };
@@ -183,7 +179,7 @@ pub(crate) fn take_out(
 }
 
 /// Adds new records and fields to the counts.
-pub(crate) fn add(tx: &mut Tx<'_>, added: Counts) -> Result<(), StoreFault> {
+pub(crate) fn add(tx: &mut Tx<'_>, added: Counts) -> StoreResult<()> {
     if added == Counts::default() {
         return Ok(());
     }
@@ -193,7 +189,7 @@ pub(crate) fn add(tx: &mut Tx<'_>, added: Counts) -> Result<(), StoreFault> {
     })
 }
 
-fn count(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> Result<(), StoreFault> {
+fn count(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> StoreResult<()> {
     let mut counts = counts(tx)?;
     change(&mut counts);
     tx.put(&Key::meta("counts"), &counts);
@@ -221,7 +217,7 @@ pub(crate) struct Writing<'r> {
 }
 
 impl<'r> Writing<'r> {
-    fn begin(tx: &Tx<'_>, record: &'r RecordPath, tombstones: Tombstones) -> Result<Self, StoreFault> {
+    fn begin(tx: &Tx<'_>, record: &'r RecordPath, tombstones: Tombstones) -> StoreResult<Self> {
         Self::of(tx, record, row_of(tx, record)?, tombstones)
     }
 
@@ -231,7 +227,7 @@ impl<'r> Writing<'r> {
         record: &'r RecordPath,
         row: Option<RecordRow>,
         tombstones: Tombstones,
-    ) -> Result<Self, StoreFault> {
+    ) -> StoreResult<Self> {
         let (key, tag) = key_of(tx, record);
         let (row, is_new) = match row {
             Some(row) => (row, false),
@@ -258,14 +254,14 @@ impl<'r> Writing<'r> {
     }
 
     /// Whether the field has this value already.
-    pub(crate) fn holds(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> Result<bool, StoreFault> {
+    pub(crate) fn holds(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> StoreResult<bool> {
         match self.place(name) {
             Ok(place) => self.is_at(tx, place, value),
             Err(_) => Ok(false),
         }
     }
 
-    pub(crate) fn is_at(&self, tx: &Tx<'_>, place: usize, value: &Value) -> Result<bool, StoreFault> {
+    pub(crate) fn is_at(&self, tx: &Tx<'_>, place: usize, value: &Value) -> StoreResult<bool> {
         let field = &self.row.fields[place];
         match &field.value {
             Kept::Here(present) => Ok(present == value),
@@ -274,7 +270,7 @@ impl<'r> Writing<'r> {
     }
 
     /// The field's value, if it has one.
-    pub(crate) fn value(&self, tx: &Tx<'_>, name: &FieldName) -> Result<Option<Value>, StoreFault> {
+    pub(crate) fn value(&self, tx: &Tx<'_>, name: &FieldName) -> StoreResult<Option<Value>> {
         let Ok(place) = self.place(name) else { return Ok(None) };
         load(tx, &self.record.field(name.clone()), &self.row.fields[place]).map(Some)
     }
@@ -285,7 +281,7 @@ impl<'r> Writing<'r> {
         name: &FieldName,
         value: Value,
         source: &str,
-    ) -> Result<Written, StepError> {
+    ) -> StepResult<Written> {
         let path = self.record.field(name.clone());
         if let Ok(place) = self.place(name) {
             let present = &self.row.fields[place];
@@ -301,7 +297,7 @@ impl<'r> Writing<'r> {
     }
 
     /// Remembers an imported value that the person types over. A value that an import writes needs no digest.
-    fn note_typed(&mut self, tx: &Tx<'_>, name: &FieldName, source: &str) -> Result<(), StoreFault> {
+    fn note_typed(&mut self, tx: &Tx<'_>, name: &FieldName, source: &str) -> StoreResult<()> {
         if source != SOURCE_TYPED {
             if let Some(brought) = &mut self.brought {
                 brought.put(tx.field_tag(name), None);
@@ -329,7 +325,7 @@ impl<'r> Writing<'r> {
         value: Value,
         source: &str,
         at: Timestamp,
-    ) -> Result<Written, StepError> {
+    ) -> StepResult<Written> {
         let place = self.place(name);
         if let Ok(place) = place {
             let present = &self.row.fields[place];
@@ -352,7 +348,7 @@ impl<'r> Writing<'r> {
     }
 
     /// Takes a field out of the record. Its history can be read and restored until the field is removed.
-    pub(crate) fn retire(&mut self, tx: &mut Tx<'_>, name: &FieldName) -> Result<Option<Removed>, StoreFault> {
+    pub(crate) fn retire(&mut self, tx: &mut Tx<'_>, name: &FieldName) -> StoreResult<Option<Removed>> {
         let Ok(place) = self.place(name) else { return Ok(None) };
         let field = self.row.fields.remove(place);
         let version = field.version;
@@ -365,7 +361,7 @@ impl<'r> Writing<'r> {
     }
 
     /// Writes the row if it changed. Returns how many records and fields were added.
-    pub(crate) fn finish(mut self, tx: &mut Tx<'_>) -> Result<Counts, StoreFault> {
+    pub(crate) fn finish(mut self, tx: &mut Tx<'_>) -> StoreResult<Counts> {
         if let Some(brought) = self.brought.take() {
             brought.save(tx);
         }

@@ -4,7 +4,7 @@
 //! relationship, with an extra row that marks it as an assistant. A peer cannot become one by calling itself so.
 //! [`crate::engine::host::Host`] runs the engines side by side.
 
-use std::time::Duration;
+use std::{fmt, time::Duration};
 
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
@@ -33,10 +33,10 @@ use crate::{
     step::{
         command::{AskView, Mode, NodeKind, PeerState},
         job::Job,
-        store::{StoreFault, View},
+        store::{StoreResult, View},
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -52,7 +52,7 @@ impl AgentId {
     }
 
     /// Lists the assistants in a store. This needs no keys, so it also works on a locked node.
-    pub fn all(view: &dyn View) -> Result<Vec<Self>, StoreFault> {
+    pub fn all(view: &dyn View) -> StoreResult<Vec<Self>> {
         let rows = view.scan(Key::table(Table::Agents).as_bytes(), None, AGENTS_MAX)?;
         Ok(rows.into_iter().map(|(key, _)| Self::from_bytes(Key::from_stored(key).last_id())).collect())
     }
@@ -77,12 +77,12 @@ pub struct Agent {
 impl Coded for Agent {}
 
 impl Agent {
-    pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+    pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         Ok(tx.scan(&Key::table(Table::Agents), None, AGENTS_MAX)?.into_iter().map(|(_, row)| row).collect())
     }
 
     /// Whether this peer is an assistant of ours.
-    pub fn is(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+    pub fn is(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         Ok(peer.their_profile.kind == NodeKind::Agent
             && Self::all(tx)?.iter().any(|agent| agent.relationship == peer.id))
     }
@@ -100,8 +100,8 @@ impl Drop for VaultRow {
     }
 }
 
-impl std::fmt::Debug for VaultRow {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl fmt::Debug for VaultRow {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("VaultRow(..)")
     }
 }
@@ -114,12 +114,12 @@ pub fn wished(at: Timestamp, until: Option<Timestamp>) -> Duration {
 
 /// When a loan ends if the person names no time. An assistant gets at most an hour from the approval, whatever it asked
 /// for.
-pub(crate) fn default_end(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> Result<Option<Timestamp>, StoreFault> {
+pub(crate) fn default_end(tx: &Tx<'_>, peer: &Relationship, ask: &Ask) -> StoreResult<Option<Timestamp>> {
     Ok(if Agent::is(tx, peer)? { Some(tx.wall().after(wished(ask.at, ask.until).min(AGENT_LOAN))) } else { ask.until })
 }
 
 /// An assistant is lent only single fields that it asked for, without a copy, and for a day at most.
-pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> Result<(), StepError> {
+pub(crate) fn check_terms(tx: &Tx<'_>, peer: &Relationship, terms: &Terms) -> StepResult<()> {
     let fits = terms.ask.is_some()
         && terms.mode == Mode::Reference
         && terms.until.is_some_and(|until| until <= tx.wall().after(AGENT_LOAN_MAX))
@@ -137,7 +137,7 @@ pub struct List;
 impl Task for List {
     type Output = Vec<(Agent, String, Timestamp)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut all = Vec::new();
         for agent in Agent::all(tx)? {
             let peer = Relationship::load(tx, agent.relationship)?;
@@ -164,7 +164,7 @@ pub struct Borrowed;
 impl Task for Borrowed {
     type Output = (Vec<AskView>, Vec<Loan>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let person = Relationship::named(tx, PERSON)?.id;
         let (mut asks, mut grants) = (Ask::with(tx, person)?, Grant::open_with(tx, person)?);
         asks.sort_by_key(|ask| std::cmp::Reverse(ask.at));
@@ -197,7 +197,7 @@ impl Task for Change {
     // Removing an assistant must work on a full disk. Adding one is refused earlier, at its invitation.
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         match self {
             Self::MakeRoom(name) => return make_room(tx, name),
             Self::Add(agent) => tx.put(&AgentId::of(&agent.name).key(Table::Agents), &agent),
@@ -216,7 +216,7 @@ impl Task for Change {
     }
 }
 
-fn make_room(tx: &mut Tx<'_>, name: String) -> Result<(), StepError> {
+fn make_room(tx: &mut Tx<'_>, name: String) -> StepResult<()> {
     if !is_own_name(&name) {
         return Err(Refusal::BadPetname { name }.into());
     }

@@ -7,22 +7,15 @@ use std::{fmt, str::FromStr, time::Duration};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{
-        codec::Coded,
-        id::{id, some_of},
-        limits::NAME_MAX_BYTES,
-        purpose::Purpose,
-        refusal::Refusal,
-        time::Timestamp,
-    },
+    model::{codec::Coded, id::id, limits::NAME_MAX_BYTES, purpose::Purpose, refusal::Refusal, time::Timestamp},
     peer::unreviewed::Unreviewed,
     sharing::feed::Head,
     step::{
         shared::{self, Sort, UNREADABLE},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -131,7 +124,7 @@ impl ApiKey {
     }
 
     /// Stores it under the hash of its secret.
-    pub(crate) fn add(mut self, tx: &mut Tx<'_>, hash: SecretHash) -> Result<Self, StepError> {
+    pub(crate) fn add(mut self, tx: &mut Tx<'_>, hash: SecretHash) -> StepResult<Self> {
         Head::of(tx)?;
         if !(1..=NAME_MAX_BYTES).contains(&self.name.len()) || self.name.chars().any(char::is_control) {
             return Err(Refusal::BadKeyName { most: NAME_MAX_BYTES as u64 }.into());
@@ -153,12 +146,12 @@ impl ApiKey {
     }
 }
 
-fn rows(tx: &Tx<'_>) -> Result<Vec<(Key, ApiKey)>, StoreFault> {
-    tx.scan(&Key::table(Table::ApiKeys), None, usize::MAX)
+fn rows(tx: &Tx<'_>) -> StoreResult<Vec<(Key, ApiKey)>> {
+    tx.scan_all(&Key::table(Table::ApiKeys))
 }
 
 /// All keys, by name.
-pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<ApiKey>, StoreFault> {
+pub(crate) fn all(tx: &Tx<'_>) -> StoreResult<Vec<ApiKey>> {
     let mut all = Vec::from_iter(rows(tx)?.into_iter().map(|(_, key)| key));
     all.sort_by(|one, other| (&one.name, one.id).cmp(&(&other.name, other.id)));
     Ok(all)
@@ -191,7 +184,7 @@ fn shared_place(id: &str) -> Option<Key> {
     Some(Key::table(Table::ApiKeys).and(&half(first)?).and(&half(second)?))
 }
 
-fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> Result<(), StepError> {
+fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let place = shared_place(id).ok_or(UNREADABLE)?;
     let Some(key) = bytes.map(shared::decode::<ApiKey>).transpose()? else {
         tx.delete(&place);
@@ -208,7 +201,7 @@ fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> Result<(), StepErro
 }
 
 /// Removes the keys of a system.
-pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> Result<(), StoreFault> {
+pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> StoreResult<()> {
     for (place, _) in rows(tx)?.iter().filter(|(_, key)| key.system.as_deref() == Some(system)) {
         remove(tx, place);
     }
@@ -216,7 +209,7 @@ pub(crate) fn remove_of(tx: &mut Tx<'_>, system: &str) -> Result<(), StoreFault>
 }
 
 /// The systems that have a running key with this scope.
-pub(crate) fn systems_with(tx: &Tx<'_>, scope: &Scope) -> Result<Vec<String>, StoreFault> {
+pub(crate) fn systems_with(tx: &Tx<'_>, scope: &Scope) -> StoreResult<Vec<String>> {
     let keys = rows(tx)?.into_iter().map(|(_, key)| key);
     let fitting = keys.filter(|key| key.scopes.contains(scope) && key.until.is_none_or(|until| tx.wall() < until));
     Ok(fitting.filter_map(|key| key.system).collect())
@@ -229,7 +222,7 @@ pub struct ListKeys;
 impl Task for ListKeys {
     type Output = Vec<ApiKey>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<ApiKey>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<ApiKey>> {
         Head::of(tx)?;
         Ok(all(tx)?)
     }
@@ -243,13 +236,12 @@ impl Task for RemoveKey {
     type Output = ApiKey;
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<ApiKey, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
         Head::of(tx)?;
         let (mut fitting, is_id) = (rows(tx)?, self.0.len() > KeyId::PREFIX.len());
         fitting.retain(|(_, key)| key.name == self.0 || is_id && key.id.long().starts_with(&self.0));
         if fitting.len() > 1 {
-            let fits = some_of(fitting.iter().map(|(_, key)| key.id.long()));
-            return Err(Refusal::Ambiguous { beginning: self.0, fits }.into());
+            return Err(Refusal::ambiguous(&self.0, fitting.iter().map(|(_, key)| key.id.long())).into());
         }
         let (place, key) = fitting.pop().ok_or(Refusal::NoKey { name: self.0 })?;
         remove(tx, &place);
@@ -269,7 +261,7 @@ impl Task for UseKey {
     // A system must be able to confirm a purge on a full disk.
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<ApiKey, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
         let (place, now) = (Key::api_key(self.0.0), tx.wall());
         let found = tx.get::<ApiKey>(&place)?.filter(|key| key.until.is_none_or(|until| now < until));
         let mut key = found.ok_or(Refusal::Unauthorized {})?;

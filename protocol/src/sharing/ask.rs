@@ -31,9 +31,9 @@ use crate::{
     },
     step::{
         command::{AskDirection, AskState, AskView, Asking, Direction, Lending, Mode, NodeKind, PeerState, WatchEvent},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{Note, StepError, Tx},
+        tx::{Note, StepError, StepResult, Tx},
     },
     wire::{
         body::{Answered, AskEnd, Asked},
@@ -77,7 +77,7 @@ impl Ask {
         self.required.iter().chain(&self.optional)
     }
 
-    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<u64, StepError> {
+    fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
         log::append_with(tx, peer, &self.said(), &Extras::of(self.terms.as_ref()), None)
     }
 
@@ -128,7 +128,7 @@ impl Ask {
     }
 }
 
-fn count_open(tx: &Tx<'_>, relationship: RelationshipId, direction: AskDirection) -> Result<usize, StoreFault> {
+fn count_open(tx: &Tx<'_>, relationship: RelationshipId, direction: AskDirection) -> StoreResult<usize> {
     Ok(Ask::open_with(tx, relationship)?.iter().filter(|ask| ask.direction == direction).count())
 }
 
@@ -143,7 +143,7 @@ pub fn ask(
     optional: &[Selector],
     reason: Option<&str>,
     benefit: Option<&str>,
-) -> Result<(Ask, u64), StepError> {
+) -> StepResult<(Ask, u64)> {
     let asking = Asking {
         required: lending.selectors.clone(),
         optional: optional.to_vec(),
@@ -160,7 +160,7 @@ pub fn ask(
 }
 
 /// Checks an ask that may be sent as late as `latest`.
-pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> Result<PlannedAsk, StepError> {
+pub(crate) fn plan(tx: &Tx<'_>, asking: Asking, latest: Timestamp) -> StepResult<PlannedAsk> {
     let Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms } = asking;
     let all: Vec<Selector> = required.iter().chain(&optional).cloned().collect();
     check_terms(&all, end_of(until, lasts, latest), None, latest)?;
@@ -191,7 +191,7 @@ fn end_of(until: Option<Timestamp>, lasts: Option<Duration>, now: Timestamp) -> 
 
 /// Sends the ask that came with an invitation, once the peer has acknowledged our `Paired`. Until then its person can
 /// still break off, and the relationship would be erased.
-pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let mut arrival = Arrival::of(tx, peer.id)?;
     let Some(planned) = arrival.ask.take() else { return Ok(()) };
     if peer.state != PeerState::Paired || log::own(tx, peer)?.acknowledged == 0 {
@@ -209,11 +209,11 @@ pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepEr
 }
 
 /// Sends a checked ask to one peer.
-pub(crate) fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: PlannedAsk) -> Result<(Ask, u64), StepError> {
+pub(crate) fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: PlannedAsk) -> StepResult<(Ask, u64)> {
     if count_open(tx, relationship.id, AskDirection::Outgoing)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }
-    let id = AskId::random(&mut *tx.rng);
+    let id = AskId::random(tx.rng);
     let mut ask = Ask {
         id,
         shown: id,
@@ -249,7 +249,7 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
 }
 
 /// Finds an open incoming ask by a prefix of its id.
-pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
+pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Incoming {
         return Err(Refusal::OwnAsk { id: ask.shown.to_string() }.into());
@@ -258,7 +258,7 @@ pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError>
 }
 
 /// Finds an open outgoing ask by a prefix of its id.
-pub(crate) fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepError> {
+pub(crate) fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
     let ask = Ask::named(tx, beginning)?;
     if ask.direction != AskDirection::Outgoing {
         return Err(Refusal::NotOwnAsk { id: ask.shown.to_string() }.into());
@@ -266,7 +266,7 @@ pub(crate) fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> Result<Ask, StepErro
     is_open(ask)
 }
 
-fn is_open(ask: Ask) -> Result<Ask, StepError> {
+fn is_open(ask: Ask) -> StepResult<Ask> {
     if ask.state == AskState::Open {
         Ok(ask)
     } else {
@@ -281,7 +281,7 @@ pub fn end(
     ask: &mut Ask,
     end: AskEnd,
     reason: Option<&str>,
-) -> Result<u64, StepError> {
+) -> StepResult<u64> {
     let reason = reason.unwrap_or_default().to_owned();
     Refusal::check_length("reason", &reason, TEXT_MAX_BYTES)?;
     ask.state = ended(end);
@@ -298,12 +298,7 @@ fn ended(end: AskEnd) -> AskState {
 }
 
 /// Marks an ask as answered by a grant, on either side.
-pub(crate) fn answered_by(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    ask: AskId,
-    grant: &Grant,
-) -> Result<(), StoreFault> {
+pub(crate) fn answered_by(tx: &mut Tx<'_>, relationship: &Relationship, ask: AskId, grant: &Grant) -> StoreResult<()> {
     let Some(mut ask) = Ask::find(tx, relationship.id, ask)? else { return Ok(()) };
     if ask.is_ours() != (grant.direction == Direction::Held) {
         return Ok(());
@@ -359,7 +354,7 @@ impl Case for Ask {
         None
     }
 
-    fn overdue(self, _: &Relationship, _: &mut Tx<'_>) -> Result<(), StepError> {
+    fn overdue(self, _: &Relationship, _: &mut Tx<'_>) -> StepResult<()> {
         Ok(())
     }
 
@@ -369,7 +364,7 @@ impl Case for Ask {
 
     /// Resends an ask that a restored peer lost. Any other ask that the peer does not know has been answered or
     /// forgotten there, so it is marked as withdrawn.
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if theirs.is_some() {
             return Ok(());
         }
@@ -393,11 +388,11 @@ impl EntryHandler for Asked {
     const LINES: Lines = &[("log-asked", &["selectors", "purpose"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         Ok(Ask::find(tx, peer.id, self.ask)?.is_none().then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let mut asked = said.body().required.iter().chain(&said.body().optional);
         let is_never_lent = |selector: &Selector| {
             selector.kind().is_reserved() || ComputedAnswer::named_by(selector) == Err(Refusal::AnswersByName {})
@@ -444,7 +439,7 @@ impl EntryHandler for Asked {
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new("log-asked").selectors(&self.required).selectors(&self.optional).fact("purpose", &self.purpose))
     }
 }
@@ -454,12 +449,12 @@ impl EntryHandler for Answered {
     const LINES: Lines = &[("log-declined", &["ask"]), ("log-withdrawn", &["ask"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Ask>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Ask>> {
         let ask = Ask::find(tx, peer.id, self.ask)?;
         Ok(ask.filter(|ask| !ask.is_over() && ask.is_ours() == (self.end == AskEnd::Declined)))
     }
 
-    fn apply(said: &Authorized<Self>, mut ask: Ask, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, mut ask: Ask, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         ask.state = ended(said.body().end);
         said.body().reason.clone_into(&mut ask.end_reason);
         ask.save(tx);
@@ -468,7 +463,7 @@ impl EntryHandler for Answered {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let shown = names.case::<Ask>(self.ask)?.map_or(self.ask, |ask| ask.shown);
         Ok(LogLine::new(if self.end == AskEnd::Declined { "log-declined" } else { "log-withdrawn" }).fact("ask", shown))
     }

@@ -16,10 +16,10 @@ use crate::{
     step::{
         command::{Asking, Mode, PeerState},
         job::Job,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -67,15 +67,13 @@ fn key() -> Key {
     Key::meta("ask-everybody")
 }
 
-fn plan(tx: &Tx<'_>, asking: Asking) -> Result<PlannedAsk, StepError> {
-    if !about::is_companys(tx)? {
-        return Err(Refusal::OnlyCompanies {}.into());
-    }
+fn plan(tx: &Tx<'_>, asking: Asking) -> StepResult<PlannedAsk> {
+    about::require_company(tx)?;
     ask::plan(tx, asking, tx.wall())
 }
 
 /// Whether this peer is to be asked. A customer who is not is counted here.
-fn is_for(question: &PlannedAsk, tx: &Tx<'_>, peer: &Relationship, tally: &mut Tally) -> Result<bool, StoreFault> {
+fn is_for(question: &PlannedAsk, tx: &Tx<'_>, peer: &Relationship, tally: &mut Tally) -> StoreResult<bool> {
     if matches!(peer.state, PeerState::Pending | PeerState::Closed) || Agent::is(tx, peer)? {
         return Ok(false);
     }
@@ -121,7 +119,7 @@ pub struct Count {
 impl Task for Count {
     type Output = (Tally, Option<RelationshipId>);
 
-    fn run(mut self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(mut self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let question = plan(tx, self.question)?;
         let page = Relationship::page(tx, self.after, COUNTED_AT_ONCE)?;
         tx.prefetch([Table::Grants, Table::Asks], page.iter().map(|peer| peer.id))?;
@@ -141,7 +139,7 @@ pub struct Begin(pub Asking);
 impl Task for Begin {
     type Output = Round;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Round, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Round> {
         let question = plan(tx, self.0)?;
         if let Some(running) = Last.run(tx)?.filter(|round| round.stage == Stage::Running) {
             return Err(Refusal::StillAskingEverybody { count: running.tally.asked }.into());
@@ -160,13 +158,13 @@ pub struct Last;
 impl Task for Last {
     type Output = Option<Round>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Option<Round>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Round>> {
         Ok(tx.get(&key())?)
     }
 }
 
 /// One step of the job. Returns whether there is more to do.
-pub(crate) fn step(tx: &mut Tx<'_>) -> Result<bool, StepError> {
+pub(crate) fn step(tx: &mut Tx<'_>) -> StepResult<bool> {
     let Some(mut round) = Last.run(tx)? else { return Ok(false) };
     let page = Relationship::page(tx, round.after, ASKED_AT_ONCE)?;
     tx.prefetch([Table::Grants, Table::Asks, Table::OwnLogs], page.iter().map(|peer| peer.id))?;
@@ -196,7 +194,7 @@ pub(crate) fn step(tx: &mut Tx<'_>) -> Result<bool, StepError> {
 }
 
 /// Ends the round where it stands, so that asks don't use up the room that is kept for revocations.
-pub(crate) fn stop(tx: &mut Tx<'_>) -> Result<(), StepError> {
+pub(crate) fn stop(tx: &mut Tx<'_>) -> StepResult<()> {
     if let Some(round) = Last.run(tx)? {
         tx.put(&key(), &Round { stage: Stage::Stopped, ..round });
     }

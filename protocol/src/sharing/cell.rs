@@ -7,7 +7,10 @@ use allod_crypto::{Domain, ExtractedKey, Padding, SecretKey, open, seal};
 use crate::{
     model::{codec::Coded, id::Pseudonym, time::Timestamp},
     record::Present,
-    step::{store::StoreFault, tx::Tx},
+    step::{
+        store::{StoreFault, StoreResult},
+        tx::Tx,
+    },
     wire::body::{CellContent, CellPlace},
 };
 
@@ -49,7 +52,7 @@ pub(crate) fn seal_cell(
     let content = CellContent { at_s, value: present.value };
     let plain = allod_crypto::Zeroizing::new(content.encode());
     let key = record_key(key, place.record);
-    seal(&key, Domain::Cell, &place.aad(), &plain, padding(place.record), &mut *tx.rng)
+    seal(&key, Domain::Cell, &place.aad(), &plain, padding(place.record), tx.rng)
 }
 
 /// A cell as it is stored: `version:8 ‖ epoch:4 ‖ received:8 ‖ sealed`, big-endian.
@@ -77,7 +80,7 @@ impl<'a> HeldCell<'a> {
         (self.epoch, self.version)
     }
 
-    pub(crate) fn read(stored: &'a [u8]) -> Result<Self, StoreFault> {
+    pub(crate) fn read(stored: &'a [u8]) -> StoreResult<Self> {
         let damaged = || StoreFault::damaged("a cell cannot be read");
         let (head, sealed) = stored.split_at_checked(Self::HEAD_BYTES).ok_or_else(damaged)?;
         let number = |from: usize, to: usize| head[from..to].iter().fold(0u64, |n, byte| n << 8 | u64::from(*byte));

@@ -41,9 +41,9 @@ use crate::{
         command::{Direction, Mode, Removed},
         job::Job,
         secret::StoredKey,
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         body::{CellRef, Cells, CellsPayload, Served},
@@ -85,7 +85,7 @@ type Versions = BTreeMap<(u16, Option<Pseudonym>), u64>;
 /// Marks everything under the selector at `place` as due, and registers the grant as a follower if its mode follows
 /// changes.
 pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16) {
-    let selector = grant.selectors[usize::from(place)].selector.clone();
+    let selector = grant.selector(place).clone();
     if grant.mode.follows() {
         let follower = FollowerRow { relationship: grant.relationship, selector: place, not_after: grant.not_after };
         tx.put(&Key::follower(tx.selector_tag(&selector), grant.id), &follower);
@@ -99,7 +99,7 @@ pub(crate) fn due_from_the_start(tx: &mut Tx<'_>, grant: &mut Grant, place: u16)
     }
 }
 
-pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> Result<(), StoreFault> {
+pub(crate) fn due_again(tx: &mut Tx<'_>, grant: &mut Grant, cell: &CellRef) -> StoreResult<()> {
     let selector = &grant.selectors[usize::from(cell.selector)].selector;
     match selector {
         Selector::Field(path) => {
@@ -128,7 +128,7 @@ pub(crate) fn withdraw_removed(
     record: &RecordPath,
     removed: &[Removed],
     concerned: impl Fn(RelationshipId, &Selector) -> bool,
-) -> Result<BTreeSet<(RelationshipId, GrantId)>, StoreFault> {
+) -> StoreResult<BTreeSet<(RelationshipId, GrantId)>> {
     let mut withdrawn = BTreeSet::new();
     for grant in grants {
         let peer = grant.relationship;
@@ -182,12 +182,12 @@ pub(crate) fn withdraw_removed(
 }
 
 /// Whether a grant has anything to deliver.
-pub fn is_due(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
-    Ok(!grant.backfill.is_empty() || !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty())
+pub fn is_due(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
+    Ok(!grant.backfill.is_empty() || tx.has_any(&Key::due_of(grant.id))?)
 }
 
 /// Our grants to a peer that have anything to deliver.
-pub(crate) fn due_to(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<Grant>, StoreFault> {
+pub(crate) fn due_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Grant>> {
     let mut due = Vec::new();
     for grant in Grant::open_with(tx, peer)? {
         let follows = grant.direction == Direction::Given && grant.mode != Mode::Reference;
@@ -212,7 +212,7 @@ struct Cut {
 }
 
 /// Cuts all cells of a `once` grant in the step that creates it, and records the range of their entries.
-pub(crate) fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
+pub(crate) fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<()> {
     let first = log::own(tx, relationship)?.next;
     while is_due(tx, grant)? {
         cut_versions(tx, relationship, grant, None)?;
@@ -224,8 +224,8 @@ pub(crate) fn cut_once(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut
 
 /// The versions that a `once` grant lent. Grants from earlier releases have no such rows, but their entries name our
 /// own versions.
-fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<Versions, StoreFault> {
-    let noted = tx.scan::<OnceVersionsRow>(&Key::once_versions_of(grant.id), None, usize::MAX)?;
+fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreResult<Versions> {
+    let noted = tx.scan_all::<OnceVersionsRow>(&Key::once_versions_of(grant.id))?;
     if !noted.is_empty() {
         return Ok(noted.into_iter().flat_map(|(_, row)| row.0).collect());
     }
@@ -250,7 +250,7 @@ fn lent_once(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<
 }
 
 /// Cuts what is due under one grant into one entry, if the grant allows it now. Returns the entry's sequence.
-pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<Option<u64>, StepError> {
+pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<Option<u64>> {
     // Cells may directly follow the entry with the grant's keys. After that, only one `Cells` entry is in flight at a
     // time.
     if grant.mode.follows() && cells_in_flight(tx, relationship, grant)? {
@@ -260,11 +260,7 @@ pub fn cut(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> R
 }
 
 /// Like [`cut`], but without waiting for the cells in flight, whose acknowledgement may be weeks away.
-pub(crate) fn cut_ahead(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-) -> Result<Option<u64>, StepError> {
+pub(crate) fn cut_ahead(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<Option<u64>> {
     let versions = match grant.mode {
         Mode::Once => Some(lent_once(tx, relationship, grant)?),
         Mode::Follow | Mode::Reference | Mode::Give => None,
@@ -277,7 +273,7 @@ fn cut_versions(
     relationship: &Relationship,
     grant: &mut Grant,
     versions: Option<Versions>,
-) -> Result<Option<u64>, StepError> {
+) -> StepResult<Option<u64>> {
     let may_go = relationship.gets_values() && grant.is_active(tx.wall()) && grant.mode != Mode::Reference;
     if !may_go {
         return Ok(None);
@@ -299,7 +295,7 @@ fn cut_versions(
         tx.delete(&key);
         names_removed |= row.gone.is_some();
         let place = key.selector();
-        let lent = grant.lent(place).filter(|lent| lent.taken_back.is_none());
+        let lent = grant.still_lent(place);
         if lent.is_some() {
             cut.one(tx, relationship, grant, place, &row.record, row.gone)?;
         }
@@ -331,7 +327,7 @@ fn cut_versions(
 }
 
 /// Reads the next due marks. Marks of revoked selectors yield no cell, so it continues until it finds a live one.
-fn next_due(tx: &Tx<'_>, grant: &Grant) -> Result<Vec<(Key, DueRow)>, StoreFault> {
+fn next_due(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<(Key, DueRow)>> {
     let is_lent = |key: &Key| grant.lent(key.selector()).is_some_and(|lent| lent.taken_back.is_none());
     let mut due: Vec<(Key, DueRow)> = Vec::new();
     loop {
@@ -346,7 +342,7 @@ fn next_due(tx: &Tx<'_>, grant: &Grant) -> Result<Vec<(Key, DueRow)>, StoreFault
 }
 
 /// Deletes a page of the due marks of an ended grant. Returns whether there may be more.
-pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, most: usize) -> Result<bool, StoreFault> {
+pub(crate) fn drop_marks(tx: &mut Tx<'_>, grant: GrantId, most: usize) -> StoreResult<bool> {
     let marks = tx.scan::<DueRow>(&Key::due_of(grant), None, most)?;
     for (key, _) in &marks {
         tx.delete(key);
@@ -365,7 +361,7 @@ fn newest(cells: &[CellRef], known: u64) -> u64 {
 
 /// Called when a peer connects, or before a post for it: values that were lent once while it was offline now count as
 /// delivered.
-pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreFault> {
+pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> StoreResult<()> {
     let log = log::own(tx, relationship)?.log;
     for mut grant in Grant::open_with(tx, relationship.id)? {
         if grant.mode != Mode::Once || grant.unacknowledged.is_empty() || !grant.is_active(tx.wall()) {
@@ -385,7 +381,7 @@ pub fn leaves(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StoreF
     Ok(())
 }
 
-fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> Result<bool, StoreFault> {
+fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreResult<bool> {
     if grant.unacknowledged.is_empty() {
         return Ok(false);
     }
@@ -398,17 +394,12 @@ fn cells_in_flight(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> R
     Ok(false)
 }
 
-fn continue_columns(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    cut: &mut Cut,
-) -> Result<(), StepError> {
+fn continue_columns(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant, cut: &mut Cut) -> StepResult<()> {
     while let Some((place, cursor)) = grant.backfill.first().cloned() {
         if cut.is_full() {
             break;
         }
-        let selector = grant.selectors[usize::from(place)].selector.clone();
+        let selector = grant.selector(place).clone();
         let wanted = CELLS_PER_STEP - cut.refs.len();
         let rows = record::covered(tx, Some(relationship.id), selector.kind(), cursor.as_ref(), wanted)?;
         let was_last = rows.len() < wanted;
@@ -449,7 +440,7 @@ impl Cut {
         (place, selector): (u16, &Selector),
         record: &RecordPath,
         row: Option<&record::RecordRow>,
-    ) -> Result<Option<Present>, StoreFault> {
+    ) -> StoreResult<Option<Present>> {
         let field = selector.field();
         if let Some(versions) = &self.versions {
             return match versions.get(&(place, pseudonym(relationship, selector, record))) {
@@ -471,8 +462,8 @@ impl Cut {
         place: u16,
         record: &RecordPath,
         gone: Option<u64>,
-    ) -> Result<(), StepError> {
-        let selector = &grant.selectors[usize::from(place)].selector;
+    ) -> StepResult<()> {
+        let selector = grant.selector(place);
         let is_theirs = about::whose(tx, record)?.goes_to(relationship.id, selector)
             && !gift::is_withheld(tx, grant, selector, record)?;
         match self.lendable(tx, relationship, (place, selector), record, None)? {
@@ -491,10 +482,10 @@ impl Cut {
         place: u16,
         record: &RecordPath,
         present: Present,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let epoch = self.key(tx, grant, place)?;
         let key = &self.keys[&place].1;
-        let selector = &grant.selectors[usize::from(place)].selector;
+        let selector = grant.selector(place);
         let pseudonym = pseudonym(relationship, selector, record);
         let version = grant.next_version();
         self.own_versions.0.push(((place, pseudonym), present.version));
@@ -515,7 +506,7 @@ impl Cut {
         grant: &mut Grant,
         place: u16,
         record: &RecordPath,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let version = grant.next_version();
         let lent = &mut grant.selectors[usize::from(place)];
         let epoch = lent.epoch;
@@ -528,7 +519,7 @@ impl Cut {
     }
 
     /// Loads a selector's key, or generates a new one if it was destroyed. Returns its epoch.
-    fn key(&mut self, tx: &mut Tx<'_>, grant: &mut Grant, place: u16) -> Result<u32, StepError> {
+    fn key(&mut self, tx: &mut Tx<'_>, grant: &mut Grant, place: u16) -> StepResult<u32> {
         if let Some((epoch, _)) = self.keys.get(&place) {
             return Ok(*epoch);
         }
@@ -539,7 +530,7 @@ impl Cut {
             Some(row) => row.0.key(),
             None => {
                 lent.begin_epoch();
-                let key = SecretKey::random(&mut *tx.rng);
+                let key = SecretKey::random(tx.rng);
                 tx.put(&Key::field_key(scoped, place, lent.epoch), &FieldKeyRow(StoredKey::keep(&key)));
                 self.fresh_keys.push(place);
                 key
@@ -560,15 +551,10 @@ pub(crate) fn pseudonym(relationship: &Relationship, selector: &Selector, record
 
 /// Clears the in-flight entries that the peer has acknowledged, up to sequence `through`. Returns their grants, which
 /// may now send more.
-pub fn arrived(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    through: u64,
-    at: Timestamp,
-) -> Result<Vec<GrantId>, StoreFault> {
+pub fn arrived(tx: &mut Tx<'_>, relationship: &Relationship, through: u64, at: Timestamp) -> StoreResult<Vec<GrantId>> {
     let mut grants = BTreeSet::new();
     let log = log::own(tx, relationship)?.log;
-    for (key, flight) in tx.scan::<FlightRow>(&Key::flights_of(log), None, usize::MAX)? {
+    for (key, flight) in tx.scan_all::<FlightRow>(&Key::flights_of(log))? {
         if key.number(16) > through {
             break;
         }
@@ -586,14 +572,14 @@ pub fn arrived(
 }
 
 /// Counts the fields that are due under these grants, up to `most`. Each unfinished column counts as one more.
-pub(crate) fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> Result<u64, StoreFault> {
+pub(crate) fn count_due(tx: &Tx<'_>, grants: &[Grant], most: usize) -> StoreResult<u64> {
     let mut count = 0;
     for grant in grants.iter().filter(|grant| grant.is_active(tx.wall())) {
         count = most.min(count + grant.backfill.len());
         if count == most {
             break;
         }
-        count += tx.scan_raw(&Key::due_of(grant.id), None, most - count)?.len();
+        count += tx.count_up_to(&Key::due_of(grant.id), most - count)?;
     }
     Ok(u64::try_from(count).unwrap_or(u64::MAX))
 }

@@ -17,10 +17,10 @@ use crate::{
     },
     sharing::{feed::Head, grant::Grant},
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -60,7 +60,7 @@ struct Mark;
 impl Coded for Mark {}
 
 impl Download {
-    fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+    fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let (mut all, mut after) = (Vec::new(), None);
         while let Some((key, download)) = tx.scan::<Self>(&Key::table(Table::Downloads), after.as_ref(), 1)?.pop() {
             // This skips the rows of its people, which stand behind its own.
@@ -70,17 +70,14 @@ impl Download {
         Ok(all)
     }
 
-    fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
+    fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
         let is_named = beginning.len() > DownloadId::PREFIX.len();
         let mut fitting = Self::all(tx)?;
         fitting.retain(|download| is_named && download.id.long().starts_with(beginning));
         match fitting.len() {
             0 => Err(Refusal::NoSuchCase { id: beginning.chars().take(64).collect(), verb: "downloads".into() }.into()),
             1 => Ok(fitting.remove(0)),
-            _ => {
-                let fits = crate::model::id::some_of(fitting.iter().map(|download| download.id.long()));
-                Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
-            }
+            _ => Err(Refusal::ambiguous(beginning, fitting.iter().map(|download| download.id.long())).into()),
         }
     }
 }
@@ -93,7 +90,7 @@ pub(crate) fn add(
     person: RelationshipId,
     selectors: Vec<(GrantId, u16)>,
     ends: Option<Timestamp>,
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let missing = || Refusal::NoSuchCase { id: id.long(), verb: "downloads".into() };
     let download: Download = tx.get(&Key::download(id))?.ok_or_else(missing)?;
     tx.put(&Key::download(id), &Download { people: download.people + 1, ..download });
@@ -106,17 +103,17 @@ pub(crate) fn add(
 }
 
 /// Makes the files due that hold one of these selectors.
-pub(crate) fn ended(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> Result<(), StoreFault> {
+pub(crate) fn ended(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
     let holds = |rows: &Rows| rows.0.iter().any(|(id, place)| *id == grant.id && places.contains(place));
     make_due(tx, grant.relationship, holds)
 }
 
 /// Makes all files due that hold this customer.
-pub(crate) fn erased(tx: &mut Tx<'_>, person: RelationshipId) -> Result<(), StoreFault> {
+pub(crate) fn erased(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     make_due(tx, person, |_| true)
 }
 
-fn make_due(tx: &mut Tx<'_>, person: RelationshipId, holds: impl Fn(&Rows) -> bool) -> Result<(), StoreFault> {
+fn make_due(tx: &mut Tx<'_>, person: RelationshipId, holds: impl Fn(&Rows) -> bool) -> StoreResult<()> {
     for (key, rows) in tx.scan::<Rows>(&Key::downloads_of(person), None, DOWNLOADS_MAX)? {
         if holds(&rows) {
             tx.delete(&key);
@@ -133,7 +130,7 @@ pub(crate) fn heard(tx: &mut Tx<'_>, grant: &Grant, place: u16) {
 }
 
 /// Whether the holder said that it downloaded this selector.
-pub(crate) fn was_heard(tx: &Tx<'_>, grant: &Grant, place: u16) -> Result<bool, StoreFault> {
+pub(crate) fn was_heard(tx: &Tx<'_>, grant: &Grant, place: u16) -> StoreResult<bool> {
     tx.has(&Key::downloaded(grant.relationship, grant.id, place))
 }
 
@@ -149,7 +146,7 @@ pub struct BeginDownload {
 impl Task for BeginDownload {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let Self { id, file, purpose } = self;
         Head::of(tx)?;
         Refusal::check_length("file", &file, FILE_MAX_BYTES)?;
@@ -178,7 +175,7 @@ pub struct ListDownloads;
 impl Task for ListDownloads {
     type Output = Vec<DownloadView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<DownloadView>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<DownloadView>> {
         Head::of(tx)?;
         let mut views = Vec::new();
         for download in Download::all(tx)? {
@@ -205,7 +202,7 @@ pub struct ForgetDownload(pub String);
 impl Task for ForgetDownload {
     type Output = bool;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<bool, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
         Head::of(tx)?;
         let id = Download::named(tx, &self.0)?.id;
         let own = Key::download(id);

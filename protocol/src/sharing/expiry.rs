@@ -23,9 +23,9 @@ use crate::{
     step::{
         command::{Direction, Purge},
         job::Announce,
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{Note, StepError, Tx},
+        tx::{Note, StepResult, Tx},
     },
     wire::body::Expired,
 };
@@ -35,13 +35,13 @@ const ENDS_AT_ONCE: usize = 64;
 const NEAR_ENOUGH: Duration = Duration::from_secs(30);
 
 /// Ends a grant of ours that has expired by our clock, and tells its holder.
-pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant, end: Timestamp) -> Result<(), StepError> {
+pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant, end: Timestamp) -> StepResult<()> {
     close_expired(tx, peer, grant, end)?;
     tell(tx, peer, grant)
 }
 
 /// Tells the holder that a grant expired here, unless it has already confirmed the purge.
-fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
+fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<()> {
     let Some(end) = grant.not_after.filter(|_| grant.purge == Purge::Awaited) else { return Ok(()) };
     let own = log::own(tx, peer)?;
     match unless_too_old(log::append(tx, peer, &Expired { grant: grant.id }, None))? {
@@ -57,7 +57,7 @@ fn tell(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), S
 
 /// Announces expiries that an earlier release did not announce. Only grants whose end is still in the future by the
 /// corrected clock matter.
-pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+pub(crate) fn tell_early_ends(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     for mut grant in Grant::with(tx, peer.id)? {
         if grant.direction == Direction::Given && grant.revoked_in.is_none() && grant.ended_early(tx.wall()) {
             tell(tx, peer, &mut grant)?;
@@ -73,7 +73,7 @@ pub(crate) fn confirm(
     peer: &Relationship,
     relied_on: Timestamp,
     shown: Option<Timestamp>,
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     for (key, _) in tx.scan_raw(&Key::overdue_of(peer.id), None, ENDS_AT_ONCE)? {
         let end = Timestamp::from_millis(key.number(16));
         match Grant::find(tx, peer.id, GrantId::from_bytes(key.sixteen(24)))? {
@@ -102,7 +102,7 @@ pub(crate) fn ended_there(
     peer: &Relationship,
     grant: &mut Grant,
     (dropped, at): (&[u16], Timestamp),
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let is_whole = grant.ended.is_none() && grant.live_selectors().iter().all(|place| dropped.contains(place));
     match grant.not_after.filter(|end| is_whole && *end <= at) {
         Some(end) => close_expired(tx, peer, grant, end),
@@ -115,23 +115,18 @@ impl EntryHandler for Expired {
     const LINES: Lines = &[("log-expired", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         Ok(Grant::find_as(tx, peer.id, self.grant, Direction::Held)?.filter(|grant| grant.not_after.is_some()))
     }
 
-    fn apply(
-        _: &Authorized<Self>,
-        mut grant: Grant,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(_: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if let Some(end) = grant.not_after.filter(|_| grant.ended.is_none()) {
             holding::drop_all(tx, peer, &mut grant, Ended::Expired { at: end.min(tx.wall()) }, Announce::Tell)?;
         }
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let live = names.case::<Grant>(self.grant)?.map(|grant| grant.live_selectors()).filter(|live| !live.is_empty());
         names.of_grant("log-expired", self.grant, live.unwrap_or_else(|| (0..).take(SELECTORS_MAX).collect()))
     }

@@ -19,10 +19,10 @@ use crate::{
     },
     step::{
         command::PeerState,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -66,15 +66,13 @@ pub(crate) struct Head {
 impl Coded for Head {}
 
 impl Head {
-    pub(crate) fn find(tx: &Tx<'_>) -> Result<Option<Self>, StoreFault> {
+    pub(crate) fn find(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
         tx.get(&Key::meta("feed"))
     }
 
     /// The head of a company's feed. A person's home refuses.
-    pub(crate) fn of(tx: &Tx<'_>) -> Result<Self, StepError> {
-        if !about::is_companys(tx)? {
-            return Err(Refusal::OnlyCompanies {}.into());
-        }
+    pub(crate) fn of(tx: &Tx<'_>) -> StepResult<Self> {
+        about::require_company(tx)?;
         Ok(Self::find(tx)?.unwrap_or_default())
     }
 
@@ -110,12 +108,12 @@ pub(crate) struct Listed {
 impl Coded for Listed {}
 
 /// Moves a customer to the end of the feed. In a person's home it does nothing.
-pub(crate) fn moved(tx: &mut Tx<'_>, person: RelationshipId) -> Result<(), StoreFault> {
+pub(crate) fn moved(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     if about::is_companys(tx)? { list(tx, person) } else { Ok(()) }
 }
 
 /// Puts a customer at the end of the feed.
-pub fn list(tx: &mut Tx<'_>, person: RelationshipId) -> Result<(), StoreFault> {
+pub fn list(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     let mut head = Head::find(tx)?.unwrap_or_default();
     if let Some(before) = tx.get::<Listed>(&Key::listed(person))? {
         tx.delete(&Key::feed(before.position, person));
@@ -128,7 +126,7 @@ pub fn list(tx: &mut Tx<'_>, person: RelationshipId) -> Result<(), StoreFault> {
 }
 
 /// The people after a position, each with their own.
-pub(crate) fn after(tx: &Tx<'_>, position: u64, limit: usize) -> Result<Vec<(u64, RelationshipId)>, StoreFault> {
+pub(crate) fn after(tx: &Tx<'_>, position: u64, limit: usize) -> StoreResult<Vec<(u64, RelationshipId)>> {
     let last = Key::feed(position, RelationshipId::from_bytes([u8::MAX; 16]));
     let rows = tx.scan_raw(&Key::table(Table::Feed), Some(&last), limit)?;
     Ok(rows.iter().map(|(key, _)| (key.number(1), RelationshipId::from_bytes(key.last_id()))).collect())
@@ -157,7 +155,7 @@ pub struct FeedPage {
 impl Task for ReadFeed {
     type Output = FeedPage;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<FeedPage, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<FeedPage> {
         let head = Head::of(tx)?;
         let known = self.after.filter(|cursor| head.knows(*cursor));
         let (mut cursor, mut people) = (known.unwrap_or(head.at(0)), Vec::new());
@@ -181,7 +179,7 @@ pub struct FindPerson(pub String);
 impl Task for FindPerson {
     type Output = RelationshipId;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<RelationshipId, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<RelationshipId> {
         match RelationshipId::whole(&self.0) {
             Some(person) if tx.has(&Key::listed(person))? => Ok(person),
             _ => Err(Refusal::NoPerson { id: self.0.chars().take(64).collect() }.into()),
@@ -201,7 +199,7 @@ pub struct ListPeople {
 impl Task for ListPeople {
     type Output = Vec<(RelationshipId, Option<String>, PeerState)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let wanted = self.customer.as_deref().map(normalised);
         let ids = match &wanted {
             Some(number) => Chosen::holders(tx, number)?,
@@ -255,12 +253,7 @@ pub struct Activity {
 impl Coded for Activity {}
 
 /// Notes what a customer did, and moves them to the end of the feed. In a person's home it does nothing.
-pub(crate) fn did(
-    tx: &mut Tx<'_>,
-    person: RelationshipId,
-    deed: Deed,
-    selectors: Vec<Selector>,
-) -> Result<(), StoreFault> {
+pub(crate) fn did(tx: &mut Tx<'_>, person: RelationshipId, deed: Deed, selectors: Vec<Selector>) -> StoreResult<()> {
     /// Enough to say what a deed was about.
     const SELECTORS_KEPT: usize = 16;
     /// A customer has one line for each deed among this many, and so can't crowd out the others.
@@ -297,7 +290,7 @@ pub(crate) fn did(
 }
 
 /// What a customer did last. `None` if that was before the company had a feed.
-pub fn last_deed(tx: &Tx<'_>, person: RelationshipId) -> Result<Option<Activity>, StoreFault> {
+pub fn last_deed(tx: &Tx<'_>, person: RelationshipId) -> StoreResult<Option<Activity>> {
     tx.get(&Key::last_deed(person))
 }
 
@@ -308,9 +301,8 @@ pub struct RecentActivity;
 impl Task for RecentActivity {
     type Output = Vec<Activity>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Activity>, StepError> {
-        let rows = tx.scan::<Activity>(&Key::table(Table::Activity), None, usize::MAX)?;
-        let mut all = Vec::from_iter(rows.into_iter().map(|(_, activity)| activity));
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Activity>> {
+        let mut all = tx.rows::<Activity>(&Key::table(Table::Activity))?;
         all.sort_by_key(|activity| std::cmp::Reverse(activity.at));
         Ok(all)
     }

@@ -15,9 +15,9 @@ use crate::{
     sharing::{flight, grant::Grant},
     step::{
         secret::StoredKey,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::body::{KeysChanged, KeysPayload},
 };
@@ -40,7 +40,7 @@ pub(crate) fn send_keys(
     relationship: &Relationship,
     grant: &mut Grant,
     places: &[u16],
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let (mut names, mut keys) = (Vec::new(), Vec::new());
     for place in places {
         let epoch = grant.selectors[usize::from(*place)].epoch;
@@ -59,17 +59,13 @@ pub(crate) fn send_keys(
 }
 
 /// Begins the next epoch of a grant's live selectors, and sends their fresh keys in one entry. Returns the selectors.
-pub(crate) fn next_epoch(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-) -> Result<Vec<u16>, StepError> {
+pub(crate) fn next_epoch(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<Vec<u16>> {
     let places = grant.live_selectors();
     destroy_keys(tx, grant.scoped(), &places)?;
     for place in &places {
         let lent = &mut grant.selectors[usize::from(*place)];
         lent.begin_epoch();
-        let key = SecretKey::random(&mut *tx.rng);
+        let key = SecretKey::random(tx.rng);
         tx.put(
             &Key::field_key(grant.relationship.scope(grant.id), *place, lent.epoch),
             &FieldKeyRow(StoredKey::keep(&key)),
@@ -79,12 +75,12 @@ pub(crate) fn next_epoch(
     Ok(places)
 }
 
-pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, places: &[u16]) -> Result<(), StoreFault> {
+pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, places: &[u16]) -> StoreResult<()> {
     let prefix = match places {
         [place] => Key::field_keys_of(grant, *place),
         _ => Key::table(Table::FieldKeys).and(grant.as_bytes()),
     };
-    for (key, _) in tx.scan_raw(&prefix, None, usize::MAX)? {
+    for key in tx.keys(&prefix)? {
         if places.contains(&key.selector()) {
             tx.delete(&key);
         }
@@ -92,26 +88,16 @@ pub(crate) fn destroy_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, places: &[u1
     Ok(())
 }
 
-pub(crate) fn field_key(
-    tx: &Tx<'_>,
-    grant: Scoped<GrantId>,
-    place: u16,
-    epoch: u32,
-) -> Result<Option<SecretKey>, StoreFault> {
+pub(crate) fn field_key(tx: &Tx<'_>, grant: Scoped<GrantId>, place: u16, epoch: u32) -> StoreResult<Option<SecretKey>> {
     Ok(tx.get::<FieldKeyRow>(&Key::field_key(grant, place, epoch))?.map(|row| row.0.key()))
 }
 
 /// Destroys a single field's keys from before `epoch`. Such a field has only one cell, so nothing needs them any more.
-pub(crate) fn destroy_older_keys(
-    tx: &mut Tx<'_>,
-    grant: Scoped<GrantId>,
-    place: u16,
-    epoch: u32,
-) -> Result<(), StoreFault> {
+pub(crate) fn destroy_older_keys(tx: &mut Tx<'_>, grant: Scoped<GrantId>, place: u16, epoch: u32) -> StoreResult<()> {
     if epoch == 0 {
         return Ok(());
     }
-    for (key, _) in tx.scan_raw(&Key::field_keys_of(grant, place), None, usize::MAX)? {
+    for key in tx.keys(&Key::field_keys_of(grant, place))? {
         if key < Key::field_key(grant, place, epoch) {
             tx.delete(&key);
         }

@@ -11,7 +11,7 @@ use crate::{
     step::{
         command::Whose,
         short_id::ShownRow,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -25,12 +25,7 @@ pub(crate) struct FlightRow {
 impl Coded for FlightRow {}
 
 /// Records that an entry carries a payload of this grant, until the peer acknowledges it.
-pub fn note_flight(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    sequence: u64,
-) -> Result<(), StoreFault> {
+pub fn note_flight(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant, sequence: u64) -> StoreResult<()> {
     grant.unacknowledged.push(sequence);
     let log = log::own(tx, relationship)?.log;
     tx.put(&Key::flight(log, sequence), &FlightRow { grant: grant.id });
@@ -39,7 +34,7 @@ pub fn note_flight(
 
 /// The open grants with a payload in flight that may hold a record about one of these. Records about single peers cost
 /// only a look at the grants of those peers.
-pub(crate) fn under_way(tx: &Tx<'_>, about: impl IntoIterator<Item = Whose>) -> Result<Vec<Grant>, StoreFault> {
+pub(crate) fn under_way(tx: &Tx<'_>, about: impl IntoIterator<Item = Whose>) -> StoreResult<Vec<Grant>> {
     let single = |whose| if let Whose::Peer(peer) = whose { Some(peer) } else { None };
     let mut grants = Vec::new();
     if let Some(peers) = about.into_iter().map(single).collect::<Option<BTreeSet<_>>>() {
@@ -47,7 +42,7 @@ pub(crate) fn under_way(tx: &Tx<'_>, about: impl IntoIterator<Item = Whose>) -> 
             grants.extend(Grant::open_with(tx, peer)?);
         }
     } else {
-        let flights = tx.scan::<FlightRow>(&Key::table(Table::Flights), None, usize::MAX)?;
+        let flights = tx.scan_all::<FlightRow>(&Key::table(Table::Flights))?;
         for id in flights.into_iter().map(|(_, flight)| flight.grant).collect::<BTreeSet<_>>() {
             if let Some(ShownRow { relationship, .. }) = tx.get(&Key::grant_id(id))? {
                 grants.extend(Grant::find(tx, relationship, id)?);
@@ -63,7 +58,7 @@ pub(crate) fn make_room_for_an_answer(
     tx: &mut Tx<'_>,
     relationship: &Relationship,
     grant: &mut Grant,
-) -> Result<(), StoreFault> {
+) -> StoreResult<()> {
     let log = log::own(tx, relationship)?.log;
     let too_many = (grant.unacknowledged.len() + 1).saturating_sub(UNFETCHED_ANSWERS_MAX);
     for sequence in grant.unacknowledged.drain(..too_many) {

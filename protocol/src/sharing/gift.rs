@@ -26,9 +26,9 @@ use crate::{
     sharing::grant::Grant,
     step::{
         command::{Gone, Mode},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -70,7 +70,7 @@ struct CountRow(u64);
 impl Coded for CountRow {}
 
 /// The gift counter. It increases with each delivery of a gift and each acceptance of a giver.
-pub(crate) fn count(tx: &Tx<'_>) -> Result<u64, StoreFault> {
+pub(crate) fn count(tx: &Tx<'_>) -> StoreResult<u64> {
     Ok(tx.get::<CountRow>(&Key::meta("gifts"))?.map_or(0, |row| row.0))
 }
 
@@ -119,7 +119,7 @@ pub(crate) fn keep(
     giver: &Relationship,
     grant: &Grant,
     mut values: Vec<(FieldPath, Value)>,
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     if values.is_empty() {
         return Ok(());
     }
@@ -151,7 +151,7 @@ fn write(
     giver: &Relationship,
     by: Scoped<GrantId>,
     values: Vec<(FieldPath, Value)>,
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     if values.is_empty() {
         return Ok(());
     }
@@ -193,7 +193,7 @@ pub(crate) fn keep_answer(
     giver: &Relationship,
     request: [u8; 16],
     values: Vec<(FieldPath, Option<Pseudonym>, Value)>,
-) -> Result<Vec<FieldPath>, StepError> {
+) -> StepResult<Vec<FieldPath>> {
     let running: Vec<_> = Grant::open_with(tx, giver.id)?.iter().map(Grant::scoped).collect();
     let (mut paths, mut new) = (Vec::new(), Vec::new());
     for (theirs, pseudonym, value) in values {
@@ -221,12 +221,7 @@ pub(crate) fn keep_answer(
 
 /// Whether a selector of our grant must leave out this record. A `*` leaves out fields that were given or accepted
 /// after the grant began, or never accepted. In a gift of single records it leaves out all that no act has named.
-pub(crate) fn is_withheld(
-    tx: &Tx<'_>,
-    grant: &Grant,
-    selector: &Selector,
-    record: &RecordPath,
-) -> Result<bool, StoreFault> {
+pub(crate) fn is_withheld(tx: &Tx<'_>, grant: &Grant, selector: &Selector, record: &RecordPath) -> StoreResult<bool> {
     let Selector::Column { field, .. } = selector else { return Ok(false) };
     Ok(is_unnamed(tx, grant, record, field)?
         || is_given(record)
@@ -240,7 +235,7 @@ pub(crate) fn was_always_withheld(
     grant: &Grant,
     selector: &Selector,
     record: &RecordPath,
-) -> Result<bool, StoreFault> {
+) -> StoreResult<bool> {
     let Selector::Column { field, .. } = selector else { return Ok(false) };
     Ok(is_unnamed(tx, grant, record, field)?
         || is_given(record)
@@ -248,12 +243,12 @@ pub(crate) fn was_always_withheld(
                 || !acceptance::counted_for(tx, grant, record, field)?))
 }
 
-fn is_unnamed(tx: &Tx<'_>, grant: &Grant, record: &RecordPath, field: &FieldName) -> Result<bool, StoreFault> {
+fn is_unnamed(tx: &Tx<'_>, grant: &Grant, record: &RecordPath, field: &FieldName) -> StoreResult<bool> {
     Ok(grant.is_record_by_record && !about::given(tx, record)?.contains(field))
 }
 
 /// The delivery that brought a field, or else its record; 0 if neither was given.
-fn arrival(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Result<u64, StoreFault> {
+fn arrival(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> StoreResult<u64> {
     let of = |field: &FieldName| tx.get::<GiftRow>(&key(tx, record, field)).map(|row| row.map_or(0, |row| row.arrival));
     Ok(of(field)?.max(of(&FieldName::id())?))
 }
@@ -264,7 +259,7 @@ pub(crate) fn remove(
     tx: &mut Tx<'_>,
     grant: &Grant,
     after: Option<&RecordPath>,
-) -> Result<(Vec<Gone>, Option<RecordPath>), StepError> {
+) -> StepResult<(Vec<Gone>, Option<RecordPath>)> {
     // An earlier release stored some kinds that are now reserved under their own name.
     let kinds = grant.selectors.iter().map(|lent| lent.selector.kind());
     let kinds: BTreeSet<Kind> = kinds.flat_map(|kind| [kind.clone(), stored_kind(kind)]).collect();

@@ -21,14 +21,14 @@ use crate::{
     step::{
         command::Direction,
         job::{Announce, Job},
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepError, StepResult, Tx},
     },
     wire::body::GaveBack,
 };
 
 /// Finds a grant by a prefix of its id, and refuses unless we are its holder.
-pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> Result<Grant, StepError> {
+pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> StepResult<Grant> {
     let grant = Grant::named(tx, beginning)?;
     match grant.direction {
         Direction::Held => Ok(grant),
@@ -37,12 +37,12 @@ pub(crate) fn held(tx: &Tx<'_>, beginning: &str) -> Result<Grant, StepError> {
 }
 
 /// Ends a grant that we hold. Returns the sequence of the `GaveBack` entry.
-pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<u64, StepError> {
+pub(crate) fn end(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StepResult<u64> {
     end_here(tx, peer, grant)?;
     log::append(tx, peer, &GaveBack { grant: grant.id }, None)
 }
 
-fn end_here(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(), StoreFault> {
+fn end_here(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> StoreResult<()> {
     let at = tx.wall();
     grant.given_back = true;
     holding::drop_all(tx, peer, grant, Ended::Revoked { at }, Announce::Tell)?;
@@ -51,7 +51,7 @@ fn end_here(tx: &mut Tx<'_>, peer: &Relationship, grant: &mut Grant) -> Result<(
 }
 
 /// Refuses a newly received grant if it is an unwanted gift. None of its values is ever opened.
-pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> Result<(), StepError> {
+pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> StepResult<()> {
     let Some(mut grant) = Grant::find_as(tx, peer.id, id, Direction::Held)? else { return Ok(()) };
     if !acceptance::is_unwanted(tx, &grant)? {
         return Ok(());
@@ -68,7 +68,7 @@ pub(crate) fn refuse_unwanted(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId)
 }
 
 /// Resends `GaveBack` and `Purged` for a grant that we gave back, when a restored lender still lists it as open.
-pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Result<(), StepError> {
+pub(crate) fn repeat(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> StepResult<()> {
     if grant.direction != Direction::Held || !grant.given_back {
         return Ok(());
     }
@@ -83,16 +83,11 @@ impl EntryHandler for GaveBack {
     const LINES: Lines = &[("log-gave-back", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Given)
     }
 
-    fn apply(
-        _: &Authorized<Self>,
-        mut grant: Grant,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(_: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         suspended::end(tx, &grant, |_| true)?;
         if grant.can_be_taken_back() {
             let places = grant.live_selectors();
@@ -103,7 +98,7 @@ impl EntryHandler for GaveBack {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         names.of_grant("log-gave-back", self.grant, (0..).take(SELECTORS_MAX))
     }
 

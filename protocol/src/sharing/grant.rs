@@ -25,7 +25,7 @@ use crate::{
     peer::{case::Case, log::OwnLog, relationship::Relationship},
     step::{
         command::{Direction, GrantState, GrantView, Mode, Purge, Unconfirmed},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         tx::Tx,
     },
@@ -202,7 +202,7 @@ impl Grant {
         peer: RelationshipId,
         id: GrantId,
         direction: Direction,
-    ) -> Result<Option<Self>, StoreFault> {
+    ) -> StoreResult<Option<Self>> {
         Ok(Self::find(tx, peer, id)?.filter(|grant| grant.direction == direction))
     }
 
@@ -239,6 +239,11 @@ impl Grant {
         self.state(now) == GrantState::Active
     }
 
+    /// Whether we gave it and it is active.
+    pub(crate) fn is_lending(&self, now: Timestamp) -> bool {
+        self.direction == Direction::Given && self.is_active(now)
+    }
+
     /// Whether revoking would change anything: it is active, or it expired by our clock and the holder has not
     /// confirmed the purge.
     #[must_use]
@@ -265,6 +270,21 @@ impl Grant {
         self.selectors.get(usize::from(selector))
     }
 
+    /// The same, unless it was taken back.
+    pub(crate) fn still_lent(&self, place: u16) -> Option<&Lent> {
+        self.lent(place).filter(|lent| lent.taken_back.is_none())
+    }
+
+    /// The selector at a place that is known to exist.
+    pub(crate) fn selector(&self, place: u16) -> &Selector {
+        &self.selectors[usize::from(place)].selector
+    }
+
+    /// The selectors at places that are known to exist.
+    pub(crate) fn selectors_at(&self, places: &[u16]) -> Vec<Selector> {
+        places.iter().map(|place| self.selector(*place).clone()).collect()
+    }
+
     /// The associated data that a cell of the selector at `place` is bound to.
     pub(crate) fn cell_place<'a>(
         &'a self,
@@ -274,7 +294,7 @@ impl Grant {
         (epoch, version): (u32, u64),
     ) -> CellPlace<'a> {
         let log = if self.direction == Direction::Given { peer.my_log } else { peer.their_log };
-        let (selector, agreement) = (&self.selectors[usize::from(place)].selector, &self.agreement);
+        let (selector, agreement) = (self.selector(place), &self.agreement);
         CellPlace { relationship: &peer.tag, log, grant: self.id, selector, record, epoch, version, agreement }
     }
 

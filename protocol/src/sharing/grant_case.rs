@@ -26,7 +26,7 @@ use crate::{
         command::{Direction, Mode, PeerState, Purge},
         job::Announce,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         body::Revoked,
@@ -72,7 +72,7 @@ impl Case for Grant {
         self.not_after
     }
 
-    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(end) = self.not_after else { return Ok(()) };
         if self.is_ours() {
             expiry::end(tx, peer, &mut self, end)?;
@@ -98,7 +98,7 @@ impl Case for Grant {
         Some(Open { case: ASK, id: ask.into(), mine: false, state: Vec::new() })
     }
 
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let live = theirs.map_or(&[][..], |open| &open.state);
         match (self.direction, self.is_over()) {
             (Direction::Held, false) => Ok(holding::resumed(tx, peer, &mut self, live, tx.wall())?),
@@ -122,7 +122,7 @@ fn resume_lending(
     relationship: &Relationship,
     grant: &mut Grant,
     live: &[(u16, u32)],
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     for (place, epoch) in live {
         if let Some(lent) = grant.selectors.get_mut(usize::from(*place)) {
             lent.epoch = lent.epoch.max((*epoch).min(EPOCH_MAX));
@@ -152,7 +152,7 @@ fn ask_for_purge(
     relationship: &Relationship,
     grant: &mut Grant,
     live: &[(u16, u32)],
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let selectors = unstated(grant.awaited(), live);
     if grant.purge == Purge::Awaited && !selectors.is_empty() {
         grant.lost.extend(&selectors);
@@ -168,12 +168,12 @@ fn unstated(mut places: Vec<u16>, live: &[(u16, u32)]) -> Vec<u16> {
 }
 
 /// Resends a grant that the holder lost. Its keys are placeholders, and the real ones follow.
-fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
+fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<()> {
     if !grant.is_active(tx.wall()) {
         return Ok(());
     }
     let payload = (grant.mode != Mode::Reference).then(|| {
-        let keys = grant.selectors.iter().map(|_| *SecretKey::random(&mut *tx.rng).expose()).collect();
+        let keys = grant.selectors.iter().map(|_| *SecretKey::random(tx.rng).expose()).collect();
         keys_payload(keys)
     });
     let body = grant.said();
@@ -192,7 +192,7 @@ fn lend_again(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -
 }
 
 /// Gives a grant fresh keys and marks all its values as due. The holder drops its cells under older keys.
-pub(crate) fn resend_values(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> Result<(), StepError> {
+pub(crate) fn resend_values(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant) -> StepResult<()> {
     if grant.mode == Mode::Reference || !grant.is_active(tx.wall()) {
         return Ok(());
     }

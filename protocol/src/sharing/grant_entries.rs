@@ -15,8 +15,8 @@ use crate::{
     sharing::{expiry, give_back, grant::Grant, grant_history, holding},
     step::{
         command::{Direction, Mode, PeerState},
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::body::{Cells, Granted, KeysChanged, Purged, Revoked},
 };
@@ -26,11 +26,11 @@ impl EntryHandler for Granted {
     const LINES: Lines = &[("log-granted", &["selectors", "purpose", "mode"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         Ok(Grant::find(tx, peer.id, self.grant)?.is_none().then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         holding::granted(tx, peer, said)?;
         if said.body().mode == Mode::Give {
             give_back::refuse_unwanted(tx, peer, said.body().grant)?;
@@ -38,7 +38,7 @@ impl EntryHandler for Granted {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let line = names.of_grant("log-granted", self.grant, [])?.selectors(&self.selectors);
         Ok(line.fact("purpose", &self.purpose).fact("mode", self.mode.as_str()))
     }
@@ -53,20 +53,15 @@ impl EntryHandler for KeysChanged {
     const LINES: Lines = &[("log-keys", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
     }
 
-    fn apply(
-        said: &Authorized<Self>,
-        mut grant: Grant,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         holding::keys(tx, peer, &mut grant, said)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         names.of_grant("log-keys", self.grant, self.keys.iter().map(|(place, _)| *place))
     }
 
@@ -80,20 +75,15 @@ impl EntryHandler for Cells {
     const LINES: Lines = &[("log-cells", &["selectors", "count", "gone"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
     }
 
-    fn apply(
-        said: &Authorized<Self>,
-        mut grant: Grant,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         holding::cells(tx, peer, &mut grant, said)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let places: BTreeSet<u16> = self.cells.iter().map(|cell| cell.selector).collect();
         let gone = self.cells.iter().filter(|cell| cell.gone).count();
         Ok(names.of_grant("log-cells", self.grant, places)?.fact("count", self.cells.len() - gone).fact("gone", gone))
@@ -109,7 +99,7 @@ impl EntryHandler for Revoked {
     const LINES: Lines = &[("log-revoked", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Option<Grant>>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Option<Grant>>> {
         Ok(match Grant::find(tx, peer.id, self.grant)? {
             Some(grant) => (grant.direction == Direction::Held).then_some(Some(grant)),
             // Its `Granted` came after we closed, so nothing of it was ever held.
@@ -122,7 +112,7 @@ impl EntryHandler for Revoked {
         grant: Option<Grant>,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         if let Some(mut grant) = grant {
             return holding::revoked(tx, peer, &mut grant, said);
         }
@@ -130,7 +120,7 @@ impl EntryHandler for Revoked {
         log::append(tx, peer, &Purged::Selectors { grant, selectors }, None).map(drop)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         names.of_grant("log-revoked", self.grant, self.selectors.iter().copied())
     }
 
@@ -144,17 +134,12 @@ impl EntryHandler for Purged {
     const LINES: Lines = &[("log-purged", &["selectors"]), ("log-purged-cells", &["selectors", "count"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         let (Self::Selectors { grant, .. } | Self::Cells { grant, .. }) = self;
         Grant::find_as(tx, peer.id, *grant, Direction::Given)
     }
 
-    fn apply(
-        said: &Authorized<Self>,
-        mut grant: Grant,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, mut grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if let Self::Selectors { selectors, .. } = said.body() {
             if matches!(peer.frozen, Some(Freeze::Contested | Freeze::ContestedWhileRestored)) {
                 // Only one of two claimants has signed this. The other keeps its copy.
@@ -172,7 +157,7 @@ impl EntryHandler for Purged {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         match self {
             Self::Selectors { grant, selectors } => names.of_grant("log-purged", *grant, selectors.iter().copied()),
             Self::Cells { grant, cells } => {

@@ -9,7 +9,7 @@ use crate::{
         relationship::Relationship,
     },
     sharing::grant::Grant,
-    step::{command::WatchEvent, store::StoreFault, tx::Tx},
+    step::{command::WatchEvent, store::StoreResult, tx::Tx},
 };
 
 pub(crate) fn of_grant(tx: &mut Tx<'_>, peer: &Relationship, event: &'static str, grant: &Grant, at: Timestamp) {
@@ -36,14 +36,14 @@ impl Names<'_, '_> {
         id: &'static str,
         grant: GrantId,
         places: impl IntoIterator<Item = u16>,
-    ) -> Result<LogLine, StoreFault> {
+    ) -> StoreResult<LogLine> {
         let row = self.case::<Grant>(grant)?;
         let selectors = places.into_iter().filter_map(|place| Some(&row.as_ref()?.lent(place)?.selector));
         Ok(LogLine { grant: Some(grant), ..LogLine::new(id) }.selectors(selectors))
     }
 
     /// A line about selectors of several grants. It names the grant if there is just one.
-    pub fn of_grants(&self, id: &'static str, places: &[(GrantId, u16)]) -> Result<LogLine, StoreFault> {
+    pub fn of_grants(&self, id: &'static str, places: &[(GrantId, u16)]) -> StoreResult<LogLine> {
         let mut line = LogLine::new(id);
         for (grant, place) in places {
             line.selectors.extend(self.of_grant(id, *grant, [*place])?.selectors);

@@ -33,9 +33,9 @@ use crate::{
         command::{Direction, Mode, NodeKind, Purge},
         job::{Announce, Job},
         secret::StoredKey,
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{
         body::{Cells, CellsPayload, Granted, KeysChanged, KeysPayload, Purged, Revoked},
@@ -48,7 +48,7 @@ const FREE_KEYS: usize = 2;
 
 /// Stores a received grant and its keys. It is ignored if it exceeds the peer's budget, or is a gift from a peer that
 /// is not a company.
-pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Granted>) -> Result<(), StepError> {
+pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<Granted>) -> StepResult<()> {
     let body = order.body();
     if body.mode == Mode::Give && relationship.their_profile.kind != NodeKind::Vendor {
         return Ok(());
@@ -83,7 +83,7 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
 }
 
 /// Notes in a company's feed what the lender did with these selectors.
-fn tell_feed(tx: &mut Tx<'_>, grant: &Grant, deed: Deed, places: &[u16]) -> Result<(), StoreFault> {
+fn tell_feed(tx: &mut Tx<'_>, grant: &Grant, deed: Deed, places: &[u16]) -> StoreResult<()> {
     if places.is_empty() || grant.mode == Mode::Give {
         return Ok(());
     }
@@ -102,7 +102,7 @@ pub fn keys(
     peer: &Relationship,
     grant: &mut Grant,
     order: &Authorized<KeysChanged>,
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let Some(payload) = order.payload() else { return Ok(()) };
     let payload = KeysPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
     if payload.keys.len() != order.body().keys.len() {
@@ -118,7 +118,7 @@ pub fn keys(
             let row = Key::field_key(grant.scoped(), *place, *epoch);
             // A stored key is never replaced, or the cells under it would look like damage.
             if !tx.has(&row)?
-                && (tx.scan_raw(&Key::field_keys_of(grant.scoped(), *place), None, FREE_KEYS)?.len() < FREE_KEYS
+                && (tx.count_up_to(&Key::field_keys_of(grant.scoped(), *place), FREE_KEYS)? < FREE_KEYS
                     || Budget::SpareKeys.charge(tx, peer, budget::SELECTOR_BYTES)?.is_some())
             {
                 tx.put(&row, &FieldKeyRow(StoredKey::from_bytes(key)));
@@ -135,7 +135,7 @@ pub fn cells(
     relationship: &Relationship,
     grant: &mut Grant,
     order: &Authorized<Cells>,
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     if grant.ended.is_some() {
         return Ok(());
     }
@@ -154,7 +154,7 @@ pub fn cells(
     let (mut given, mut replaced) = (Vec::new(), Vec::new());
     for cell in &order.body().cells {
         let arrived = if cell.gone { None } else { sealed.next().map(serde_bytes::ByteBuf::into_vec) };
-        let Some(lent) = grant.lent(cell.selector).filter(|lent| lent.taken_back.is_none()) else { continue };
+        let Some(lent) = grant.still_lent(cell.selector) else { continue };
         if cell.record.is_some() != matches!(lent.selector, Selector::Column { .. }) {
             continue;
         }
@@ -229,7 +229,7 @@ pub fn revoked(
     relationship: &Relationship,
     grant: &mut Grant,
     order: &Authorized<Revoked>,
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let at = order.at();
     let named = order.body().selectors.iter().copied();
     let known: Vec<u16> = named.filter(|place| grant.lent(*place).is_some()).collect();
@@ -247,7 +247,7 @@ pub fn revoked(
 }
 
 /// Applies a revocation that came ahead of its entry. That entry then changes nothing, and neither does a replay.
-pub(crate) fn recalled(tx: &mut Tx<'_>, relationship: &Relationship, loan: &Recalled) -> Result<(), StoreFault> {
+pub(crate) fn recalled(tx: &mut Tx<'_>, relationship: &Relationship, loan: &Recalled) -> StoreResult<()> {
     let Some(mut grant) = Grant::find_as(tx, relationship.id, loan.revoked.grant, Direction::Held)? else {
         return Ok(());
     };
@@ -263,7 +263,7 @@ fn end_selectors(
     grant: &mut Grant,
     places: &[u16],
     at: Timestamp,
-) -> Result<(), StoreFault> {
+) -> StoreResult<()> {
     if places.is_empty() {
         return Ok(());
     }
@@ -289,7 +289,7 @@ fn drop_selectors(
     places: &[u16],
     at: Timestamp,
     announce: Announce,
-) -> Result<(), StoreFault> {
+) -> StoreResult<()> {
     destroy_keys(tx, grant.scoped(), places)?;
     for place in places {
         grant.selectors[usize::from(*place)].taken_back = Some(at);
@@ -310,7 +310,7 @@ pub(crate) fn drop_all(
     grant: &mut Grant,
     ended: Ended,
     announce: Announce,
-) -> Result<(), StoreFault> {
+) -> StoreResult<()> {
     let (Ended::Revoked { at } | Ended::Expired { at }) = ended;
     let places = grant.live_selectors();
     if !places.is_empty() {
@@ -336,7 +336,7 @@ pub(crate) fn resumed(
     grant: &mut Grant,
     live: &[(u16, u32)],
     at: Timestamp,
-) -> Result<(), StoreFault> {
+) -> StoreResult<()> {
     let goes_on = |place: &u16| live.iter().any(|(other, _)| other == place);
     let (going, gone): (Vec<u16>, Vec<u16>) = grant.live_selectors().into_iter().partition(goes_on);
     if going.is_empty() {

@@ -30,7 +30,7 @@ use crate::{
         command::{Direction, Mode},
         secret::StoredKey,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::body::Granted,
 };
@@ -39,8 +39,8 @@ use crate::{
 /// here.
 ///
 /// # Errors
-/// [`StepError::Refused`] if the terms are invalid, or a named field is missing or is about another peer.
-pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Result<Grant, StepError> {
+/// `StepError::Refused` if the terms are invalid, or a named field is missing or is about another peer.
+pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> StepResult<Grant> {
     if relationship.doubts.paused_until.is_some() {
         return Err(Refusal::PeerPaused { peer: relationship.petname.clone() }.into());
     }
@@ -64,7 +64,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
         return Err(Refusal::TooManyGrants { peer: relationship.petname.clone() }.into());
     }
     let body = Granted {
-        grant: GrantId::random(&mut *tx.rng),
+        grant: GrantId::random(tx.rng),
         ask: terms.ask,
         selectors: terms.selectors,
         purpose: terms.purpose,
@@ -81,7 +81,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
     let payload = (grant.mode != Mode::Reference).then(|| {
         let mut keys = Vec::with_capacity(places.len());
         for place in &places {
-            let key = SecretKey::random(&mut *tx.rng);
+            let key = SecretKey::random(tx.rng);
             tx.put(&Key::field_key(grant.scoped(), *place, 0), &FieldKeyRow(StoredKey::keep(&key)));
             keys.push(*key.expose());
         }
@@ -101,7 +101,7 @@ pub fn give(tx: &mut Tx<'_>, relationship: &Relationship, terms: Terms) -> Resul
 
 /// Moves computed answers into terms of their own, which lend them once, so that the rest can follow changes. An
 /// assistant reads all of it live, under one grant.
-pub(crate) fn split(tx: &Tx<'_>, peer: &Relationship, terms: Terms) -> Result<(Terms, Option<Terms>), StepError> {
+pub(crate) fn split(tx: &Tx<'_>, peer: &Relationship, terms: Terms) -> StepResult<(Terms, Option<Terms>)> {
     if !names_an_answer(&terms.selectors) || Agent::is(tx, peer)? {
         return Ok((terms, None));
     }
@@ -117,7 +117,7 @@ pub(crate) fn split(tx: &Tx<'_>, peer: &Relationship, terms: Terms) -> Result<(T
 }
 
 /// Refuses a named field that has no value, or that is about another peer.
-pub(crate) fn check_lendable(tx: &Tx<'_>, peer: Option<RelationshipId>, selector: &Selector) -> Result<(), StepError> {
+pub(crate) fn check_lendable(tx: &Tx<'_>, peer: Option<RelationshipId>, selector: &Selector) -> StepResult<()> {
     let Selector::Field(path) = selector else { return Ok(()) };
     if !path.record.kind.is_computed() {
         record::field(tx, path)?;

@@ -24,8 +24,8 @@ use crate::{
     },
     step::{
         command::{Direction, Mode},
-        store::StoreFault,
-        tx::{Misbehaviour, Note, StepError, Tx},
+        store::StoreResult,
+        tx::{Misbehaviour, Note, StepResult, Tx},
     },
     wire::body::{Read, Served, ServedOutcome, ServedPayload},
 };
@@ -35,15 +35,15 @@ impl EntryHandler for Read {
     const LINES: Lines = &[("log-read", &["selectors"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Given)
     }
 
-    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         serve(tx, peer, grant, said)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         names.of_grant("log-read", self.grant, [self.selector])
     }
 
@@ -62,11 +62,11 @@ impl EntryHandler for Served {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         Grant::find_as(tx, peer.id, self.grant, Direction::Held)
     }
 
-    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, grant: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let value = match (said.body().outcome, said.payload()) {
             (ServedOutcome::Value { version }, Some(_)) => Some(Box::new(reading::served(peer, &grant, said, version))),
             _ => None,
@@ -75,7 +75,7 @@ impl EntryHandler for Served {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let line = |id| names.of_grant(id, self.grant, [self.selector]);
         match self.outcome {
             ServedOutcome::Value { .. } => line("log-served"),
@@ -91,18 +91,13 @@ impl EntryHandler for Served {
 }
 
 /// Answers a live read with the current value, if the grant and its rate limit allow it.
-fn serve(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    mut grant: Grant,
-    order: &Authorized<Read>,
-) -> Result<(), StepError> {
+fn serve(tx: &mut Tx<'_>, relationship: &Relationship, mut grant: Grant, order: &Authorized<Read>) -> StepResult<()> {
     let read = order.body().clone();
     let hour = tx.wall().as_millis() / 3_600_000;
     if grant.reads.hour != hour {
         grant.reads = ReadCount { hour, served: 0, refused: 0 };
     }
-    let lent = grant.lent(read.selector).filter(|lent| lent.taken_back.is_none()).cloned();
+    let lent = grant.still_lent(read.selector).cloned();
     let lends = grant.is_active(tx.wall()) && relationship.gets_values();
     let allowed = grant.mode == Mode::Reference && lends && lent.is_some();
     let mut payload = None;
@@ -122,7 +117,7 @@ fn serve(
             None => ServedOutcome::Nothing,
             Some(present) => {
                 let version = grant.next_version();
-                let key = allod_crypto::SecretKey::random(&mut *tx.rng);
+                let key = allod_crypto::SecretKey::random(tx.rng);
                 let place = grant.cell_place(relationship, read.selector, read.record, (u32::MAX, version));
                 let cell = cell::seal_cell(&key, &place, present, grant.not_before, tx);
                 let served = ServedPayload { key: *key.expose(), cell };
@@ -153,7 +148,7 @@ fn present_of(
     grant: &Grant,
     selector: &Selector,
     record: Option<Pseudonym>,
-) -> Result<Option<record::Present>, StepError> {
+) -> StepResult<Option<record::Present>> {
     match (selector, record) {
         (Selector::Field(path), None) if about::whose(tx, &path.record)?.goes_to(relationship.id, selector) => {
             // An assistant reads the answer that it was lent, even if another month has begun since.

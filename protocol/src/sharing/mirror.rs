@@ -24,10 +24,10 @@ use crate::{
     step::{
         job::Job,
         shared::{self, Sort},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -72,7 +72,7 @@ impl Stored {
         Key::table(Table::Mirror).and(&[0; 16])
     }
 
-    fn of(tx: &Tx<'_>) -> Result<Self, StepError> {
+    fn of(tx: &Tx<'_>) -> StepResult<Self> {
         Ok(tx.get(&Self::key())?.ok_or(Refusal::NoMirror {})?)
     }
 }
@@ -96,13 +96,13 @@ impl Setting {
     }
 
     /// A home that set its mirror before it became a shard has no row.
-    fn of(tx: &Tx<'_>) -> Result<Option<Self>, StoreFault> {
+    fn of(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
         let first = |stored: Stored| Self { url: Some(stored.url), are_gone: false, at: Timestamp::default() };
         Ok(tx.get(&Self::key())?.or(tx.get(&Stored::key())?.map(first)))
     }
 
     /// Makes it the setting of this home, and of its company's other shards.
-    fn make(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn make(self, tx: &mut Tx<'_>) -> StepResult<()> {
         if shared::shard(tx)?.is_some() {
             tx.put(&Self::key(), &self);
             SHARED.changed(tx, "");
@@ -111,7 +111,7 @@ impl Setting {
     }
 
     /// Leaves the former database, which the node has emptied, and shreds its URL.
-    fn apply(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let had_one = tx.has(&Stored::key())?;
         if had_one {
             tx.delete(&Stored::key());
@@ -136,7 +136,7 @@ pub(crate) const SHARED: Sort = Sort {
     adopt,
 };
 
-fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> Result<(), StepError> {
+fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let setting: Setting = shared::decode(bytes.unwrap_or_default())?;
     tx.put(&Setting::key(), &setting);
     let Some(stored) = tx.get(&Stored::key())? else { return setting.apply(tx) };
@@ -152,7 +152,7 @@ impl Task for FollowSetting {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         Setting::of(tx)?.filter(|setting| setting.at == self.0).map_or(Ok(()), |setting| setting.apply(tx))
     }
 }
@@ -180,7 +180,7 @@ pub struct MirrorView {
 impl Task for ReadMirror {
     type Output = MirrorView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<MirrorView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<MirrorView> {
         let number = shared::shard(tx)?.filter(|shard| *shard > 0).map(|shard| format!("-{shard}"));
         let (head, node) = (Head::of(tx)?, id::long("", &tx.writer_tag()) + &number.unwrap_or_default());
         let Some(Stored { url, progress, is_outdated }) = tx.get(&Stored::key())? else {
@@ -204,7 +204,7 @@ impl Task for SetMirror {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         if !tx.has(&Stored::key())? {
             System::confirm_room(tx)?;
         }
@@ -223,7 +223,7 @@ impl Task for RemoveMirror {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         Stored::of(tx)?;
         Setting { url: None, are_gone: self.are_gone, at: tx.wall() }.make(tx)
     }
@@ -237,7 +237,7 @@ impl Task for RefillMirror {
     type Output = Cursor;
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Cursor, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Cursor> {
         let stored = Stored { progress: None, ..Stored::of(tx)? };
         tx.put(&Stored::key(), &stored);
         BeginAgain(MIRROR.to_owned()).run(tx)?;
@@ -256,7 +256,7 @@ impl Task for Mirrored {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let stored = Stored { progress: Some(self.progress), ..Stored::of(tx)? };
         tx.put(&Stored::key(), &stored);
         Done { system: MIRROR.to_owned(), cursor: self.progress.cursor, except: self.except }.confirm(tx)
@@ -270,7 +270,7 @@ pub struct Unlisted(pub Vec<RelationshipId>);
 impl Task for Unlisted {
     type Output = Vec<RelationshipId>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut unlisted = Vec::new();
         tx.prefetch([Table::Listed], self.0.iter().copied())?;
         for person in self.0 {

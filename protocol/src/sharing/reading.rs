@@ -41,9 +41,9 @@ use crate::{
     },
     step::{
         command::{Direction, FieldView, Listing, Mode, Page, PeerState, RecordView},
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::Key,
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{Misbehaviour, StepResult, Tx},
     },
     wire::body::{Served, ServedPayload},
 };
@@ -74,14 +74,14 @@ pub enum ReadOutcome {
 /// Reads one field that a peer lends.
 ///
 /// # Errors
-/// [`StepError::Refused`] with the most informative reason.
+/// `StepError::Refused` with the most informative reason.
 pub fn read(
     tx: &Tx<'_>,
     relationship: &Relationship,
     path: &FieldPath,
     purpose: Option<&Purpose>,
     heard: Option<Timestamp>,
-) -> Result<ReadOutcome, StepError> {
+) -> StepResult<ReadOutcome> {
     let peer = &relationship.petname;
     match relationship.state {
         PeerState::Frozen => return Err(relationship.why_frozen().into()),
@@ -121,14 +121,14 @@ fn candidates(
     tx: &Tx<'_>,
     relationship: &Relationship,
     path: &FieldPath,
-) -> Result<Vec<(Grant, u16, Option<Pseudonym>)>, StoreFault> {
+) -> StoreResult<Vec<(Grant, u16, Option<Pseudonym>)>> {
     let literal = (Selector::Field(path.clone()), None);
     let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
     let by_pseudonym = parse_pseudonym(path.record.id.as_str()).map(|record| (column, Some(record)));
     let mut found = Vec::new();
     for (selector, record) in [Some(literal), by_pseudonym].into_iter().flatten() {
         let tag = tx.selector_tag(&selector);
-        for (key, readable) in tx.scan::<Readable>(&Key::readable_by(relationship.id, tag), None, usize::MAX)? {
+        for (key, readable) in tx.scan_all::<Readable>(&Key::readable_by(relationship.id, tag))? {
             let id = GrantId::from_bytes(key.sixteen(32));
             if let Some(grant) = Grant::find(tx, relationship.id, id)? {
                 found.push((grant, readable.0, record));
@@ -148,12 +148,7 @@ pub fn parse_pseudonym(text: &str) -> Option<Pseudonym> {
 
 /// The value of a stored cell, even if it may not be read now. It is for external checks, and ordinary reads use
 /// [`read`].
-pub fn stored_value(
-    tx: &Tx<'_>,
-    grant: &Grant,
-    place: u16,
-    record: Option<Pseudonym>,
-) -> Result<Option<Value>, StoreFault> {
+pub fn stored_value(tx: &Tx<'_>, grant: &Grant, place: u16, record: Option<Pseudonym>) -> StoreResult<Option<Value>> {
     let Some(stored) = tx.get_raw(&Key::cell(grant.scoped(), place, record))? else { return Ok(None) };
     let cell = HeldCell::read(&stored)?;
     if field_key(tx, grant.scoped(), place, cell.epoch)?.is_none() {
@@ -171,7 +166,7 @@ fn open_held(
     record: Option<Pseudonym>,
     cell: &HeldCell<'_>,
     path: String,
-) -> Result<FieldView, StoreFault> {
+) -> StoreResult<FieldView> {
     let damaged = || StoreFault::damaged("a cell that was held does not open");
     let key = field_key(tx, grant.scoped(), place, cell.epoch)?.ok_or_else(damaged)?;
     let bound_to = grant.cell_place(relationship, place, record, cell.age());
@@ -189,13 +184,13 @@ fn held_view(peer: &str, grant: String, path: String, value: Value, version: u64
 /// Opens the answer to a live read. Nothing of it is stored.
 ///
 /// # Errors
-/// [`StepError::Misbehaved`] if it does not decrypt for the requested selector and record.
+/// `StepError::Misbehaved` if it does not decrypt for the requested selector and record.
 pub fn served(
     relationship: &Relationship,
     grant: &Grant,
     order: &Authorized<Served>,
     version: u64,
-) -> Result<FieldView, StepError> {
+) -> StepResult<FieldView> {
     let body = order.body();
     let payload = order.payload().ok_or(Misbehaviour::Malformed)?;
     let payload = ServedPayload::decode(payload).map_err(|_| Misbehaviour::Malformed)?;
@@ -206,7 +201,7 @@ pub fn served(
     Ok(held_view(&relationship.petname, grant.shown.to_string(), String::new(), content.value, version, content.at_s))
 }
 
-fn may_be_listed(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+fn may_be_listed(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     Ok(match relationship.state {
         PeerState::Paired => true,
         PeerState::Restored => !incarnation::waits(tx, relationship)?,
@@ -223,7 +218,7 @@ pub fn list(
     purpose: Option<&Purpose>,
     heard: Option<Timestamp>,
     page: &Page,
-) -> Result<Listing<RecordView>, StepError> {
+) -> StepResult<Listing<RecordView>> {
     let their = log::theirs(tx, relationship)?;
     let now = relationship_now(tx.wall(), their.head, heard);
     let mut records: BTreeMap<String, RecordView> = BTreeMap::new();
@@ -249,7 +244,7 @@ pub fn list(
         });
         for (grant, places) in grants.iter().zip(overlap::current(&Vec::from_iter(&grants))) {
             for place in places {
-                let selector = &grant.selectors[usize::from(place)].selector;
+                let selector = grant.selector(place);
                 if kind.is_some_and(|kind| kind != selector.kind()) {
                     continue;
                 }
@@ -287,7 +282,7 @@ fn held_of_column(
     kind: &Kind,
     only: Option<&RecordPath>,
     page: &Page,
-) -> Result<Vec<Pseudonym>, StoreFault> {
+) -> StoreResult<Vec<Pseudonym>> {
     if let Some(only) = only {
         let Some(record) = parse_pseudonym(only.id.as_str()) else { return Ok(Vec::new()) };
         let is_held = tx.has(&Key::cell(grant, place, Some(record)))?;

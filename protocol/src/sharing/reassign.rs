@@ -17,7 +17,7 @@ use crate::{
     step::{
         command::{NodeKind, Whose, Written},
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -27,7 +27,7 @@ pub(crate) fn records(
     tx: &mut Tx<'_>,
     records: &[(RecordPath, Whose)],
     written: &[Written],
-) -> Result<BTreeSet<(RelationshipId, GrantId)>, StepError> {
+) -> StepResult<BTreeSet<(RelationshipId, GrantId)>> {
     let mut marked = BTreeSet::new();
     if records.is_empty() {
         return Ok(marked);
@@ -64,7 +64,7 @@ pub(crate) fn records(
 
 /// Switches a home to the lending rule of its kind, including a home that predates the rule. A `*` then covers
 /// different records, so such grants are suspended until the person has reviewed them.
-pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), StepError> {
+pub(crate) fn adopt_rule(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
     let companys = kind == NodeKind::Vendor;
     if rule(tx)?.is_some_and(|rule| rule.companys) != companys {
         suspended::columns(tx, kind)?;

@@ -13,9 +13,9 @@ use crate::{
     step::{
         command::{Direction, Mode, Purge, RevokedGrant},
         job::Job,
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         body::{Cells, Granted, KeysChanged, Revoked},
@@ -31,7 +31,7 @@ pub(crate) fn take_back(
     relationship: &Relationship,
     grant: &mut Grant,
     places: &[u16],
-) -> Result<RevokedGrant, StepError> {
+) -> StepResult<RevokedGrant> {
     // The entry precedes whatever replaces the dropped payloads, so that nothing later appears to be lent under these
     // selectors.
     grant.revoked_in = log::own(tx, relationship).map(|own| Some((own.log, own.next)))?;
@@ -45,7 +45,7 @@ pub(crate) fn stop_lending(
     relationship: &Relationship,
     grant: &mut Grant,
     places: &[u16],
-) -> Result<RevokedGrant, StepError> {
+) -> StepResult<RevokedGrant> {
     let at = tx.wall();
     for place in places {
         grant.selectors[usize::from(*place)].taken_back = Some(at);
@@ -64,27 +64,22 @@ pub(crate) fn stop_lending(
     Ok(RevokedGrant {
         mode: grant.mode,
         grant: grant.id.to_string(),
-        selectors: places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect(),
+        selectors: grant.selectors_at(places),
         at,
         delivered_through: grant.delivered_through,
     })
 }
 
-fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> Result<(), StoreFault> {
+fn drop_keys_and_followers(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
     for place in places {
-        tx.delete(&Key::follower(tx.selector_tag(&grant.selectors[usize::from(*place)].selector), grant.id));
+        tx.delete(&Key::follower(tx.selector_tag(grant.selector(*place)), grant.id));
     }
     destroy_keys(tx, grant.scoped(), places)
 }
 
 /// Drops this grant's unacknowledged payloads. Cells of other selectors in them become due again, and keys in them are
 /// destroyed, so that the next cells use fresh ones.
-fn withdraw_flights(
-    tx: &mut Tx<'_>,
-    relationship: &Relationship,
-    grant: &mut Grant,
-    places: &[u16],
-) -> Result<(), StepError> {
+fn withdraw_flights(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant, places: &[u16]) -> StepResult<()> {
     let log = log::own(tx, relationship)?.log;
     for sequence in std::mem::take(&mut grant.unacknowledged) {
         log::drop_payload(tx, relationship.id.scope(log), sequence);
@@ -105,19 +100,19 @@ fn withdraw_flights(
     Ok(())
 }
 
-fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
+fn drop_due(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     if grant.mode == Mode::Once {
         tx.delete(&Key::lent_once(grant.id));
         tx.delete_all(&Key::once_versions_of(grant.id))?;
     }
-    if !tx.scan_raw(&Key::due_of(grant.id), None, 1)?.is_empty() {
+    if tx.has_any(&Key::due_of(grant.id))? {
         Job::DropDue { grant: grant.id }.start(tx);
     }
     Ok(())
 }
 
 /// The revocations of which this peer may still hold a copy and has not heard, newest first.
-pub(crate) fn unacknowledged(tx: &Tx<'_>, relationship: &Relationship) -> Result<Vec<Recalled>, StoreFault> {
+pub(crate) fn unacknowledged(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Vec<Recalled>> {
     let (own, mut loans) = (log::own(tx, relationship)?, Vec::new());
     for grant in Grant::with(tx, relationship.id)?.iter().filter(|grant| grant.is_untold(&own, tx.wall())) {
         let taken_back = grant.awaited().into_iter().filter_map(|place| Some((place, grant.lent(place)?.taken_back?)));
@@ -134,14 +129,14 @@ pub(crate) fn still_lent(
     tx: &Tx<'_>,
     relationship: RelationshipId,
     selectors: &[Selector],
-) -> Result<Vec<(String, Selector)>, StoreFault> {
+) -> StoreResult<Vec<(String, Selector)>> {
     let mut found = Vec::new();
     for grant in Grant::open_with(tx, relationship)? {
         if grant.direction != Direction::Given || !grant.is_active(tx.wall()) {
             continue;
         }
         for place in grant.live_selectors() {
-            let lent = &grant.selectors[usize::from(place)].selector;
+            let lent = grant.selector(place);
             if selectors.iter().any(|selector| overlap(lent, selector)) {
                 found.push((grant.id.to_string(), lent.clone()));
             }
@@ -156,7 +151,7 @@ pub(crate) fn close_expired(
     relationship: &Relationship,
     grant: &mut Grant,
     end: Timestamp,
-) -> Result<(), StepError> {
+) -> StepResult<()> {
     let places = grant.live_selectors();
     grant.ended = Some(Ended::Expired { at: end });
     withdraw_flights(tx, relationship, grant, &places)?;

@@ -21,7 +21,7 @@ use crate::{
         command::{AskDirection, AskState, Direction},
         job::Job,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -67,7 +67,7 @@ pub struct Renew(pub Vec<(FieldPath, Value)>);
 impl Task for Renew {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let record: RecordPath = "summary/payments".parse().expect("it is a path");
         let row = record::row_of(tx, &record)?;
         if row.is_none() && self.0.is_empty() {

@@ -23,9 +23,9 @@ use crate::{
     },
     step::{
         command::{Direction, Mode, NodeKind, RevokedGrant},
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -40,11 +40,10 @@ fn key(grant: &Grant) -> Key {
 }
 
 /// Suspends every grant of ours that has a `*` selector.
-pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), StepError> {
+pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> StepResult<()> {
     for mut grant in Grant::all_open(tx)? {
         let places = grant.live_selectors();
-        let selectors: Vec<Selector> =
-            places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect();
+        let selectors = grant.selectors_at(&places);
         let has_column = selectors.iter().any(|selector| matches!(selector, Selector::Column { .. }));
         if grant.direction != Direction::Given || !has_column {
             continue;
@@ -59,21 +58,21 @@ pub(crate) fn columns(tx: &mut Tx<'_>, kind: NodeKind) -> Result<(), StepError> 
     Ok(())
 }
 
-pub(crate) fn any(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
-    Ok(!tx.scan_raw(&Key::all_suspended(peer), None, 1)?.is_empty())
+pub(crate) fn any(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    tx.has_any(&Key::all_suspended(peer))
 }
 
 /// Whether a grant is suspended and has not expired.
-pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
+pub(crate) fn is(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     let in_time = grant.not_after.is_none_or(|end| tx.wall() < end);
     Ok(in_time && matches!(grant.ended, Some(Ended::Revoked { .. })) && tx.has(&key(grant))?)
 }
 
 /// Ends the suspension, and returns the terms to lend again. It leaves out expired grants, and named fields that this
 /// peer may no longer get.
-pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Vec<Terms>, StoreFault> {
+pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Terms>> {
     let mut going = Vec::new();
-    for (key, SuspendedRow(selectors)) in tx.scan::<SuspendedRow>(&Key::all_suspended(peer), None, usize::MAX)? {
+    for (key, SuspendedRow(selectors)) in tx.scan_all::<SuspendedRow>(&Key::all_suspended(peer))? {
         let grant = Grant::find(tx, peer, GrantId::from_bytes(key.sixteen(16)))?;
         let grant = grant.ok_or_else(|| StoreFault::damaged("a suspended grant is missing"))?;
         let waits = is(tx, &grant)?;
@@ -108,7 +107,7 @@ pub(crate) fn end(
     tx: &mut Tx<'_>,
     grant: &Grant,
     wanted: impl Fn(&Selector) -> bool,
-) -> Result<Option<RevokedGrant>, StoreFault> {
+) -> StoreResult<Option<RevokedGrant>> {
     let Some(Ended::Revoked { at }) = grant.ended else { return Ok(None) };
     let Some(SuspendedRow(selectors)) = tx.get(&key(grant))? else { return Ok(None) };
     let (selectors, left): (Vec<Selector>, Vec<Selector>) = selectors.into_iter().partition(wanted);
@@ -122,6 +121,6 @@ pub(crate) fn end(
     Ok((!ended.selectors.is_empty()).then_some(ended))
 }
 
-pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
+pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     tx.delete_all(&Key::all_suspended(peer))
 }

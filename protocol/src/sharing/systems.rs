@@ -3,6 +3,8 @@
 //! The node drops its own copy as soon as a value is taken back. It tells the lender so only when every system has
 //! confirmed the [`super::feed`] up to that customer's present row. Until then the `Purged` entry waits in the store.
 
+use std::fmt;
+
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -23,10 +25,10 @@ use crate::{
         command::Purge,
         job::Job,
         shared::{self, Sort},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::body::Purged,
 };
@@ -71,17 +73,16 @@ impl Webhook {
 }
 
 /// Prints no content, since the URL may hold a secret too.
-impl std::fmt::Debug for Webhook {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl fmt::Debug for Webhook {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Webhook(..)")
     }
 }
 
 impl System {
     /// All systems, by name.
-    pub fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
-        let rows = tx.scan::<Self>(&Key::table(Table::Systems), None, usize::MAX)?;
-        let mut all = Vec::from_iter(rows.into_iter().map(|(_, system)| system));
+    pub fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        let mut all = tx.rows::<Self>(&Key::table(Table::Systems))?;
         all.sort_by(|one, other| one.name.cmp(&other.name));
         Ok(all)
     }
@@ -90,18 +91,18 @@ impl System {
     ///
     /// # Errors
     /// [`Refusal::NoSystem`].
-    pub fn named(tx: &Tx<'_>, name: &str) -> Result<Self, StepError> {
+    pub fn named(tx: &Tx<'_>, name: &str) -> StepResult<Self> {
         Ok(tx.get(&key(tx, name))?.ok_or_else(|| Refusal::NoSystem { name: name.to_owned() })?)
     }
 
     /// Whether it has confirmed this customer's present row of the feed.
-    pub fn has_followed(&self, tx: &Tx<'_>, person: RelationshipId) -> Result<bool, StoreFault> {
+    pub fn has_followed(&self, tx: &Tx<'_>, person: RelationshipId) -> StoreResult<bool> {
         let position = tx.get::<Listed>(&Key::listed(person))?.map_or(0, |listed| listed.position);
         Ok(position <= self.done && !self.except.contains(&person))
     }
 
     /// Refuses unless this is a company's home with room for one more. Two shards may still add the last one at once.
-    pub(super) fn confirm_room(tx: &Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn confirm_room(tx: &Tx<'_>) -> StepResult<()> {
         Head::of(tx)?;
         if Self::all(tx)?.len() >= SYSTEMS_MAX {
             return Err(Refusal::TooManySystems { most: SYSTEMS_MAX as u64 }.into());
@@ -133,7 +134,7 @@ pub(crate) const SHARED: Sort = Sort {
     adopt,
 };
 
-fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> Result<(), StepError> {
+fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     match (tx.get::<System>(&key(tx, name))?, bytes.map(shared::decode::<System>).transpose()?) {
         (Some(ours), Some(theirs)) if ours.since == theirs.since => {
             System { done: ours.done, except: ours.except, ..theirs }.save(tx);
@@ -165,21 +166,20 @@ impl Coded for HeldPurge {}
 
 /// Tells a lender that copies were dropped: now if every system has dropped its own, and otherwise later. The step that
 /// dropped ours must have moved the lender in the feed.
-pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) -> Result<(), StepError> {
+pub(crate) fn confirm_purge(tx: &mut Tx<'_>, peer: &Relationship, body: Purged) -> StepResult<()> {
     if have_followed(tx, &System::all(tx)?, peer.id)? {
         return say(tx, peer, &body);
     }
-    let mut id = [0; 16];
-    tx.rng.fill_bytes(&mut id);
+    let id = tx.random_bytes::<16>();
     tx.put(&Key::held_purges_of(peer.id).and(&id), &HeldPurge { body, since: tx.wall() });
     Ok(())
 }
 
-fn have_followed(tx: &Tx<'_>, systems: &[System], person: RelationshipId) -> Result<bool, StoreFault> {
+fn have_followed(tx: &Tx<'_>, systems: &[System], person: RelationshipId) -> StoreResult<bool> {
     systems.iter().try_fold(!Unreviewed::of(tx)?.systems, |all, system| Ok(all && system.has_followed(tx, person)?))
 }
 
-fn say(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> Result<(), StepError> {
+fn say(tx: &mut Tx<'_>, peer: &Relationship, body: &Purged) -> StepResult<()> {
     if let Purged::Selectors { grant, .. } = body
         && let Some(mut grant) = Grant::find(tx, peer.id, *grant)?
     {
@@ -195,8 +195,8 @@ pub(crate) fn mark_purged(tx: &mut Tx<'_>, grant: &mut Grant) {
 }
 
 /// Starts, or starts again, the one job that sends the confirmations which need wait no longer.
-pub(crate) fn plan_release(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
-    if !tx.scan_raw(&Key::table(Table::HeldPurges), None, 1)?.is_empty() {
+pub(crate) fn plan_release(tx: &mut Tx<'_>) -> StoreResult<()> {
+    if tx.has_any(&Key::table(Table::HeldPurges))? {
         let key = Key::job([1; 16]);
         let job = match tx.get(&key)? {
             // It finishes its round first, so that frequent confirmations can't keep it from the last rows.
@@ -210,7 +210,7 @@ pub(crate) fn plan_release(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
 }
 
 /// One step of that job. Returns where to go on.
-pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> Result<Option<Vec<u8>>, StepError> {
+pub(crate) fn release(tx: &mut Tx<'_>, after: Option<Vec<u8>>) -> StepResult<Option<Vec<u8>>> {
     let (systems, after) = (System::all(tx)?, after.map(Key::from_stored));
     let rows = tx.scan::<HeldPurge>(&Key::table(Table::HeldPurges), after.as_ref(), RELEASED_AT_ONCE)?;
     for (key, held) in &rows {
@@ -237,7 +237,7 @@ pub struct AddSystem {
 impl Task for AddSystem {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         not_the_mirror(&self.name)?;
         System::confirm_room(tx)?;
         let name = &self.name;
@@ -262,7 +262,7 @@ impl AddSystem {
 }
 
 /// Deletes these rows of systems' parts of answers, and makes their old bytes unreadable.
-pub(crate) fn shred_parts(tx: &mut Tx<'_>, prefix: &Key, is_meant: impl Fn(&Key) -> bool) -> Result<(), StoreFault> {
+pub(crate) fn shred_parts(tx: &mut Tx<'_>, prefix: &Key, is_meant: impl Fn(&Key) -> bool) -> StoreResult<()> {
     for (key, _) in tx.scan_raw(prefix, None, usize::MAX)?.iter().filter(|(key, _)| is_meant(key)) {
         tx.delete(key);
         Job::reseal(tx, key.bucket())?;
@@ -279,7 +279,7 @@ impl Task for RemoveSystem {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         not_the_mirror(&self.0)?;
         SHARED.changed(tx, &self.0);
         self.remove(tx)
@@ -287,7 +287,7 @@ impl Task for RemoveSystem {
 }
 
 impl RemoveSystem {
-    pub(super) fn remove(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn remove(self, tx: &mut Tx<'_>) -> StepResult<()> {
         System::named(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
         let tag = tx.petname_tag(&self.0);
@@ -311,14 +311,14 @@ impl Task for Done {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         not_the_mirror(&self.system)?;
         self.confirm(tx)
     }
 }
 
 impl Done {
-    pub(super) fn confirm(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn confirm(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let before = System::named(tx, &self.system)?;
         if !Head::of(tx)?.knows(self.cursor) {
             return Err(Refusal::OldCursor {}.into());
@@ -347,7 +347,7 @@ impl Task for BeginAgain {
     type Output = ();
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         System::named(tx, &self.0)?.begin_again(tx);
         Ok(())
     }
@@ -372,7 +372,7 @@ pub struct ListSystems;
 impl Task for ListSystems {
     type Output = Vec<SystemView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<SystemView>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<SystemView>> {
         const COUNTED_MAX: usize = 100_000;
         let (head, mut views) = (Head::of(tx)?, Vec::new());
         for system in System::all(tx)? {
@@ -396,8 +396,8 @@ pub struct WaitingPurges;
 impl Task for WaitingPurges {
     type Output = Vec<(RelationshipId, Timestamp)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
-        let rows = tx.scan::<HeldPurge>(&Key::table(Table::HeldPurges), None, usize::MAX)?;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let rows = tx.scan_all::<HeldPurge>(&Key::table(Table::HeldPurges))?;
         let mut all = Vec::from_iter(rows.iter().map(|(key, held)| (key.sixteen(0).into(), held.since)));
         all.sort_unstable();
         all.dedup_by_key(|(person, _)| *person);
@@ -419,7 +419,7 @@ pub struct AddKey {
 impl Task for AddKey {
     type Output = ApiKey;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<ApiKey, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
         let Self { name, scopes, system, until, hash } = self;
         match system.as_deref() {
             // Such a key could confirm purges that the mirror has not made.
@@ -427,7 +427,7 @@ impl Task for AddKey {
             Some(system) => drop(System::named(tx, system)?),
             None => {}
         }
-        ApiKey { id: KeyId::random(&mut *tx.rng), name, scopes, system, until, last_use: None }.add(tx, hash)
+        ApiKey { id: KeyId::random(tx.rng), name, scopes, system, until, last_use: None }.add(tx, hash)
     }
 }
 
@@ -438,7 +438,7 @@ pub struct Bells;
 impl Task for Bells {
     type Output = (Cursor, Vec<Webhook>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut behind = Vec::new();
         for system in System::all(tx)? {
             if system.webhook.is_some() && !feed::after(tx, system.done, 1)?.is_empty() {
@@ -456,7 +456,7 @@ pub struct WishBells;
 impl Task for WishBells {
     type Output = Vec<Webhook>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Webhook>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Webhook>> {
         let selling = api_keys::systems_with(tx, &Scope::Offers)?;
         let systems = System::all(tx)?.into_iter().filter(|system| selling.contains(&system.name));
         Ok(systems.filter_map(|system| system.webhook).collect())
@@ -470,7 +470,7 @@ pub struct EndWebhook(pub [u8; 32]);
 impl Task for EndWebhook {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for mut system in System::all(tx)? {
             if system.webhook.take_if(|webhook| webhook.id() == self.0).is_some() {
                 system.save(tx);

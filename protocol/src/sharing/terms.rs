@@ -37,8 +37,8 @@ use crate::{
     sharing::{ask::Ask, clauses::fits, grant::Grant},
     step::{
         command::{NodeKind, PeerState},
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::{body::Closed, extras::Clause, header::Hash, kind::EntryKind, statement::Open},
 };
@@ -80,14 +80,14 @@ pub struct Proposal {
 impl Coded for Proposal {}
 
 impl Proposal {
-    fn start(tx: &mut Tx<'_>, peer: &Relationship, body: Negotiation) -> Result<Self, StoreFault> {
+    fn start(tx: &mut Tx<'_>, peer: &Relationship, body: Negotiation) -> StoreResult<Self> {
         let (is_ours, kept_until) = (!about::is_companys(tx)?, tx.wall().after(PROOF_KEPT));
         let mut new = Self { relationship: peer.id, shown: body.id(), is_ours, body, agreement: None, kept_until };
         new.begin(tx)?;
         Ok(new)
     }
 
-    fn agreed(tx: &Tx<'_>, peer: RelationshipId, hash: Hash) -> Result<Option<Self>, StoreFault> {
+    fn agreed(tx: &Tx<'_>, peer: RelationshipId, hash: Hash) -> StoreResult<Option<Self>> {
         Ok(Self::with(tx, peer)?.into_iter().find(|one| one.agreement == Some(hash)))
     }
 
@@ -102,7 +102,7 @@ impl Proposal {
     }
 
     /// Signs a step of ours and sends it.
-    fn take(&mut self, tx: &mut Tx<'_>, peer: &Relationship, verb: Verb) -> Result<(), StepError> {
+    fn take(&mut self, tx: &mut Tx<'_>, peer: &Relationship, verb: Verb) -> StepResult<()> {
         let parties = Parties::of(peer, self.is_ours);
         let statement = self.body.sign(&parties, verb, tx.wall(), |bytes| peer.sign(tx, SIGNED_AS, bytes));
         if !self.is_ours {
@@ -115,7 +115,7 @@ impl Proposal {
         Ok(self.save_step(tx, peer)?)
     }
 
-    fn save_step(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
+    fn save_step(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
         self.agreement = self.body.agreement(&Parties::of(peer, self.is_ours));
         self.kept_until = tx.wall().after(PROOF_KEPT);
         self.save(tx);
@@ -123,7 +123,7 @@ impl Proposal {
     }
 
     /// Signs it if it waits for our company, which has accepted its text in advance.
-    fn sign_if_accepted(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+    fn sign_if_accepted(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         if !self.is_ours && self.is_our_turn() && peer.gets_values() && self.is_accepted_in_advance(tx)? {
             unless_too_old(self.take(tx, peer, Verb::Accept))?;
         }
@@ -131,8 +131,8 @@ impl Proposal {
     }
 
     /// Whether the company has accepted the text in advance: as one of its accepted sets, as the terms of its own open
-    /// ask, or in an offer that she chose.
-    fn is_accepted_in_advance(&self, tx: &Tx<'_>) -> Result<bool, StoreFault> {
+    /// ask, or in an offer that they chose.
+    fn is_accepted_in_advance(&self, tx: &Tx<'_>) -> StoreResult<bool> {
         let ask = self.body.ask.map(|ask| Ask::find(tx, self.relationship, ask)).transpose()?.flatten();
         let asked = ask.filter(|ask| ask.is_ours() && !ask.is_over()).and_then(|ask| ask.terms);
         let texts = sets::accepted(tx)?.into_iter().map(|set| set.clauses).chain(asked.map(|text| text.clauses));
@@ -143,7 +143,7 @@ impl Proposal {
 }
 
 /// Checks that we are a person and the peer is a company.
-fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> StepResult<()> {
     if about::is_companys(tx)? {
         return Err(Refusal::OnlyPeoplePropose {}.into());
     }
@@ -154,7 +154,7 @@ fn check_parties(tx: &Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
 }
 
 /// Finds a peer by name, and refuses unless we may sign with it now.
-fn signer(tx: &Tx<'_>, name: &str) -> Result<Relationship, StepError> {
+fn signer(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
     let peer = Relationship::paired(tx, name)?;
     if peer.gets_values() { Ok(peer) } else { Err(Refusal::PeerPaused { peer: peer.petname }.into()) }
 }
@@ -166,7 +166,7 @@ fn propose(
     clauses: Vec<Clause>,
     ask: Option<AskId>,
     until: Option<Timestamp>,
-) -> Result<Proposal, StepError> {
+) -> StepResult<Proposal> {
     let peer = signer(tx, peer)?;
     check_parties(tx, &peer)?;
     let all = Proposal::with(tx, peer.id)?;
@@ -189,7 +189,7 @@ fn propose(
 }
 
 /// When a relationship was closed. It is the time of our own `Closed` entry, or else when we last heard from the peer.
-fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
+fn closed_at(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     if peer.state != PeerState::Closed {
         return Ok(None);
     }
@@ -234,7 +234,7 @@ impl Case for Proposal {
     }
 
     /// Deletes it, unless the agreement or a loan under it is active or ended less than five years ago.
-    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn overdue(mut self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let (now, mut loans) = (tx.wall(), Grant::with(tx, peer.id)?);
         loans.retain(|loan| Some(loan.agreement) == self.agreement);
         let end = [self.body.until, closed_at(tx, peer)?].into_iter().flatten().fold(now, Ord::min);
@@ -255,7 +255,7 @@ impl Case for Proposal {
         vec![(0, u32::try_from(self.body.steps.len()).expect("at most four steps"))]
     }
 
-    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if theirs.is_none_or(|theirs| theirs.state < self.state()) {
             log::append(tx, peer, &self.body, None)?;
         }
@@ -281,7 +281,7 @@ impl EntryHandler for Negotiation {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let known = Proposal::find(tx, peer.id, self.id())?;
         let fits = match &known {
             Some(known) => self.steps.len() > known.body.steps.len() && self.steps.starts_with(&known.body.steps),
@@ -290,12 +290,7 @@ impl EntryHandler for Negotiation {
         Ok((fits && self.verifies(&Parties::of(peer, !about::is_companys(tx)?))).then_some(known))
     }
 
-    fn apply(
-        said: &Authorized<Self>,
-        known: Self::Row,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, known: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let body = said.body().clone();
         let mut proposal = match known {
             Some(known) => Proposal { body, ..known },
@@ -313,7 +308,7 @@ impl EntryHandler for Negotiation {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let shown = names.case::<Proposal>(self.id())?.map_or(self.id(), |proposal| proposal.shown);
         Ok(LogLine::new(Self::LINES[self.steps.last().map_or(0, |step| step.verb as usize)].0).fact("id", shown))
     }

@@ -33,9 +33,9 @@ use crate::{
     },
     step::{
         command::{Direction, Unusual, UsedView},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         body::{UseLine, Used},
@@ -82,7 +82,7 @@ const DOWNLOAD_MARK: u8 = 1;
 type Line = (UseLine, UseNote, bool);
 
 /// Counts a download of these selectors. Unlike a read, it goes into the store at once.
-pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> Result<(), StoreFault> {
+pub(crate) fn count_download(tx: &mut Tx<'_>, grant: &Grant, places: &[u16]) -> StoreResult<()> {
     for place in places {
         let (key, now) = (Key::uses(grant.relationship, grant.id, *place, DOWNLOAD_TAG), tx.wall());
         let before = tx.get(&key)?.unwrap_or(Count { count: 0, from: now, to: now, reason: DOWNLOAD_REASON.into() });
@@ -118,14 +118,14 @@ impl Uses {
     }
 
     /// Moves the counts from memory to the store. Returns the relationships concerned.
-    pub fn write(&mut self, tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StoreFault> {
+    pub fn write(&mut self, tx: &mut Tx<'_>) -> StoreResult<Vec<RelationshipId>> {
         let mut concerned = Vec::new();
         // The counts are sorted, so that the writes do not depend on the hash map's random order.
         for ((relationship, grant, selector, _), mut count) in BTreeMap::from_iter(std::mem::take(&mut self.counts)) {
             let mut key = Key::uses(relationship, grant, selector, tx.reason_tag(&count.reason));
             if !count.reason.is_empty()
                 && !tx.has(&key)?
-                && tx.scan_raw(&Key::uses_of(relationship), None, REASONS_MAX)?.len() == REASONS_MAX
+                && tx.count_up_to(&Key::uses_of(relationship), REASONS_MAX)? == REASONS_MAX
             {
                 count.reason.clear();
                 key = Key::uses(relationship, grant, selector, tx.reason_tag(""));
@@ -151,7 +151,7 @@ impl Uses {
 }
 
 /// Reports what was counted under the grants of one peer, in one entry.
-pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepError> {
+pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> StepResult<()> {
     let mut lines = Vec::new();
     for (key, count) in tx.scan::<Count>(&Key::uses_of(relationship.id), None, SELECTORS_MAX)? {
         let grant_id = GrantId::from_bytes(key.sixteen(16));
@@ -190,7 +190,7 @@ pub fn report(tx: &mut Tx<'_>, relationship: &Relationship) -> Result<(), StepEr
 
 /// Adds a line without a count for each field that a system has begun to keep. What does not fit goes into the next
 /// report.
-fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<Line>) -> Result<(), StoreFault> {
+fn add_kept(tx: &mut Tx<'_>, peer: &Relationship, lines: &mut Vec<Line>) -> StoreResult<()> {
     for mut grant in Grant::open_with(tx, peer.id)? {
         let (places, at) = (grant.live_selectors(), tx.wall());
         if grant.kept == Kept::Untold && lines.len() + places.len() <= SELECTORS_MAX {
@@ -230,7 +230,7 @@ pub(crate) fn answered(
     selector: u16,
     sequence: u64,
     reason: Option<ReadReason>,
-) -> Result<(), StoreFault> {
+) -> StoreResult<()> {
     let note = UseNote { reason: reason.map(|reason| reason.0).unwrap_or_default(), kept: false };
     let at = tx.wall();
     let line = UseLine { grant: grant.id, selector, purpose: grant.purpose.clone(), count: 1, from: at, to: at };
@@ -279,9 +279,9 @@ fn unusual(months: &BTreeMap<i32, u64>, month: i32) -> Option<Unusual> {
 }
 
 /// Lists the use reports exchanged with a peer, for one grant or for all, oldest first.
-pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> Result<Vec<UsedView>, StoreFault> {
+pub fn list(tx: &Tx<'_>, relationship: &Relationship, of: Option<GrantId>) -> StoreResult<Vec<UsedView>> {
     let mut views = Vec::new();
-    let reports = tx.scan::<Report>(&Key::use_reports_of(relationship.id), None, usize::MAX)?;
+    let reports = tx.scan_all::<Report>(&Key::use_reports_of(relationship.id))?;
     // The peer dates its own reports, so each date is clamped to the lifetime of the relationship.
     let month = |view: &UsedView| month_of(view.at.max(relationship.since).min(tx.wall()).day());
     let unmarked_bytes = Key::use_report(relationship.id, relationship.my_log, 0, 0).as_bytes().len();
@@ -328,11 +328,11 @@ impl EntryHandler for Used {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         // A line counts as little as it takes to name it, so that years of hourly reports fit.
         if Budget::UseReports.charge(tx, peer, 8 * said.body().lines.len() as u64)?.is_none() {
             return Ok(());
@@ -369,7 +369,7 @@ impl EntryHandler for Used {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         let places = |is_counted: bool| {
             let lines = self.lines.iter().filter(|line| (line.count > 0) == is_counted);
             Vec::from_iter(lines.map(|line| (line.grant, line.selector)))

@@ -381,7 +381,7 @@ commands! {
         only: Option<Vec<FieldPath>>,
         /// Defaults to the wish's terms.
         terms: Option<String>,
-        /// The markets that other companies of hers run. One is used only where she or the seller has no other.
+        /// The markets that the user's other companies run. One is used only where either side has no other.
         shunned: Vec<MarketUrl>,
     } -> bool;
     /// Acts on a post from one of a seller's boxes for choices. Repeating it is harmless.
@@ -407,7 +407,8 @@ pub enum Picked {
 /// What has become of a stranger's choice at its seller.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ChoiceIs {
-    /// The pairing is under way or has to wait. Pass the post again after a while, since she may not answer at once.
+    /// The pairing is under way or has to wait. Pass the post again after a while, since the customer may not answer at
+    /// once.
     Waiting,
     Connected,
     /// It does not open, its offer cannot be chosen, or its invitation is used, expired or names an address.

@@ -15,7 +15,7 @@ use crate::{
         time::Timestamp,
     },
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -74,8 +74,7 @@ impl Coded for Job {}
 impl Job {
     /// Stores the job, so that later steps run it.
     pub fn start(self, tx: &mut Tx<'_>) {
-        let mut id = [0; 16];
-        tx.rng.fill_bytes(&mut id);
+        let id = tx.random_bytes();
         tx.put(&Key::job(id), &self);
         tx.note_job();
     }
@@ -86,7 +85,7 @@ impl Job {
         relationship: RelationshipId,
         grant: GrantId,
         mut selectors: Vec<u16>,
-    ) -> Result<(), StoreFault> {
+    ) -> StoreResult<()> {
         let key = Key::job(*relationship.scope(grant).as_bytes());
         if let Some(Self::Purge { selectors: earlier, .. }) = tx.get(&key)? {
             selectors.extend(earlier);
@@ -100,11 +99,11 @@ impl Job {
 
     /// Schedules a key rotation, which makes the rows just deleted from this bucket unreadable. A large company
     /// leaves it to its [`Round`].
-    pub(crate) fn reseal(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {
+    pub(crate) fn reseal(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
         if Round::takes(tx, [bucket])? { Ok(()) } else { Self::reseal_now(tx, bucket) }
     }
 
-    fn reseal_now(tx: &mut Tx<'_>, bucket: u8) -> Result<(), StoreFault> {
+    fn reseal_now(tx: &mut Tx<'_>, bucket: u8) -> StoreResult<()> {
         let mut id = [0; 16];
         id[0] = bucket;
         let key = Key::job(id);
@@ -121,7 +120,7 @@ impl Job {
     }
 
     /// The next job in round-robin order, since a peer can keep some jobs from ever finishing.
-    pub fn next(tx: &Tx<'_>, after: Option<&Key>) -> Result<Option<(Key, Self)>, StoreFault> {
+    pub fn next(tx: &Tx<'_>, after: Option<&Key>) -> StoreResult<Option<(Key, Self)>> {
         let all = Key::table(Table::Jobs);
         let mut next = tx.scan::<Self>(&all, after, 1)?;
         if next.is_empty() && after.is_some() {
@@ -149,7 +148,7 @@ impl Coded for Round {}
 
 impl Round {
     /// The round of this home. A small one has no row.
-    pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+    pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta("round"))?.unwrap_or_default())
     }
 
@@ -159,7 +158,7 @@ impl Round {
     }
 
     /// Says whether further buckets wait for the round. Those that wait already keep their turn.
-    pub(crate) fn set_paced(tx: &mut Tx<'_>, is_paced: bool) -> Result<(), StoreFault> {
+    pub(crate) fn set_paced(tx: &mut Tx<'_>, is_paced: bool) -> StoreResult<()> {
         let round = Self::of(tx)?;
         if round.is_paced != is_paced {
             Self { is_paced, ..round }.save(tx);
@@ -168,7 +167,7 @@ impl Round {
     }
 
     /// Lets these buckets wait for their turn, if this home is paced. Returns whether it is.
-    pub(crate) fn takes(tx: &mut Tx<'_>, buckets: impl IntoIterator<Item = u8>) -> Result<bool, StoreFault> {
+    pub(crate) fn takes(tx: &mut Tx<'_>, buckets: impl IntoIterator<Item = u8>) -> StoreResult<bool> {
         let mut round = Self::of(tx)?;
         let before = round.waiting.len();
         round.waiting.extend(buckets);
@@ -186,7 +185,7 @@ impl Round {
     }
 
     /// Passes the next bucket, and starts its resealing if it waits.
-    pub(crate) fn advance(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(crate) fn advance(tx: &mut Tx<'_>) -> StoreResult<()> {
         let mut round = Self::of(tx)?;
         let bucket = round.passed.0.wrapping_add(1);
         round.passed = (bucket, tx.wall());

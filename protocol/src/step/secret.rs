@@ -1,5 +1,7 @@
 //! A secret key inside a sealed row, which is wiped on drop and never printed.
 
+use std::fmt;
+
 use allod_crypto::SecretKey;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroize;
@@ -46,8 +48,8 @@ impl Drop for StoredKey {
     }
 }
 
-impl std::fmt::Debug for StoredKey {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl fmt::Debug for StoredKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("StoredKey(..)")
     }
 }

@@ -13,14 +13,14 @@ use crate::{
         id::ShortId,
     },
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{Misbehaviour, StepError, StepResult, Tx},
     },
 };
 
-type Read = fn(&Tx<'_>, &str) -> Result<Option<Vec<u8>>, StoreFault>;
-type Adopt = fn(&mut Tx<'_>, &str, Option<&[u8]>) -> Result<(), StepError>;
+type Read = fn(&Tx<'_>, &str) -> StoreResult<Option<Vec<u8>>>;
+type Adopt = fn(&mut Tx<'_>, &str, Option<&[u8]>) -> StepResult<()>;
 
 /// One sort of shared item. Its word and its rank are stored, so they never change.
 pub(crate) struct Sort {
@@ -28,7 +28,7 @@ pub(crate) struct Sort {
     /// Lower ranks are published and adopted first, so an item may depend on them.
     pub rank: u8,
     /// The ids of those that exist here.
-    pub ids: fn(&Tx<'_>) -> Result<Vec<String>, StoreFault>,
+    pub ids: fn(&Tx<'_>) -> StoreResult<Vec<String>>,
     /// An item's bytes, which are never empty, or `None` if it does not exist.
     pub read: Read,
     /// Makes an item equal to these bytes, with all that the command for it would do. An item that it refuses stays as
@@ -48,7 +48,7 @@ impl Sort {
 }
 
 /// Reads an item's bytes. What an older program left out reads as zero, and what a newer one appended is ignored.
-pub(crate) fn decode<T: Coded>(bytes: &[u8]) -> Result<T, StepError> {
+pub(crate) fn decode<T: Coded>(bytes: &[u8]) -> StepResult<T> {
     let known = || codec::take_stored(&mut bytes.strip_prefix(&T::VERSION.to_le_bytes())?);
     codec::decode_row(bytes).ok().or_else(known).ok_or(UNREADABLE)
 }
@@ -77,12 +77,12 @@ impl Membership {
 }
 
 /// This home's shard, if it has run as one.
-pub(crate) fn shard(tx: &Tx<'_>) -> Result<Option<u8>, StoreFault> {
+pub(crate) fn shard(tx: &Tx<'_>) -> StoreResult<Option<u8>> {
     Ok(tx.get::<Membership>(&Membership::key())?.map(|row| row.shard))
 }
 
 /// An id with this home's shard as its last byte, by which any of the company's gateways finds its home.
-pub(crate) fn of_this_shard<Id: ShortId>(tx: &Tx<'_>, id: Id) -> Result<Id, StoreFault> {
+pub(crate) fn of_this_shard<Id: ShortId>(tx: &Tx<'_>, id: Id) -> StoreResult<Id> {
     let mut bytes: [u8; 16] = id.into();
     bytes[15] = shard(tx)?.unwrap_or(bytes[15]);
     Ok(bytes.into())

@@ -10,7 +10,7 @@ use crate::{
         codec::Coded,
         id::{RelationshipId, SHOWN_LETTERS},
     },
-    step::{store::StoreFault, table::Key, tx::Tx},
+    step::{store::StoreResult, table::Key, tx::Tx},
 };
 
 /// The first letter of an id carries three bits, each other one five.
@@ -27,12 +27,7 @@ pub struct ShownRow {
 impl Coded for ShownRow {}
 
 /// Enters an id that a peer chose into an index. Returns the id under which it is shown.
-pub(crate) fn enter(
-    tx: &mut Tx<'_>,
-    index: Key,
-    relationship: RelationshipId,
-    id: [u8; 16],
-) -> Result<[u8; 16], StoreFault> {
+pub(crate) fn enter(tx: &mut Tx<'_>, index: Key, relationship: RelationshipId, id: [u8; 16]) -> StoreResult<[u8; 16]> {
     let short = |id| u128::from_be_bytes(id) >> (128 - SHOWN_BITS);
     let near = tx.scan_raw(&index.clone().and(&id[..SHOWN_BITS / 8]), None, usize::MAX)?;
     let mut shown = id;

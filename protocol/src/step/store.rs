@@ -11,6 +11,9 @@ pub const KEY_MAX_BYTES: usize = 128;
 /// One key and its value.
 pub type Row = (Vec<u8>, Vec<u8>);
 
+/// The result of work that fails only if the store does.
+pub type StoreResult<T> = Result<T, StoreFault>;
+
 /// A storage failure, after which the process reports it and stops.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum StoreFault {
@@ -34,10 +37,10 @@ impl StoreFault {
 /// Read access to the last commit.
 pub trait View {
     /// The value under `key`.
-    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault>;
+    fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>>;
 
     /// Up to `limit` rows whose key begins with `prefix`, in key order, strictly after `after` if it is given.
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault>;
+    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>>;
 
     /// Whether a read can cost a round trip, so that [`View::prefetch`] is worth preparing.
     fn is_remote(&self) -> bool {
@@ -45,7 +48,7 @@ pub trait View {
     }
 
     /// Says that the first few rows under each prefix are about to be read. It changes no answer.
-    fn prefetch(&self, _prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
+    fn prefetch(&self, _prefixes: &[Vec<u8>]) -> StoreResult<()> {
         Ok(())
     }
 }
@@ -65,20 +68,20 @@ pub trait Store: View + Send {
     ///
     /// # Errors
     /// [`StoreFault`]: nothing of the batch may be taken as written, and the store is not used again.
-    fn commit(&mut self, batch: &Batch) -> Result<(), StoreFault>;
+    fn commit(&mut self, batch: &Batch) -> StoreResult<()>;
 
     /// Reads all rows and checks their consistency.
     ///
     /// # Errors
     /// [`StoreFault::Damaged`] with what was found.
-    fn check(&self) -> Result<(), StoreFault>;
+    fn check(&self) -> StoreResult<()>;
 
     /// Continues the check after an unclean shutdown for a few milliseconds, so that reads and commits can run in
     /// between.
     ///
     /// # Errors
     /// As [`Store::check`], at the end of the check or as soon as it finds damage.
-    fn count_on(&mut self) -> Result<Counted, StoreFault> {
+    fn count_on(&mut self) -> StoreResult<Counted> {
         Ok(Counted::All)
     }
 
@@ -169,14 +172,14 @@ impl<'a> Overlay<'a> {
 }
 
 impl View for Overlay<'_> {
-    fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
+    fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>> {
         match self.above.written(key) {
             Some(written) => Ok(written.map(<[u8]>::to_vec)),
             None => self.below.get(key),
         }
     }
 
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
         let start = after.map_or_else(|| prefix.to_vec(), |key| [key, &[0]].concat());
         let above: Vec<_> = self.above.writes.range(start..).take_while(|(key, _)| key.starts_with(prefix)).collect();
         if above.is_empty() {
@@ -204,7 +207,7 @@ impl View for Overlay<'_> {
         self.below.is_remote()
     }
 
-    fn prefetch(&self, prefixes: &[Vec<u8>]) -> Result<(), StoreFault> {
+    fn prefetch(&self, prefixes: &[Vec<u8>]) -> StoreResult<()> {
         self.below.prefetch(prefixes)
     }
 }
@@ -216,11 +219,11 @@ mod tests {
     struct Below(BTreeMap<Vec<u8>, Vec<u8>>);
 
     impl View for Below {
-        fn get(&self, key: &[u8]) -> Result<Option<Vec<u8>>, StoreFault> {
+        fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>> {
             Ok(self.0.get(key).cloned())
         }
 
-        fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> Result<Vec<Row>, StoreFault> {
+        fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
             Ok(self
                 .0
                 .iter()

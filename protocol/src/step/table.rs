@@ -215,9 +215,9 @@ tables! {
     PairingBoxes = b';', Tight;
     /// A person's wishes.
     Wishes = b'(', Padded;
-    /// The offers that she typed in for each, and its quotes from markets.
+    /// The offers that the user typed in for each, and its quotes from markets.
     WishOffers = b'*', Padded;
-    /// The standing offers of the companies that she follows.
+    /// The standing offers of the companies that the user follows.
     FollowedOffers = b'.', Padded;
     /// A company's own offers and quotes.
     Offers = b',', Tight;

@@ -8,7 +8,7 @@ use std::fmt::Debug;
 
 use crate::step::{
     answer::{AnyOutput, Output},
-    tx::{StepError, Tx},
+    tx::{StepResult, Tx},
 };
 
 /// A command that runs in one transaction. A refused task writes nothing.
@@ -20,12 +20,12 @@ pub trait Task: Debug + Send + Sync + 'static {
     /// Whether its answer waits for the peers that it wrote to.
     const AWAITS_DELIVERY: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError>;
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output>;
 }
 
 /// A type-erased [`Task`].
 pub trait AnyTask: Debug + Send + Sync {
-    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, StepError>;
+    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> StepResult<AnyOutput>;
 
     /// See [`Task::MAY_USE_RESERVE`].
     fn may_use_reserve(&self) -> bool;
@@ -35,7 +35,7 @@ pub trait AnyTask: Debug + Send + Sync {
 }
 
 impl<T: Task> AnyTask for T {
-    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> Result<AnyOutput, StepError> {
+    fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> StepResult<AnyOutput> {
         Ok(Box::new(self.run(tx)?))
     }
 

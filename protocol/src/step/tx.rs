@@ -4,6 +4,7 @@
 //! another's place. A refused step is dropped whole and writes nothing.
 
 pub(crate) mod packs;
+mod scans;
 
 use std::{
     cell::{Cell, OnceCell, RefCell},
@@ -32,11 +33,14 @@ use crate::{
         answer::{AnyOutput, FieldView, Gone, Ticket, WatchEvent, Written},
         effect::Effect,
         pack::Plain,
-        store::{Batch, Overlay, StoreFault, View},
+        store::{Batch, Overlay, StoreFault, StoreResult, View},
         table::{Key, Sealing, Table},
     },
     wire::body::Served,
 };
+
+/// The result of a step, or of a part of one.
+pub type StepResult<T> = Result<T, StepError>;
 
 /// Why a step failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -113,7 +117,7 @@ pub enum Note {
     /// A choice no longer wants this invitation.
     Uninvited(InvitationId),
     /// The peer answered a live read. The value has no path yet, and a forged one counts only if a read waits for it.
-    Served { peer: RelationshipId, body: Served, value: Option<Box<Result<FieldView, StepError>>> },
+    Served { peer: RelationshipId, body: Served, value: Option<Box<StepResult<FieldView>>> },
 }
 
 /// A change that a step makes to our own records. The keys of its writes are blinded, so they cannot tell it.
@@ -225,7 +229,7 @@ impl<'a> Tx<'a> {
     }
 
     /// Runs a part of the step. If the part fails, its writes and effects are undone and the step can continue.
-    pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> Result<T, StepError>) -> Result<T, StepError> {
+    pub(crate) fn attempt<T>(&mut self, part: impl FnOnce(&mut Self) -> StepResult<T>) -> StepResult<T> {
         let (batch, effects, notes) = (self.batch.clone(), self.effects.len(), self.notes.len());
         let packs = self.packs.clone();
         part(self).inspect_err(|_| {
@@ -290,6 +294,13 @@ impl<'a> Tx<'a> {
         self.now.wall
     }
 
+    /// Draws from the step's random source.
+    pub(crate) fn random_bytes<const N: usize>(&mut self) -> [u8; N] {
+        let mut bytes = [0; N];
+        self.rng.fill_bytes(&mut bytes);
+        bytes
+    }
+
     /// Queues an effect for after the commit.
     pub fn effect(&mut self, effect: Effect) {
         self.effects.push(effect);
@@ -324,12 +335,12 @@ impl<'a> Tx<'a> {
     ///
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
-    pub fn get<T: Coded>(&self, key: &Key) -> Result<Option<T>, StoreFault> {
+    pub fn get<T: Coded>(&self, key: &Key) -> StoreResult<Option<T>> {
         let plain = self.opened(key)?.inspect(|plain| self.weigh(plain.len()));
         plain.map(|plain| decode(key.as_bytes(), &plain)).transpose()
     }
 
-    fn opened(&self, key: &Key) -> Result<Option<Plain>, StoreFault> {
+    fn opened(&self, key: &Key) -> StoreResult<Option<Plain>> {
         match self.batch.written(key.as_bytes()) {
             None => self.opened_before(key),
             Some(None) => Ok(None),
@@ -341,11 +352,11 @@ impl<'a> Tx<'a> {
     ///
     /// # Errors
     /// [`StoreFault`], also if the row does not open.
-    pub fn before<T: Coded>(&self, key: &Key) -> Result<Option<T>, StoreFault> {
+    pub fn before<T: Coded>(&self, key: &Key) -> StoreResult<Option<T>> {
         self.opened_before(key)?.map(|plain| decode(key.as_bytes(), &plain)).transpose()
     }
 
-    fn opened_before(&self, key: &Key) -> Result<Option<Plain>, StoreFault> {
+    fn opened_before(&self, key: &Key) -> StoreResult<Option<Plain>> {
         if let Some(plain) = self.stood.read(key) {
             return Ok(Some(plain));
         }
@@ -356,7 +367,7 @@ impl<'a> Tx<'a> {
     }
 
     /// Whether this step changed what a sealed row says. Resealing does not.
-    pub(crate) fn is_changed(&self, key: &Key) -> Result<bool, StoreFault> {
+    pub(crate) fn is_changed(&self, key: &Key) -> StoreResult<bool> {
         Ok(self.opened(key)? != self.opened_before(key)?)
     }
 
@@ -366,12 +377,12 @@ impl<'a> Tx<'a> {
     }
 
     /// Reads a row that is stored as it is: entries and cells, which are sealed already.
-    pub fn get_raw(&self, key: &Key) -> Result<Option<Vec<u8>>, StoreFault> {
+    pub fn get_raw(&self, key: &Key) -> StoreResult<Option<Vec<u8>>> {
         Overlay::new(self.view, &self.batch).get(key.as_bytes())
     }
 
     /// Whether there is a row.
-    pub fn has(&self, key: &Key) -> Result<bool, StoreFault> {
+    pub fn has(&self, key: &Key) -> StoreResult<bool> {
         Ok(self.get_raw(key)?.is_some())
     }
 
@@ -387,7 +398,7 @@ impl<'a> Tx<'a> {
         let bucket = self.vault.bucket(key.bucket());
         let (generation, padding) = (bucket.generation().to_le_bytes(), padding_of(key.as_bytes()));
         let key = key.as_bytes();
-        let stored = seal_behind(&generation, bucket.key(), Domain::Row, key, plain, padding, &mut *self.rng);
+        let stored = seal_behind(&generation, bucket.key(), Domain::Row, key, plain, padding, self.rng);
         self.batch.put(key.to_vec(), stored);
     }
 
@@ -403,24 +414,9 @@ impl<'a> Tx<'a> {
     }
 
     /// Removes all rows under a prefix.
-    pub(crate) fn delete_all(&mut self, prefix: &Key) -> Result<(), StoreFault> {
-        self.scan_raw(prefix, None, usize::MAX)?.iter().for_each(|(key, _)| self.delete(key));
+    pub(crate) fn delete_all(&mut self, prefix: &Key) -> StoreResult<()> {
+        self.keys(prefix)?.iter().for_each(|key| self.delete(key));
         Ok(())
-    }
-
-    /// Rows under a prefix, opened, in key order.
-    pub fn scan<T: Coded>(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> Result<Vec<(Key, T)>, StoreFault> {
-        self.scan_raw(prefix, after, limit)?
-            .into_iter()
-            .map(|(key, stored)| unseal(self.vault, key.as_bytes(), &stored).map(|row| (key, row)))
-            .collect()
-    }
-
-    /// Rows under a prefix as they are stored.
-    pub fn scan_raw(&self, prefix: &Key, after: Option<&Key>, limit: usize) -> Result<Vec<(Key, Vec<u8>)>, StoreFault> {
-        let rows = Overlay::new(self.view, &self.batch).scan(prefix.as_bytes(), after.map(Key::as_bytes), limit)?;
-        self.weigh(rows.iter().map(|(key, stored)| key.len() + stored.len()).sum());
-        Ok(rows.into_iter().map(|(key, stored)| (Key::from_stored(key), stored)).collect())
     }
 
     /// Whether a read can cost a round trip.
@@ -434,7 +430,7 @@ impl<'a> Tx<'a> {
         &self,
         tables: impl IntoIterator<Item = impl Into<Key>>,
         ids: impl IntoIterator<Item = Id>,
-    ) -> Result<(), StoreFault> {
+    ) -> StoreResult<()> {
         if !self.is_remote() {
             return Ok(());
         }
@@ -445,12 +441,12 @@ impl<'a> Tx<'a> {
         self.view.prefetch(&prefixes)
     }
 
-    fn open(&self, key: &Key, stored: &[u8]) -> Result<Plain, StoreFault> {
+    fn open(&self, key: &Key, stored: &[u8]) -> StoreResult<Plain> {
         open_row(self.vault, key.as_bytes(), stored).map(|(_, plain)| Rc::new(plain))
     }
 
     /// Reseals a row of any type under its bucket's newest key. Returns `false` if it already uses that key.
-    pub(crate) fn reseal(&mut self, key: &Key, stored: &[u8]) -> Result<bool, StoreFault> {
+    pub(crate) fn reseal(&mut self, key: &Key, stored: &[u8]) -> StoreResult<bool> {
         let bucket = self.vault.bucket(key.bucket());
         let (generation, plain) = open_row(self.vault, key.as_bytes(), stored)?;
         if generation == bucket.generation() {
@@ -461,7 +457,7 @@ impl<'a> Tx<'a> {
     }
 
     /// Moves a row to another key of its table, whatever it holds.
-    pub(crate) fn rename(&mut self, from: &Key, to: &Key, stored: Vec<u8>) -> Result<(), StoreFault> {
+    pub(crate) fn rename(&mut self, from: &Key, to: &Key, stored: Vec<u8>) -> StoreResult<()> {
         if Table::of(from.as_bytes()).map(Table::sealing) == Some(Sealing::Raw) {
             self.put_raw(to, stored);
         } else {
@@ -573,7 +569,7 @@ fn padding_of(key: &[u8]) -> Padding {
 }
 
 /// Opens a stored row without decoding it: the generation of its key, and its plaintext.
-pub fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> Result<(u32, Zeroizing<Vec<u8>>), StoreFault> {
+pub fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> StoreResult<(u32, Zeroizing<Vec<u8>>)> {
     let damaged = || StoreFault::Damaged { detail: format!("a row of table {} does not open", Table::letter(key)) };
     let (generation, sealed) = stored.split_first_chunk::<4>().ok_or_else(damaged)?;
     let generation = u32::from_le_bytes(*generation);
@@ -587,12 +583,12 @@ pub fn open_row(vault: &Vault, key: &[u8], stored: &[u8]) -> Result<(u32, Zeroiz
 ///
 /// # Errors
 /// [`StoreFault::Damaged`] if it does not open or is not of this type.
-pub fn unseal<T: Coded>(vault: &Vault, key: &[u8], stored: &[u8]) -> Result<T, StoreFault> {
+pub fn unseal<T: Coded>(vault: &Vault, key: &[u8], stored: &[u8]) -> StoreResult<T> {
     let (_, plain) = open_row(vault, key, stored)?;
     decode(key, &plain)
 }
 
-fn decode<T: Coded>(key: &[u8], plain: &[u8]) -> Result<T, StoreFault> {
+fn decode<T: Coded>(key: &[u8], plain: &[u8]) -> StoreResult<T> {
     crate::model::codec::decode_row(plain).map_err(|_| unreadable(key))
 }
 

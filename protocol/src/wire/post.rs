@@ -334,7 +334,7 @@ impl Quote {
     }
 }
 
-/// A person's choice of an offer, with the invitation by which its seller connects with her.
+/// A person's choice of an offer, with the invitation by which its seller connects with them.
 #[derive(Serialize, Deserialize)]
 pub struct Choice {
     pub offer: Hash,

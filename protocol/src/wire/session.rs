@@ -1,5 +1,7 @@
 //! Messages of `/allod/session/1`, a handshake followed by sealed messages (`docs/PROTOCOL.md` §8).
 
+use std::fmt;
+
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroize;
 
@@ -100,8 +102,8 @@ impl Drop for Offer {
     }
 }
 
-impl std::fmt::Debug for Offer {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl fmt::Debug for Offer {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "Offer({})", self.log)
     }
 }

@@ -1,4 +1,4 @@
-//! The commands by which a person chooses an offer, and by which its seller connects with her.
+//! The commands by which a person chooses an offer, and by which its seller connects with them.
 
 use crate::{
     engine::{Live, boxes},
@@ -10,11 +10,11 @@ use crate::{
         id::{GrantId, InvitationId},
         market::MarketUrl,
     },
-    peer::{log, pairing::invitation::Awaited, relationship::Relationship},
+    peer::{pairing::invitation::Awaited, relationship::Relationship},
     sharing::grant::Terms,
     step::{
         command::{ChoiceIs, ChooseOffer, Command, Ticket},
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -24,28 +24,28 @@ impl Means for Live {
         tx: &mut Tx<'_>,
         awaited: Awaited,
         at: &[MarketUrl],
-    ) -> Result<(InvitationId, Vec<u8>), StepError> {
+    ) -> StepResult<(InvitationId, Vec<u8>)> {
         self.pairings.invite_seller(tx, awaited, at)
     }
 
-    fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> Result<GrantId, StepError> {
+    fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> StepResult<GrantId> {
         Ok(self.lend(tx, peer, terms)?.0.shown)
     }
 }
 
 impl Live {
-    pub(super) fn choose(&mut self, tx: &mut Tx<'_>, ticket: Ticket, choice: ChooseOffer) -> Result<(), StepError> {
+    pub(super) fn choose(&mut self, tx: &mut Tx<'_>, ticket: Ticket, choice: ChooseOffer) -> StepResult<()> {
         let (seller, is_lent) = wishes::choose(tx, self, choice)?;
         let mut telling = Vec::new();
         if let Some(id) = seller {
             let peer = Relationship::load(tx, id)?;
-            telling.push(self.telling(&peer, log::own(tx, &peer)?.next - 1));
+            telling.push(self.telling_newest(tx, &peer)?);
         }
         self.waits.tell(tx, ticket, ChooseOffer::output(is_lent), telling);
         Ok(())
     }
 
-    pub(super) fn take_choice(&mut self, tx: &mut Tx<'_>, post: &[u8]) -> Result<ChoiceIs, StepError> {
+    pub(super) fn take_choice(&mut self, tx: &mut Tx<'_>, post: &[u8]) -> StepResult<ChoiceIs> {
         let Some(invitation) = offers::open_choice(tx, post)? else { return Ok(ChoiceIs::Refused) };
         let (id, scanned) = match self.pairings.accept_choice(tx, &invitation)? {
             Ok(begun) => begun,
@@ -57,8 +57,8 @@ impl Live {
         Ok(ChoiceIs::Waiting)
     }
 
-    /// Opens a session with a person who chose us, in which she confirms. No person of ours will.
-    pub(in crate::engine) fn greet_chooser(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<(), StepError> {
+    /// Opens a session with a person who chose us, in which they confirm. No person of ours will.
+    pub(in crate::engine) fn greet_chooser(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<()> {
         if let Some((peer, link)) = self.pairings.chooser(id) {
             self.hello(tx, &Relationship::load(tx, peer)?, link)?;
         }
@@ -66,7 +66,7 @@ impl Live {
     }
 
     /// Cancels the invitation of a choice, and a pairing that it began and that is not finished.
-    pub(in crate::engine) fn uninvite(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<(), StepError> {
+    pub(in crate::engine) fn uninvite(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<()> {
         match self.pairings.differs(tx, id) {
             Ok(Some((link, request))) if self.links.contains(&link) => self.decline_pairing(tx, link, &request),
             Ok(_) | Err(StepError::Refused(_)) => {}

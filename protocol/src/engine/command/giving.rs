@@ -12,7 +12,7 @@ use crate::{
         purpose::Purpose,
         refusal::Refusal,
     },
-    peer::{about, case::Case, log, petname::EVERYBODY, relationship::Relationship},
+    peer::{about, case::Case, petname::EVERYBODY, relationship::Relationship},
     record,
     sharing::{
         delivery::Followers,
@@ -21,7 +21,7 @@ use crate::{
     },
     step::{
         command::{Direction, Mode, SetItem, WatchEvent, Whose, Written},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -33,7 +33,7 @@ impl Live {
         peer: &str,
         items: &[SetItem],
         purpose: Purpose,
-    ) -> Result<Vec<Telling>, StepError> {
+    ) -> StepResult<Vec<Telling>> {
         if !about::is_companys(tx)? {
             return Err(Refusal::OnlyCompaniesGive {}.into());
         }
@@ -86,7 +86,7 @@ impl Live {
             gift.save(tx);
             self.deliver_new(tx, &peer, gift)?;
             if telling.iter().all(|earlier| earlier.sequence.is_some()) {
-                telling = vec![self.telling(&peer, log::own(tx, &peer)?.next - 1)];
+                telling = vec![self.telling_newest(tx, &peer)?];
             }
         }
         Ok(telling)
@@ -100,7 +100,7 @@ fn write(
     items: &[SetItem],
     peer: &Relationship,
     is_by_column: bool,
-) -> Result<Vec<Written>, StepError> {
+) -> StepResult<Vec<Written>> {
     let mut written = record::set(tx, items)?;
     about::note(tx, record, Whose::Peer(peer.id))?;
     if is_by_column {
@@ -111,7 +111,7 @@ fn write(
 }
 
 /// Refuses a record that exists and is not about the same one.
-fn refuse_taken(tx: &Tx<'_>, record: &RecordPath, wanted: Whose) -> Result<(), StepError> {
+fn refuse_taken(tx: &Tx<'_>, record: &RecordPath, wanted: Whose) -> StepResult<()> {
     if record::row_of(tx, record)?.is_some() && about::whose(tx, record)? != wanted {
         return Err(Refusal::GiftTaken { record: record.to_string() }.into());
     }
@@ -126,7 +126,7 @@ fn still_to_give(
     ours: &[Grant],
     record: &RecordPath,
     items: &[SetItem],
-) -> Result<(Vec<Selector>, bool), StepError> {
+) -> StepResult<(Vec<Selector>, bool)> {
     let of_kind = |grant: &&Grant| grant.selectors.iter().any(|lent| *lent.selector.kind() == record.kind);
     let gifts = ours.iter().filter(|grant| grant.mode == Mode::Give).filter(of_kind);
     let running = Vec::from_iter(gifts.clone().filter(|gift| gift.is_active(tx.wall())));

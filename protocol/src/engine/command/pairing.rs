@@ -22,12 +22,12 @@ use crate::{
             self, AnyOutput, Asking, CodeAt, CodeView, Command, InviteCustomer, PairingStage, PeerState, Ticket,
             WordsAre,
         },
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
 impl Live {
-    pub(super) fn invite(&mut self, tx: &mut Tx<'_>, invite: InviteCustomer) -> Result<AnyOutput, StepError> {
+    pub(super) fn invite(&mut self, tx: &mut Tx<'_>, invite: InviteCustomer) -> StepResult<AnyOutput> {
         let InviteCustomer { lifetime, account, customer, ask } = invite;
         if lifetime.is_zero() || lifetime > INVITATION_LIFETIME_MAX {
             return Err(Refusal::BadExpiry { most_s: INVITATION_LIFETIME_MAX.as_secs() }.into());
@@ -37,22 +37,17 @@ impl Live {
         Ok(InviteCustomer::output(self.pairings.invite(tx, &self.reachable(), lifetime, invitee)?))
     }
 
-    pub(super) fn add_code(
-        &self,
-        tx: &mut Tx<'_>,
-        ask: Option<Box<Asking>>,
-        at: CodeAt,
-    ) -> Result<CodeView, StepError> {
+    pub(super) fn add_code(&self, tx: &mut Tx<'_>, ask: Option<Box<Asking>>, at: CodeAt) -> StepResult<CodeView> {
         let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall())).transpose()?.map(Box::new);
         let row = CodeRow::add(tx, &self.reachable(), at, ask)?;
         self.code_view(tx, row)
     }
 
-    pub(super) fn codes(&self, tx: &Tx<'_>) -> Result<Vec<CodeView>, StepError> {
+    pub(super) fn codes(&self, tx: &Tx<'_>) -> StepResult<Vec<CodeView>> {
         CodeRow::in_use(tx)?.into_iter().map(|row| self.code_view(tx, row)).collect()
     }
 
-    fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> Result<CodeView, StepError> {
+    fn code_view(&self, tx: &Tx<'_>, row: CodeRow) -> StepResult<CodeView> {
         let code = row.code()?;
         let ours: Vec<_> = self.listening.iter().filter_map(|address| dial_address(address)).collect();
         let (mut markets, still) = (Scanned::Code(code.clone()).markets(), markets::ours(tx)?);
@@ -75,7 +70,7 @@ impl Live {
         ticket: Ticket,
         text: &str,
         petname: Option<String>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         if let Some(name) = petname.as_ref().filter(|name| !crate::peer::petname::is_petname(name)) {
             return Err(Refusal::BadPetname { name: name.clone() }.into());
         }
@@ -109,7 +104,7 @@ impl Live {
         ticket: Ticket,
         id: InvitationId,
         words: WordsAre,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         match words {
             WordsAre::TheSame => {
                 if let Some((relationship, link)) = self.pairings.confirmed(tx, id)? {

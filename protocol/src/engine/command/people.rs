@@ -12,7 +12,7 @@ use crate::{
         purpose::Purpose,
         refusal::Refusal,
     },
-    peer::{about, case::Case, chosen::Chosen, log, relationship::Relationship},
+    peer::{about, case::Case, chosen::Chosen, relationship::Relationship},
     sharing::{
         downloads,
         grant::Kept,
@@ -24,7 +24,7 @@ use crate::{
     },
     step::{
         command::{PeerState, PersonView, Usage},
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -40,10 +40,8 @@ impl Live {
         people: &[RelationshipId],
         purposes: Option<&[Purpose]>,
         usage: &Usage,
-    ) -> Result<Vec<PersonView>, StepError> {
-        if !about::is_companys(tx)? {
-            return Err(Refusal::OnlyCompanies {}.into());
-        }
+    ) -> StepResult<Vec<PersonView>> {
+        about::require_company(tx)?;
         if let Usage::Counted { reason } = usage {
             Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         }
@@ -72,7 +70,7 @@ impl Live {
         paths: &[FieldPath],
         purpose: &Purpose,
         reason: &str,
-    ) -> Result<Telling, StepError> {
+    ) -> StepResult<Telling> {
         Refusal::check_length("reason", reason, SHORT_TEXT_MAX_BYTES)?;
         if !(1..=SELECTORS_MAX).contains(&paths.len()) {
             return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 }.into());
@@ -96,7 +94,7 @@ impl Live {
         if goes_now {
             usage::report(tx, &peer)?;
         }
-        let mut telling = self.telling(&peer, log::own(tx, &peer)?.next - 1);
+        let mut telling = self.telling_newest(tx, &peer)?;
         telling.sequence.take_if(|_| !goes_now);
         Ok(Telling { posting: Posting::No, ..telling })
     }
@@ -108,7 +106,7 @@ impl Live {
         purposes: Option<&[Purpose]>,
         usage: &Usage,
         budget: &mut Budget,
-    ) -> Result<PersonView, StepError> {
+    ) -> StepResult<PersonView> {
         let (customer, since) = (Chosen::of(tx, id)?.number(), tx.wall());
         let (name, state, loans) = (String::new(), PeerState::Closed, Vec::new());
         let mut view = PersonView { id, name, customer, state, since, loans, is_cut: false };

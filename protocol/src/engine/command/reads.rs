@@ -18,7 +18,7 @@ use crate::{
     },
     step::{
         command::{self, Command, Concern, FieldView, Page, PeerState, Ticket, Why},
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
     wire::{
         body::Read,
@@ -35,7 +35,7 @@ impl Live {
         paths: Vec<Path>,
         peer: String,
         why: Why,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         Refusal::check_length("reason", &why.reason, SHORT_TEXT_MAX_BYTES)?;
         if let Some(views) = self.get_cached(tx, &paths, &peer, &why)? {
             tx.reply(ticket, Ok(command::Get::output(views)));
@@ -85,13 +85,7 @@ impl Live {
     }
 
     /// Reads fields through the cache. `None` if any of them needs the slow path.
-    fn get_cached(
-        &mut self,
-        tx: &Tx<'_>,
-        paths: &[Path],
-        peer: &str,
-        why: &Why,
-    ) -> Result<Option<Vec<FieldView>>, StepError> {
+    fn get_cached(&mut self, tx: &Tx<'_>, paths: &[Path], peer: &str, why: &Why) -> StepResult<Option<Vec<FieldView>>> {
         let Some(known) = self.cache.peer(tx, peer)? else { return Ok(None) };
         if known.can_be_asked && self.first_word.is_awaited(known.id) {
             return Ok(None);
@@ -112,7 +106,7 @@ impl Live {
     }
 
     /// Answers the reads that waited for a peer, once it has synced or proved unreachable.
-    pub(in crate::engine) fn release_reads_of(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> Result<(), StepError> {
+    pub(in crate::engine) fn release_reads_of(&mut self, tx: &mut Tx<'_>, id: RelationshipId) -> StepResult<()> {
         for read in self.first_word.had(id) {
             match self.get_from(tx, read.ticket, &read.paths, &read.peer, &read.why) {
                 Err(StepError::Refused(refusal)) => tx.reply(read.ticket, Err(refusal)),
@@ -123,14 +117,7 @@ impl Live {
     }
 
     /// Reads what a peer lends: from our copy where there is one, live where the grant allows no copy.
-    fn get_from(
-        &mut self,
-        tx: &mut Tx<'_>,
-        ticket: Ticket,
-        paths: &[Path],
-        peer: &str,
-        why: &Why,
-    ) -> Result<(), StepError> {
+    fn get_from(&mut self, tx: &mut Tx<'_>, ticket: Ticket, paths: &[Path], peer: &str, why: &Why) -> StepResult<()> {
         let relationship = Relationship::named(tx, peer)?;
         let heard = self.sessions.time_at_least(relationship.id, tx.now.running);
         let mut wanted: Vec<FieldPath> = Vec::new();
@@ -203,8 +190,7 @@ impl Live {
             }
             grant.reads.served += 1;
             grant.save(tx);
-            let mut nonce = [0; 16];
-            tx.rng.fill_bytes(&mut nonce);
+            let nonce = tx.random_bytes();
             log::append_with(tx, &relationship, &Read { grant: grant.id, selector, record, nonce }, &extras, None)?;
             let read = LiveRead { get, index, relationship: relationship.id, grant: grant.id, selector, record, path };
             self.waits.start_read(nonce, read);

@@ -22,7 +22,7 @@ use crate::{
             Ticket, UndoneView, WatchEvent, Whose, Written, WrittenView,
         },
         job::{Job, Round},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -33,9 +33,9 @@ impl Live {
         ticket: Ticket,
         items: &[SetItem],
         about: Vec<(RecordPath, String)>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let about = about.into_iter().map(|(record, name)| Ok((record, about::read(tx, &name, about::Origin::Typed)?)));
-        let about = about.collect::<Result<Vec<_>, StepError>>()?;
+        let about = about.collect::<StepResult<Vec<_>>>()?;
         let written = record::set(tx, items)?;
         let telling = self.tell_changes(tx, &written, &about)?;
         let views = written.into_iter().map(|one| WrittenView { path: one.path, version: one.version }).collect();
@@ -43,7 +43,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> Result<ImportedView, StepError> {
+    pub(super) fn import(&mut self, tx: &mut Tx<'_>, mut page: ImportPage) -> StepResult<ImportedView> {
         let (items, mut settled) = (std::mem::take(&mut page.items), std::mem::take(&mut page.settled).into_iter());
         let mut import = import::Import::begin(tx, page)?;
         for item in items {
@@ -62,14 +62,14 @@ impl Live {
         import: &str,
         consent: Consent,
         after: Option<u32>,
-    ) -> Result<UndoneView, StepError> {
+    ) -> StepResult<UndoneView> {
         let import::Undone { view, written, gone } = import::undo(tx, import, consent, after)?;
         self.tell_changes(tx, &written, &[])?;
         self.withdraw(tx, gone)?;
         Ok(view)
     }
 
-    fn tell_gone(&mut self, tx: &mut Tx<'_>, gone: &[Removed]) -> Result<(), StepError> {
+    fn tell_gone(&mut self, tx: &mut Tx<'_>, gone: &[Removed]) -> StepResult<()> {
         let mut followers = delivery::Followers::of(tx)?;
         let mut marked = BTreeSet::new();
         for one in gone {
@@ -88,7 +88,7 @@ impl Live {
         tx: &mut Tx<'_>,
         written: &[Written],
         about: &[(RecordPath, Whose)],
-    ) -> Result<Vec<Telling>, StepError> {
+    ) -> StepResult<Vec<Telling>> {
         let mut marked = reassign::records(tx, about, written)?;
         self.wait_for_all(tx, &marked)?;
         let mut followers = delivery::Followers::of(tx)?;
@@ -110,7 +110,7 @@ impl Live {
         &mut self,
         tx: &mut Tx<'_>,
         marked: &BTreeSet<(RelationshipId, GrantId)>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         for peer in marked.iter().map(|(peer, _)| *peer).collect::<BTreeSet<_>>() {
             self.press_end(tx, &Relationship::load(tx, peer)?)?;
         }
@@ -121,7 +121,7 @@ impl Live {
         &mut self,
         tx: &mut Tx<'_>,
         marked: BTreeSet<(RelationshipId, GrantId)>,
-    ) -> Result<Vec<Telling>, StepError> {
+    ) -> StepResult<Vec<Telling>> {
         let mut telling: BTreeMap<RelationshipId, Telling> = BTreeMap::new();
         for (id, grant) in marked {
             let relationship = Relationship::load(tx, id)?;
@@ -161,7 +161,7 @@ impl Live {
         }
     }
 
-    pub(super) fn remove(&mut self, tx: &mut Tx<'_>, ticket: Ticket, path: &Path) -> Result<(), StepError> {
+    pub(super) fn remove(&mut self, tx: &mut Tx<'_>, ticket: Ticket, path: &Path) -> StepResult<()> {
         let (record, field) = match path {
             Path::Record(record) => (record, None),
             Path::Field(path) => (&path.record, Some(&path.field)),
@@ -175,7 +175,7 @@ impl Live {
     }
 
     /// Stops delivering removed fields, tells their holders, and makes the store's old bytes of them unreadable.
-    pub(super) fn withdraw(&mut self, tx: &mut Tx<'_>, removed: Vec<Gone>) -> Result<Vec<Telling>, StepError> {
+    pub(super) fn withdraw(&mut self, tx: &mut Tx<'_>, removed: Vec<Gone>) -> StepResult<Vec<Telling>> {
         if removed.is_empty() {
             return Ok(Vec::new());
         }

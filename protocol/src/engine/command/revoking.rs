@@ -15,13 +15,13 @@ use crate::{
     step::{
         command::{self, Command, Direction, PeerState, Purge, RevokedView, Ticket},
         job::Announce,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::body::Closed,
 };
 
 impl Live {
-    pub(super) fn give_back(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: &str) -> Result<(), StepError> {
+    pub(super) fn give_back(&mut self, tx: &mut Tx<'_>, ticket: Ticket, id: &str) -> StepResult<()> {
         let grant = give_back::held(tx, id)?;
         if grant.ended.is_some() {
             let state = if grant.given_back { "given_back" } else { grant.state(tx.wall()).as_str() };
@@ -40,7 +40,7 @@ impl Live {
         Ok(())
     }
 
-    pub(super) fn revoke_grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, mut grant: Grant) -> Result<(), StepError> {
+    pub(super) fn revoke_grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, mut grant: Grant) -> StepResult<()> {
         if let Some(revoked) = suspended::end(tx, &grant, |_| true)? {
             let relationship = Relationship::load(tx, grant.relationship)?;
             return self.revoked(tx, ticket, &relationship, vec![(grant, revoked)]);
@@ -61,7 +61,7 @@ impl Live {
         ticket: Ticket,
         peer: &str,
         selectors: &[Selector],
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         if selectors.len() > SELECTORS_MAX {
             return Err(Refusal::BadSelection { most: SELECTORS_MAX as u64 }.into());
         }
@@ -81,7 +81,7 @@ impl Live {
                 .live_selectors()
                 .into_iter()
                 .filter(|place| {
-                    let lent = &grant.selectors[usize::from(*place)].selector;
+                    let lent = grant.selector(*place);
                     missed.retain(|selector| *selector != lent);
                     selectors.is_empty() || selectors.contains(lent)
                 })
@@ -106,7 +106,7 @@ impl Live {
         ticket: Ticket,
         relationship: &Relationship,
         mut revoked: Vec<(Grant, crate::step::command::RevokedGrant)>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let selectors: Vec<Selector> = revoked.iter().flat_map(|(_, one)| one.selectors.clone()).collect();
         let still = still_lent(tx, relationship.id, &selectors)?;
         let their = log::theirs(tx, relationship)?;
@@ -148,7 +148,7 @@ impl Live {
     }
 
     /// Ends a relationship: revokes all that we lent, drops all that we hold, and tells the peer.
-    pub(super) fn forget(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str) -> Result<(), StepError> {
+    pub(super) fn forget(&mut self, tx: &mut Tx<'_>, ticket: Ticket, peer: &str) -> StepResult<()> {
         let mut relationship = Relationship::named(tx, peer)?;
         if relationship.state == PeerState::Pending {
             if let Some((link, request)) = self.pairings.forgotten(tx, relationship.id) {

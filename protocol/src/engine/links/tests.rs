@@ -105,7 +105,7 @@ fn a_company_whose_sessions_are_all_busy_still_hears_the_next_customer() {
     ours.greeted_by(customer);
     others.iter_mut().for_each(|other| ours.greeted_by(other));
     let first = customer.entries(1..=1);
-    customer.tells(&mut ours, first).expect("later hellos did not evict her");
+    customer.tells(&mut ours, first).expect("later hellos did not evict the customer");
     assert!(ours.lines.len() <= SESSIONS_MAX);
 }
 

@@ -1,4 +1,4 @@
-//! What a seller does when it is chosen: by a stranger's sealed choice, and then by her entry.
+//! What a seller does when it is chosen: by a stranger's sealed choice, and then by their entry.
 
 use allod_crypto::{XWingSecret, pairing::Invitation};
 
@@ -15,8 +15,8 @@ use crate::{
     },
     sharing::{clauses::sets, terms::promised},
     step::{
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::post::{Choice, Post},
 };
@@ -24,7 +24,7 @@ use crate::{
 /// The invitation in a post, if that is a choice of an offer of ours that can be chosen.
 ///
 /// An invitation with an address is refused, since anybody could make us dial into our own network with it.
-pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> Result<Option<Invitation>, StoreFault> {
+pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> StoreResult<Option<Invitation>> {
     let (Ok(Post::Choice(envelope)), Some((receiver, _))) = (Post::read(post), Shop::of(tx)?.secrets) else {
         return Ok(None);
     };
@@ -35,7 +35,7 @@ pub(crate) fn open_choice(tx: &Tx<'_>, post: &[u8]) -> Result<Option<Invitation>
     Ok(Invitation::from_bytes(&choice.invitation).ok().filter(|invitation| may && invitation.addresses().is_empty()))
 }
 
-fn chosen(tx: &Tx<'_>, body: &Chosen) -> Result<Option<OwnOffer>, StoreFault> {
+fn chosen(tx: &Tx<'_>, body: &Chosen) -> StoreResult<Option<OwnOffer>> {
     OwnOffer::find(tx, body.offer)?.map_or_else(|| OwnOffer::posted_as(tx, body.offer), |own| Ok(Some(own)))
 }
 
@@ -44,7 +44,7 @@ impl EntryHandler for Chosen {
     const LINES: Lines = &[("log-chosen", &[]), ("log-choice-ended", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let is_hers = |own: &OwnOffer| match own.audience {
             Audience::Peer { relationship, .. } => relationship == peer.id,
             Audience::Everybody | Audience::Stranger { .. } => true,
@@ -52,8 +52,9 @@ impl EntryHandler for Chosen {
         Ok(chosen(tx, self)?.filter(is_hers).map(drop))
     }
 
-    /// A choice that crossed the offer's end is noted too, since her loan may follow. But no terms are signed for it.
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    /// A choice that crossed the offer's end is noted too, since the customer's loan may follow. But no terms are
+    /// signed for it.
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let Some(own) = chosen(tx, said.body())? else { return Ok(()) };
         let key = own.choosers_key().and(peer.id.as_bytes());
         if !said.body().stands {
@@ -78,7 +79,7 @@ impl EntryHandler for Chosen {
         promised::promise(tx, peer, texts)
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(Self::LINES[usize::from(!self.stands)].0))
     }
 }

@@ -25,7 +25,7 @@ pub struct Wished {
     pub area: Area,
     /// In days since 1970.
     pub last_day: u16,
-    /// The terms under which she would lend. They bind nobody until both have signed them.
+    /// The terms under which the user would lend. They bind nobody until both have signed them.
     pub terms: Vec<Clause>,
 }
 
@@ -69,7 +69,7 @@ pub struct Withdrawn {
     pub offer: OfferId,
 }
 
-/// A person chose an offer, or her choice came to nothing.
+/// A person chose an offer, or their choice came to nothing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Chosen {
     /// Its id in an [`Offered`], or that of its post.

@@ -1,7 +1,7 @@
 //! A person who follows a company's standing offers, and the entries that bring and withdraw offers.
 //!
 //! The company notes which offers each follower has, and sends the difference. So the job that tells all followers can
-//! begin again at any time, and one who was left out catches up when she next connects.
+//! begin again at any time, and one who was left out catches up at the next connection.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -36,10 +36,10 @@ use crate::{
     step::{
         command::PeerState,
         job::Job,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::statement::Open,
 };
@@ -57,11 +57,11 @@ const DAY: Duration = Duration::from_secs(86_400);
 pub struct Following {
     pub(crate) relationship: RelationshipId,
     is_ours: bool,
-    /// Empty only at a company, which keeps the row for a day after she stopped.
+    /// Empty only at a company, which keeps the row for a day after the customer stopped.
     pub(crate) categories: Vec<Category>,
-    /// At the company: the offers that she was sent.
+    /// At the company: the offers that the customer was sent.
     has: Vec<(OfferId, Category)>,
-    /// At the company: how often she changed her mind, and when that is forgotten.
+    /// At the company: how often the customer changed their mind, and when that is forgotten.
     changes: Option<(u8, Timestamp)>,
 }
 
@@ -77,15 +77,15 @@ impl Following {
     }
 
     /// Tells a company what we follow from now on, and drops its other offers.
-    pub(crate) fn set(tx: &mut Tx<'_>, peer: &Relationship, categories: Vec<Category>) -> Result<(), StepError> {
+    pub(crate) fn set(tx: &mut Tx<'_>, peer: &Relationship, categories: Vec<Category>) -> StepResult<()> {
         let row = Self::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Self::new(peer.id, true));
         if !row.is_ours || row.categories == categories {
             return Ok(());
         }
         let told = log::append(tx, peer, &Followed { categories: categories.clone() }, None);
-        // A company must not keep her following by claiming that it can't read this.
+        // A company must not keep the user following by claiming that it can't read this.
         if categories.is_empty() { unless_too_old(told).map(drop) } else { told.map(drop) }?;
-        for (key, held) in tx.scan::<Offered>(&held_key(peer.id), None, usize::MAX)? {
+        for (key, held) in tx.scan_all::<Offered>(&held_key(peer.id))? {
             if !categories.contains(&held.offer.category) {
                 tx.delete(&key);
             }
@@ -98,11 +98,8 @@ impl Following {
     }
 
     /// The standing offers that we hold of one company or of all, without those that have expired.
-    pub(crate) fn offers(
-        tx: &Tx<'_>,
-        of: Option<RelationshipId>,
-    ) -> Result<Vec<(RelationshipId, Offered)>, StoreFault> {
-        let rows = tx.scan::<Offered>(&of.map_or(Key::table(Table::FollowedOffers), held_key), None, usize::MAX)?;
+    pub(crate) fn offers(tx: &Tx<'_>, of: Option<RelationshipId>) -> StoreResult<Vec<(RelationshipId, Offered)>> {
+        let rows = tx.scan_all::<Offered>(&of.map_or(Key::table(Table::FollowedOffers), held_key))?;
         let valid = rows.into_iter().filter(|(_, held)| tx.wall() < held.offer.until);
         Ok(valid.map(|(key, held)| (key.sixteen(0).into(), held)).collect())
     }
@@ -111,13 +108,13 @@ impl Following {
         Self::prefix(Shelf::Open).and(peer.as_bytes()).and(ONLY.as_bytes())
     }
 
-    pub(super) fn remove(self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn remove(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         tx.delete(&Self::row_key(self.relationship));
         tx.delete_all(&held_key(self.relationship))
     }
 
-    /// Sends a follower what she lacks of these offers, and withdraws the others.
-    fn tell(mut self, tx: &mut Tx<'_>, peer: &Relationship, standing: &[OwnOffer]) -> Result<(), StepError> {
+    /// Sends a follower what they lack of these offers, and withdraws the others.
+    fn tell(mut self, tx: &mut Tx<'_>, peer: &Relationship, standing: &[OwnOffer]) -> StepResult<()> {
         let is_restless = self.changes.is_some_and(|(count, _)| count > CHANGES_MAX);
         // Two shards that publish at once can pass the limit together, and a follower takes no more than that.
         let followed = standing.iter().filter(|own| self.categories.contains(&own.offer.category));
@@ -144,7 +141,7 @@ impl Following {
 }
 
 /// Brings one peer up to date, if it follows us.
-pub(crate) fn catch_up(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+pub(crate) fn catch_up(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let Some(row) = Following::find(tx, peer.id, ONLY)?.filter(|row| !row.is_ours) else { return Ok(()) };
     let standing = OwnOffer::standing(tx)?;
     row.tell(tx, peer, &standing)
@@ -157,10 +154,7 @@ pub(super) fn plan(tx: &mut Tx<'_>) {
 }
 
 /// Brings some followers up to date. Returns the last of them, or `None` if there were no more.
-pub(crate) fn tell_followers(
-    tx: &mut Tx<'_>,
-    after: Option<RelationshipId>,
-) -> Result<Option<RelationshipId>, StepError> {
+pub(crate) fn tell_followers(tx: &mut Tx<'_>, after: Option<RelationshipId>) -> StepResult<Option<RelationshipId>> {
     let (standing, after, mut last) = (OwnOffer::standing(tx)?, after.map(Following::row_key), None);
     for (_, row) in tx.scan::<Following>(&Following::prefix(Shelf::Open), after.as_ref(), AT_ONCE)? {
         let peer = Relationship::load(tx, row.relationship)?;
@@ -174,8 +168,8 @@ pub(crate) fn tell_followers(
 }
 
 /// Whether a peer has acknowledged every entry of ours.
-pub(super) fn has_all(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
-    log::own(tx, peer).map(|own| own.acknowledged + 1 >= own.next)
+pub(super) fn has_all(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    log::own(tx, peer).map(|own| !own.is_ahead())
 }
 
 /// Who follows a company's offers, in numbers.
@@ -198,7 +192,7 @@ pub struct CountFollowers;
 impl Task for CountFollowers {
     type Output = Followers;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Followers, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Followers> {
         const COUNTED_MAX: usize = 10_000;
         /// The followers whose logs are looked at. All further ones count as behind.
         const CHECKED_MAX: u64 = 500;
@@ -248,7 +242,7 @@ impl Case for Following {
         self.changes.map(|(_, until)| until)
     }
 
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.categories.is_empty() {
             return Ok(self.remove(tx)?);
         }
@@ -260,9 +254,9 @@ impl Case for Following {
         self.categories.iter().map(|category| (*category as u16, 0)).collect()
     }
 
-    /// Both sides start again from what she says. If hers is the restored side, she keeps only what the company still
-    /// lists, since she may have stopped following since the backup.
-    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    /// Both sides start again from what the user says. A restored user keeps only what the company still
+    /// lists, since they may have stopped following since the backup.
+    fn resume(self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let is_listed = |category: &Category| theirs.is_some_and(|open| open.state.contains(&(*category as u16, 0)));
         let mut categories = self.categories.clone();
         categories.retain(|one| self.is_ours && (peer.state == PeerState::Paired || is_listed(one)));
@@ -280,19 +274,14 @@ impl EntryHandler for Followed {
     const LINES: Lines = &[("log-followed", &[]), ("log-unfollowed", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Following>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Following>> {
         let row = Following::find(tx, peer.id, ONLY)?.unwrap_or_else(|| Following::new(peer.id, false));
         Ok(about::is_companys(tx)?.then_some(row))
     }
 
-    fn apply(
-        said: &Authorized<Self>,
-        mut row: Following,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, mut row: Following, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         row.categories.clone_from(&said.body().categories);
-        // She has dropped the others herself.
+        // The customer's node has dropped the others itself.
         row.has.retain(|(_, category)| row.categories.contains(category));
         let (count, until) = row.changes.unwrap_or((0, tx.wall().after(DAY)));
         row.changes = Some((count.saturating_add(1), until));
@@ -300,7 +289,7 @@ impl EntryHandler for Followed {
         catch_up(tx, peer)
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(Self::LINES[usize::from(self.categories.is_empty())].0))
     }
 }
@@ -311,8 +300,8 @@ impl EntryHandler for Offered {
     const LINES: Lines = &[("log-offered", &["name"]), ("log-quoted", &["name"])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    /// Only what she asked for is kept.
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {
+    /// Only what the user asked for is kept.
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let category = self.offer.category;
         if let Some(id) = self.wish {
             let has_room = |wish: &PeerWish| {
@@ -325,15 +314,10 @@ impl EntryHandler for Offered {
         }
         let follows =
             Following::find(tx, peer.id, ONLY)?.is_some_and(|row| row.is_ours && row.categories.contains(&category));
-        Ok((follows && tx.scan_raw(&held_key(peer.id), None, STANDING_MAX)?.len() < STANDING_MAX).then_some(None))
+        Ok((follows && tx.count_up_to(&held_key(peer.id), STANDING_MAX)? < STANDING_MAX).then_some(None))
     }
 
-    fn apply(
-        said: &Authorized<Self>,
-        wish: Self::Row,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, wish: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         match wish {
             Some(mut wish) => {
                 wish.quotes.push(said.body().clone());
@@ -345,7 +329,7 @@ impl EntryHandler for Offered {
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(Self::LINES[usize::from(self.wish.is_some())].0).fact("name", &self.offer.name))
     }
 }
@@ -356,7 +340,7 @@ impl EntryHandler for Withdrawn {
     const LINES: Lines = &[("log-offer-withdrawn", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         if tx.has(&held_key(peer.id).and(self.offer.as_bytes()))? {
             return Ok(Some(None));
         }
@@ -364,12 +348,7 @@ impl EntryHandler for Withdrawn {
         Ok(PeerWish::open_with(tx, peer.id)?.into_iter().find(has_it).map(Some))
     }
 
-    fn apply(
-        said: &Authorized<Self>,
-        wish: Self::Row,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, wish: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let id = said.body().offer;
         match wish {
             Some(mut wish) => {
@@ -380,9 +359,5 @@ impl EntryHandler for Withdrawn {
         }
         watch_event::of_peer(tx, peer, "offer_withdrawn");
         Ok(())
-    }
-
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        Ok(LogLine::new("log-offer-withdrawn"))
     }
 }

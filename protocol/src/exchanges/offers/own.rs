@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::{
         codec::Coded,
-        id::{RelationshipId, some_of},
+        id::RelationshipId,
         limits::{CLOCK_AHEAD_MAX, STEP_WRITES_MAX},
         market::{Area, BoxName, Category, IntentId, MarketUrl, OfferId},
         refusal::Refusal,
@@ -19,9 +19,9 @@ use crate::{
         deadline::{Deadline, OFFER},
         job::Job,
         secret::StoredKey,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         extras::{Clause, WithinLimits},
@@ -125,11 +125,11 @@ pub(super) struct Shop {
 impl Coded for Shop {}
 
 impl Shop {
-    pub(super) fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+    pub(super) fn of(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta("shop"))?.unwrap_or_default())
     }
 
-    pub(super) fn change<T>(tx: &mut Tx<'_>, change: impl FnOnce(&mut Self) -> T) -> Result<T, StoreFault> {
+    pub(super) fn change<T>(tx: &mut Tx<'_>, change: impl FnOnce(&mut Self) -> T) -> StoreResult<T> {
         let mut shop = Self::of(tx)?;
         let output = change(&mut shop);
         tx.put(&Key::meta("shop"), &shop);
@@ -137,7 +137,7 @@ impl Shop {
     }
 
     /// The present time, but later than any that was issued before, since the later of two offers counts.
-    pub(super) fn issue(tx: &mut Tx<'_>) -> Result<Timestamp, StoreFault> {
+    pub(super) fn issue(tx: &mut Tx<'_>) -> StoreResult<Timestamp> {
         let now = tx.wall();
         Self::change(tx, |shop| {
             // A clock that once ran far ahead must not date all later offers.
@@ -183,10 +183,8 @@ impl OwnOffer {
         mut offer: Offer,
         audience: Audience,
         wish_until: Timestamp,
-    ) -> Result<Self, StepError> {
-        if !about::is_companys(tx)? {
-            return Err(Refusal::OnlyCompanies {}.into());
-        }
+    ) -> StepResult<Self> {
+        about::require_company(tx)?;
         if offer.terms.is_empty() {
             offer.terms = sets::announced(tx)?.unwrap_or_default().0;
         }
@@ -203,12 +201,12 @@ impl OwnOffer {
         if Shop::of(tx)?.kept >= KEPT_MAX {
             return Err(Refusal::TooManyOffers { most: KEPT_MAX }.into());
         }
-        let id = OfferId::random(&mut *tx.rng);
+        let id = OfferId::random(tx.rng);
         Ok(Self::enter(tx, id, offer, audience, wish_until)?)
     }
 
     /// Our row of a standing offer that another shard has checked and issued.
-    pub(super) fn adopted(tx: &mut Tx<'_>, id: OfferId, mut offer: Offer) -> Result<Self, StoreFault> {
+    pub(super) fn adopted(tx: &mut Tx<'_>, id: OfferId, mut offer: Offer) -> StoreResult<Self> {
         if let Some(known) = Self::find(tx, id)? {
             return Ok(Self { ended: None, ..known });
         }
@@ -225,7 +223,7 @@ impl OwnOffer {
         offer: Offer,
         audience: Audience,
         wish_until: Timestamp,
-    ) -> Result<Self, StoreFault> {
+    ) -> StoreResult<Self> {
         Shop::change(tx, |shop| shop.kept += 1)?;
         let kept_until = offer.until.max(wish_until).after(KEPT);
         tx.put(&issued_key(offer.issued), &id);
@@ -239,48 +237,40 @@ impl OwnOffer {
         Key::table(Table::Offers).and(id.as_bytes())
     }
 
-    pub(super) fn find(tx: &Tx<'_>, id: OfferId) -> Result<Option<Self>, StoreFault> {
+    pub(super) fn find(tx: &Tx<'_>, id: OfferId) -> StoreResult<Option<Self>> {
         tx.get(&Self::key(id))
     }
 
     /// Finds an offer by the id of a signed form of it.
-    pub(super) fn posted_as(tx: &Tx<'_>, id: OfferId) -> Result<Option<Self>, StoreFault> {
+    pub(super) fn posted_as(tx: &Tx<'_>, id: OfferId) -> StoreResult<Option<Self>> {
         tx.get(&Index::Posts.key().and(id.as_bytes()))?.map_or(Ok(None), |id| Self::find(tx, id))
     }
 
-    pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
+    pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
         let missing = || Refusal::NoSuchCase { id: beginning.to_owned(), verb: "offers".to_owned() };
         let prefix = Key::table(Table::Offers).and(&OfferId::beginning(beginning).ok_or_else(missing)?);
         let ids = tx.scan_raw(&prefix, None, STEP_WRITES_MAX)?.into_iter().map(|(key, _)| OfferId::from(key.last_id()));
         match &ids.filter(|id| id.long().starts_with(beginning)).collect::<Vec<_>>()[..] {
             [] => Err(missing().into()),
             [id] => Ok(Self::find(tx, *id)?.ok_or_else(missing)?),
-            ids => {
-                let fits = some_of(ids.iter().map(OfferId::long));
-                Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into())
-            }
+            ids => Err(Refusal::ambiguous(beginning, ids.iter().map(OfferId::long)).into()),
         }
     }
 
-    fn each(tx: &Tx<'_>, ids: impl IntoIterator<Item = OfferId>) -> Result<Vec<Self>, StoreFault> {
+    fn each(tx: &Tx<'_>, ids: impl IntoIterator<Item = OfferId>) -> StoreResult<Vec<Self>> {
         ids.into_iter().filter_map(|id| Self::find(tx, id).transpose()).collect()
     }
 
     /// The offers that the rows of an index name.
-    pub(super) fn indexed(
-        tx: &Tx<'_>,
-        prefix: &Key,
-        after: Option<&Key>,
-        limit: usize,
-    ) -> Result<Vec<Self>, StoreFault> {
+    pub(super) fn indexed(tx: &Tx<'_>, prefix: &Key, after: Option<&Key>, limit: usize) -> StoreResult<Vec<Self>> {
         Self::each(tx, tx.scan::<OfferId>(prefix, after, limit)?.into_iter().map(|(_, id)| id))
     }
 
-    pub(super) fn issued_before(tx: &Tx<'_>, at: Option<Timestamp>, limit: usize) -> Result<Vec<Self>, StoreFault> {
+    pub(super) fn issued_before(tx: &Tx<'_>, at: Option<Timestamp>, limit: usize) -> StoreResult<Vec<Self>> {
         Self::indexed(tx, &Index::Issued.key(), at.map(issued_key).as_ref(), limit)
     }
 
-    pub(super) fn standing(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+    pub(super) fn standing(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut all = Self::each(tx, Shop::of(tx)?.standing)?;
         all.retain(|own| own.ending(tx.wall()).is_none());
         Ok(all)
@@ -314,13 +304,13 @@ impl OwnOffer {
         Index::Choosers.key().and(self.id.as_bytes())
     }
 
-    pub(super) fn chosen_by(&self, tx: &Tx<'_>, limit: usize) -> Result<Vec<(RelationshipId, Timestamp)>, StoreFault> {
+    pub(super) fn chosen_by(&self, tx: &Tx<'_>, limit: usize) -> StoreResult<Vec<(RelationshipId, Timestamp)>> {
         let rows = tx.scan::<Timestamp>(&self.choosers_key(), None, limit)?;
         Ok(rows.into_iter().map(|(key, at)| (key.last_id().into(), at)).collect())
     }
 
     /// Deletes it if its time has come, or else plans that. Its choosers go a few at a time.
-    pub(super) fn remove_in_time(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn remove_in_time(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let is_chosen = !self.chosen_by(tx, 1)?.is_empty();
         let at = if is_chosen { self.kept_until.after(KEPT_IF_CHOSEN) } else { self.kept_until };
         if tx.wall() < at {
@@ -336,25 +326,25 @@ impl OwnOffer {
     }
 
     /// The quotes that were made to this customer.
-    pub(super) fn made_to(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<Self>, StoreFault> {
-        let (mut hers, mut after) = (Vec::new(), None);
+    pub(super) fn made_to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Self>> {
+        let (mut theirs, mut after) = (Vec::new(), None);
         loop {
             let page = tx.scan::<Self>(&Key::table(Table::Offers), after.as_ref(), STEP_WRITES_MAX)?;
-            let Some((last, _)) = page.last() else { return Ok(hers) };
+            let Some((last, _)) = page.last() else { return Ok(theirs) };
             after = Some(last.clone());
-            let is_hers =
+            let is_theirs =
                 |own: &Self| matches!(own.audience, Audience::Peer { relationship, .. } if relationship == peer);
-            hers.extend(page.into_iter().map(|(_, own)| own).filter(is_hers));
+            theirs.extend(page.into_iter().map(|(_, own)| own).filter(is_theirs));
         }
     }
 
     /// Removes it for good, whether it has ended or not.
-    pub(super) fn erase(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn erase(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.remove(tx)?;
         Job::reseal(tx, Self::key(self.id).bucket())
     }
 
-    fn remove(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    fn remove(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.post_ids.iter().for_each(|id| tx.delete(&Index::Posts.key().and(id.as_bytes())));
         if let Audience::Stranger { wish } = self.audience {
             tx.delete(&Index::Quotes.key().and(wish.as_bytes()).and(self.id.as_bytes()));

@@ -17,15 +17,15 @@ use crate::{
         about,
         capabilities::unless_too_old,
         case::{Case, Shelf},
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines},
         log,
         relationship::Relationship,
         watch_event,
     },
     step::{
         job::Job,
-        store::StoreFault,
-        tx::{Misbehaviour, StepError, Tx},
+        store::StoreResult,
+        tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{
         extras::{Clause, WithinLimits},
@@ -67,17 +67,12 @@ impl PeerWish {
     }
 
     /// Sends a wish under a fresh id, and returns that.
-    pub(crate) fn send(
-        tx: &mut Tx<'_>,
-        peer: &Relationship,
-        need: Need,
-        terms: Vec<Clause>,
-    ) -> Result<IntentId, StepError> {
+    pub(crate) fn send(tx: &mut Tx<'_>, peer: &Relationship, need: Need, terms: Vec<Clause>) -> StepResult<IntentId> {
         if Self::open_with(tx, peer.id)?.len() >= OPEN_MAX {
             let (peer, verb) = (peer.petname.clone(), "intent".to_owned());
             return Err(Refusal::TooManyCases { peer, most: OPEN_MAX as u64, verb }.into());
         }
-        let (id, Need { category, area, last_day, tells, says }) = (IntentId::random(&mut *tx.rng), need.clone());
+        let (id, Need { category, area, last_day, tells, says }) = (IntentId::random(tx.rng), need.clone());
         let body = Wished { wish: id, category, area, last_day, terms: terms.clone() };
         let sequence = log::append(tx, peer, &body, Some(&Told { tells, says }.encode()))?;
         let entry = Some((log::own(tx, peer)?.log, sequence));
@@ -86,17 +81,17 @@ impl PeerWish {
     }
 
     /// Those of these wishes that are still open.
-    pub(crate) fn copies(tx: &Tx<'_>, ids: &[(RelationshipId, IntentId)]) -> Result<Vec<Self>, StoreFault> {
+    pub(crate) fn copies(tx: &Tx<'_>, ids: &[(RelationshipId, IntentId)]) -> StoreResult<Vec<Self>> {
         ids.iter().filter_map(|(peer, id)| Self::find(tx, *peer, *id).transpose()).collect()
     }
 
     /// Whether the payload of this entry of ours belongs to an open wish at this peer.
-    pub(crate) fn is_told_in(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) -> Result<bool, StoreFault> {
+    pub(crate) fn is_told_in(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) -> StoreResult<bool> {
         Ok(Self::open_with(tx, peer)?.iter().any(|wish| wish.entry == Some(entry)))
     }
 
     /// Ends our wish, and tells the company.
-    pub(crate) fn end(self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+    pub(crate) fn end(self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         if peer.may_be_told() {
             unless_too_old(log::append(tx, peer, &WishEnded { wish: self.id }, None))?;
         }
@@ -104,7 +99,7 @@ impl PeerWish {
     }
 
     /// Deletes the row. What the wish told no longer leaves, and a company shreds it.
-    pub(super) fn remove(self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn remove(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.drop_payload(tx);
         let key = Self::prefix(Shelf::Open).and(self.relationship.as_bytes()).and(self.id.as_bytes());
         tx.delete(&key);
@@ -151,7 +146,7 @@ impl Case for PeerWish {
         Some(if self.is_ours() { until } else { until.min(self.at.after(Self::LIFETIME_MAX)).after(GRACE) })
     }
 
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.is_ours() { self.end(tx, peer) } else { Ok(self.remove(tx)?) }
     }
 
@@ -159,9 +154,9 @@ impl Case for PeerWish {
         Vec::new()
     }
 
-    /// The company's quotes replace those that she has. A wish that only one side knows ends: she may have closed it
-    /// since her backup, and a restored company gets nothing of hers for some days.
-    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    /// The company's quotes replace those that the user has. A wish that only one side knows ends: the user may have
+    /// closed it since the backup, and a restored company gets nothing of theirs for some days.
+    fn resume(mut self, theirs: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if theirs.is_none() {
             return Ok(self.remove(tx)?);
         }
@@ -185,13 +180,13 @@ impl EntryHandler for Wished {
     const LINES: Lines = &[("log-wished", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let open = PeerWish::open_with(tx, peer.id)?;
         let is_new = open.len() < KEPT_MAX && open.iter().all(|wish| wish.id != self.wish);
         Ok((is_new && about::is_companys(tx)?).then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let Self { wish, category, area, last_day, terms } = said.body().clone();
         // It has no payload if it ended before it left.
         let told = said.payload().map_or_else(|| Ok(Told::default()), Told::decode);
@@ -205,10 +200,6 @@ impl EntryHandler for Wished {
         watch_event::of_case(tx, peer, "intent", wish.shown);
         Ok(())
     }
-
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        Ok(LogLine::new("log-wished"))
-    }
 }
 
 impl EntryHandler for WishEnded {
@@ -216,16 +207,12 @@ impl EntryHandler for WishEnded {
     const LINES: Lines = &[("log-wish-ended", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<PeerWish>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<PeerWish>> {
         Ok(PeerWish::find(tx, peer.id, self.wish)?.filter(|wish| !wish.is_ours()))
     }
 
-    fn apply(_: &Authorized<Self>, wish: PeerWish, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(_: &Authorized<Self>, wish: PeerWish, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         watch_event::of_case(tx, peer, "intent_ended", wish.shown);
         Ok(wish.remove(tx)?)
-    }
-
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        Ok(LogLine::new("log-wish-ended"))
     }
 }

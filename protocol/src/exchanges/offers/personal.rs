@@ -1,6 +1,6 @@
-//! What a company holds of one person's shopping: her quote requests, its quotes to her, what she follows and chose.
+//! What a company holds of one person's shopping: their quote requests, its quotes, and what they follow and chose.
 //!
-//! None of it is a record, so an answer to her request about her data collects it here.
+//! None of it is a record, so an answer to their request about their data collects it here.
 
 use super::{
     Following, PeerWish,
@@ -16,9 +16,9 @@ use crate::{
     peer::{case::Case, relationship::Relationship},
     step::{
         job::Job,
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -31,19 +31,19 @@ pub(crate) enum Personal {
     Choice { row: Key, offer: OfferId, at: Timestamp },
 }
 
-/// A quote that we made to her.
+/// A quote that we made to the customer.
 #[derive(Debug)]
 pub(crate) struct Quote(OwnOffer);
 
 impl Personal {
     /// All that we hold of this person.
-    pub(crate) fn of(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Self>, StoreFault> {
+    pub(crate) fn of(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Self>> {
         let wishes = PeerWish::open_with(tx, peer.id)?.into_iter().filter(|wish| !wish.is_ours());
         let following = Following::open_with(tx, peer.id)?.into_iter();
         let following = following.filter(|row| !row.is_ours() && !row.categories.is_empty());
         let mut all = Vec::from_iter(wishes.map(|wish| Self::Wish(wish.into())).chain(following.map(Self::Following)));
         all.extend(OwnOffer::made_to(tx, peer.id)?.into_iter().map(|own| Self::Quote(Quote(own).into())));
-        for (row, _) in tx.scan_raw(&Index::Choosers.key(), None, usize::MAX)? {
+        for row in tx.keys(&Index::Choosers.key())? {
             if row.last_id() == *peer.id.as_bytes()
                 && let Some(at) = tx.get(&row)?
             {
@@ -93,7 +93,7 @@ impl Personal {
         fields.into_iter().map(|(name, value)| (FieldName::known(name), value)).collect()
     }
 
-    pub(crate) fn erase(self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(crate) fn erase(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         match self {
             Self::Wish(wish) => wish.remove(tx),
             Self::Quote(quote) => quote.0.erase(tx),
@@ -107,11 +107,7 @@ impl Personal {
 }
 
 /// Ends our quote requests and our following at a company that says that it has erased them.
-pub(crate) fn ended_by_erasure(
-    tx: &mut Tx<'_>,
-    peer: &Relationship,
-    erased: impl Fn(&str) -> bool,
-) -> Result<(), StepError> {
+pub(crate) fn ended_by_erasure(tx: &mut Tx<'_>, peer: &Relationship, erased: impl Fn(&str) -> bool) -> StepResult<()> {
     for wish in PeerWish::open_with(tx, peer.id)?.into_iter().filter(|_| erased("quote_request")) {
         wish.end(tx, peer)?;
     }

@@ -16,9 +16,9 @@ use crate::{
     step::{
         secret::StoredKey,
         shared,
-        store::StoreFault,
+        store::StoreResult,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         header::Hash,
@@ -35,7 +35,7 @@ const OFFERS_AT_ONCE: usize = 100;
 /// The markets at which we sell something. One that only serves to be reached gets no offers.
 ///
 /// Of a company's shards only the first sells there, so that an offer is posted once and its choices have one reader.
-fn selling(tx: &Tx<'_>) -> Result<Vec<Market>, StoreFault> {
+fn selling(tx: &Tx<'_>) -> StoreResult<Vec<Market>> {
     let mut ours = markets::ours(tx)?;
     let is_seller = shared::shard(tx)?.is_none_or(|shard| shard == SELLING_SHARD);
     ours.retain(|market| is_seller && !market.sells.is_empty());
@@ -43,22 +43,18 @@ fn selling(tx: &Tx<'_>) -> Result<Vec<Market>, StoreFault> {
 }
 
 /// Signs with our domain's key, if we have one.
-pub(super) fn seller(
-    tx: &Tx<'_>,
-    signed_as: &'static str,
-    parts: &impl Serialize,
-) -> Result<Option<Seller>, StoreFault> {
+pub(super) fn seller(tx: &Tx<'_>, signed_as: &'static str, parts: &impl Serialize) -> StoreResult<Option<Seller>> {
     let signed = domain::sign(tx, signed_as, |domain| Seller::statement(domain, parts))?;
     Ok(signed.map(|(Claim { domain, key }, signature)| Seller { domain, key, signature }))
 }
 
 /// Signs an offer with our inbox. `None` without a domain, or without a market at which we sell.
-pub(super) fn sign(tx: &mut Tx<'_>, offer: Offer, wish: Option<Hash>) -> Result<Option<SignedOffer>, StoreFault> {
+pub(super) fn sign(tx: &mut Tx<'_>, offer: Offer, wish: Option<Hash>) -> StoreResult<Option<SignedOffer>> {
     let markets = selling(tx)?;
     if markets.is_empty() {
         return Ok(None);
     }
-    let mut fresh = || StoredKey::keep(&SecretKey::random(&mut *tx.rng));
+    let mut fresh = || StoredKey::keep(&SecretKey::random(tx.rng));
     let fresh = (fresh(), fresh());
     let inbox = Shop::change(tx, |shop| {
         let (receiver, seed) = shop.secrets.get_or_insert(fresh);
@@ -88,12 +84,12 @@ fn places(markets: &[MarketUrl], offer: &Offer, countries: &[Area]) -> Vec<Place
 
 /// Signs a standing offer for our present domain and markets. Each signed form is issued later than the one before, so
 /// that it replaces it. The caller saves the offer.
-pub(super) fn sign_standing(tx: &mut Tx<'_>, own: &mut OwnOffer) -> Result<(), StoreFault> {
+pub(super) fn sign_standing(tx: &mut Tx<'_>, own: &mut OwnOffer) -> StoreResult<()> {
     let issued = if own.post_ids.is_empty() { own.offer.issued } else { Shop::issue(tx)? };
     sign_as_issued(tx, own, issued)
 }
 
-pub(super) fn sign_as_issued(tx: &mut Tx<'_>, own: &mut OwnOffer, issued: Timestamp) -> Result<(), StoreFault> {
+pub(super) fn sign_as_issued(tx: &mut Tx<'_>, own: &mut OwnOffer, issued: Timestamp) -> StoreResult<()> {
     let signed = sign(tx, Offer { issued, ..own.offer.clone() }, None)?;
     (own.signed, own.outgoing) = (None, None);
     let Some(signed) = signed else { return Ok(()) };
@@ -110,7 +106,7 @@ pub(super) fn sign_as_issued(tx: &mut Tx<'_>, own: &mut OwnOffer, issued: Timest
 
 /// Turns a standing offer's post into its withdrawal. Its successor replaces it on their common boards by itself,
 /// unless that ends earlier. The caller saves the offer.
-pub(super) fn withdraw(tx: &Tx<'_>, own: &mut OwnOffer, next: Option<&OwnOffer>) -> Result<(), StoreFault> {
+pub(super) fn withdraw(tx: &Tx<'_>, own: &mut OwnOffer, next: Option<&OwnOffer>) -> StoreResult<()> {
     own.outgoing = None;
     let Some(Signed { issued: at, markets, .. }) = own.signed.take() else { return Ok(()) };
     let Offer { name, category, until, .. } = own.offer.clone();
@@ -144,7 +140,7 @@ pub struct Postings(pub Option<OfferId>);
 impl Task for Postings {
     type Output = (Vec<Posting>, Option<OfferId>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let (claim, ours) = (Ours::Show.run(tx)?, markets::ours(tx)?);
         let urls: Vec<MarketUrl> = selling(tx)?.into_iter().map(|market| market.url).collect();
         let wanted = claim.as_ref().filter(|_| !urls.is_empty()).map(|claim| (claim, &urls));
@@ -168,7 +164,7 @@ pub struct PostingsOf(pub OfferId);
 impl Task for PostingsOf {
     type Output = Vec<Posting>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Posting>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Posting>> {
         let ours = markets::ours(tx)?;
         Ok(OwnOffer::find(tx, self.0)?.map(|own| postings(tx, &own, &ours)).unwrap_or_default())
     }
@@ -198,7 +194,7 @@ pub enum Posted {
 impl Task for Posted {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let (Self::Stored(posting) | Self::Refused(posting)) = &self;
         let Some(mut own) = OwnOffer::find(tx, posting.offer)? else { return Ok(()) };
         let Some(outgoing) = own.outgoing.as_mut().filter(|one| one.post == posting.post) else { return Ok(()) };
@@ -219,7 +215,7 @@ pub struct PostAgain(pub MarketUrl);
 impl Task for PostAgain {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         for mut own in OwnOffer::standing(tx)?.into_iter().chain(OwnOffer::issued_before(tx, None, OFFERS_AT_ONCE)?) {
             let mut is_changed = false;
             for place in own.outgoing.iter_mut().flat_map(|one| &mut one.places).filter(|one| one.market == self.0) {
@@ -241,7 +237,7 @@ pub struct ChoiceBoxes;
 impl Task for ChoiceBoxes {
     type Output = Vec<(MarketAccess, BoxSecret)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let Some((_, seed)) = Shop::of(tx)?.secrets else { return Ok(Vec::new()) };
         Ok(selling(tx)?.iter().map(|market| (market.access(), BoxSecret::at(&seed.key(), &market.url))).collect())
     }

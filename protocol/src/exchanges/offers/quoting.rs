@@ -26,7 +26,7 @@ use crate::{
     step::{
         command::{Listing, Page},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
     wire::{
         extras::Clause,
@@ -43,18 +43,18 @@ pub struct PeerWishView {
     pub person: RelationshipId,
     pub arrived: Timestamp,
     pub need: Need,
-    /// The terms under which she would lend.
+    /// The terms under which the customer would lend.
     pub terms: Vec<Clause>,
     /// Their code if they are a ready set, such as `SD-BASE-DP` or `built-in`.
     pub terms_code: Option<String>,
     /// Whether they need no signature, or the company signs them by itself.
     pub accepts_terms: bool,
-    /// Our quotes that she can choose.
+    /// Our quotes that the customer can choose.
     pub quotes: Vec<OfferId>,
     pub quotes_left: usize,
 }
 
-fn wish_view(tx: &Tx<'_>, wish: PeerWish) -> Result<PeerWishView, StepError> {
+fn wish_view(tx: &Tx<'_>, wish: PeerWish) -> StepResult<PeerWishView> {
     let terms_code = sets::code_of(&wish.terms);
     let is_accepted = sets::accepted(tx)?.iter().any(|set| are_same(&set.clauses, &wish.terms));
     Ok(PeerWishView {
@@ -82,7 +82,7 @@ pub struct PeerWishes(pub Page);
 impl Task for PeerWishes {
     type Output = Listing<PeerWishView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let prefix = PeerWish::prefix(Shelf::Open);
         let after = self.0.after.as_ref().and_then(|cursor| cursor.split_once('.')).and_then(|(peer, wish)| {
             Some(prefix.clone().and(RelationshipId::whole(peer)?.as_bytes()).and(IntentId::whole(wish)?.as_bytes()))
@@ -102,7 +102,7 @@ pub struct ShowPeerWish(pub String);
 impl Task for ShowPeerWish {
     type Output = PeerWishView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<PeerWishView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<PeerWishView> {
         wish_view(tx, PeerWish::named_among(tx, &self.0, |wish| is_open(tx, wish))?)
     }
 }
@@ -116,14 +116,15 @@ fn too_many() -> StepError {
 pub struct QuotePeer {
     pub wish: String,
     pub offer: Offer,
-    /// Promises to sign her terms if she chooses it, even if the company does not accept them from everybody.
+    /// Promises to sign the customer's terms if they choose it, even if the company does not accept them from
+    /// everybody.
     pub takes_terms: bool,
 }
 
 impl Task for QuotePeer {
     type Output = OwnView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
         let mut wish = PeerWish::named_among(tx, &self.wish, |wish| is_open(tx, wish))?;
         let peer = Relationship::paired(tx, &Relationship::load(tx, wish.relationship)?.petname)?;
         if usize::from(wish.quoted) >= QUOTES_PER_SELLER_MAX {
@@ -154,14 +155,14 @@ pub struct QuoteBoard {
 impl Task for QuoteBoard {
     type Output = OwnView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<OwnView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OwnView> {
         let Self { wish, offer } = self;
         let (id, hash, quotes) = (wish.id(), wish.hash(), Index::Quotes.key().and(wish.id().as_bytes()));
         let over = || Refusal::CaseIsOver { id: id.to_string(), verb: "intents".to_owned() };
         if wish.need.until() <= tx.wall() {
             return Err(over().into());
         }
-        if tx.scan_raw(&quotes, None, QUOTES_PER_SELLER_MAX)?.len() == QUOTES_PER_SELLER_MAX {
+        if tx.count_up_to(&quotes, QUOTES_PER_SELLER_MAX)? == QUOTES_PER_SELLER_MAX {
             return Err(too_many());
         }
         // A stranger's last day must not keep our rows for years.
@@ -170,7 +171,7 @@ impl Task for QuoteBoard {
         let mut own = OwnOffer::new(tx, offer, Audience::Stranger { wish: id }, until)?;
         Ours::Show.run(tx)?.ok_or(Refusal::NoDomain {})?;
         let signed = posting::sign(tx, own.offer.clone(), Some(hash))?.ok_or(Refusal::NoMarketToUse {})?;
-        let envelope = Quote::seal(&signed, &wish, &mut *tx.rng).ok_or_else(over)?;
+        let envelope = Quote::seal(&signed, &wish, tx.rng).ok_or_else(over)?;
         let seller = posting::seller(tx, Quote::SIGNED_AS, &(&hash, &envelope))?.ok_or(Refusal::NoDomain {})?;
         let place = |one: BoxAddress| Place { market: one.market, to: Target::Box(one.name), is_posted: false };
         let (post, until) = (Post::Quote(Quote { wish: hash, envelope, seller }).encode(), until.min(own.offer.until));
@@ -190,7 +191,7 @@ pub struct QuotesFor(pub Vec<IntentId>);
 impl Task for QuotesFor {
     type Output = Vec<Vec<OwnView>>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let quotes = |wish: &IntentId| {
             let all = OwnOffer::indexed(tx, &Index::Quotes.key().and(wish.as_bytes()), None, QUOTES_PER_SELLER_MAX)?;
             all.into_iter().map(|own| view(tx, own)).collect::<Result<Vec<_>, _>>()

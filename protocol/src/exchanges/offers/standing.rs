@@ -15,8 +15,8 @@ use crate::{
     sharing::grant::hex,
     step::{
         shared::{self, Sort},
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::offer::Offer,
 };
@@ -41,11 +41,11 @@ fn item(own: &OwnOffer) -> String {
     hex(own.offer.name.as_bytes())
 }
 
-fn of_item(tx: &Tx<'_>, name: &str) -> Result<Option<OwnOffer>, StoreFault> {
+fn of_item(tx: &Tx<'_>, name: &str) -> StoreResult<Option<OwnOffer>> {
     Ok(OwnOffer::standing(tx)?.into_iter().find(|own| item(own) == name))
 }
 
-fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> Result<(), StepError> {
+fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let theirs = bytes.map(shared::decode::<Definition>).transpose()?.filter(|one| tx.wall() < one.offer.until);
     match (theirs, of_item(tx, name)?) {
         (None, None) => {}
@@ -63,7 +63,7 @@ fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> Result<(), StepEr
 }
 
 /// Stores an offer as a standing one, in the place of `former`.
-pub(super) fn put_up(tx: &mut Tx<'_>, own: &OwnOffer, former: Option<OwnOffer>) -> Result<(), StoreFault> {
+pub(super) fn put_up(tx: &mut Tx<'_>, own: &OwnOffer, former: Option<OwnOffer>) -> StoreResult<()> {
     if let Some(former) = former {
         take_down(tx, former, Ending::Replaced, Some(own))?;
     }
@@ -78,7 +78,7 @@ pub(super) fn take_down(
     mut own: OwnOffer,
     why: Ending,
     next: Option<&OwnOffer>,
-) -> Result<OwnOffer, StoreFault> {
+) -> StoreResult<OwnOffer> {
     own.ended = Some(why);
     Shop::change(tx, |shop| shop.standing.retain(|id| *id != own.id))?;
     posting::withdraw(tx, &mut own, next)?;

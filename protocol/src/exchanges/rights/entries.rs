@@ -22,8 +22,8 @@ use crate::{
         watch_event,
     },
     step::{
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::extras::WithinLimits,
 };
@@ -191,12 +191,12 @@ impl EntryHandler for Requested {
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
     /// Only a company receives requests. Otherwise a forgotten company could make a person's node keep dialling it.
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<()>> {
         let is_new = Request::find(tx, peer.id, self.request)?.is_none();
         Ok((is_new && about::is_companys(tx)? && Request::has_room(tx, peer, false)?).then_some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let (body, now) = (said.body().clone(), tx.wall());
         if Budget::Requests.charge(tx, peer, budget::ROW_BYTES + body.encode().len() as u64)?.is_none() {
             return Ok(());
@@ -214,7 +214,7 @@ impl EntryHandler for Requested {
         if request.body.has_corrections() { Parcel::expect(tx, peer, &request, 1) } else { Ok(()) }
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(Self::LINES[self.right as usize].0).selectors(&self.paths))
     }
 }
@@ -242,7 +242,7 @@ impl EntryHandler for Answered {
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Request>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Request>> {
         let Some(request) = Request::find(tx, peer.id, self.request)?.filter(|request| !request.is_over()) else {
             return Ok(None);
         };
@@ -263,7 +263,7 @@ impl EntryHandler for Answered {
         mut request: Request,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    ) -> StepResult<()> {
         let body = said.body().clone();
         // A company that marks our request as withdrawn will not act on it, and we may never have withdrawn it. That
         // counts as a refusal.
@@ -296,7 +296,7 @@ impl EntryHandler for Answered {
         Ok(())
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         Request::line(names, Self::LINES[self.step as usize].0, self.request)
     }
 }

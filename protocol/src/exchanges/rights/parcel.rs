@@ -30,8 +30,8 @@ use crate::{
     sharing::gift,
     step::{
         command::PeerState,
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::{extras::WithinLimits, statement::Open},
 };
@@ -88,7 +88,7 @@ impl Coded for Parcel {}
 
 /// Until when values are withheld from the peer, or `None` if they are not. [`Timestamp::NEVER`] means that waiting
 /// alone will not release them.
-pub(crate) fn held_until(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
+pub(crate) fn held_until(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     if peer.state != PeerState::Closed || peer.frozen.is_some() {
         return Ok((!peer.gets_values()).then_some(Timestamp::NEVER));
     }
@@ -97,18 +97,18 @@ pub(crate) fn held_until(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Time
 }
 
 /// Sends the parts that were held back from a peer, if it may have them now.
-pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+pub(crate) fn release(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     let mut waiting = Parcel::open_with(tx, peer.id)?.into_iter().filter(|parcel| parcel.wanted.is_some());
     waiting.try_for_each(|parcel| parcel.serve(tx, peer))
 }
 
 /// Whether the payload of this entry of ours is a part of a parcel for this peer.
-pub(crate) fn is_part(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) -> Result<bool, StoreFault> {
+pub(crate) fn is_part(tx: &Tx<'_>, peer: RelationshipId, entry: (LogId, u64)) -> StoreResult<bool> {
     Ok(Parcel::open_with(tx, peer)?.iter().any(|parcel| parcel.sent == Some(entry)))
 }
 
 /// Drops the in-flight parts when our log ends. The peer asks for them again.
-pub(crate) fn recall(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
+pub(crate) fn recall(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     for mut parcel in Parcel::open_with(tx, peer)? {
         parcel.drop_payload(tx);
         (parcel.wanted, parcel.held_until) = (None, None);
@@ -138,16 +138,16 @@ impl Parcel {
     }
 
     /// Begins to fetch the parts that the peer has for us.
-    pub(super) fn expect(tx: &mut Tx<'_>, peer: &Relationship, request: &Request, parts: u32) -> Result<(), StepError> {
+    pub(super) fn expect(tx: &mut Tx<'_>, peer: &Relationship, request: &Request, parts: u32) -> StepResult<()> {
         Self::new(request, true, parts, tx.wall().after(PATIENCE)).fetch(tx, peer)
     }
 
-    fn fetch(self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+    fn fetch(self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         self.save(tx);
         offer(tx, peer, &Fetch { request: self.request, part: self.passed }, None).map(drop)
     }
 
-    fn serve(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+    fn serve(mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
         self.held_until = held_until(tx, peer)?;
         if self.held_until.is_none()
             && let Some(part) = self.wanted.take()
@@ -170,7 +170,7 @@ impl Parcel {
     }
 
     /// Ends it, and shreds its parts or the key that opened them.
-    pub(super) fn close(mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn close(mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
         self.drop_payload(tx);
         self.is_over = true;
         self.save(tx);
@@ -188,13 +188,7 @@ impl Parcel {
     }
 
     /// Stores the next part. Returns whether it could be read.
-    fn unpack(
-        &self,
-        tx: &mut Tx<'_>,
-        peer: &Relationship,
-        request: &Request,
-        payload: &[u8],
-    ) -> Result<bool, StepError> {
+    fn unpack(&self, tx: &mut Tx<'_>, peer: &Relationship, request: &Request, payload: &[u8]) -> StepResult<bool> {
         if !request.is_ours {
             let contents = Contents::read(payload);
             return Ok(contents.map(|contents| tx.put(&Slot::Corrections.key(self.key(), 0), &contents)).is_some());
@@ -241,7 +235,7 @@ impl Case for Parcel {
         Some(self.held_until.map_or(self.until, |held| held.min(self.until)))
     }
 
-    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn overdue(self, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if tx.wall() < self.until {
             return self.serve(tx, peer);
         }
@@ -256,7 +250,7 @@ impl Case for Parcel {
         Vec::new()
     }
 
-    fn resume(self, _: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn resume(self, _: Option<&Open>, peer: &Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.is_incoming && !self.is_over { self.fetch(tx, peer) } else { Ok(()) }
     }
 
@@ -276,11 +270,11 @@ impl EntryHandler for Fetch {
     const LINES: Lines = &[("log-right-fetch", &["id"])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let Self { request, part } = *said.body();
         match Parcel::find(tx, peer.id, request)?.filter(|one| !one.is_incoming && !one.is_over && part < one.parts) {
             Some(parcel) => Parcel { wanted: Some(part), ..parcel }.serve(tx, peer),
@@ -288,7 +282,7 @@ impl EntryHandler for Fetch {
         }
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         Request::line(names, "log-right-fetch", self.request)
     }
 }
@@ -306,18 +300,13 @@ impl EntryHandler for Part {
 
     /// Only the part that we are waiting for is accepted. Otherwise a company that the person has left could keep
     /// writing records here.
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Self::Row>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Self::Row>> {
         let parcel = Parcel::find(tx, peer.id, self.request)?;
         let awaited = parcel.filter(|one| one.is_incoming && !one.is_over && one.passed == self.part);
         Ok(Request::find(tx, peer.id, self.request)?.zip(awaited))
     }
 
-    fn apply(
-        said: &Authorized<Self>,
-        row: Self::Row,
-        peer: &mut Relationship,
-        tx: &mut Tx<'_>,
-    ) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, row: Self::Row, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let (request, mut parcel) = row;
         let is_read = match said.payload() {
             _ if said.body().gone => false,
@@ -333,7 +322,7 @@ impl EntryHandler for Part {
         Ok(parcel.close(tx)?)
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         Request::line(names, Self::LINES[usize::from(self.gone)].0, self.request)
     }
 }

@@ -12,7 +12,7 @@ use crate::{
     step::{
         job::Job,
         secret::StoredKey,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -42,10 +42,10 @@ impl Slot {
     }
 
     /// Deletes its rows, and makes their old bytes unreadable.
-    pub(super) fn shred(self, tx: &mut Tx<'_>, of: Of) -> Result<(), StoreFault> {
-        let rows = tx.scan_raw(&self.all(of), None, usize::MAX)?;
-        rows.iter().for_each(|(key, _)| tx.delete(key));
-        if rows.is_empty() { Ok(()) } else { Job::reseal(tx, of.0.as_bytes()[0]) }
+    pub(super) fn shred(self, tx: &mut Tx<'_>, of: Of) -> StoreResult<()> {
+        let keys = tx.keys(&self.all(of))?;
+        keys.iter().for_each(|key| tx.delete(key));
+        if keys.is_empty() { Ok(()) } else { Job::reseal(tx, of.0.as_bytes()[0]) }
     }
 }
 
@@ -73,17 +73,13 @@ impl Drop for PartRow {
     }
 }
 
-pub(super) fn secret(tx: &Tx<'_>, of: Of) -> Result<Option<XWingSecret>, StoreFault> {
+pub(super) fn secret(tx: &Tx<'_>, of: Of) -> StoreResult<Option<XWingSecret>> {
     Ok(tx.get::<SecretRow>(&Slot::Secret.key(of, 0))?.map(|row| XWingSecret::from_bytes(row.0.bytes())))
 }
 
 /// The fields that an answer has brought so far.
-pub(super) fn arrived(tx: &Tx<'_>, of: Of) -> Result<Vec<FieldPath>, StoreFault> {
-    Ok(tx
-        .scan::<ArrivedRow>(&Slot::Arrived.all(of), None, usize::MAX)?
-        .into_iter()
-        .flat_map(|(_, row)| row.0)
-        .collect())
+pub(super) fn arrived(tx: &Tx<'_>, of: Of) -> StoreResult<Vec<FieldPath>> {
+    Ok(tx.scan_all::<ArrivedRow>(&Slot::Arrived.all(of))?.into_iter().flat_map(|(_, row)| row.0).collect())
 }
 
 /// Records that the peer of a closed relationship was restored from a backup. An open relationship has its own pause
@@ -92,6 +88,6 @@ pub(crate) fn note_restore(tx: &mut Tx<'_>, peer: RelationshipId) {
     tx.put(&Key::table(Table::Rights).and(peer.as_bytes()), &RestoredRow(tx.wall()));
 }
 
-pub(super) fn restored_at(tx: &Tx<'_>, peer: RelationshipId) -> Result<Option<Timestamp>, StoreFault> {
+pub(super) fn restored_at(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<Timestamp>> {
     Ok(tx.get::<RestoredRow>(&Key::table(Table::Rights).and(peer.as_bytes()))?.map(|row| row.0))
 }

@@ -28,9 +28,9 @@ use crate::{
     step::{
         command::{Direction, FieldView, Listing, Mode, NodeKind, Page, PeerState, Purge},
         secret::StoredKey,
-        store::StoreFault,
+        store::StoreResult,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
     wire::{extras::Extras, kind::EntryKind},
 };
@@ -50,12 +50,12 @@ pub struct View {
 }
 
 /// Whether a peer is frozen or was restored recently.
-pub(crate) fn is_in_doubt(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+pub(crate) fn is_in_doubt(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     let is_restored = rows::restored_at(tx, peer.id)?.is_some_and(|at| tx.wall().since(at) < FORMER_KEYS_KEPT);
     Ok(peer.frozen.is_some() || peer.doubts.paused_until.is_some() || is_restored)
 }
 
-fn copies_remain(tx: &Tx<'_>, request: &Request) -> Result<bool, StoreFault> {
+fn copies_remain(tx: &Tx<'_>, request: &Request) -> StoreResult<bool> {
     let is_answered = request.end.as_ref().is_some_and(|end| matches!(end.step, Step::Done | Step::Partly));
     // A company without systems drops its copies within moments, and need not be told to wait for itself.
     if request.body.right != Right::Erase || !is_answered || !request.is_ours && System::all(tx)?.is_empty() {
@@ -66,7 +66,7 @@ fn copies_remain(tx: &Tx<'_>, request: &Request) -> Result<bool, StoreFault> {
     Ok(Grant::with(tx, request.relationship)?.iter().any(is_awaited))
 }
 
-pub(crate) fn view(tx: &Tx<'_>, request: Request) -> Result<View, StepError> {
+pub(crate) fn view(tx: &Tx<'_>, request: Request) -> StepResult<View> {
     let peer = Relationship::load(tx, request.relationship)?;
     let (in_doubt, copies_remain) = (is_in_doubt(tx, &peer)?, copies_remain(tx, &request)?);
     let transfer = Parcel::find(tx, peer.id, request.body.request)?.map(|parcel| parcel.transfer());
@@ -74,7 +74,7 @@ pub(crate) fn view(tx: &Tx<'_>, request: Request) -> Result<View, StepError> {
 }
 
 /// Whether the peer is a company whose program cannot read any request.
-pub(crate) fn needs_letters(tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+pub(crate) fn needs_letters(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     Ok(peer.their_profile.kind == NodeKind::Vendor
         && !capabilities::peer_reads(tx, peer.id, (Requested::KIND, 1), &Extras::default())?)
 }
@@ -91,7 +91,7 @@ pub struct New {
 impl Task for New {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         let Self { peer: name, right, paths, text } = self;
         let peer = Relationship::named(tx, &name)?;
         if peer.state == PeerState::Pending {
@@ -104,13 +104,13 @@ impl Task for New {
             return Err(Refusal::TooManyCases { peer: name, most: OPEN_MAX as u64, verb: VERB.to_owned() }.into());
         }
         paths.iter().try_for_each(|path| check_path(path))?;
-        let id = RequestId::random(&mut *tx.rng);
+        let id = RequestId::random(tx.rng);
         let theirs = paths.iter().map(|path| path_as_theirs(tx, &peer, path)).collect::<Result<_, _>>()?;
         let body =
             Requested { request: id, right, paths: theirs, text, asked: tx.wall(), received: None, extended: false };
         let mut request = Request::new(&peer, true, body);
         if right.brings_records() {
-            let secret = XWingSecret::generate(&mut *tx.rng);
+            let secret = XWingSecret::generate(tx.rng);
             tx.put(&Slot::Secret.key(request.key(), 0), &SecretRow(StoredKey::from_bytes(&secret.to_bytes())));
             request.answer_key = Some(AnswerKey(secret.public().to_vec()));
         }
@@ -125,7 +125,7 @@ impl Task for New {
 }
 
 /// The company's own name for a record that one of its answers brought. Any other record keeps its name.
-fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> Result<RecordPath, StepError> {
+fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> StepResult<RecordPath> {
     let their_id = ours.field(FieldName::known("their_id"));
     if gift::is_given(ours)
         && let Some(id) = record::present(tx, &their_id)?.and_then(|id| RecordId::parse(&id.value.to_string()).ok())
@@ -139,7 +139,7 @@ fn as_theirs(tx: &Tx<'_>, peer: &Relationship, ours: &RecordPath) -> Result<Reco
     Ok(ours.clone())
 }
 
-fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> Result<String, StepError> {
+fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> StepResult<String> {
     Ok(match path.parse() {
         Ok(Path::Record(record)) => as_theirs(tx, peer, &record)?.to_string(),
         Ok(Path::Field(path)) => as_theirs(tx, peer, &path.record)?.field(path.field).to_string(),
@@ -148,7 +148,7 @@ fn path_as_theirs(tx: &Tx<'_>, peer: &Relationship, path: &str) -> Result<String
 }
 
 /// Our present values of these records and fields, as the one part of a parcel.
-fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> Result<Vec<u8>, StepError> {
+fn corrections(tx: &Tx<'_>, peer: &Relationship, paths: &[String]) -> StepResult<Vec<u8>> {
     let mut items = Vec::new();
     for text in paths {
         let (record, fields) = match text.parse().map_err(|error| Refusal::bad_path(text, &error))? {
@@ -180,7 +180,7 @@ pub struct Reply {
 
 impl Reply {
     /// Returns the request, if our side may take this step now.
-    pub(crate) fn checked(&self, tx: &Tx<'_>) -> Result<Request, StepError> {
+    pub(crate) fn checked(&self, tx: &Tx<'_>) -> StepResult<Request> {
         let (step, explanation) = (self.step, &self.explanation);
         let request = Request::named(tx, &self.request)?;
         let (id, verb) = (request.shown.to_string(), VERB.to_owned());
@@ -204,7 +204,7 @@ impl Reply {
 impl Task for Reply {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         let mut request = self.checked(tx)?;
         let body = Answered { explanation: self.explanation, ..request.step(self.step, tx.wall()) };
         match log::append(tx, &Relationship::load(tx, request.relationship)?, &body, None) {
@@ -224,7 +224,7 @@ pub struct Arrived(pub String);
 impl Task for Arrived {
     type Output = Vec<FieldView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<FieldView>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<FieldView>> {
         let paths = BTreeSet::from_iter(rows::arrived(tx, Request::named(tx, &self.0)?.key())?);
         // The person may have removed some since.
         paths
@@ -242,7 +242,7 @@ pub struct Show(pub String);
 impl Task for Show {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         view(tx, Request::named(tx, &self.0)?)
     }
 }
@@ -258,7 +258,7 @@ pub struct List {
 impl Task for List {
     type Output = Listing<View>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
         let mut all = Request::all(tx)?;
         all.retain(|request| self.ours.is_none_or(|ours| ours == request.is_ours));
         all.sort_by_key(|request| (request.body.asked, request.shown));
@@ -277,7 +277,7 @@ pub struct ListWaiting(pub Page);
 impl Task for ListWaiting {
     type Output = Listing<View>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
         let mut all = Request::all_open(tx)?;
         all.retain(|request| !request.is_ours);
         all.sort_by_key(|request| (request.answer_due(), request.body.asked, request.shown));

@@ -24,7 +24,7 @@ use crate::{
     },
     step::{
         command::{Mode, NodeKind},
-        store::StoreFault,
+        store::StoreResult,
         tx::{StepError, Tx},
     },
 };
@@ -35,7 +35,7 @@ const DAY: Duration = Duration::from_secs(86_400);
 
 /// The time from which loans made by hand count, or `None` if none does. A restore of either side, a breach, a change
 /// of domain or a request to stop requires new consent.
-fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, StoreFault> {
+fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     let domain = domain::standing(tx, peer)?;
     let is_denied = domain.as_ref().is_some_and(|domain| matches!(domain.state, State::Gone | State::NotNamed));
     if is_denied || !peer.gets_values() || peer.their_profile.kind != NodeKind::Vendor {
@@ -55,7 +55,7 @@ fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Timestamp>, 
 }
 
 /// The loans made by hand, newest first, each reduced to the fields that a rule may lend again.
-pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Grant>, StoreFault> {
+pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Grant>> {
     let Some(since) = trusted_since(tx, peer)? else { return Ok(Vec::new()) };
     let mut given = Grant::with(tx, peer.id)?;
     given.retain(|grant| grant.is_ours() && grant.mode != Mode::Give);
@@ -93,7 +93,7 @@ pub(super) fn precedents(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Grant>,
 }
 
 /// The terms that a rule lends for this ask. `None` if the person has to decide.
-pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) -> Result<Option<Terms>, StoreFault> {
+pub(super) fn terms(tx: &Tx<'_>, peer: &Relationship, rule: &Rule, ask: &Ask) -> StoreResult<Option<Terms>> {
     let is_recent = |grant: &&Grant| grant.is_ours() && tx.wall().since(grant.not_before) < DAY;
     if ask.terms.is_some()
         || !flags::new_in(tx, ask)?.is_empty()

@@ -7,9 +7,9 @@ use crate::{
     sharing::{ask::Ask, grant::Grant},
     step::{
         command::{AskState, NodeKind},
-        store::StoreFault,
+        store::StoreResult,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -63,7 +63,7 @@ fn is_beyond(purpose: &str, selector: &Selector) -> bool {
 
 /// The selectors that a peer asks for the first time, except in its very first ask. Asks that the person never saw do
 /// not count, or a company could ask and withdraw to make a field look familiar.
-pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> Result<Vec<Selector>, StoreFault> {
+pub(super) fn new_in(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
     let (mut before, mut waiting) = (Vec::new(), Vec::new());
     for other in Ask::with(tx, ask.relationship)?.into_iter().filter(|other| !other.is_ours()) {
         match other.state {
@@ -95,7 +95,7 @@ pub struct FlagsOf(pub String);
 impl Task for FlagsOf {
     type Output = Flags;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Flags, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Flags> {
         let ask = Ask::named(tx, &self.0)?;
         // An assistant asks for something else with each task.
         let is_agent = Relationship::load(tx, ask.relationship)?.their_profile.kind == NodeKind::Agent;

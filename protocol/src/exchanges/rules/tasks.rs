@@ -16,10 +16,10 @@ use crate::{
     sharing::{ask::Ask, grant::Grant},
     step::{
         command::{AskDirection, AskState, NodeKind, PeerState},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -36,7 +36,7 @@ pub struct View {
     pub waiting: Vec<(AskId, String)>,
 }
 
-fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> Result<Vec<Selector>, StoreFault> {
+fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> StoreResult<Vec<Selector>> {
     let mut selectors = Vec::new();
     let precedents = again::precedents(tx, peer)?.into_iter().filter(|grant| rule.is_for(grant.purpose.as_str()));
     for lent in precedents.flat_map(|grant| grant.selectors) {
@@ -47,7 +47,7 @@ fn lendable(tx: &Tx<'_>, peer: &Relationship, rule: &Rule) -> Result<Vec<Selecto
     Ok(selectors)
 }
 
-fn view(tx: &Tx<'_>, id: String, rule: Rule) -> Result<View, StepError> {
+fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
     let peer = match rule.peer.as_ref().map(|peer| Relationship::named(tx, peer)).transpose() {
         Err(StepError::Refused(_)) => None,
         found => found?.filter(|peer| Some(peer.id.long()) == rule.peer),
@@ -57,7 +57,7 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> Result<View, StepError> {
     Ok(View { id, rule, name: peer.map(|peer| peer.petname), lends: lends.unwrap_or_default(), waiting })
 }
 
-fn waiting(tx: &Tx<'_>, rule: &Rule) -> Result<Vec<(AskId, String)>, StoreFault> {
+fn waiting(tx: &Tx<'_>, rule: &Rule) -> StoreResult<Vec<(AskId, String)>> {
     let mut waiting = Vec::new();
     for ask in Ask::all_open(tx)? {
         if ask.direction == AskDirection::Incoming && ask.state == AskState::Open && rule.applies_to(&ask) {
@@ -77,7 +77,7 @@ pub struct Add(pub Rule);
 impl Task for Add {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         let mut rule = self.0;
         if !rule.is_whole() {
             return Err(Refusal::EmptyRule {}.into());
@@ -135,9 +135,9 @@ pub struct List;
 impl Task for List {
     type Output = (Vec<View>, Vec<Deed>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut deeds = Vec::new();
-        for (key, Ruled { rule, at, is_seen }) in tx.scan(&Key::table(Table::Ruled), None, usize::MAX)? {
+        for (key, Ruled { rule, at, is_seen }) in tx.scan_all(&Key::table(Table::Ruled))? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
             let unseen = match Ask::find(tx, peer.id, AskId::from_bytes(key.last_id()))?.and_then(|ask| ask.grant) {
                 Some(grant) if !is_seen => Grant::find(tx, peer.id, grant)?,
@@ -163,7 +163,7 @@ pub struct Seen(pub String);
 impl Task for Seen {
     type Output = ();
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let grant = Grant::named_among(tx, &self.0, Grant::is_ours)?;
         if let Some(key) = grant.ask.map(|ask| Ruled::prefix(grant.relationship).and(ask.as_bytes()))
             && let Some(row) = tx.get::<Ruled>(&key)?
@@ -181,7 +181,7 @@ pub struct Lendable;
 impl Task for Lendable {
     type Output = Vec<(String, Vec<Selector>)>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut companies = Vec::new();
         for peer in Relationship::all(tx)? {
             let selectors = lendable(tx, &peer, &Rule::default())?;

@@ -9,7 +9,7 @@ use crate::{
     model::{
         address::read_domain,
         codec::Coded,
-        id::{RelationshipId, some_of},
+        id::RelationshipId,
         limits::LABEL_MAX_BYTES,
         market::{IntentId, MarketUrl, OfferId, first_half},
         purpose::Purpose,
@@ -29,10 +29,10 @@ use crate::{
     },
     step::{
         command::{NodeKind, PeerState},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{Note, StepError, Tx},
+        tx::{Note, StepError, StepResult, Tx},
     },
     wire::{extras::WithinLimits, offer::Offer, post::SignedOffer},
 };
@@ -44,13 +44,13 @@ const BLOCKED_MAX: usize = 1_000;
 /// An offer before its price and criteria are judged.
 #[derive(Clone, Debug)]
 pub struct OfferView {
-    /// It changes with the offer's content, so it always names what she saw.
+    /// It changes with the offer's content, so it always names what the user saw.
     pub id: OfferId,
     pub offer: Offer,
     pub origin: Origin,
-    /// Whether it answers her wish. If not, it is a standing offer or was typed in.
+    /// Whether it answers the user's wish. If not, it is a standing offer or was typed in.
     pub is_quote: bool,
-    /// Whether its seller says that it signs her terms, or has signed them. False if it was typed in.
+    /// Whether its seller says that it signs the user's terms, or has signed them. False if it was typed in.
     pub takes_terms: bool,
 }
 
@@ -74,7 +74,7 @@ pub enum Origin {
 }
 
 impl OfferView {
-    /// The view of a board's offer. `terms` are those of [`TermsFor`] its purpose, unless she has removed them.
+    /// The view of a board's offer. `terms` are those of [`TermsFor`] its purpose, unless the user has removed them.
     #[must_use]
     pub fn of_board(signed: &SignedOffer, terms: Option<&Set>) -> Self {
         let seller = Claim { domain: signed.seller.domain.clone(), key: signed.seller.key };
@@ -113,7 +113,7 @@ impl Held {
     }
 
     /// Whether its seller's domain is on this list. A connected company's claim counts unproven.
-    pub(super) fn is_blocked(&self, tx: &Tx<'_>, list: &[String]) -> Result<bool, StoreFault> {
+    pub(super) fn is_blocked(&self, tx: &Tx<'_>, list: &[String]) -> StoreResult<bool> {
         let Source::Peer { relationship, .. } = self.source else {
             return Ok(self.domain().is_some_and(|domain| Blocked::covers(list, domain)));
         };
@@ -134,7 +134,7 @@ impl Held {
     }
 
     /// The confirmed relationship with its seller. One that is frozen or closed does not count for a market's offer.
-    pub(super) fn seller(&self, tx: &Tx<'_>) -> Result<Option<Relationship>, StoreFault> {
+    pub(super) fn seller(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
         if let Source::Peer { relationship, .. } = self.source {
             return Relationship::find(tx, relationship);
         }
@@ -142,7 +142,7 @@ impl Held {
         Ok(Relationship::all(tx)?.into_iter().find(|peer| is_open(peer) && self.is_of(peer)))
     }
 
-    pub(super) fn view(self, tx: &Tx<'_>, takes_terms: bool) -> Result<OfferView, StoreFault> {
+    pub(super) fn view(self, tx: &Tx<'_>, takes_terms: bool) -> StoreResult<OfferView> {
         let (origin, is_quote) = match self.source {
             Source::Typed { from, is_current } => (Origin::Typed { from, is_current }, false),
             Source::Peer { relationship, is_quote, .. } => {
@@ -157,7 +157,7 @@ impl Held {
     }
 
     /// Whether its seller is bound to these terms, or says that it will be.
-    pub(super) fn takes(&self, tx: &Tx<'_>, wish: Option<&WishRow>, terms: &Set) -> Result<bool, StoreFault> {
+    pub(super) fn takes(&self, tx: &Tx<'_>, wish: Option<&WishRow>, terms: &Set) -> StoreResult<bool> {
         let Source::Peer { relationship, takes_wish_terms, .. } = self.source else {
             return Ok(self.domain().is_some() && takes_terms(&self.offer, terms));
         };
@@ -170,15 +170,15 @@ impl Held {
     }
 }
 
-/// The named terms, or else her default for the purpose.
-pub(super) fn terms_for(tx: &Tx<'_>, named: Option<&str>, purpose: &Purpose) -> Result<Set, StepError> {
+/// The named terms, or else the user's default for the purpose.
+pub(super) fn terms_for(tx: &Tx<'_>, named: Option<&str>, purpose: &Purpose) -> StepResult<Set> {
     named.map_or_else(|| sets::default_for(tx, purpose), |name| sets::named(tx, name))
 }
 
-/// The terms under which she would lend for a purpose.
+/// The terms under which the user would lend for a purpose.
 #[derive(Debug)]
 pub struct TermsFor {
-    /// The wish's terms, or those that she names in their place.
+    /// The wish's terms, or those that the user names in their place.
     pub named: Option<String>,
     pub purpose: Purpose,
 }
@@ -186,13 +186,13 @@ pub struct TermsFor {
 impl Task for TermsFor {
     type Output = Set;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Set, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Set> {
         terms_for(tx, self.named.as_deref(), &self.purpose)
     }
 }
 
 /// All offers for a wish that the engine has, without those of blocked domains and postdated ones.
-pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> Result<Vec<Held>, StoreFault> {
+pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<Vec<Held>> {
     let mut sent = Following::offers(tx, None)?;
     sent.retain(|(_, one)| wish.is_open(tx.wall()) && wish.is_met_by(&one.offer));
     for copy in PeerWish::copies(tx, &wish.copies)? {
@@ -208,8 +208,8 @@ pub(super) fn gathered(tx: &Tx<'_>, wish: &WishRow) -> Result<Vec<Held>, StoreFa
     Ok(all)
 }
 
-/// The views of some offers. None takes terms that she has removed.
-pub(super) fn views(tx: &Tx<'_>, wish: Option<&WishRow>, offers: Vec<Held>) -> Result<Vec<OfferView>, StepError> {
+/// The views of some offers. None takes terms that the user has removed.
+pub(super) fn views(tx: &Tx<'_>, wish: Option<&WishRow>, offers: Vec<Held>) -> StepResult<Vec<OfferView>> {
     let view = |held: Held| {
         let takes_terms = match terms_for(tx, wish.and_then(|wish| wish.terms.as_deref()), &held.offer.purpose) {
             Err(StepError::Refused(_)) => false,
@@ -228,7 +228,7 @@ pub struct Offers(pub String);
 impl Task for Offers {
     type Output = Vec<OfferView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<OfferView>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<OfferView>> {
         let wish = WishRow::named(tx, &self.0)?;
         views(tx, Some(&wish), gathered(tx, &wish)?)
     }
@@ -240,14 +240,14 @@ pub struct AddOffer {
     pub wish: String,
     pub from: String,
     pub offer: Offer,
-    /// Whether it is what she has now. An earlier one then no longer is.
+    /// Whether it is what the user has now. An earlier one then no longer is.
     pub is_current: bool,
 }
 
 impl Task for AddOffer {
     type Output = OfferId;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<OfferId, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<OfferId> {
         let Self { wish, from, offer, is_current } = self;
         let wish = WishRow::open(tx, &wish)?;
         let offer = Offer { category: wish.category, ..offer };
@@ -266,7 +266,7 @@ impl Task for AddOffer {
                 wish.keep(tx, &held);
             }
         }
-        let id = OfferId::random(&mut *tx.rng);
+        let id = OfferId::random(tx.rng);
         wish.keep(tx, &Held { id, offer, source: Source::Typed { from, is_current } });
         Ok(id)
     }
@@ -279,10 +279,10 @@ pub struct RemoveOffer(pub String);
 impl Task for RemoveOffer {
     type Output = (IntentId, OfferId);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let id = |key: &Key| OfferId::from_bytes(key.last_id());
         let mut fitting = Vec::new();
-        for (key, _) in tx.scan_raw(&Key::table(Table::WishOffers), None, usize::MAX)? {
+        for key in tx.keys(&Key::table(Table::WishOffers))? {
             let fits = OfferId::beginning(&self.0).is_some() && id(&key).long().starts_with(&self.0);
             if fits && tx.get::<Held>(&key)?.is_some_and(|held| held.domain().is_none()) {
                 fitting.push(key);
@@ -294,10 +294,7 @@ impl Task for RemoveOffer {
                 tx.delete(key);
                 Ok((key.sixteen(0).into(), id(key)))
             }
-            _ => {
-                let fits = some_of(fitting.iter().map(|key| id(key).long()));
-                Err(Refusal::Ambiguous { beginning: self.0, fits }.into())
-            }
+            _ => Err(Refusal::ambiguous(&self.0, fitting.iter().map(|key| id(key).long())).into()),
         }
     }
 }
@@ -307,11 +304,11 @@ struct BlockedRow(Vec<String>);
 
 impl Coded for BlockedRow {}
 
-pub(super) fn blocked(tx: &Tx<'_>) -> Result<Vec<String>, StoreFault> {
+pub(super) fn blocked(tx: &Tx<'_>) -> StoreResult<Vec<String>> {
     Ok(tx.get::<BlockedRow>(&Key::meta("blocked"))?.unwrap_or_default().0)
 }
 
-/// Lists or changes the domains whose offers she does not want to see. The output is the list afterwards.
+/// Lists or changes the domains whose offers the user does not want to see. The output is the list afterwards.
 #[derive(Debug)]
 pub enum Blocked {
     List,
@@ -330,7 +327,7 @@ impl Blocked {
 impl Task for Blocked {
     type Output = Vec<String>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<String>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<String>> {
         let mut list = blocked(tx)?;
         let (Self::Add(name) | Self::Remove(name)) = &self else { return Ok(list) };
         let domain = read_domain(name).ok_or_else(|| Refusal::BadDomain { name: name.clone() })?;

@@ -1,12 +1,12 @@
-//! A choice, from her yes to the loan.
+//! A choice, from the user's yes to the loan.
 //!
 //! ```text
 //! AwaitsSeller -> AwaitsTerms -> Lent      and from the first two -> Failed
 //! ```
 //!
-//! A stranger is invited until it has connected with the offer's domain key. Then the seller is told of the choice, her
-//! terms are signed, and only then is anything lent. The wish stays open until that moment, so that she can choose
-//! another offer if this one comes to nothing.
+//! A stranger is invited until it has connected with the offer's domain key. Then the seller is told of the choice, the
+//! user's terms are signed, and only then is anything lent. The wish stays open until that moment, so that the user can
+//! choose another offer if this one comes to nothing.
 
 use std::time::Duration;
 
@@ -49,10 +49,10 @@ use crate::{
     },
     step::{
         command::{ChooseOffer, Mode, PeerState},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         task::Task,
-        tx::{Note, StepError, Tx},
+        tx::{Note, StepError, StepResult, Tx},
     },
     wire::{
         header::Hash,
@@ -60,7 +60,8 @@ use crate::{
     },
 };
 
-/// How long a choice waits. Each renewal shows her address to the seller's markets, which a bait offer would use.
+/// How long a choice waits. Each renewal shows the user's address to the seller's markets, which a bait offer would
+/// use.
 const WAIT_MAX: Duration = Duration::from_secs(3 * 86_400);
 
 /// What a choice needs of the engine's memory.
@@ -71,9 +72,9 @@ pub(crate) trait Means {
         tx: &mut Tx<'_>,
         awaited: Awaited,
         at: &[MarketUrl],
-    ) -> Result<(InvitationId, Vec<u8>), StepError>;
+    ) -> StepResult<(InvitationId, Vec<u8>)>;
 
-    fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> Result<GrantId, StepError>;
+    fn lend_to(&mut self, tx: &mut Tx<'_>, peer: &Relationship, terms: Terms) -> StepResult<GrantId>;
 }
 
 /// The wishes whose choice waits, so that a peer's message need not read all wishes.
@@ -83,11 +84,11 @@ struct Waiting(Vec<IntentId>);
 impl Coded for Waiting {}
 
 impl Waiting {
-    fn all(tx: &Tx<'_>) -> Result<Vec<IntentId>, StoreFault> {
+    fn all(tx: &Tx<'_>) -> StoreResult<Vec<IntentId>> {
         Ok(tx.get::<Self>(&Key::meta("choices"))?.unwrap_or_default().0)
     }
 
-    fn note(tx: &mut Tx<'_>, wish: &WishRow) -> Result<(), StoreFault> {
+    fn note(tx: &mut Tx<'_>, wish: &WishRow) -> StoreResult<()> {
         let mut all = Self::all(tx)?;
         all.retain(|id| *id != wish.id);
         all.extend(wish.is_waiting().then_some(wish.id));
@@ -101,7 +102,7 @@ pub(crate) fn choose(
     tx: &mut Tx<'_>,
     means: &mut impl Means,
     choice: ChooseOffer,
-) -> Result<(Option<RelationshipId>, bool), StepError> {
+) -> StepResult<(Option<RelationshipId>, bool)> {
     let is_named = choice.only.is_some();
     let (mut wish, offer, Plan { lends, terms, route, .. }) = plan(tx, choice)?;
     for path in &lends {
@@ -128,7 +129,7 @@ impl Deal {
         Chosen { offer, stands }
     }
 
-    /// The end of the loan. It counts from her yes, as the preview said.
+    /// The end of the loan. It counts from the user's yes, as the preview said.
     fn lends_until(&self) -> Timestamp {
         self.at.after(Duration::from_secs(self.offer.offer.keeps_s))
     }
@@ -137,29 +138,29 @@ impl Deal {
         self.offer.offer.until.min(self.at.after(WAIT_MAX)).min(self.lends_until())
     }
 
-    /// The relationship that her invitation led to.
-    fn invitee(&self, tx: &Tx<'_>) -> Result<Option<Relationship>, StoreFault> {
+    /// The relationship that the user's invitation led to.
+    fn invitee(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
         self.invited.as_ref().map_or(Ok(None), |invited| Ok(by_offer::progress(tx, invited.id)?.1))
     }
 
-    fn is_with(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<bool, StoreFault> {
+    fn is_with(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         let is_seller = self.peer.map_or_else(|| self.offer.is_of(peer), |id| id == peer.id);
         Ok(is_seller || self.invitee(tx)?.is_some_and(|invitee| invitee.id == peer.id))
     }
 
-    fn seller(&self, tx: &Tx<'_>) -> Result<Option<Relationship>, StoreFault> {
+    fn seller(&self, tx: &Tx<'_>) -> StoreResult<Option<Relationship>> {
         self.peer.map_or_else(|| self.offer.seller(tx), |id| Relationship::find(tx, id))
     }
 
     /// Why it may wait no longer.
-    fn lapse(&self, tx: &Tx<'_>) -> Result<Option<Failure>, StoreFault> {
+    fn lapse(&self, tx: &Tx<'_>) -> StoreResult<Option<Failure>> {
         if self.waits_until() <= tx.wall() {
             return Ok(Some(if self.offer.offer.until <= tx.wall() { Failure::OfferEnded } else { Failure::TimedOut }));
         }
         if self.offer.is_blocked(tx, &compared::blocked(tx)?)? {
             return Ok(Some(Failure::Cancelled));
         }
-        // One yes makes one relationship at most, and none if she was told that she has it already.
+        // One yes makes one relationship at most, and none if the user was told that it exists already.
         let invitee = self.invitee(tx)?.filter(|peer| peer.state != PeerState::Pending);
         if invitee.is_none() && !self.route.theirs.is_empty() || self.seller(tx)?.is_some() {
             return Ok(None);
@@ -175,13 +176,13 @@ impl Deal {
     }
 
     /// Makes sure that an invitation is on its way. Returns when to look again.
-    fn invite(&mut self, tx: &mut Tx<'_>, means: &mut impl Means, wish: IntentId) -> Result<Timestamp, StepError> {
+    fn invite(&mut self, tx: &mut Tx<'_>, means: &mut impl Means, wish: IntentId) -> StepResult<Timestamp> {
         let Source::Market { seller, inbox, hash, .. } = self.offer.source.clone() else {
             return Err(Refusal::NoSuchOffer { id: self.offer.id.to_string() }.into());
         };
         if let Some(invited) = &self.invited {
             let (is_open, invitee) = by_offer::progress(tx, invited.id)?;
-            // Whoever uses up one invitation after another must not spend her allowance at the market.
+            // Whoever uses up one invitation after another must not spend our allowance at the market.
             let pause = INVITATION_LIFETIME_MAX.min(Duration::from_secs(60 << self.wasted.min(6)));
             let renewal = match invitee {
                 Some(pending) => pending.since.after(PENDING_LIFETIME),
@@ -193,7 +194,7 @@ impl Deal {
             self.wasted = self.wasted.saturating_add(u8::from(!is_open));
         }
         let (id, invitation) = means.invite_seller(tx, Awaited { seller, wish }, &self.route.theirs)?;
-        let sealed = Choice { offer: hash, invitation }.seal(&inbox, &mut *tx.rng);
+        let sealed = Choice { offer: hash, invitation }.seal(&inbox, tx.rng);
         let post = Post::Choice(sealed.ok_or(Refusal::BadOffer {})?).encode();
         self.cancel_invitation(tx);
         self.invited = Some(Invited { id, at: tx.wall(), post, posted: Vec::new() });
@@ -201,8 +202,8 @@ impl Deal {
         Ok(tx.wall().after(INVITATION_LIFETIME_MAX))
     }
 
-    /// The agreement to lend under. If there is none yet, her terms are proposed.
-    fn agreement(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> Result<Option<Hash>, StepError> {
+    /// The agreement to lend under. If there is none yet, the user's terms are proposed.
+    fn agreement(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Option<Hash>> {
         let declined = || Refusal::TermsDeclined { peer: peer.petname.clone() };
         let proposal = if let DealState::AwaitsTerms(id) = self.state {
             Proposal::find(tx, peer.id, id)?.ok_or_else(declined)?
@@ -233,7 +234,7 @@ impl Deal {
         tx: &mut Tx<'_>,
         means: &mut impl Means,
         peer: &Relationship,
-    ) -> Result<Option<Vec<GrantId>>, StepError> {
+    ) -> StepResult<Option<Vec<GrantId>>> {
         let mut grants = Vec::new();
         if self.lends.is_empty() {
             return Ok(Some(grants));
@@ -255,7 +256,7 @@ impl Deal {
 }
 
 /// Takes a waiting choice as far as it can go. The caller saves the wish.
-fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> Result<(), StepError> {
+fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> StepResult<()> {
     let Some(deal) = wish.deal.as_mut() else { return Ok(()) };
     let Some(peer) = deal.seller(tx)? else {
         let again = deal.invite(tx, means, wish.id)?;
@@ -282,11 +283,11 @@ fn advance(tx: &mut Tx<'_>, means: &mut impl Means, wish: &mut WishRow) -> Resul
 }
 
 /// Ends a waiting choice without a loan, and tells a seller who had heard of it. The caller saves the wish.
-pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> Result<(), StepError> {
+pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> StepResult<()> {
     let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) else { return Ok(()) };
     deal.state = DealState::Failed(why);
     deal.cancel_invitation(tx);
-    let told = deal.peer.map(|id| Relationship::find(tx, id)).transpose()?.flatten();
+    let told = Relationship::find_optional(tx, deal.peer)?;
     if let Some(peer) = told.filter(|peer| matches!(peer.state, PeerState::Paired | PeerState::Restored)) {
         unless_too_old(log::append(tx, &peer, &deal.entry(false), None))?;
     }
@@ -298,7 +299,7 @@ pub(super) fn give_up(tx: &mut Tx<'_>, wish: &mut WishRow, why: Failure) -> Resu
 
 /// Does what is due for a wish: its choice, its end, or its removal. A refusal here would block a peer's log or a
 /// timer, so it ends the choice instead.
-pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> Result<(), StepError> {
+pub(crate) fn tend(tx: &mut Tx<'_>, means: &mut impl Means, id: IntentId) -> StepResult<()> {
     let Some(mut wish) = WishRow::find(tx, id)? else { return Ok(()) };
     let waiting = wish.deal.as_ref().filter(|deal| deal.state.is_waiting());
     if let Some(why) = waiting.map(|deal| deal.lapse(tx)).transpose()?.flatten() {
@@ -349,7 +350,7 @@ fn failure(refusal: &Refusal) -> Option<Failure> {
     }
 }
 
-fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<IntentId>, StoreFault> {
+fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<IntentId>> {
     let mut found = Vec::new();
     for id in Waiting::all(tx)? {
         let (deal, peer) = (WishRow::find(tx, id)?.and_then(|wish| wish.deal), Relationship::find(tx, peer)?);
@@ -361,19 +362,19 @@ fn waiting_for(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<IntentId>, Store
 }
 
 /// Has the choices that wait for this peer looked at, since its message may have brought what they wait for.
-pub(crate) fn heard_from(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
+pub(crate) fn heard_from(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     waiting_for(tx, peer)?.into_iter().for_each(|id| tx.note(Note::Wish(id)));
     Ok(())
 }
 
 /// Drops all that a relationship held of wishes and offers, once it is closed.
-pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StoreFault> {
+pub(crate) fn closed(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     crate::exchanges::offers::closed(tx, peer)?;
     heard_from(tx, peer.id)
 }
 
-/// Cancels the choices that waited when the backup was made, since she may have cancelled them later.
-pub(crate) fn restored(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+/// Cancels the choices that waited when the backup was made, since the user may have cancelled them later.
+pub(crate) fn restored(tx: &mut Tx<'_>) -> StoreResult<()> {
     for mut wish in WishRow::all(tx)? {
         if let Some(deal) = wish.deal.as_mut().filter(|deal| deal.state.is_waiting()) {
             (deal.state, deal.invited) = (DealState::Failed(Failure::Cancelled), None);
@@ -384,8 +385,8 @@ pub(crate) fn restored(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
     Ok(())
 }
 
-/// Tells a seller again what became of her choices, since a restore may have lost those entries.
-pub(crate) fn repeat_choices(tx: &mut Tx<'_>, peer: &Relationship) -> Result<(), StepError> {
+/// Tells a seller again what became of the user's choices, since a restore may have lost those entries.
+pub(crate) fn repeat_choices(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
     for deal in WishRow::all(tx)?.into_iter().filter_map(|wish| wish.deal) {
         // A restored home does not know what it said later.
         if deal.peer == Some(peer.id) && peer.state == PeerState::Paired {

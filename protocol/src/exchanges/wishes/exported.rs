@@ -1,4 +1,4 @@
-//! A person's quote requests as records of the kind `intent`, for her export. Their keys and boxes stay at home.
+//! A person's quote requests as records of the kind `intent`, for the export. Their keys and boxes stay at home.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ use crate::{
     record::SOURCE_TYPED,
     step::{
         command::{ExportedRecord, FieldView, Listing},
-        store::StoreFault,
+        store::StoreResult,
         tx::Tx,
     },
 };
@@ -21,11 +21,7 @@ use crate::{
 const KIND: &str = "intent";
 
 /// Adds them to the last page of an export. They replace the records that importing an earlier export made of them.
-pub(crate) fn add_to_export(
-    tx: &Tx<'_>,
-    kind: Option<&Kind>,
-    page: &mut Listing<ExportedRecord>,
-) -> Result<(), StoreFault> {
+pub(crate) fn add_to_export(tx: &Tx<'_>, kind: Option<&Kind>, page: &mut Listing<ExportedRecord>) -> StoreResult<()> {
     let has_copies = page.items.iter().any(|item| item.record.kind.as_str() == KIND);
     if kind.is_some_and(|kind| kind.as_str() != KIND) || page.next.is_some() && !has_copies {
         return Ok(());
@@ -38,13 +34,13 @@ pub(crate) fn add_to_export(
     Ok(())
 }
 
-fn exported(tx: &Tx<'_>, wish: &WishRow) -> Result<ExportedRecord, StoreFault> {
+fn exported(tx: &Tx<'_>, wish: &WishRow) -> StoreResult<ExportedRecord> {
     let record: RecordPath = format!("{KIND}/{}", wish.id.long()).parse().expect("an id is a plain name");
     let mut sent_to = Vec::new();
     for (peer, _) in &wish.copies {
         sent_to.extend(Relationship::find(tx, *peer)?.map(|peer| Scalar::Text(peer.petname)));
     }
-    // What she told a company by name is kept only while that copy is open.
+    // What the user told a company by name is kept only while that copy is open.
     let copies = PeerWish::copies(tx, &wish.copies)?;
     let needs = || wish.published.iter().chain(copies.iter().map(|copy| &copy.need));
     let list = |texts: BTreeSet<String>| {

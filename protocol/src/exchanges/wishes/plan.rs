@@ -14,7 +14,7 @@ use crate::{
     step::{
         command::{ChooseOffer, Picked},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::post::Post,
 };
@@ -36,7 +36,7 @@ pub struct Preview(pub ChooseOffer);
 impl Task for Preview {
     type Output = Plan;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Plan, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Plan> {
         Ok(plan(tx, self.0)?.2)
     }
 }
@@ -44,7 +44,7 @@ impl Task for Preview {
 pub(super) fn plan(
     tx: &mut Tx<'_>,
     ChooseOffer { wish, offer, only, terms, shunned }: ChooseOffer,
-) -> Result<(WishRow, Held, Plan), StepError> {
+) -> StepResult<(WishRow, Held, Plan)> {
     let wish = WishRow::open(tx, &wish.long())?;
     let held = picked(tx, &wish, offer)?;
     let (id, offer, named) = (held.id.to_string(), &held.offer, terms.or_else(|| wish.terms.clone()));
@@ -77,7 +77,7 @@ pub(super) fn plan(
     Ok((wish, held, Plan { lends, terms, takes_terms, route }))
 }
 
-fn picked(tx: &Tx<'_>, wish: &WishRow, offer: Picked) -> Result<Held, StepError> {
+fn picked(tx: &Tx<'_>, wish: &WishRow, offer: Picked) -> StepResult<Held> {
     let (id, found) = match offer {
         Picked::Held(id) => (id, gathered(tx, wish)?.into_iter().find(|held| held.id == id)),
         Picked::Board(signed) => {
@@ -91,7 +91,7 @@ fn picked(tx: &Tx<'_>, wish: &WishRow, offer: Picked) -> Result<Held, StepError>
     Ok(found.ok_or_else(|| Refusal::NoSuchOffer { id: id.to_string() })?)
 }
 
-fn route(tx: &Tx<'_>, held: &Held, seller: Option<&Relationship>, shunned: &[MarketUrl]) -> Result<Route, StepError> {
+fn route(tx: &Tx<'_>, held: &Held, seller: Option<&Relationship>, shunned: &[MarketUrl]) -> StepResult<Route> {
     let (Source::Market { inbox, .. }, None) = (&held.source, seller) else { return Ok(Route::default()) };
     let best = |all: Vec<MarketUrl>| {
         let others = Vec::from_iter(all.iter().filter(|market| !shunned.contains(market)).cloned());

@@ -22,7 +22,7 @@ use crate::{
     step::{
         secret::StoredKey,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::post::{Inbox, Post, Wish},
 };
@@ -43,7 +43,7 @@ pub struct Publish {
 impl Task for Publish {
     type Output = WishView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         let mut wish = WishRow::open(tx, &self.wish)?;
         let mut ours = markets::ours(tx)?;
         ours.retain(|market| self.markets.contains(&market.url));
@@ -55,7 +55,7 @@ impl Task for Publish {
             let is_same = (&earlier.tells, &earlier.says) == (&need.tells, &need.says);
             return if is_same { view(tx, wish) } else { Err(Refusal::WishIsOut { id: wish.id.to_string() }.into()) };
         }
-        let (receiver, seed) = (XWingSecret::generate(&mut *tx.rng), SecretKey::random(&mut *tx.rng));
+        let (receiver, seed) = (XWingSecret::generate(tx.rng), SecretKey::random(tx.rng));
         let address = |url: &MarketUrl| BoxAddress { market: url.clone(), name: BoxSecret::at(&seed, url).name() };
         let boxes = ours.iter().map(|market| address(&market.url)).collect();
         let inbox = Inbox { receiver: receiver.public().to_vec(), boxes };
@@ -113,7 +113,7 @@ pub struct Errands;
 impl Task for Errands {
     type Output = (Vec<WishBox>, Vec<ChoicePost>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let (ours, mut boxes, mut choices) = (markets::ours(tx)?, Vec::new(), Vec::new());
         for wish in WishRow::all(tx)? {
             if let Some((publication, need)) = wish.publication.as_ref().zip(wish.published.as_ref()) {
@@ -165,7 +165,7 @@ impl Task for Report {
 
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let (Self::Posted(id, market)
         | Self::Lost(id, market)
         | Self::Closed(id, market)
@@ -212,7 +212,7 @@ pub struct TakeQuotes {
 impl Task for TakeQuotes {
     type Output = usize;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<usize, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<usize> {
         let Some(mut wish) = WishRow::find(tx, self.wish)?.filter(|wish| wish.is_open(tx.wall())) else { return Ok(0) };
         let Some(publication) = &wish.publication else { return Ok(0) };
         let (hash, blocked) = (Post::hash(&publication.post), compared::blocked(tx)?);

@@ -8,7 +8,7 @@ use crate::{
     exchanges::offers::PeerWish,
     model::{
         codec::Coded,
-        id::{GrantId, InvitationId, RelationshipId, some_of},
+        id::{GrantId, InvitationId, RelationshipId},
         limits::{WISH_ANSWERS_MAX, WISH_LIFETIME_MAX, WISH_SENTENCE_MAX_BYTES},
         market::{Area, Category, ComputedAnswer, IntentId, MarketUrl, OfferId},
         path::FieldPath,
@@ -22,9 +22,9 @@ use crate::{
         deadline::{Deadline, WISH},
         job::Job,
         secret::StoredKey,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         extras::{Clause, WithinLimits},
@@ -104,22 +104,22 @@ pub(super) enum Source {
     Market { seller: Claim, inbox: Inbox, hash: Hash, is_quote: bool, quoted_at: Option<MarketUrl> },
 }
 
-/// The markets through which a choice reaches a stranger. There are none once she is connected with the seller.
+/// The markets through which a choice reaches a stranger. There are none once the user is connected with the seller.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Route {
-    /// Where her invitation has its boxes.
+    /// Where the user's invitation has its boxes.
     pub ours: Vec<MarketUrl>,
     /// Where the choice is posted.
     pub theirs: Vec<MarketUrl>,
 }
 
-/// A choice. It holds the offer as she saw it, so nothing that the seller says later changes what is lent.
+/// A choice. It holds the offer as the user saw it, so nothing that the seller says later changes what is lent.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct Deal {
     pub(super) offer: Held,
     pub(super) at: Timestamp,
     pub(super) lends: Vec<FieldPath>,
-    /// The name of the terms that she saw, and their text then.
+    /// The name of the terms that the user saw, and their text then.
     pub(super) terms: String,
     pub(super) clauses: Vec<Clause>,
     pub(super) route: Route,
@@ -147,11 +147,11 @@ pub(super) struct Invited {
 pub enum DealState {
     /// The seller has not connected yet, or may get no values for the moment.
     AwaitsSeller,
-    /// Her terms are proposed and not signed yet. The seller may have made a counter-offer.
+    /// The user's terms are proposed and not signed yet. The seller may have made a counter-offer.
     AwaitsTerms(ProposalId),
     /// Computed answers have a grant of their own, since they are lent once.
     Lent(Vec<GrantId>),
-    /// Nothing was lent. She can choose again while the wish is open.
+    /// Nothing was lent. The user can choose again while the wish is open.
     Failed(Failure),
 }
 
@@ -165,13 +165,13 @@ impl DealState {
 /// Why a choice came to nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Failure {
-    /// She cancelled it, closed the wish or blocked the seller, or her home was restored from a backup.
+    /// The user cancelled it, closed the wish or blocked the seller, or the home was restored from a backup.
     Cancelled,
     OfferEnded,
     TermsDeclined,
     /// The relationship with the seller ended.
     SellerGone,
-    /// Something that was to be lent was removed, her terms changed, or the seller's program is too old.
+    /// Something that was to be lent was removed, the user's terms changed, or the seller's program is too old.
     CannotLend,
     /// It waited for three days, or for as long as the loan was to last.
     TimedOut,
@@ -184,28 +184,27 @@ impl WishRow {
         Key::table(Table::Wishes).and(id.as_bytes())
     }
 
-    pub(super) fn find(tx: &Tx<'_>, id: IntentId) -> Result<Option<Self>, StoreFault> {
+    pub(super) fn find(tx: &Tx<'_>, id: IntentId) -> StoreResult<Option<Self>> {
         tx.get(&Self::key(id))
     }
 
-    pub(super) fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
-        Ok(tx.scan(&Key::table(Table::Wishes), None, usize::MAX)?.into_iter().map(|(_, wish)| wish).collect())
+    pub(super) fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        tx.rows(&Key::table(Table::Wishes))
     }
 
-    pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
+    pub(super) fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
         let missing = || Refusal::NoSuchCase { id: beginning.to_owned(), verb: VERB.to_owned() };
         let prefix = Key::table(Table::Wishes).and(&IntentId::beginning(beginning).ok_or_else(missing)?);
-        let mut fitting = tx.scan::<Self>(&prefix, None, usize::MAX)?;
+        let mut fitting = tx.scan_all::<Self>(&prefix)?;
         fitting.retain(|(_, wish)| wish.id.long().starts_with(beginning));
         if fitting.len() > 1 {
-            let fits = some_of(fitting.iter().map(|(_, wish)| wish.id.long()));
-            return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+            return Err(Refusal::ambiguous(beginning, fitting.iter().map(|(_, wish)| wish.id.long())).into());
         }
         Ok(fitting.pop().ok_or_else(missing)?.1)
     }
 
     /// Like [`Self::named`], but refuses a wish that has ended or whose choice waits.
-    pub(super) fn open(tx: &Tx<'_>, beginning: &str) -> Result<Self, StepError> {
+    pub(super) fn open(tx: &Tx<'_>, beginning: &str) -> StepResult<Self> {
         let wish = Self::named(tx, beginning)?;
         let id = wish.id.to_string();
         if wish.is_waiting() {
@@ -223,7 +222,7 @@ impl WishRow {
     }
 
     /// Ends it at every company and saves it. Its boxes are left for the node to close.
-    pub(super) fn end(&mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    pub(super) fn end(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         for copy in PeerWish::copies(tx, &std::mem::take(&mut self.copies))? {
             let peer = Relationship::load(tx, copy.relationship)?;
             copy.end(tx, &peer)?;
@@ -237,7 +236,7 @@ impl WishRow {
     }
 
     /// Deletes it with its offers.
-    pub(super) fn remove(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn remove(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         tx.delete_all(&self.offers_key())?;
         tx.delete(&Self::key(self.id));
         Job::reseal(tx, Self::key(self.id).bucket())
@@ -262,8 +261,8 @@ impl WishRow {
     }
 
     /// The offers that were typed in, and the quotes from markets.
-    pub(super) fn offers(&self, tx: &Tx<'_>) -> Result<Vec<Held>, StoreFault> {
-        Ok(tx.scan(&self.offers_key(), None, usize::MAX)?.into_iter().map(|(_, held)| held).collect())
+    pub(super) fn offers(&self, tx: &Tx<'_>) -> StoreResult<Vec<Held>> {
+        tx.rows(&self.offers_key())
     }
 
     pub(super) fn keep(&self, tx: &mut Tx<'_>, held: &Held) {

@@ -18,12 +18,12 @@ use crate::{
     step::{
         command::NodeKind,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{extras::Extras, kind::EntryKind, post::Need},
 };
 
-fn company(tx: &Tx<'_>, name: &str) -> Result<Relationship, StepError> {
+fn company(tx: &Tx<'_>, name: &str) -> StepResult<Relationship> {
     if about::is_companys(tx)? {
         return Err(Refusal::OnlyPeopleWish {}.into());
     }
@@ -47,7 +47,7 @@ pub struct Draft {
 impl Task for Draft {
     type Output = Need;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Need, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Need> {
         let wish = WishRow::open(tx, &self.wish)?;
         if let Some(name) = &self.peer {
             let peer = company(tx, name)?;
@@ -59,8 +59,8 @@ impl Task for Draft {
     }
 }
 
-/// Sends a wish to a connected company, in her name and with her terms. Sending the same again changes nothing.
-/// The view is from before it left, and the answer's delivery status says whether it has arrived.
+/// Sends a wish to a connected company, in the user's name and with their terms. Sending the same again changes
+/// nothing. The view is from before it left, and the answer's delivery status says whether it has arrived.
 #[derive(Debug)]
 pub struct SendTo {
     pub wish: String,
@@ -72,7 +72,7 @@ pub struct SendTo {
 impl Task for SendTo {
     type Output = WishView;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<WishView, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<WishView> {
         let (mut wish, peer) = (WishRow::open(tx, &self.wish)?, company(tx, &self.peer)?);
         if !peer.gets_values() {
             return Err(Refusal::PeerPaused { peer: peer.petname }.into());
@@ -92,7 +92,7 @@ impl Task for SendTo {
     }
 }
 
-/// Sets the categories in which a company sends her its standing offers. With none she stops following it.
+/// Sets the categories in which a company sends the user its standing offers. With none, following stops.
 #[derive(Debug)]
 pub struct Follow {
     pub peer: String,
@@ -102,7 +102,7 @@ pub struct Follow {
 impl Task for Follow {
     type Output = ();
 
-    fn run(mut self, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn run(mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.categories.sort();
         self.categories.dedup();
         let peer =
@@ -111,7 +111,7 @@ impl Task for Follow {
     }
 }
 
-/// A company that she follows.
+/// A company that the user follows.
 #[derive(Clone, Debug)]
 pub struct FollowView {
     pub peer: String,
@@ -119,14 +119,14 @@ pub struct FollowView {
     pub offers: Vec<OfferView>,
 }
 
-/// Lists the companies that she follows, by name.
+/// Lists the companies that the user follows, by name.
 #[derive(Debug)]
 pub struct Follows;
 
 impl Task for Follows {
     type Output = Vec<FollowView>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<FollowView>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<FollowView>> {
         let mut all = Vec::new();
         for one in Following::all_open(tx)?.into_iter().filter(Following::is_ours) {
             let offers = Following::offers(tx, Some(one.relationship))?;

@@ -75,11 +75,10 @@ impl Sessions {
             &relationship.their_static,
             &keys.psk.key(),
             &prologue,
-            &mut *tx.rng,
+            tx.rng,
         )
         .ok()?;
-        let mut session = [0; 16];
-        tx.rng.fill_bytes(&mut session);
+        let session = tx.random_bytes();
         let session = SessionRef { id: SessionId(session), link };
         let hello = Hello { relationship: relationship.id, link, session, generation: keys.generation, initiator };
         self.hellos.insert(outbound_id, hello);
@@ -137,7 +136,7 @@ impl Sessions {
             &prologue,
             noise,
             &[],
-            &mut *tx.rng,
+            tx.rng,
         )
         .ok()?;
         self.insert(session, (relationship.id, set.generation, is_pending), keys, tx.now.running);
@@ -196,7 +195,7 @@ impl Sessions {
             have: 0,
             sent: 0,
             had: 0,
-            told: false,
+            has_peer_position: false,
             renew_every: None,
             lacks_head: false,
             renewed: running,

@@ -11,7 +11,7 @@ use crate::{
         id::{OutboundId, RelationshipId},
         limits::{SESSIONS_KEPT, SESSIONS_MAX},
     },
-    step::{effect::SessionRef, store::StoreFault, tx::Tx},
+    step::{effect::SessionRef, store::StoreResult, tx::Tx},
     wire::{dismissal::Dismissal, session::SessionRequest},
 };
 
@@ -76,8 +76,8 @@ impl Sessions {
         &mut self,
         surplus: usize,
         running: Duration,
-        guest_of: impl Fn(RelationshipId) -> Result<Guest, StoreFault>,
-    ) -> Result<Vec<(SessionRef, RelationshipId, Guest)>, StoreFault> {
+        guest_of: impl Fn(RelationshipId) -> StoreResult<Guest>,
+    ) -> StoreResult<Vec<(SessionRef, RelationshipId, Guest)>> {
         let mut all = Vec::new();
         for (peer, id) in &self.newest {
             let Some(session) = self.live.get_mut(id).filter(|session| session.stays() && !session.resuming) else {
@@ -109,7 +109,7 @@ impl Sessions {
         session.counter += 1;
         (session.under_way, session.leaving.is_told) = (true, true);
         self.requests.insert(outbound_id, (id, counter));
-        let sealed = session.keys.seal_message(counter, MessageKind::Request, &dismissal.to_bytes(), &mut *tx.rng);
+        let sealed = session.keys.seal_message(counter, MessageKind::Request, &dismissal.to_bytes(), tx.rng);
         Some(SessionRequest::Sealed { session: id.id, counter, sealed }.encode())
     }
 

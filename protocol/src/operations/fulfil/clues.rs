@@ -1,7 +1,7 @@
 //! Gathers what could identify the asker of a request among a company's records that are about nobody.
 //!
-//! The asker chooses her name, what she lends, her message and her corrections, so each clue says whether it is only
-//! her own word. A clue never links or includes a record. It only leads to a guess that the company decides about.
+//! The asker chooses the name, what is lent, the message and the corrections, so each clue says whether it is only
+//! their own word. A clue never links or includes a record. It only leads to a guess that the company decides about.
 
 use super::holdings::{self, Holding};
 use crate::{
@@ -10,7 +10,7 @@ use crate::{
     peer::{case::Case, chosen::Chosen, relationship::Relationship},
     step::{
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -56,7 +56,7 @@ pub struct Gather(pub String);
 impl Task for Gather {
     type Output = Clues;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Clues, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Clues> {
         let request = Request::named(tx, &self.0)?;
         if request.is_ours || request.is_over() {
             return Ok(Clues::default());
@@ -73,16 +73,16 @@ pub(super) fn takes_records(right: Right) -> bool {
     right.brings_records() || right == Right::Erase
 }
 
-fn gather(tx: &Tx<'_>, peer: &Relationship, chosen: &Chosen, request: &Request) -> Result<Vec<Clue>, StepError> {
+fn gather(tx: &Tx<'_>, peer: &Relationship, chosen: &Chosen, request: &Request) -> StepResult<Vec<Clue>> {
     let clue = |is_own_word, sort, text: &str| Clue { is_own_word, sort, text: text.trim().to_owned() };
     let mut all = vec![clue(true, Sort::Name, &peer.their_profile.name)];
     for number in chosen.customer.iter().chain(&chosen.account) {
-        // Beside a customer number, the account is a login that she may have chosen herself.
+        // Beside a customer number, the account is a login that the customer may have chosen.
         let is_own_word = chosen.customer.as_ref().is_some_and(|customer| customer != number);
         all.push(clue(is_own_word, if number.contains('@') { Sort::Email } else { Sort::Number }, number));
     }
     all.extend(chosen.name.iter().map(|name| clue(false, Sort::Name, name)));
-    // What she had corrected stands in the company's record, and is still only her word.
+    // What the customer had corrected stands in the company's record, and is still only their word.
     let corrections = Request::with(tx, peer.id)?.into_iter().filter(|one| one.body.right == Right::Rectify);
     let tallies = corrections.filter_map(|one| one.outcome).flat_map(|outcome| outcome.done);
     let corrected: Vec<FieldName> = tallies.flat_map(|tally| tally.fields).collect();

@@ -21,9 +21,9 @@ use crate::{
     sharing::{grant::Grant, reading},
     step::{
         command::{Direction, LogQuery, Mode, Page},
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -56,7 +56,7 @@ impl Holding {
     }
 
     /// Blanks criteria from when the record was about another peer. Their field stays, since it marks a conclusion.
-    pub(super) fn blank_anothers_criteria(&mut self, tx: &Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn blank_anothers_criteria(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
         for (name, value) in self.fields.iter_mut().filter(|(name, _)| name.as_str().ends_with(CONCLUDED)) {
             let anothers = record::last_about_another(tx, &self.record)?;
             if record::present(tx, &self.record.field(name.clone()))?.is_some_and(|one| one.version <= anothers) {
@@ -72,9 +72,9 @@ impl Holding {
 }
 
 /// The company's own records about a person.
-pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, StoreFault> {
+pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Holding>> {
     let mut all = Vec::new();
-    for (key, _) in tx.scan_raw(&Key::all_among(peer.id), None, usize::MAX)? {
+    for key in tx.keys(&Key::all_among(peer.id))? {
         let row: RecordRow = tx
             .packed(&Key::record(key.number(16).to_be_bytes(), key.sixteen(24)))?
             .ok_or_else(|| StoreFault::damaged("a record about somebody is missing"))?;
@@ -88,8 +88,8 @@ pub(super) fn own(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, Stor
     Ok(all)
 }
 
-/// Her quote requests, what she follows and what she chose, each in the form of a record.
-pub(super) fn shopping(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Personal, Holding)>, StoreFault> {
+/// The customer's quote requests, what they follow and what they chose, each in the form of a record.
+pub(super) fn shopping(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Personal, Holding)>> {
     let with_form = |one: Personal| {
         let ((kind, id), fields) = (one.name(), one.fields());
         (one, Holding { record: made(kind, &id), fields })
@@ -98,7 +98,7 @@ pub(super) fn shopping(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Personal
 }
 
 /// Each loan from the person with its stored copies, even if its lease has run out.
-pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Grant, Vec<Holding>)>, StoreFault> {
+pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<(Grant, Vec<Holding>)>> {
     let mut loans = Vec::new();
     for grant in Grant::open_with(tx, peer.id)? {
         if grant.direction != Direction::Held || grant.mode == Mode::Give {
@@ -106,8 +106,8 @@ pub(super) fn lent(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<(Grant, Vec<H
         }
         let mut records: BTreeMap<RecordPath, Vec<(FieldName, Value)>> = BTreeMap::new();
         for place in grant.live_selectors() {
-            let selector = &grant.selectors[usize::from(place)].selector;
-            for (key, _) in tx.scan_raw(&Key::cells_of(grant.scoped(), place), None, usize::MAX)? {
+            let selector = grant.selector(place);
+            for key in tx.keys(&Key::cells_of(grant.scoped(), place))? {
                 let pseudonym = Pseudonym::from_bytes(key.sixteen(18));
                 let (record, pseudonym) = match selector {
                     Selector::Field(path) => (path.record.clone(), None),
@@ -139,7 +139,7 @@ pub(super) fn as_systems(peer: &Relationship, system: &str, Holding { record, mu
 
 /// The superseded values of a record's fields, each as a record of its own. Values from when the record was about
 /// another peer are left out.
-pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Result<Vec<Holding>, StepError> {
+pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> StepResult<Vec<Holding>> {
     let mut all = Vec::new();
     let anothers = record::last_about_another(tx, &holding.record)?;
     for path in holding.names().map(|field| holding.record.field(field.clone())) {
@@ -159,7 +159,7 @@ pub(super) fn former(tx: &Tx<'_>, peer: &Relationship, holding: &Holding) -> Res
 }
 
 /// The log of the relationship as the company keeps it, and the names and addresses under which it knows the person.
-pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> Result<Vec<Holding>, StepError> {
+pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Holding>> {
     let addresses = peer.their_profile.addresses.iter().cloned().map(Scalar::Text).collect();
     let fields = vec![
         (FieldName::known("known_as"), Value::text(&peer.petname)),

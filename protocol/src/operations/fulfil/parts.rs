@@ -3,7 +3,10 @@
 //! A company's systems list the open requests, and each puts what it gives, erased and keeps. The answer waits until
 //! all parts are complete. Their rows are shredded when the request ends, in whatever way.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+};
 
 use serde::{Deserialize, Serialize};
 
@@ -26,10 +29,10 @@ use crate::{
     },
     step::{
         command::{Listing, Page},
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::Key,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -104,7 +107,7 @@ pub(super) struct Parts {
 }
 
 impl Parts {
-    pub(super) fn of(tx: &Tx<'_>, request: &Request) -> Result<Self, StoreFault> {
+    pub(super) fn of(tx: &Tx<'_>, request: &Request) -> StoreResult<Self> {
         let mut parts = Self::default();
         for System { name, .. } in System::all(tx)?.into_iter().filter(|system| system.answers_rights) {
             let Some(row) = complete(tx, request, &name)? else {
@@ -124,11 +127,11 @@ impl Parts {
     }
 }
 
-fn complete(tx: &Tx<'_>, request: &Request, system: &str) -> Result<Option<PartRow>, StoreFault> {
+fn complete(tx: &Tx<'_>, request: &Request, system: &str) -> StoreResult<Option<PartRow>> {
     Ok(tx.get::<PartRow>(&key(tx, request, system, 0))?.filter(|row| row.is_complete))
 }
 
-fn waiting_for(tx: &Tx<'_>, request: &Request, systems: &[System]) -> Result<Vec<String>, StoreFault> {
+fn waiting_for(tx: &Tx<'_>, request: &Request, systems: &[System]) -> StoreResult<Vec<String>> {
     let mut names = Vec::new();
     for system in systems.iter().filter(|system| system.answers_rights) {
         names.extend(complete(tx, request, &system.name)?.is_none().then(|| system.name.clone()));
@@ -159,7 +162,7 @@ pub struct ListOpen(pub Page);
 impl Task for ListOpen {
     type Output = Listing<OpenRequest>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         Head::of(tx)?;
         let (systems, mut all, mut items) = (System::all(tx)?, Request::all_open(tx)?, Vec::new());
         // The cursor is the place in the order, so that it stays good when its own request ends.
@@ -215,14 +218,14 @@ pub struct PutPart {
 }
 
 /// Prints no content, since it holds values.
-impl std::fmt::Debug for PutPart {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl fmt::Debug for PutPart {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("PutPart(..)")
     }
 }
 
 impl PutPart {
-    fn find(&self, tx: &Tx<'_>) -> Result<Request, StepError> {
+    fn find(&self, tx: &Tx<'_>) -> StepResult<Request> {
         let is_theirs = |one: &Request| self.person.as_ref().is_none_or(|person| *person == one.relationship.long());
         let request = Request::named_among(tx, &self.request, |one| !one.is_ours && is_theirs(one))?;
         if request.is_over() {
@@ -264,7 +267,7 @@ impl PutPart {
 impl Task for PutPart {
     type Output = Vec<String>;
 
-    fn run(mut self, tx: &mut Tx<'_>) -> Result<Vec<String>, StepError> {
+    fn run(mut self, tx: &mut Tx<'_>) -> StepResult<Vec<String>> {
         if !System::named(tx, &self.system)?.answers_rights {
             return Err(Refusal::OwesNoPart { name: self.system }.into());
         }

@@ -12,8 +12,8 @@ use crate::{
     peer::{about, case::Case, relationship::Relationship},
     sharing::{delivery::Followers, grant::Grant},
     step::{
-        command::{Direction, ImportItem, Mode, PeerState, Whose},
-        store::StoreFault,
+        command::{ImportItem, Mode, PeerState, Whose},
+        store::StoreResult,
         tx::Tx,
     },
 };
@@ -25,13 +25,13 @@ pub(super) struct Holders {
 }
 
 impl Holders {
-    pub(super) fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+    pub(super) fn of(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(Self { followers: Followers::of(tx)?, live: None })
     }
 
     /// Whether a peer would be told of this item's record if it were new. Only a field that has had a value can be lent
     /// by name, so that takes a column.
-    pub(super) fn follow_new(&mut self, tx: &Tx<'_>, item: &ImportItem) -> Result<bool, StoreFault> {
+    pub(super) fn follow_new(&mut self, tx: &Tx<'_>, item: &ImportItem) -> StoreResult<bool> {
         for name in item.fields.iter().map(|(name, _)| name).chain([&FieldName::id()]) {
             if self.followers.any_of_column(tx, &item.record.kind, name)? {
                 return Ok(true);
@@ -48,7 +48,7 @@ impl Holders {
         path: &FieldPath,
         has_value: bool,
         most: usize,
-    ) -> Result<Vec<String>, StoreFault> {
+    ) -> StoreResult<Vec<String>> {
         let whose = about::whose(tx, &path.record)?;
         let live = match (whose, &mut self.live) {
             (Whose::Peer(peer), _) => &live_readers(tx, Grant::open_with(tx, peer)?),
@@ -77,7 +77,7 @@ impl Holders {
 fn live_readers(tx: &Tx<'_>, grants: Vec<Grant>) -> Vec<(RelationshipId, Selector)> {
     let mut live = Vec::new();
     for grant in grants {
-        if grant.direction == Direction::Given && grant.mode == Mode::Reference && grant.is_active(tx.wall()) {
+        if grant.mode == Mode::Reference && grant.is_lending(tx.wall()) {
             let lent = grant.selectors.into_iter().filter(|lent| lent.taken_back.is_none());
             live.extend(lent.map(|lent| (grant.relationship, lent.selector)));
         }

@@ -31,9 +31,9 @@ use crate::{
     sharing::grant::hex,
     step::{
         command::{Identity, ImportItem, Settled, Whose},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -112,14 +112,14 @@ pub(super) struct Circumstances<'i> {
 
 impl Circumstances<'_> {
     /// Whom a record is about at this point of the step.
-    pub(super) fn whose(&self, tx: &Tx<'_>, record: &RecordPath) -> Result<Whose, StoreFault> {
+    pub(super) fn whose(&self, tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Whose> {
         match self.assigned.get(&tx.record_tag(record)) {
             Some(whose) => Ok(*whose),
             None => about::whose(tx, record),
         }
     }
 
-    fn is_anothers(&self, tx: &Tx<'_>, record: &RecordPath) -> Result<bool, StoreFault> {
+    fn is_anothers(&self, tx: &Tx<'_>, record: &RecordPath) -> StoreResult<bool> {
         let Some(said) = self.said else { return Ok(false) };
         Ok(![said, Whose::Nobody].contains(&self.whose(tx, record)?))
     }
@@ -133,7 +133,7 @@ impl Who {
         item: &ImportItem,
         Settled { kind, tag }: Settled,
         around: &Circumstances<'_>,
-    ) -> Result<Option<Self>, StoreFault> {
+    ) -> StoreResult<Option<Self>> {
         let row: Option<RecordRow> = tx.packed(&Key::record(kind, tag))?;
         let is_other_payment = row.as_ref().map_or(Ok(false), |row| is_another_than(tx, row, item))?;
         if is_other_payment || (around.is_taken)(tag) {
@@ -150,7 +150,7 @@ impl Who {
         }))
     }
 
-    pub(super) fn of(tx: &Tx<'_>, item: &ImportItem, around: &Circumstances<'_>) -> Result<Self, StepError> {
+    pub(super) fn of(tx: &Tx<'_>, item: &ImportItem, around: &Circumstances<'_>) -> StepResult<Self> {
         let kind = &item.record.kind;
         let own_words;
         let identity = if item.identity == Identity::default() && item.record == *around.me && !around.is_me {
@@ -164,7 +164,7 @@ impl Who {
         let Marks { given, kept: marks, former } = Marks::of(tx, kind, identity, around.said);
         let scoped = given.map(|_| marks[0]);
         let me = around.me_tag;
-        let found = |record, is_known_by_identifier| -> Result<Self, StoreFault> {
+        let found = |record, is_known_by_identifier| -> StoreResult<Self> {
             let row: Option<RecordRow> = tx.packed(&Key::record(tx.kind_tag(kind), record))?;
             let path = row.as_ref().map(RecordRow::path);
             Ok(Self {
@@ -177,7 +177,7 @@ impl Who {
                 marks: marks.clone(),
             })
         };
-        let rows = |mark: &[u8; 16]| -> Result<Vec<Known>, StoreFault> {
+        let rows = |mark: &[u8; 16]| -> StoreResult<Vec<Known>> {
             let mut fitting = Vec::new();
             for known in identities::of(tx, *mark)? {
                 if !is_another(tx, known.record, item)? {
@@ -289,7 +289,7 @@ impl Who {
     }
 
     /// Stores the item's identities, so that they lead to this record.
-    pub(super) fn remember(&self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+    pub(super) fn remember(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let known = Known { record: self.tag, given: self.given };
         self.marks.iter().try_for_each(|mark| identities::note(tx, *mark, known))
     }
@@ -321,14 +321,14 @@ fn number_of(item: &ImportItem) -> Option<&Value> {
 
 /// Whether an import may give a record about nobody to the item's customer. It may if both carry the same customer
 /// number, or if the customer would learn nothing beyond the item.
-pub(super) fn may_be_assigned(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+pub(super) fn may_be_assigned(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     let number = present_in(tx, row, &FieldName::known(NUMBER))?.map(|present| present.value);
     Ok(number.is_some() && number.as_ref() == number_of(item) || reveals_nothing(tx, row, item)?)
 }
 
 /// Whether the item repeats all of a record's values, and the record has no history. Any other record about nobody
 /// could belong to another customer who has not paired.
-fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     let path = row.path();
     for field in &row.fields {
         let value = load(tx, &path.field(field.name.clone()), field)?;
@@ -336,7 +336,7 @@ fn reveals_nothing(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bo
             return Ok(false);
         }
     }
-    Ok(tx.scan_raw(&Key::all_versions_of(tx.record_tag(&path)), None, 1)?.is_empty())
+    Ok(!tx.has_any(&Key::all_versions_of(tx.record_tag(&path)))?)
 }
 
 fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
@@ -347,14 +347,14 @@ fn content(tx: &Tx<'_>, item: &ImportItem) -> String {
 
 /// Whether all of these values had already been imported into a removed record. The field `revised` is ignored, since
 /// it is only a timestamp.
-fn is_no_news(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Result<bool, StoreFault> {
+fn is_no_news(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> StoreResult<bool> {
     let brought = ImportDigests::load(tx, record)?;
     let mut telling = item.fields.iter().filter(|(name, _)| name.as_str() != "revised");
     Ok(!brought.is_empty() && telling.all(|(_, value)| brought.holds(tx, value)))
 }
 
 /// Whether the item matches a record without stored identities: one that was typed, or imported by an older program.
-fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     let Some(schema) = Schema::of(&row.kind).filter(|schema| !schema.key.is_empty()) else {
         // Ids of this kind come from the record's content, so an equal id is a match.
         return Ok(true);
@@ -385,7 +385,7 @@ fn could_be(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, Sto
 }
 
 /// The n-th candidate path for this name: `jean`, `jean-2`, and so on. After [`NUMBERS_MAX`] the suffix is a hash.
-fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> Result<RecordPath, StoreFault> {
+fn numbered(tx: &Tx<'_>, proposed: &RecordPath, number: usize) -> StoreResult<RecordPath> {
     let kind = proposed.kind.clone();
     if number == 1 {
         return Ok(proposed.clone());

@@ -7,7 +7,7 @@
 use crate::{
     model::value::{Moment, Value},
     record::{RecordRow, SOURCE_TYPED, load},
-    step::{command::ImportItem, store::StoreFault, table::Key, tx::Tx},
+    step::{command::ImportItem, store::StoreResult, table::Key, tx::Tx},
 };
 
 /// The most days from pending to booked. This covers a long weekend, and is less than the interval of a weekly payment.
@@ -20,7 +20,7 @@ const PAYMENT: &str = "transaction";
 const DAY_MICROS: u64 = 86_400_000_000;
 
 /// Whether the item is a different payment from the stored one. Values that the person typed are ignored.
-pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Result<bool, StoreFault> {
+pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> StoreResult<bool> {
     let kind = &item.record.kind;
     if kind.as_str() != PAYMENT {
         return Ok(false);
@@ -30,11 +30,11 @@ pub(super) fn is_another(tx: &Tx<'_>, record: [u8; 16], item: &ImportItem) -> Re
 }
 
 /// Like [`is_another`], for a row that was read already.
-pub(super) fn is_another_than(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> Result<bool, StoreFault> {
+pub(super) fn is_another_than(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
     if row.kind.as_str() != PAYMENT {
         return Ok(false);
     }
-    let both = |name: &str| -> Result<Option<[Value; 2]>, StoreFault> {
+    let both = |name: &str| -> StoreResult<Option<[Value; 2]>> {
         let stored = row.fields.iter().find(|field| field.name.as_str() == name && field.source != SOURCE_TYPED);
         let brought = item.fields.iter().find(|(field, _)| field.as_str() == name);
         let (Some(stored), Some((_, brought))) = (stored, brought) else { return Ok(None) };

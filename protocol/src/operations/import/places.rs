@@ -15,7 +15,7 @@ use crate::{
         schema::unnumbered,
         value::Value,
     },
-    step::store::StoreFault,
+    step::store::StoreResult,
 };
 
 /// Groups of fields that describe one thing. A group shares one number, and is named by its first element.
@@ -45,14 +45,14 @@ pub(super) struct Slot {
 }
 
 /// The existing contents of a record.
-pub(super) trait Former {
+pub(super) trait ExistingRecord {
     fn names(&self) -> Vec<&FieldName>;
 
     /// Whether the field has this value, or had it by an import before a person changed it.
-    fn knows(&self, name: &FieldName, value: &Value) -> Result<bool, StoreFault>;
+    fn knows(&self, name: &FieldName, value: &Value) -> StoreResult<bool>;
 
     /// Whether a person wrote the field, and no import ever did.
-    fn is_typed(&self, name: &FieldName) -> Result<bool, StoreFault>;
+    fn is_typed(&self, name: &FieldName) -> StoreResult<bool>;
 }
 
 /// Whether records of this kind hold unordered lists of numbered fields. In other kinds a number may be part of a name:
@@ -94,8 +94,8 @@ fn renumbered(name: &FieldName, number: usize) -> Option<FieldName> {
 pub(super) fn arrange(
     kind: &Kind,
     fields: Vec<(FieldName, Value)>,
-    former: &impl Former,
-) -> Result<Vec<Slot>, StoreFault> {
+    former: &impl ExistingRecord,
+) -> StoreResult<Vec<Slot>> {
     if !has_lists(kind) {
         let alone = |field: (FieldName, Value)| Slot { place: Place::of(kind, &field.0), fields: vec![field] };
         return Ok(fields.into_iter().map(alone).collect());
@@ -139,7 +139,7 @@ pub(super) fn arrange(
 }
 
 /// Assigns a number to each of these slots, which all belong to one group.
-fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl Former) -> Result<Vec<usize>, StoreFault> {
+fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl ExistingRecord) -> StoreResult<Vec<usize>> {
     let mut given: Vec<Option<usize>> = vec![None; slots.len()];
     // There are enough numbers even if every existing one is kept for a typed value.
     let mut free: BTreeSet<usize> = (1..=slots.len() + there.len()).chain(there.iter().copied()).collect();
@@ -175,7 +175,7 @@ fn numbers(slots: &[Slot], there: &BTreeSet<usize>, former: &impl Former) -> Res
 
 /// Picks a free number for a slot. The first value may replace any earlier one, but a further value never replaces a
 /// typed one.
-fn next_free(slot: &Slot, free: &BTreeSet<usize>, former: &impl Former) -> Result<usize, StoreFault> {
+fn next_free(slot: &Slot, free: &BTreeSet<usize>, former: &impl ExistingRecord) -> StoreResult<usize> {
     let own = slot.place.number;
     for number in free.contains(&own).then_some(own).into_iter().chain(free.iter().copied()) {
         let mut is_typed = false;
@@ -190,7 +190,7 @@ fn next_free(slot: &Slot, free: &BTreeSet<usize>, former: &impl Former) -> Resul
 }
 
 /// How many of a slot's values are stored at this number, and whether all of them are, labels aside.
-fn in_common(slot: &Slot, number: usize, former: &impl Former) -> Result<(usize, bool), StoreFault> {
+fn in_common(slot: &Slot, number: usize, former: &impl ExistingRecord) -> StoreResult<(usize, bool)> {
     let (mut common, mut all) = (0, true);
     for (name, value) in &slot.fields {
         let is_there = renumbered(name, number).map_or(Ok(false), |name| former.knows(&name, value))?;

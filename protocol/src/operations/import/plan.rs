@@ -28,9 +28,9 @@ use crate::{
     },
     step::{
         command::{ImportItem, Settled},
-        store::StoreFault,
+        store::StoreResult,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -86,7 +86,7 @@ pub struct Tagging(pub Plan, pub Vec<ImportItem>);
 impl Task for Tagging {
     type Output = Plan;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Plan, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Plan> {
         let (Self(mut plan, items), me) = (self, own_card());
         let mut last: Option<(&Kind, [u8; 8])> = None;
         for item in &items {
@@ -165,13 +165,13 @@ impl Plan {
         placed
     }
 
-    fn find_record(&mut self, tx: &Tx<'_>, place: usize) -> Result<(), StoreFault> {
+    fn find_record(&mut self, tx: &Tx<'_>, place: usize) -> StoreResult<()> {
         let item = &mut self.items[self.order[place] as usize];
         item.is_used = !record::is_unused(tx, item.record.kind, item.record.tag)?;
         Ok(())
     }
 
-    fn find_mark(&mut self, tx: &Tx<'_>, place: usize) -> Result<(), StoreFault> {
+    fn find_mark(&mut self, tx: &Tx<'_>, place: usize) -> StoreResult<()> {
         let (own, mark) = (self.known(place), &mut self.marks[place]);
         let item = &mut self.items[mark.item as usize];
         match identities::of(tx, mark.tag)?[..] {
@@ -183,7 +183,7 @@ impl Plan {
         Ok(())
     }
 
-    fn store_mark(&self, tx: &mut Tx<'_>, place: usize) -> Result<(), StoreFault> {
+    fn store_mark(&self, tx: &mut Tx<'_>, place: usize) -> StoreResult<()> {
         let mark = &self.marks[place];
         if !mark.is_kept || mark.is_stored || self.items[mark.item as usize].is_open {
             return Ok(());
@@ -202,7 +202,7 @@ impl Plan {
 impl Task for Plan {
     type Output = Self;
 
-    fn run(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
+    fn run(mut self, tx: &mut Tx<'_>) -> StepResult<Self> {
         let marks = self.marks.len();
         let (count, most, following) = match self.stage {
             Stage::FindingRecords => (self.order.len(), IMPORT_LOOKUPS_MAX, Stage::FindingMarks),

@@ -10,7 +10,7 @@ use super::{hold_back, holders::Holders};
 use crate::{
     model::{
         codec::Coded,
-        id::{ImportId, some_of},
+        id::ImportId,
         limits::{HELD_BACK_MAX, IMPORT_SOURCES_MAX, UNDONE_PER_STEP_MAX},
         path::{FieldName, RecordPath},
         refusal::Refusal,
@@ -27,9 +27,9 @@ use crate::{
         command::{
             Consent, Gone, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page, UndoneView, Written,
         },
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -89,7 +89,7 @@ impl ImportRow {
         source: String,
         counts: &ImportCounts,
         wrote: &[Wrote],
-    ) -> Result<(), StoreFault> {
+    ) -> StoreResult<()> {
         let at = tx.wall();
         let known: Option<Self> = tx.get(&Key::import(id))?;
         let mut row = known.unwrap_or(Self { at, sources: Vec::new(), new: 0, changed: 0, pages: 0, undone: None });
@@ -117,8 +117,8 @@ impl ImportRow {
 ///
 /// # Errors
 /// [`Refusal::NoSuchImport`] for an unknown cursor.
-pub fn list(tx: &Tx<'_>, page: &Page) -> Result<Listing<ImportView>, StepError> {
-    let rows = tx.scan::<ImportRow>(&Key::table(Table::Imports), None, usize::MAX)?;
+pub fn list(tx: &Tx<'_>, page: &Page) -> StepResult<Listing<ImportView>> {
+    let rows = tx.scan_all::<ImportRow>(&Key::table(Table::Imports))?;
     let mut items: Vec<ImportView> =
         rows.into_iter().map(|(key, row)| row.view(ImportId::from_bytes(key.sixteen(0)))).collect();
     items.sort_by_key(|import| std::cmp::Reverse((import.at, import.import)));
@@ -129,14 +129,17 @@ pub fn list(tx: &Tx<'_>, page: &Page) -> Result<Listing<ImportView>, StepError> 
     Ok(page.cut(items.into_iter(), |import| import.import.long()))
 }
 
-fn named(tx: &Tx<'_>, beginning: &str) -> Result<(ImportId, ImportRow), StepError> {
+fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<(ImportId, ImportRow)> {
     let unknown = || Refusal::NoSuchImport { id: beginning.to_owned() };
     let bytes = ImportId::beginning(beginning).ok_or_else(unknown)?;
-    let mut fitting = tx.scan::<ImportRow>(&Key::imports(&bytes), None, usize::MAX)?;
+    let mut fitting = tx.scan_all::<ImportRow>(&Key::imports(&bytes))?;
     fitting.retain(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long().starts_with(beginning));
     if fitting.len() > 1 {
-        let fits = some_of(fitting.iter().map(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long()));
-        return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
+        return Err(Refusal::ambiguous(
+            beginning,
+            fitting.iter().map(|(key, _)| ImportId::from_bytes(key.sixteen(0)).long()),
+        )
+        .into());
     }
     let (key, row) = fitting.pop().ok_or_else(unknown)?;
     Ok((ImportId::from_bytes(key.sixteen(0)), row))
@@ -151,7 +154,7 @@ pub struct Undone {
 }
 
 /// Undoes the newest page of an import after `after`. Changes to lent fields wait for the person's consent.
-pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u32>) -> Result<Undone, StepError> {
+pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u32>) -> StepResult<Undone> {
     let (id, mut import) = named(tx, beginning)?;
     if let Some(at) = import.undone {
         return Err(Refusal::ImportIsUndone { id: id.long(), at }.into());
@@ -184,7 +187,7 @@ pub fn undo(tx: &mut Tx<'_>, beginning: &str, consent: Consent, after: Option<u3
         }
         next = pages.next().map(|_| page_of(&key));
     }
-    if next.is_none() && tx.scan_raw(&all, None, 1)?.is_empty() {
+    if next.is_none() && !tx.has_any(&all)? {
         import.undone = Some(tx.wall());
         tx.put(&Key::import(id), &import);
     }
@@ -212,7 +215,7 @@ struct Undoing {
 
 impl Undoing {
     /// Undoes the changes to one record. Returns `false` if that has to wait for consent.
-    fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, wrote: &Wrote) -> Result<bool, StepError> {
+    fn take_back(&mut self, tx: &mut Tx<'_>, page: &PageRow, wrote: &Wrote) -> StepResult<bool> {
         let is_as_left = |field: &FieldRow| field.at == page.at && field.source == page.source;
         let Some(row) = tx.packed::<RecordRow>(&Key::record(wrote.kind, wrote.record))? else { return Ok(true) };
         let record = row.path();
@@ -288,7 +291,7 @@ impl Undoing {
         tx: &Tx<'_>,
         record: &RecordPath,
         fields: Vec<(&FieldRow, Option<&FieldRow>)>,
-    ) -> Result<bool, StepError> {
+    ) -> StepResult<bool> {
         if self.consent == Consent::Given {
             return Ok(false);
         }

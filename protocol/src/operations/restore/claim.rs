@@ -26,8 +26,8 @@ use crate::{
     },
     step::{
         command::PeerState,
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::{
         body::Acknowledged,
@@ -50,7 +50,7 @@ pub(crate) fn judge(
     offer: &Offer,
     first: &WireEntry,
     is_connected: bool,
-) -> Result<Result<Admitted, Objection>, StepError> {
+) -> StepResult<Result<Admitted, Objection>> {
     let named = log::acknowledged_by_first(relationship, offer, first)?;
     let is_contested = relationship.is_contested();
     if is_connected && !is_contested {
@@ -82,7 +82,7 @@ pub(crate) fn judge(
 
 /// When we wrote the last entry that a backup acknowledges. The claimant cannot know the hash of an entry that is newer
 /// than its backup.
-fn written_at(tx: &Tx<'_>, relationship: &Relationship, named: &Acknowledged) -> Result<Option<Timestamp>, StoreFault> {
+fn written_at(tx: &Tx<'_>, relationship: &Relationship, named: &Acknowledged) -> StoreResult<Option<Timestamp>> {
     let is_ours = super::logs(tx, relationship)?.contains(&(named.log, "sent"));
     let header = log::kept_header(tx, relationship.id.scope(named.log), named.sequence)?;
     if !is_ours || header.is_none_or(|header| header.hash() != named.hash) {
@@ -129,7 +129,7 @@ impl Admitted {
 }
 
 /// Approves the waiting offer. It takes effect when the peer next repeats it.
-pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
+pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     let Some(waiting) = &mut relationship.doubts.waiting else {
         return Err(Refusal::NoBackupWaits { peer: relationship.petname.clone() }.into());
     };
@@ -139,7 +139,7 @@ pub(crate) fn accept(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result
 }
 
 /// Ends the pause, if there is one. Returns whether there was.
-pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<bool, StepError> {
+pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<bool> {
     if !is_open(relationship) || relationship.doubts.paused_until.take().is_none() {
         return Ok(false);
     }
@@ -154,7 +154,7 @@ pub(crate) fn lift(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<b
 }
 
 /// Records that two nodes claim to be the peer: the connected one answered after another offered to replace it.
-pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
+pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     if relationship.doubts.paused_until.is_some() {
         // The connected node was itself just restored from a backup, so its claim is no better.
         return contest(tx, relationship);
@@ -170,7 +170,7 @@ pub(crate) fn rival_seen(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Re
 }
 
 /// Freezes the relationship, because two nodes have proved to be the peer and we cannot tell which is genuine.
-pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<(), StepError> {
+pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<()> {
     if is_open(relationship) {
         say(tx, relationship, Doubt::Contested)?;
         (relationship.doubts.paused_until, relationship.doubts.rival_at) = (None, None);
@@ -182,7 +182,7 @@ pub(crate) fn contest(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Resul
 }
 
 /// Handles the peer's reason for not serving our session.
-pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Objection) -> Result<(), StoreFault> {
+pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Objection) -> StoreResult<()> {
     match (why, super::waits(tx, relationship)?) {
         (Objection::Replaced, false) if is_open(relationship) => {
             relationship.doubts = Doubts::default();
@@ -199,7 +199,7 @@ pub(crate) fn objected(tx: &mut Tx<'_>, relationship: &mut Relationship, why: Ob
 }
 
 /// Tells the peer about a doubt, if it can read such entries. The rules apply either way.
-pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> Result<(), StepError> {
+pub(crate) fn say(tx: &mut Tx<'_>, relationship: &Relationship, doubt: Doubt) -> StepResult<()> {
     unless_too_old(log::append(tx, relationship, &doubt, None)).map(drop)
 }
 
@@ -218,11 +218,11 @@ impl EntryHandler for Doubt {
         &[("log-doubt-lifted", &[]), ("log-doubt-rival", &[]), ("log-doubt-paused", &[]), ("log-doubt-contested", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Ignored;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         let doubt = *said.body();
         peer.doubts.theirs = Some((doubt, tx.wall()));
         peer.save(tx);
@@ -232,7 +232,7 @@ impl EntryHandler for Doubt {
         Ok(())
     }
 
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, _: &Names<'_, '_>) -> StoreResult<LogLine> {
         Ok(LogLine::new(match self {
             Self::Lifted => "log-doubt-lifted",
             Self::Rival => "log-doubt-rival",

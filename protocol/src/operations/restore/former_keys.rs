@@ -12,7 +12,7 @@ use crate::{
         time::Timestamp,
     },
     peer::relationship::{KeySet, PeerRef, Relationship},
-    step::{store::StoreFault, table::Key, tx::Tx},
+    step::{store::StoreResult, table::Key, tx::Tx},
     wire::body::Acknowledged,
 };
 
@@ -44,7 +44,7 @@ impl FormerHome {
 }
 
 impl FormerKeys {
-    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> Result<Self, StoreFault> {
+    pub(crate) fn of(tx: &Tx<'_>, id: RelationshipId) -> StoreResult<Self> {
         Ok(tx.get(&Key::former_keys(id))?.unwrap_or_default())
     }
 

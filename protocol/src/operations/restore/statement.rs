@@ -9,16 +9,16 @@ use crate::{
     peer::{
         capabilities,
         case::Case,
-        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines, LogLine, Names},
+        entry_handler::{AfterEnd, Authorized, EntryHandler, Lines},
         log,
         relationship::Relationship,
         watch_event,
     },
     sharing::{grant::Grant, grant_case::resend_values},
     step::{
-        command::{Direction, PeerState},
-        store::StoreFault,
-        tx::{StepError, Tx},
+        command::PeerState,
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::{
         body::{Closed, Resumed},
@@ -27,18 +27,18 @@ use crate::{
 };
 
 /// Whether both new logs have their first entries, and the peer's is a statement.
-pub(crate) fn has_begun(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+pub(crate) fn has_begun(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     Ok(stated(tx, relationship)?.is_some() && log::own(tx, relationship)?.next > 1)
 }
 
 /// The statement that the other side's log begins with.
-pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> Result<Option<Resumed>, StoreFault> {
+pub(super) fn stated(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<Option<Resumed>> {
     log::kept_as(tx, relationship, log::theirs(tx, relationship)?.log, 1)
 }
 
 /// Applies the peer's statement: cases that it dropped end here, and grants that it lost are resent. If we are the
 /// restored side, nothing is lent until our user resumes.
-pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> Result<(), StepError> {
+pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &Resumed) -> StepResult<()> {
     let is_restored = relationship.state == PeerState::Restored;
     let begins = log::own(tx, relationship)?.next == 1;
 
@@ -61,19 +61,19 @@ pub(crate) fn resumed(tx: &mut Tx<'_>, relationship: &mut Relationship, said: &R
     Ok(())
 }
 
-fn lends(tx: &Tx<'_>, relationship: &Relationship) -> Result<bool, StoreFault> {
+fn lends(tx: &Tx<'_>, relationship: &Relationship) -> StoreResult<bool> {
     let grants = Grant::open_with(tx, relationship.id)?;
-    Ok(grants.iter().any(|grant| grant.direction == Direction::Given && grant.is_active(tx.wall())))
+    Ok(grants.iter().any(|grant| grant.is_lending(tx.wall())))
 }
 
 /// Resumes the grants to a peer: they get fresh keys, and all their values are resent.
-pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> Result<Vec<Grant>, StepError> {
+pub(crate) fn resume(tx: &mut Tx<'_>, relationship: &mut Relationship) -> StepResult<Vec<Grant>> {
     relationship.state = PeerState::Paired;
     relationship.save(tx);
     crate::exchanges::rights::parcel::release(tx, relationship)?;
     let mut going = Vec::new();
     for mut grant in Grant::open_with(tx, relationship.id)? {
-        if grant.direction == Direction::Given && grant.is_active(tx.wall()) {
+        if grant.is_lending(tx.wall()) {
             resend_values(tx, relationship, &mut grant)?;
             going.push(grant);
         }
@@ -87,17 +87,13 @@ impl EntryHandler for Resumed {
     const LINES: Lines = &[("log-resumed", &[])];
     const AFTER_END: AfterEnd = AfterEnd::UnlessFrozen;
 
-    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> Result<Option<()>, StoreFault> {
+    fn allowed(&self, _: &Tx<'_>, _: &Relationship) -> StoreResult<Option<()>> {
         Ok(Some(()))
     }
 
-    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, (): (), peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         capabilities::heard(tx, peer.id, said.extras().get().unwrap_or_default())?;
         resumed(tx, peer, said.body())
-    }
-
-    fn line(&self, _: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
-        Ok(LogLine::new("log-resumed"))
     }
 
     fn concerns(&self, grant: GrantId) -> bool {

@@ -17,9 +17,9 @@ use crate::{
     step::{
         command::{Gone, Whose},
         shared::{Sort, UNREADABLE},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{Note, RecordChange, StepError, Tx},
+        tx::{Note, RecordChange, StepResult, Tx},
     },
 };
 
@@ -46,7 +46,7 @@ fn is_shared(record: &RecordPath, whose: Whose) -> bool {
 }
 
 /// Notes the records of this step that are shared, or were before it.
-pub(super) fn note_changes(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(super) fn note_changes(tx: &mut Tx<'_>) -> StoreResult<()> {
     for change in &tx.changed {
         if let RecordChange::Record(record) = change
             && (is_shared(record, about::whose(tx, record)?) || is_shared(record, about::whose_before(tx, record)?))
@@ -58,11 +58,7 @@ pub(super) fn note_changes(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
 }
 
 /// The names of a page of the shared records, and where the next one begins.
-pub(super) fn page(
-    tx: &Tx<'_>,
-    after: Option<Vec<u8>>,
-    limit: usize,
-) -> Result<(Vec<String>, Option<Vec<u8>>), StepError> {
+pub(super) fn page(tx: &Tx<'_>, after: Option<Vec<u8>>, limit: usize) -> StepResult<(Vec<String>, Option<Vec<u8>>)> {
     let listed = tx.scan::<AmongRow>(&Key::among_everybody(), after.map(Key::from_stored).as_ref(), limit)?;
     let (next, mut rows) = (listed.get(limit - 1).map(|(key, _)| key.as_bytes().to_vec()), Vec::new());
     for (key, _) in &listed {
@@ -76,7 +72,7 @@ pub(super) fn page(
     Ok((rows.iter().map(|row| SHARED.name(&row.path().to_string())).collect(), next))
 }
 
-fn read(tx: &Tx<'_>, id: &str) -> Result<Option<Vec<u8>>, StoreFault> {
+fn read(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
     let Ok(record) = id.parse() else { return Ok(None) };
     let whose = about::whose(tx, &record)?;
     let Some(row) = record::row_of(tx, &record)?.filter(|_| is_shared(&record, whose)) else { return Ok(None) };
@@ -96,7 +92,7 @@ fn decode(bytes: &[u8]) -> Option<(Whose, Vec<Field>)> {
     Some((if head.is_about_everybody { Whose::Everybody } else { Whose::Nobody }, fields))
 }
 
-fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> Result<(), StepError> {
+fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
     let record: RecordPath = id.parse().map_err(|_| UNREADABLE)?;
     let theirs = bytes.map(|bytes| decode(bytes).ok_or(UNREADABLE)).transpose()?;
     let (before, ours) = (about::whose(tx, &record)?, record::row_of(tx, &record)?);

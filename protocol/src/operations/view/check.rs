@@ -14,14 +14,14 @@ use crate::{
     step::{
         command::VerifiedView,
         table::{EntryPart, Key},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::header::{ENTRY_DOMAIN, Header},
 };
 
 /// Checks each entry's signature, chain link and body, and that each log ends at its stored head. Without `peer`, it
 /// checks all logs and the record counts.
-pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> Result<VerifiedView, StepError> {
+pub fn verify(tx: &Tx<'_>, peer: Option<&str>) -> StepResult<VerifiedView> {
     let relationships = Relationship::named_or_all(tx, peer)?;
     let facts = |peer: &str, log, sequence| vec![("peer", peer.to_owned()), ("log", log), ("seq", sequence)];
     let mut view = VerifiedView { ok: true, entries: 0, gaps: Vec::new(), heads: Vec::new() };

@@ -7,7 +7,7 @@ use crate::{
     peer::{incarnation, log, relationship::Relationship},
     step::{
         command::EntryView,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::body::WireBody,
 };
@@ -17,7 +17,7 @@ use crate::{
 const ROUTINE: [&str; 6] = ["log-keys", "log-cells", "log-purged-cells", "log-served", "log-profile", "log-rekey"];
 
 /// The entries of one relationship or of all, newest first, without routine ones.
-pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) -> Result<Vec<EntryView>, StepError> {
+pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) -> StepResult<Vec<EntryView>> {
     let relationships = Relationship::named_or_all(tx, peer)?;
     let mut logs = Vec::new();
     for relationship in &relationships {
@@ -28,7 +28,7 @@ pub fn latest(tx: &Tx<'_>, peer: Option<&str>, mut skip: usize, limit: usize) ->
     }
     // Each log has its newest unread entry in the heap, and that entry's body in `heads`.
     let (mut heap, mut heads) = (BinaryHeap::new(), Vec::from_iter(logs.iter().map(|_| None)));
-    let before = |place: usize, next: u64, head: &mut Option<WireBody>| -> Result<_, StepError> {
+    let before = |place: usize, next: u64, head: &mut Option<WireBody>| -> StepResult<_> {
         let (relationship, log, ..) = logs[place];
         *head = log::kept(tx, relationship, log, next - 1)?;
         Ok(head.as_ref().map(|wire| (wire.at, place, next - 1)))

@@ -7,9 +7,9 @@ use crate::{
     model::id::LogId,
     peer::relationship::Relationship,
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::{EntryPart, Key},
-        tx::{Misbehaviour, StepError, Tx},
+        tx::{Misbehaviour, StepResult, Tx},
     },
     wire::{
         body::Acknowledged,
@@ -29,7 +29,7 @@ pub enum Claim {
 }
 
 /// The signed header of the peer's newest entry that we have. It goes with our `have`.
-pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> Result<Vec<u8>, StoreFault> {
+pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> StoreResult<Vec<u8>> {
     let newest = Key::entry(relationship.id.scope(their.log), their.next - 1, EntryPart::Header);
     Ok(tx.get_raw(&newest)?.unwrap_or_default())
 }
@@ -37,8 +37,8 @@ pub fn proof(tx: &Tx<'_>, relationship: &Relationship, their: &TheirLog) -> Resu
 /// Checks a `have`. The proof is read only if our own log does not confirm it.
 ///
 /// # Errors
-/// [`StepError::Misbehaved`] if it names a log that is not ours.
-pub fn judge(tx: &Tx<'_>, relationship: &Relationship, have: &Acknowledged, proof: &[u8]) -> Result<Claim, StepError> {
+/// `StepError::Misbehaved` if it names a log that is not ours.
+pub fn judge(tx: &Tx<'_>, relationship: &Relationship, have: &Acknowledged, proof: &[u8]) -> StepResult<Claim> {
     let own = own(tx, relationship)?;
     if have.log != own.log {
         return Err(Misbehaviour::NotAllowed.into());
@@ -57,7 +57,7 @@ fn proved(relationship: &Relationship, proof: &[u8]) -> Option<Acknowledged> {
     Some(Acknowledged { log: header.log, sequence: header.sequence, hash: header.hash() })
 }
 
-fn is_in(tx: &Tx<'_>, relationship: &Relationship, own: &OwnLog, said: &Acknowledged) -> Result<bool, StoreFault> {
+fn is_in(tx: &Tx<'_>, relationship: &Relationship, own: &OwnLog, said: &Acknowledged) -> StoreResult<bool> {
     let hash = match said.sequence {
         0 => [0; 32],
         sequence if sequence >= own.next => return Ok(false),
@@ -68,7 +68,7 @@ fn is_in(tx: &Tx<'_>, relationship: &Relationship, own: &OwnLog, said: &Acknowle
 }
 
 /// Records a true `have`, and drops the payloads that it covers. Returns whether it advanced.
-pub(crate) fn acknowledge(tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> Result<bool, StoreFault> {
+pub(crate) fn acknowledge(tx: &mut Tx<'_>, relationship: &Relationship, through: u64) -> StoreResult<bool> {
     let mut own = own(tx, relationship)?;
     if through <= own.acknowledged {
         return Ok(false);
@@ -90,7 +90,7 @@ pub(super) fn checked(
     relationship: &Relationship,
     their: &TheirLog,
     said: &Acknowledged,
-) -> Result<Option<(LogId, u64)>, StepError> {
+) -> StepResult<Option<(LogId, u64)>> {
     // In a frozen relationship our own headers may be the wrong ones, and revocations must still arrive.
     if relationship.frozen.is_some() {
         return Ok(their.receipt);

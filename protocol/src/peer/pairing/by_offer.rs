@@ -1,7 +1,7 @@
 //! A pairing that a person's choice of an offer begins (`docs/PROTOCOL.md` §24.7).
 //!
 //! Nobody compares words. The invitation is sealed to the seller, and admits only a scanner that proves the offer's
-//! domain key. Each side then confirms by itself: the person once a session is open, and the seller after her.
+//! domain key. Each side then confirms by itself: the person once a session is open, and the seller afterwards.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -24,9 +24,9 @@ use crate::{
     step::{
         command::{ChoiceIs, NodeKind, PairingStage},
         deadline::{Deadline, WISH},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
     wire::{
         body::Profile,
@@ -65,7 +65,7 @@ pub(super) fn admits(
     id: InvitationId,
     transcript: &Hash,
     (profile, extras): &(Profile, Extras),
-) -> Result<bool, StoreFault> {
+) -> StoreResult<bool> {
     let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
     let Some(Awaited { seller, .. }) = row.as_ref().and_then(|row| row.awaited.as_ref()) else { return Ok(true) };
     let proves = |proof: DomainProof| {
@@ -78,16 +78,16 @@ pub(super) fn admits(
 
 /// The name for a chosen seller, who must not pick its own while nobody looks. A long domain loses its beginning,
 /// since its end says whose it is.
-pub(super) fn petname(tx: &Tx<'_>, id: InvitationId) -> Result<Option<String>, StoreFault> {
+pub(super) fn petname(tx: &Tx<'_>, id: InvitationId) -> StoreResult<Option<String>> {
     let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
     let domain = row.as_ref().and_then(|row| row.awaited.as_ref()).map(|awaited| &awaited.seller.domain);
     Ok(domain.map(|domain| domain.chars().skip(domain.len().saturating_sub(PETNAME_MAX_BYTES - 8)).collect()))
 }
 
 /// Whether an invitation is still unused, and the relationship that it led to.
-pub(crate) fn progress(tx: &Tx<'_>, id: InvitationId) -> Result<(bool, Option<Relationship>), StoreFault> {
+pub(crate) fn progress(tx: &Tx<'_>, id: InvitationId) -> StoreResult<(bool, Option<Relationship>)> {
     let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else { return Ok((false, None)) };
-    let peer = row.relationship.map(|id| Relationship::find(tx, id)).transpose()?.flatten();
+    let peer = Relationship::find_optional(tx, row.relationship)?;
     Ok((row.state == InvitationState::Open, peer))
 }
 
@@ -98,7 +98,7 @@ impl Pairings {
         tx: &mut Tx<'_>,
         awaited: Awaited,
         at: &[MarketUrl],
-    ) -> Result<(InvitationId, Vec<u8>), StepError> {
+    ) -> StepResult<(InvitationId, Vec<u8>)> {
         let ours = markets::ours(tx)?;
         let at = Vec::from_iter(at.iter().map(|url| markets::access(&ours, url)));
         let (id, ..) = self.invite_at(tx, &[], &at, INVITATION_LIFETIME_MAX, Invitee::default())?;
@@ -113,7 +113,7 @@ impl Pairings {
         &mut self,
         tx: &mut Tx<'_>,
         invitation: &Invitation,
-    ) -> Result<Result<(InvitationId, Scanned), ChoiceIs>, StepError> {
+    ) -> StepResult<Result<(InvitationId, Scanned), ChoiceIs>> {
         let pairings = &self.pairings;
         self.choices.begun.retain(|_, id| pairings.get(*id).is_some());
         let earlier = self.choices.begun.get(&invitation.hash()).and_then(|id| pairings.get(*id));
@@ -140,7 +140,7 @@ impl Pairings {
         }
     }
 
-    /// The new relationship of a seller's pairing and its link, once the person has answered with her profile.
+    /// The new relationship of a seller's pairing and its link, once the person has answered with a profile.
     pub(crate) fn chooser(&self, id: InvitationId) -> Option<(RelationshipId, Link)> {
         let pairing = self.pairings.get(id).filter(|one| one.by_offer && one.stage == PairingStage::Comparing)?;
         pairing.relationship.zip(pairing.link)

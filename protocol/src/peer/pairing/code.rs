@@ -10,23 +10,16 @@ use serde::{Deserialize, Serialize};
 
 use super::entrances::Entrance;
 use crate::{
-    model::{
-        address::dial_address,
-        codec::Coded,
-        id::{self, CodeId},
-        limits::CODES_MAX,
-        refusal::Refusal,
-        time::Timestamp,
-    },
+    model::{address::dial_address, codec::Coded, id::CodeId, limits::CODES_MAX, refusal::Refusal, time::Timestamp},
     peer::{about, arrival::PlannedAsk},
     step::{
         command::CodeAt,
         secret::StoredKey,
         shared::{self, Sort},
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -63,19 +56,14 @@ pub(crate) const SHARED: Sort = Sort {
 
 impl CodeRow {
     /// Makes and stores a code with a fresh key. `own` are this node's addresses.
-    pub(crate) fn add(
-        tx: &mut Tx<'_>,
-        own: &[String],
-        at: CodeAt,
-        ask: Option<Box<PlannedAsk>>,
-    ) -> Result<Self, StepError> {
+    pub(crate) fn add(tx: &mut Tx<'_>, own: &[String], at: CodeAt, ask: Option<Box<PlannedAsk>>) -> StepResult<Self> {
         if !about::is_companys(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
         if Self::in_use(tx)?.len() >= CODES_MAX {
             return Err(Refusal::TooManyCodes { most: CODES_MAX as u64 }.into());
         }
-        let key = SigningIdentity::random(&mut *tx.rng);
+        let key = SigningIdentity::random(tx.rng);
         let ways = match &at {
             CodeAt::Here => Entrance::ways(tx, own)?.0,
             CodeAt::Shards(given) | CodeAt::Front(given) => {
@@ -103,24 +91,24 @@ impl CodeRow {
         SHARED.changed(tx, &self.id.long());
     }
 
-    fn all(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
-        Ok(tx.scan(&Key::table(Table::Codes), None, usize::MAX)?.into_iter().map(|(_, row)| row).collect())
+    fn all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+        tx.rows(&Key::table(Table::Codes))
     }
 
     /// The code that a scanner calls by this name, if it is ours.
-    pub(super) fn named(tx: &Tx<'_>, name: &[u8; 16]) -> Result<Option<Self>, StoreFault> {
+    pub(super) fn named(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Option<Self>> {
         tx.get(&Key::code(tx.invitation_tag(name).into()))
     }
 
     /// The codes that are not withdrawn, newest first.
-    pub(crate) fn in_use(tx: &Tx<'_>) -> Result<Vec<Self>, StoreFault> {
+    pub(crate) fn in_use(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut rows = Self::all(tx)?;
         rows.retain(|row| !row.is_withdrawn);
         rows.sort_by_key(|row| std::cmp::Reverse(row.made));
         Ok(rows)
     }
 
-    pub(crate) fn code(&self) -> Result<CounterCode, StoreFault> {
+    pub(crate) fn code(&self) -> StoreResult<CounterCode> {
         CounterCode::from_bytes(&self.raw).map_err(|_| StoreFault::damaged("a counter code cannot be read"))
     }
 
@@ -141,12 +129,11 @@ impl Task for RemoveCode {
     type Output = CodeId;
     const MAY_USE_RESERVE: bool = true;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<CodeId, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<CodeId> {
         let mut fitting = CodeRow::in_use(tx)?;
         fitting.retain(|row| self.code.len() > CodeId::PREFIX.len() && row.id.long().starts_with(&self.code));
         if fitting.len() > 1 {
-            let fits = id::some_of(fitting.iter().map(|row| row.id.long()));
-            return Err(Refusal::Ambiguous { beginning: self.code, fits }.into());
+            return Err(Refusal::ambiguous(&self.code, fitting.iter().map(|row| row.id.long())).into());
         }
         let row = fitting.pop().ok_or_else(|| Refusal::NoSuchCode { id: self.code.chars().take(32).collect() })?;
         let row = CodeRow { is_withdrawn: true, ask: None, ..row };

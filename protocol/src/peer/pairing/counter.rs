@@ -21,7 +21,7 @@ use crate::{
     },
     peer::unreviewed::Unreviewed,
     step::{
-        store::StoreFault,
+        store::StoreResult,
         tx::{Note, Tx},
     },
     wire::{counter::Fetch, pair::PairAnswer},
@@ -86,12 +86,7 @@ impl Pairings {
     }
 
     /// Answers a `Fetch`. `None` refuses it without an answer.
-    pub(super) fn issue(
-        &mut self,
-        tx: &mut Tx<'_>,
-        link: Link,
-        fetch: &Fetch<'_>,
-    ) -> Result<Option<PairAnswer>, StoreFault> {
+    pub(super) fn issue(&mut self, tx: &mut Tx<'_>, link: Link, fetch: &Fetch<'_>) -> StoreResult<Option<PairAnswer>> {
         if !self.is_in_pace(link, tx.now.running) {
             return Ok(None);
         }
@@ -106,11 +101,11 @@ impl Pairings {
             tx.note(Note::Reached(Limit::Counter, None));
             return Ok(Some(PairAnswer::Busy));
         }
-        let secrets = Box::new(BundleSecrets::generate(&mut *tx.rng));
+        let secrets = Box::new(BundleSecrets::generate(tx.rng));
         let expires_s = tx.wall().after(STEP_DEADLINE).as_millis() / 1_000;
-        let invitation = Invitation::named(secrets.bundle().hash(), Vec::new(), expires_s, &mut *tx.rng);
+        let invitation = Invitation::named(secrets.bundle().hash(), Vec::new(), expires_s, tx.rng);
         let invitation = Box::new(invitation.expect("only an address can be refused"));
-        let Some(answer) = fetch.issue(&row.key(), &invitation, &mut *tx.rng) else { return Ok(None) };
+        let Some(answer) = fetch.issue(&row.key(), &invitation, tx.rng) else { return Ok(None) };
         let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
         let pairing = Pairing {
             handshake: Handshake::InviterIssued { secrets, invitation },

@@ -29,7 +29,7 @@ use crate::{
         effect::Serves,
         secret::StoredKey,
         shared,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -51,7 +51,7 @@ impl Coded for Entrance {}
 
 impl Entrance {
     /// The ways that a new invitation or code names. A person's boxes come with them, and are not open yet.
-    pub(super) fn ways(tx: &mut Tx<'_>, addresses: &[String]) -> Result<(Ways, Option<Self>), StoreFault> {
+    pub(super) fn ways(tx: &mut Tx<'_>, addresses: &[String]) -> StoreResult<(Ways, Option<Self>)> {
         let ours = Vec::from_iter(markets::ours(tx)?.iter().map(Market::access));
         Self::ways_at(tx, addresses, &ours)
     }
@@ -61,7 +61,7 @@ impl Entrance {
         tx: &mut Tx<'_>,
         addresses: &[String],
         ours: &[MarketAccess],
-    ) -> Result<(Ways, Option<Self>), StoreFault> {
+    ) -> StoreResult<(Ways, Option<Self>)> {
         // A shard's addresses include its standby's, and either of the two may be the one that serves.
         let all = || addresses.iter().filter_map(|address| dial_address(address)).collect();
         let mut ways = Ways::from(if shared::shard(tx)?.is_some() { all() } else { to_name(addresses) });
@@ -72,7 +72,7 @@ impl Entrance {
         let known: Option<Self> = if is_company { tx.get(&Key::pairing_boxes(COUNTER))? } else { None };
         let is_new = known.is_none();
         let entrance = known.unwrap_or_else(|| Self {
-            seed: StoredKey::keep(&SecretKey::random(&mut *tx.rng)),
+            seed: StoredKey::keep(&SecretKey::random(tx.rng)),
             open: ours.to_vec(),
             takes_hellos: !addresses.is_empty(),
         });
@@ -100,8 +100,8 @@ impl Entrance {
         tx.delete(&Key::pairing_boxes(id));
     }
 
-    fn all(tx: &Tx<'_>) -> Result<Vec<(InvitationId, Self)>, StoreFault> {
-        let rows = tx.scan(&Key::table(Table::PairingBoxes), None, usize::MAX)?;
+    fn all(tx: &Tx<'_>) -> StoreResult<Vec<(InvitationId, Self)>> {
+        let rows = tx.scan_all(&Key::table(Table::PairingBoxes))?;
         Ok(rows.into_iter().map(|(key, row)| (InvitationId::from_bytes(key.sixteen(0)), row)).collect())
     }
 }
@@ -112,7 +112,7 @@ pub(super) struct Entrances(BTreeMap<InvitationId, Option<Timestamp>>);
 
 impl Entrances {
     /// Opens the boxes of an earlier run again, and closes those whose invitation is spent.
-    pub(super) fn take_up(tx: &mut Tx<'_>) -> Result<Self, StoreFault> {
+    pub(super) fn take_up(tx: &mut Tx<'_>) -> StoreResult<Self> {
         let mut entrances = Self::default();
         for (id, entrance) in Entrance::all(tx)? {
             let row: Option<InvitationRow> = tx.get(&Key::invitation(id))?;
@@ -140,11 +140,7 @@ impl Entrances {
     }
 
     /// Closes the boxes of invitations that are spent or expired, unless they are still in use.
-    pub(super) fn close_spent(
-        &mut self,
-        tx: &mut Tx<'_>,
-        is_in_use: impl Fn(InvitationId) -> bool,
-    ) -> Result<(), StoreFault> {
+    pub(super) fn close_spent(&mut self, tx: &mut Tx<'_>, is_in_use: impl Fn(InvitationId) -> bool) -> StoreResult<()> {
         let now = tx.wall();
         let spent = self.0.extract_if(.., |id, expires| {
             expires.take_if(|at| *at <= now);
@@ -164,7 +160,7 @@ impl Entrances {
 }
 
 /// Closes the boxes at markets that are no longer ours. The counter also gets one at each new market.
-pub(crate) fn follow_markets(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(crate) fn follow_markets(tx: &mut Tx<'_>) -> StoreResult<()> {
     let ours = markets::ours(tx)?;
     for (id, mut entrance) in Entrance::all(tx)? {
         let before = std::mem::take(&mut entrance.open);
@@ -180,6 +176,6 @@ pub(crate) fn follow_markets(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
 }
 
 /// Whether a known peer may call at the boxes of this invitation.
-pub(crate) fn takes_hellos(tx: &Tx<'_>, id: InvitationId) -> Result<bool, StoreFault> {
+pub(crate) fn takes_hellos(tx: &Tx<'_>, id: InvitationId) -> StoreResult<bool> {
     Ok(tx.get::<Entrance>(&Key::pairing_boxes(id))?.is_some_and(|entrance| entrance.takes_hellos))
 }

@@ -27,9 +27,9 @@ use crate::{
     peer::{about, chosen::normalised, domain, markets, naming},
     step::{
         command::{InvitationView, PairingStage},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{
         body::Profile,
@@ -48,7 +48,7 @@ impl Pairings {
         addresses: &[String],
         lifetime: Duration,
         invitee: Invitee,
-    ) -> Result<(InvitationId, String, Timestamp), StepError> {
+    ) -> StepResult<(InvitationId, String, Timestamp)> {
         let ours = Vec::from_iter(markets::ours(tx)?.iter().map(markets::Market::access));
         self.invite_at(tx, addresses, &ours, lifetime, invitee)
     }
@@ -61,7 +61,7 @@ impl Pairings {
         ours: &[MarketAccess],
         lifetime: Duration,
         Invitee { account, customer, ask }: Invitee,
-    ) -> Result<(InvitationId, String, Timestamp), StepError> {
+    ) -> StepResult<(InvitationId, String, Timestamp)> {
         let is_company = about::is_companys(tx)?;
         if customer.is_some() && !is_company {
             return Err(Refusal::OnlyCompaniesHaveAccounts {}.into());
@@ -80,11 +80,11 @@ impl Pairings {
         if chosen.is_empty() {
             return Err(Refusal::NoAddress {}.into());
         }
-        let secrets = BundleSecrets::generate(&mut *tx.rng);
+        let secrets = BundleSecrets::generate(tx.rng);
         let expires_s = tx.wall().after(lifetime).as_millis() / 1_000;
         let expires = Timestamp::from_millis(expires_s * 1_000);
-        let invitation = Invitation::named(secrets.bundle().hash(), chosen, expires_s, &mut *tx.rng)
-            .map_err(|_| Refusal::NoAddress {})?;
+        let invitation =
+            Invitation::named(secrets.bundle().hash(), chosen, expires_s, tx.rng).map_err(|_| Refusal::NoAddress {})?;
         let id = shelf::id_for(tx, &invitation.name().expect("it was made with one"))?;
         let row = InvitationRow {
             state: InvitationState::Open,
@@ -112,7 +112,7 @@ impl Pairings {
         link: Link,
         request: PairRequest,
         profile: &Profile,
-    ) -> Result<Option<PairAnswer>, StepError> {
+    ) -> StepResult<Option<PairAnswer>> {
         match request {
             PairRequest::First { noise } => self.first(tx, link, None, &noise),
             PairRequest::Named { name, noise } => self.first(tx, link, Some(name), &noise),
@@ -124,7 +124,7 @@ impl Pairings {
                 else {
                     return self.broken(tx, id);
                 };
-                match state.on_third(&noise, &mut *tx.rng) {
+                match state.on_third(&noise, tx.rng) {
                     Ok((next, noise)) => {
                         pairing.handshake = Handshake::InviterAwaitsFifth(Box::new(next));
                         pairing.deadline = tx.now.running + STEP_DEADLINE;
@@ -185,7 +185,7 @@ impl Pairings {
 
     /// Fails a handshake and erases its pending relationship, which could otherwise become paired after our person saw
     /// the failure.
-    fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<Option<PairAnswer>, StepError> {
+    fn broken(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<Option<PairAnswer>> {
         self.abandon(tx, id, Refusal::PairingFailed {})?;
         Ok(Some(PairAnswer::Failed))
     }
@@ -197,7 +197,7 @@ impl Pairings {
         link: Link,
         name: Option<[u8; 16]>,
         noise: &[u8],
-    ) -> Result<Option<PairAnswer>, StepError> {
+    ) -> StepResult<Option<PairAnswer>> {
         let named = name.map(|name| shelf::id_for(tx, &name)).transpose()?;
         // The counter has limited this attempt already, so a flood of first messages must not hold it up.
         if let Some(id) = named
@@ -246,14 +246,13 @@ impl Pairings {
         invitation: &Invitation,
         secrets: BundleSecrets,
         noise: &[u8],
-    ) -> Result<Option<PairAnswer>, StepError> {
-        let mut attempt = [0; 16];
-        tx.rng.fill_bytes(&mut attempt);
+    ) -> StepResult<Option<PairAnswer>> {
+        let attempt = tx.random_bytes();
         let pairing = self.pairings.get_mut(id).expect("the caller holds this pairing");
         pairing.attempt = Some(attempt);
         pairing.link = Some(link);
         pairing.deadline = tx.now.running + STEP_DEADLINE;
-        match Inviter::begin(invitation, secrets, &mut *tx.rng).and_then(|inviter| inviter.on_first(noise)) {
+        match Inviter::begin(invitation, secrets, tx.rng).and_then(|inviter| inviter.on_first(noise)) {
             Ok((state, noise)) => {
                 pairing.handshake = Handshake::InviterAwaitsThird(Box::new(state));
                 Ok(Some(PairAnswer::Second { attempt, noise }))
@@ -263,7 +262,7 @@ impl Pairings {
     }
 
     /// Cancels an unused invitation. Returns whether it was open.
-    pub(super) fn cancel(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> Result<bool, StoreFault> {
+    pub(super) fn cancel(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StoreResult<bool> {
         let key = Key::invitation(id);
         let Some(mut row) = tx.get::<InvitationRow>(&key)?.filter(|row| row.state == InvitationState::Open) else {
             return Ok(false);
@@ -278,8 +277,8 @@ impl Pairings {
     }
 
     /// All invitations that are known.
-    pub fn invitations(&self, tx: &Tx<'_>) -> Result<Vec<InvitationView>, StoreFault> {
-        let rows = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)?;
+    pub fn invitations(&self, tx: &Tx<'_>) -> StoreResult<Vec<InvitationView>> {
+        let rows = tx.scan_all::<InvitationRow>(&Key::table(Table::Invitations))?;
         let view = |(key, row): (Key, InvitationRow)| InvitationView {
             id: InvitationId::from_bytes(key.sixteen(0)),
             expires: row.expires,
@@ -297,8 +296,8 @@ impl Pairings {
     }
 
     /// Closes all open invitations.
-    pub fn cancel_all(&mut self, tx: &mut Tx<'_>) -> Result<(), StoreFault> {
-        for (key, _) in tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, usize::MAX)? {
+    pub fn cancel_all(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        for (key, _) in tx.scan_all::<InvitationRow>(&Key::table(Table::Invitations))? {
             let id = InvitationId::from_bytes(key.sixteen(0));
             if self.cancel(tx, id)? {
                 self.end(tx, id, Refusal::PairingCancelled {});

@@ -25,8 +25,8 @@ use crate::{
     step::{
         command::PeerState,
         shared,
-        store::StoreFault,
-        tx::{StepError, Tx},
+        store::StoreResult,
+        tx::{StepResult, Tx},
     },
     wire::{
         body::Profile,
@@ -40,10 +40,7 @@ use crate::{
 type Next = Option<(Link, PairRequest)>;
 
 fn about_to_begin(tx: &mut Tx<'_>, invitation: Invitation) -> Handshake {
-    Handshake::ScannerDials {
-        secrets: Box::new(BundleSecrets::generate(&mut *tx.rng)),
-        invitation: Box::new(invitation),
-    }
+    Handshake::ScannerDials { secrets: Box::new(BundleSecrets::generate(tx.rng)), invitation: Box::new(invitation) }
 }
 
 fn about_to_dial(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
@@ -54,7 +51,7 @@ fn about_to_dial(tx: &mut Tx<'_>, text: &str) -> Result<Handshake, Refusal> {
 }
 
 /// Refuses an invitation that is our own or has expired.
-fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> Result<(), StepError> {
+fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> StepResult<()> {
     if let Some(name) = invitation.name()
         && shelf::stored(tx, &name)?.is_some()
     {
@@ -68,7 +65,7 @@ fn check_invitation(tx: &Tx<'_>, invitation: &Invitation) -> Result<(), StepErro
 
 /// Refuses a counter code that is our own, or by which we are connected already, unless another petname is wished.
 /// Erases what an earlier scan left if our person never confirmed it.
-fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> Result<(), StepError> {
+fn check_code(tx: &mut Tx<'_>, code: &CounterCode, petname: Option<&str>) -> StepResult<()> {
     if CodeRow::named(tx, &code.name())?.is_some() {
         return Err(Refusal::InvitationOwn {}.into());
     }
@@ -90,14 +87,14 @@ impl Pairings {
     /// connected peer that has these addresses.
     ///
     /// # Errors
-    /// [`StepError::Refused`] if the invitation is invalid, expired or our own, or if too many pairings are open.
+    /// `StepError::Refused` if the invitation is invalid, expired or our own, or if too many pairings are open.
     pub fn accept(
         &mut self,
         tx: &mut Tx<'_>,
         text: &str,
         petname: Option<String>,
-        connected_at: impl FnOnce(&Tx<'_>, &[String]) -> Result<Option<String>, StoreFault>,
-    ) -> Result<(InvitationId, Scanned, Vec<String>), StepError> {
+        connected_at: impl FnOnce(&Tx<'_>, &[String]) -> StoreResult<Option<String>>,
+    ) -> StepResult<(InvitationId, Scanned, Vec<String>)> {
         let scanned = read_invitation(text)?;
         match &scanned {
             Scanned::Invitation(invitation) => check_invitation(tx, invitation)?,
@@ -107,7 +104,7 @@ impl Pairings {
             return Err(Refusal::TooManyOpen { most: PENDING_MAX as u64 }.into());
         }
         let mut addresses = scanned.addresses();
-        let id = InvitationId::random(&mut *tx.rng);
+        let id = InvitationId::random(tx.rng);
         let id = shared::of_this_shard(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
         // A different petname means that this is another node at the same address.
@@ -133,11 +130,7 @@ impl Pairings {
 
     /// Starts over if a stranger answered at one of the addresses, as happens with private ones. Returns the stranger's
     /// link, and what was scanned, whose boxes are to be dialled.
-    pub(crate) fn fall_back(
-        &mut self,
-        tx: &mut Tx<'_>,
-        id: InvitationId,
-    ) -> Result<Option<(Link, Scanned)>, StepError> {
+    pub(crate) fn fall_back(&mut self, tx: &mut Tx<'_>, id: InvitationId) -> StepResult<Option<(Link, Scanned)>> {
         let Some(pairing) = self.pairings.get_mut(id).filter(|pairing| pairing.is_under_way()) else { return Ok(None) };
         let Some((link, text)) = pairing.link.zip(pairing.fallback.take()) else { return Ok(None) };
         pairing.handshake = about_to_dial(tx, &text)?;
@@ -146,7 +139,7 @@ impl Pairings {
     }
 
     /// Returns the first message, once the inviter's node is connected.
-    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> Result<Next, StepError> {
+    pub fn dialled(&mut self, tx: &mut Tx<'_>, id: InvitationId, link: Link) -> StepResult<Next> {
         let Some(pairing) = self.pairings.get_mut(id) else { return Ok(None) };
         if link.is_through_market() {
             // The addresses did not lead to it, so they say nothing about who it is.
@@ -156,7 +149,7 @@ impl Pairings {
             Handshake::ScannerDials { secrets, invitation } => {
                 pairing.link = Some(link);
                 pairing.deadline = tx.now.running + STEP_DEADLINE;
-                match Scanner::start(&invitation, *secrets, &mut *tx.rng) {
+                match Scanner::start(&invitation, *secrets, tx.rng) {
                     Ok((state, noise)) => {
                         pairing.handshake = Handshake::ScannerAwaitsSecond(Box::new(state));
                         let request = match invitation.name() {
@@ -172,7 +165,7 @@ impl Pairings {
                 pairing.link = Some(link);
                 let patience = pairing.tries.as_mut().map_or(STEP_DEADLINE, |tries| tries.connected(tx.now.running));
                 pairing.deadline = tx.now.running + patience;
-                let secret = Box::new(XWingSecret::generate(&mut *tx.rng));
+                let secret = Box::new(XWingSecret::generate(tx.rng));
                 let request = PairRequest::Fetch { code: code.name(), receiver: secret.public().to_vec() };
                 pairing.handshake = Handshake::ScannerAwaitsInvitation { code, secret };
                 Ok(Some((link, request)))
@@ -191,7 +184,7 @@ impl Pairings {
         id: InvitationId,
         answer: PairAnswer,
         profile: &Profile,
-    ) -> Result<Next, StepError> {
+    ) -> StepResult<Next> {
         let Some(pairing) = self.pairings.get_mut(id) else { return Ok(None) };
         let Some(link) = pairing.link else { return Ok(None) };
         (pairing.deadline, pairing.fallback) = (tx.now.running + STEP_DEADLINE, None);
@@ -211,7 +204,7 @@ impl Pairings {
                 Ok(Some((link, PairRequest::Declined { attempt })))
             }
             (Handshake::ScannerAwaitsSecond(state), PairAnswer::Second { attempt, noise }) => {
-                match state.on_second(&noise, &mut *tx.rng) {
+                match state.on_second(&noise, tx.rng) {
                     Ok((next, noise)) => {
                         pairing.attempt = Some(attempt);
                         pairing.handshake = Handshake::ScannerAwaitsFourth(Box::new(next));
@@ -222,7 +215,7 @@ impl Pairings {
             }
             (Handshake::ScannerAwaitsFourth(state), PairAnswer::Fourth { noise }) => {
                 let Some(attempt) = pairing.attempt else { return self.fail(tx, id, Refusal::PairingFailed {}) };
-                match state.on_fourth(&noise, &mut *tx.rng) {
+                match state.on_fourth(&noise, tx.rng) {
                     Ok((paired, noise)) => {
                         let (keys, rest) = take_keys(paired);
                         let proof = domain::proof(tx, &rest.transcript, Role::Scanner)?;
@@ -251,7 +244,7 @@ impl Pairings {
         }
     }
 
-    fn fail(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> Result<Next, StepError> {
+    fn fail(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> StepResult<Next> {
         self.end(tx, id, why);
         Ok(None)
     }

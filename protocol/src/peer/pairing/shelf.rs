@@ -19,7 +19,7 @@ use crate::{
     model::{id::InvitationId, limits::STEP_WRITES_MAX, time::Timestamp},
     step::{
         shared,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -46,7 +46,7 @@ pub(super) struct Shelf {
 
 impl Shelf {
     /// Reads the invitations of an earlier run.
-    pub(super) fn load(tx: &Tx<'_>) -> Result<Self, StoreFault> {
+    pub(super) fn load(tx: &Tx<'_>) -> StoreResult<Self> {
         let (mut found, mut after) = (Vec::new(), None);
         loop {
             let mut page = tx.scan::<InvitationRow>(&Key::table(Table::Invitations), after.as_ref(), 1_000)?;
@@ -107,7 +107,7 @@ impl Shelf {
     }
 
     /// Searches for the invitation of a first message that names none, newest first.
-    pub(super) fn search(&mut self, tx: &Tx<'_>, noise: &[u8]) -> Result<Option<Found>, StoreFault> {
+    pub(super) fn search(&mut self, tx: &Tx<'_>, noise: &[u8]) -> StoreResult<Option<Found>> {
         for (tried, id) in self.made.values().rev().enumerate() {
             if tried >= ALWAYS_TRIED && !self.trials.take(TRIALS, tx.now.running) {
                 break;
@@ -124,19 +124,19 @@ impl Shelf {
 pub(super) type Found = (InvitationId, InvitationRow, Invitation);
 
 /// The id that an invitation of this name gets now.
-pub(super) fn id_for(tx: &Tx<'_>, name: &[u8; 16]) -> Result<InvitationId, StoreFault> {
+pub(super) fn id_for(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<InvitationId> {
     shared::of_this_shard(tx, tx.invitation_tag(name).into())
 }
 
 /// The id of the stored invitation of this name. Its last byte may be any, since the home may have become a shard
 /// meanwhile, or have ceased to be one.
-pub(super) fn stored(tx: &Tx<'_>, name: &[u8; 16]) -> Result<Option<InvitationId>, StoreFault> {
+pub(super) fn stored(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Option<InvitationId>> {
     let rows = tx.scan_raw(&Key::table(Table::Invitations).and(&tx.invitation_tag(name)[..15]), None, 1)?;
     Ok(rows.first().map(|(key, _)| key.sixteen(0).into()))
 }
 
 /// Returns an invitation if the first message was made by somebody who holds it.
-pub(super) fn fits(tx: &Tx<'_>, id: InvitationId, noise: &[u8]) -> Result<Option<Found>, StoreFault> {
+pub(super) fn fits(tx: &Tx<'_>, id: InvitationId, noise: &[u8]) -> StoreResult<Option<Found>> {
     let Some(row) = tx.get::<InvitationRow>(&Key::invitation(id))? else { return Ok(None) };
     let invitation = Invitation::from_bytes(&row.raw).ok().filter(|one| first_message_is_genuine(one, noise));
     Ok(invitation.map(|invitation| (id, row, invitation)))

@@ -24,7 +24,7 @@ use crate::{
     },
     step::{
         command::{EmojiView, PairingStage, PairingView, Ticket},
-        store::StoreFault,
+        store::StoreResult,
         tx::Tx,
     },
     wire::{
@@ -149,7 +149,7 @@ impl Pairing {
         tx: &Tx<'_>,
         paired: &PairedRest,
         is_public: bool,
-    ) -> Result<Option<BoxList>, StoreFault> {
+    ) -> StoreResult<Option<BoxList>> {
         let ours = markets::ours(tx)?;
         // Only the side on which a person saw these markets takes them up: who scanned a code, or who chose an offer.
         if (self.role == Role::Scanner) != self.by_offer {

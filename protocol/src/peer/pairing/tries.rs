@@ -8,14 +8,10 @@ use std::time::Duration;
 
 use allod_crypto::pairing::CounterCode;
 
-use super::{Pairings, STEP_DEADLINE, state::Handshake};
-use crate::{
-    model::{
-        address::{by_place, multiaddr},
-        id::{InvitationId, Link},
-        refusal::Refusal,
-    },
-    step::{command::PairingStage, tx::Tx},
+use super::STEP_DEADLINE;
+use crate::model::{
+    address::{by_place, multiaddr},
+    refusal::Refusal,
 };
 
 /// How long a dial or a `Fetch` may take while another try is left.
@@ -27,7 +23,7 @@ const FURTHER_MIN: usize = 4;
 
 /// What is left to try.
 pub(super) struct Tries {
-    code: CounterCode,
+    pub(super) code: CounterCode,
     /// The addresses of each further dial, the next one last. They count once some node has connected.
     alone: Vec<Vec<String>>,
     /// The one repetition of a first dial that reached nobody. A code with boxes has had those as its second chance.
@@ -36,13 +32,6 @@ pub(super) struct Tries {
     until: Duration,
     /// What a node has answered. `CounterBusy` stays, since it shows that the code is good.
     pub(super) refusal: Option<Refusal>,
-}
-
-/// The next dial of a scanner, and the link that it gives up.
-pub(crate) struct Redial {
-    pub(crate) pairing: InvitationId,
-    pub(crate) former: Option<Link>,
-    pub(crate) addresses: Vec<String>,
 }
 
 impl Tries {
@@ -66,48 +55,12 @@ impl Tries {
         self.patience(running)
     }
 
-    fn patience(&self, running: Duration) -> Duration {
+    pub(super) fn patience(&self, running: Duration) -> Duration {
         let has_more = self.has_connected && !self.alone.is_empty() && running + PATIENCE < self.until;
         if has_more { PATIENCE } else { STEP_DEADLINE }
     }
 
-    fn next(&mut self, running: Duration) -> Option<Vec<String>> {
+    pub(super) fn next(&mut self, running: Duration) -> Option<Vec<String>> {
         if self.has_connected { self.alone.pop() } else { self.again.take() }.filter(|_| running < self.until)
-    }
-}
-
-impl Pairings {
-    /// Handles a failed dial or request. A pairing that has not shown its words yet ends, unless a try is left.
-    pub fn unanswered(&mut self, tx: &mut Tx<'_>, id: InvitationId) {
-        let Some(pairing) = self.pairings.get_mut(id).filter(|pairing| pairing.stage == PairingStage::Open) else {
-            return;
-        };
-        let running = tx.now.running;
-        let Some((addresses, tries)) = pairing.tries.as_mut().and_then(|tries| Some((tries.next(running)?, tries)))
-        else {
-            let why = pairing.silence();
-            return self.end(tx, id, why);
-        };
-        pairing.handshake = Handshake::ScannerDialsCounter(Box::new(tries.code.clone()));
-        (pairing.deadline, pairing.attempt) = (running + tries.patience(running), None);
-        self.redials.push(Redial { pairing: id, former: pairing.link.take(), addresses });
-        // What comes late of the former try must not be taken for this one's.
-        self.outbound_ids.retain(|_, its| *its != id);
-    }
-
-    /// Handles an unsigned refusal of a counter code, which another node may not give. Returns `false` if this pairing
-    /// has no further tries.
-    pub(crate) fn turned_away(&mut self, tx: &mut Tx<'_>, id: InvitationId, why: Refusal) -> bool {
-        let Some(tries) = self.pairings.get_mut(id).and_then(|pairing| pairing.tries.as_mut()) else { return false };
-        if tries.refusal != Some(Refusal::CounterBusy {}) {
-            tries.refusal = Some(why);
-        }
-        self.unanswered(tx, id);
-        true
-    }
-
-    /// Takes the dials that scanners have to make.
-    pub(crate) fn take_redials(&mut self) -> Vec<Redial> {
-        std::mem::take(&mut self.redials)
     }
 }

@@ -4,7 +4,10 @@ use super::*;
 use crate::{
     engine::fixtures::Ours,
     peer::petname::{free_petname, unadorned},
-    step::command::{self},
+    step::{
+        command::{self},
+        tx::StepError,
+    },
 };
 
 #[test]

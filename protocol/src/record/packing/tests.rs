@@ -11,6 +11,7 @@ use crate::{
     step::{
         command::{self, ExportedRecord, Identity, ImportItem, ImportPage, Page, PeerState},
         event::Event,
+        store::StoreFault,
         tx::packs::Loose,
     },
 };

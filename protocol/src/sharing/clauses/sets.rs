@@ -18,10 +18,10 @@ use crate::{
     sharing::clauses::{self, Text, are_same, fits},
     step::{
         command::Page,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{Note, StepError, Tx},
+        tx::{Note, StepResult, Tx},
     },
     wire::extras::{AcceptedTerms, Clause},
 };
@@ -64,7 +64,7 @@ fn path(record: &str, field: &str) -> Option<FieldPath> {
     format!("terms/{record}/{}", field.to_ascii_lowercase()).parse().ok()
 }
 
-fn read(tx: &Tx<'_>, record: &str, field: &str) -> Result<Option<String>, StoreFault> {
+fn read(tx: &Tx<'_>, record: &str, field: &str) -> StoreResult<Option<String>> {
     let Some(path) = path(record, field) else { return Ok(None) };
     Ok(record::present(tx, &path)?.and_then(|present| match &present.value {
         Value::Scalar(Scalar::Text(text)) => Some(text.clone()),
@@ -72,7 +72,7 @@ fn read(tx: &Tx<'_>, record: &str, field: &str) -> Result<Option<String>, StoreF
     }))
 }
 
-fn write(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> Result<(), StepError> {
+fn write(tx: &mut Tx<'_>, record: &str, field: &str, text: String) -> StepResult<()> {
     let path = path(record, field).ok_or_else(|| Refusal::BadTermsName { name: record.to_owned() })?;
     let value = Value::Scalar(Scalar::Text(text)).checked().map_err(|_| Refusal::TermsTooLong {})?;
     record::write(tx, &path, value, SOURCE_TYPED).map(drop)
@@ -100,12 +100,12 @@ fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refu
     if fits(&text) { Ok(text.clauses) } else { Err(Refusal::TermsTooLong {}) }
 }
 
-fn find(tx: &Tx<'_>, name: &str) -> Result<Option<Set>, StoreFault> {
+fn find(tx: &Tx<'_>, name: &str) -> StoreResult<Option<Set>> {
     let own = read(tx, name, "clauses")?.and_then(|typed| compose(typed.lines()).ok());
     Ok(ready(name).or(own.map(|clauses| Set { name: name.to_owned(), clauses })))
 }
 
-pub(crate) fn named(tx: &Tx<'_>, name: &str) -> Result<Set, StepError> {
+pub(crate) fn named(tx: &Tx<'_>, name: &str) -> StepResult<Set> {
     Ok(find(tx, name)?.ok_or_else(|| Refusal::NoSuchTerms { name: name.to_owned() })?)
 }
 
@@ -117,8 +117,7 @@ pub fn covers_basics(machine_lines: &[&str]) -> bool {
 }
 
 pub(crate) fn salted(tx: &mut Tx<'_>, clauses: Vec<Clause>) -> Text {
-    let mut salt = [0; 16];
-    tx.rng.fill_bytes(&mut salt);
+    let salt = tx.random_bytes();
     Text { salt, clauses }
 }
 
@@ -126,7 +125,7 @@ pub(crate) fn code_of(clauses: &[Clause]) -> Option<String> {
     READY.iter().filter_map(|(code, _)| ready(code)).find(|set| are_same(&set.clauses, clauses)).map(|set| set.name)
 }
 
-pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, StepError> {
+pub(crate) fn all(tx: &Tx<'_>) -> StepResult<Vec<Set>> {
     let kind = Kind::parse("terms").expect("a kind");
     let records = record::export(tx, Some(&kind), &Page { limit: usize::MAX, after: None })?.items;
     let mut own: Vec<&str> = records.iter().map(|one| one.record.id.as_str()).collect();
@@ -137,7 +136,7 @@ pub(crate) fn all(tx: &Tx<'_>) -> Result<Vec<Set>, StepError> {
 
 /// The default set for a purpose. A default whose set was removed is an error, so that nothing is silently lent under
 /// weaker terms.
-pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> Result<Set, StepError> {
+pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> StepResult<Set> {
     for scope in [purpose.as_str(), class(purpose), ALL] {
         if let Some(name) = read(tx, DEFAULTS, scope)? {
             return Ok(find(tx, &name)?.ok_or_else(|| Refusal::DefaultTermsGone { name, scope: scope.to_owned() })?);
@@ -146,12 +145,12 @@ pub(crate) fn default_for(tx: &Tx<'_>, purpose: &Purpose) -> Result<Set, StepErr
     named(tx, BUILT_IN)
 }
 
-pub(crate) fn accepted(tx: &Tx<'_>) -> Result<Vec<Set>, StoreFault> {
+pub(crate) fn accepted(tx: &Tx<'_>) -> StoreResult<Vec<Set>> {
     read(tx, ACCEPTED, "sets")?.unwrap_or_default().lines().filter_map(|name| find(tx, name).transpose()).collect()
 }
 
 /// The ready sets that a company's profile announces.
-pub(crate) fn announced(tx: &Tx<'_>) -> Result<Option<AcceptedTerms>, StoreFault> {
+pub(crate) fn announced(tx: &Tx<'_>) -> StoreResult<Option<AcceptedTerms>> {
     let mut codes: Vec<String> = accepted(tx)?.iter().filter_map(|set| code_of(&set.clauses)).collect();
     codes.sort();
     codes.dedup();
@@ -165,13 +164,13 @@ fn told_key(peer: RelationshipId) -> Key {
 }
 
 /// Whether the sets that we accept have changed since this peer got our profile.
-pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> Result<bool, StoreFault> {
+pub(crate) fn is_untold(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     Ok(announced(tx)? != tx.get(&told_key(peer))?)
 }
 
 /// Returns the sets that we accept, and records them as sent to this peer. The caller appends the profile in the same
 /// step.
-pub(crate) fn tell(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<Option<AcceptedTerms>, StoreFault> {
+pub(crate) fn tell(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Option<AcceptedTerms>> {
     let accepted = announced(tx)?;
     match &accepted {
         Some(accepted) => tx.put(&told_key(peer), accepted),
@@ -214,7 +213,7 @@ pub enum Sets {
 impl Task for Sets {
     type Output = Vec<Listed>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Vec<Listed>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Listed>> {
         let is_company = about::is_companys(tx)?;
         let sets = match self {
             Self::List => all(tx)?,

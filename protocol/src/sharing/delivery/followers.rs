@@ -15,7 +15,7 @@ use crate::{
     },
     step::{
         command::Whose,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -33,8 +33,8 @@ pub struct Followers {
 
 impl Followers {
     /// Creates an empty cache for this step.
-    pub fn of(tx: &Tx<'_>) -> Result<Self, StoreFault> {
-        let none = tx.scan_raw(&Key::table(Table::Followers), None, 1)?.is_empty();
+    pub fn of(tx: &Tx<'_>) -> StoreResult<Self> {
+        let none = !tx.has_any(&Key::table(Table::Followers))?;
         Ok(Self { none, among: None, columns: BTreeMap::new() })
     }
 
@@ -52,7 +52,7 @@ impl Followers {
         gone: Option<u64>,
         whose: Whose,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
-    ) -> Result<BTreeSet<(RelationshipId, GrantId)>, StoreFault> {
+    ) -> StoreResult<BTreeSet<(RelationshipId, GrantId)>> {
         let mut marked = BTreeSet::new();
         if self.none {
             return Ok(marked);
@@ -71,7 +71,7 @@ impl Followers {
     }
 
     /// Whether any grant follows this field in all records of a kind.
-    pub(crate) fn any_of_column(&mut self, tx: &Tx<'_>, kind: &Kind, field: &FieldName) -> Result<bool, StoreFault> {
+    pub(crate) fn any_of_column(&mut self, tx: &Tx<'_>, kind: &Kind, field: &FieldName) -> StoreResult<bool> {
         Ok(!self.none && !self.of_column(tx, kind, field)?.is_empty())
     }
 
@@ -82,7 +82,7 @@ impl Followers {
         path: &FieldPath,
         whose: Whose,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
-    ) -> Result<BTreeSet<RelationshipId>, StoreFault> {
+    ) -> StoreResult<BTreeSet<RelationshipId>> {
         if self.none {
             return Ok(BTreeSet::new());
         }
@@ -99,7 +99,7 @@ impl Followers {
         path: &FieldPath,
         whose: Whose,
         concerned: impl Fn(RelationshipId, &Selector) -> bool,
-    ) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+    ) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
         let literal = Selector::Field(path.clone());
         let column = Selector::Column { kind: path.record.kind.clone(), field: path.field.clone() };
         let mut found = followers(tx, &literal, self.among.as_deref())?;
@@ -125,12 +125,7 @@ impl Followers {
         Ok(found)
     }
 
-    fn of_column(
-        &mut self,
-        tx: &Tx<'_>,
-        kind: &Kind,
-        field: &FieldName,
-    ) -> Result<&[(GrantId, FollowerRow)], StoreFault> {
+    fn of_column(&mut self, tx: &Tx<'_>, kind: &Kind, field: &FieldName) -> StoreResult<&[(GrantId, FollowerRow)]> {
         match self.columns.entry((kind.clone(), field.clone())) {
             Entry::Occupied(known) => Ok(known.into_mut()),
             Entry::Vacant(unknown) => {
@@ -141,28 +136,20 @@ impl Followers {
     }
 }
 
-fn followers(
-    tx: &Tx<'_>,
-    selector: &Selector,
-    among: Option<&[GrantId]>,
-) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+fn followers(tx: &Tx<'_>, selector: &Selector, among: Option<&[GrantId]>) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
     if let Some(grants) = among {
         let tag = tx.selector_tag(selector);
         let row = |id: &GrantId| tx.get(&Key::follower(tag, *id)).map(|row| Some((*id, row?))).transpose();
         return grants.iter().filter_map(row).collect();
     }
-    let rows = tx.scan::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)), None, usize::MAX)?;
+    let rows = tx.scan_all::<FollowerRow>(&Key::followers_of(tx.selector_tag(selector)))?;
     Ok(rows.into_iter().map(|(key, row)| (GrantId::from_bytes(key.sixteen(16)), row)).collect())
 }
 
 /// The grants of one peer that follow a selector.
-fn followers_among(
-    tx: &Tx<'_>,
-    selector: &Selector,
-    peer: RelationshipId,
-) -> Result<Vec<(GrantId, FollowerRow)>, StoreFault> {
+fn followers_among(tx: &Tx<'_>, selector: &Selector, peer: RelationshipId) -> StoreResult<Vec<(GrantId, FollowerRow)>> {
     let (tag, mut found) = (tx.selector_tag(selector), Vec::new());
-    for (key, _) in tx.scan_raw(&Key::grants_of(peer), None, usize::MAX)? {
+    for key in tx.keys(&Key::grants_of(peer))? {
         let grant = GrantId::from_bytes(key.last_id());
         // A peer chooses the ids of the grants that we hold, and may repeat the id of our grant to another.
         let row = tx.get::<FollowerRow>(&Key::follower(tag, grant))?.filter(|row| row.relationship == peer);

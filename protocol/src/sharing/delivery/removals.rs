@@ -12,9 +12,9 @@ use crate::{
     peer::{case::Case, log, relationship::Relationship},
     sharing::grant::Grant,
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
     wire::{body::Cells, kind::EntryKind},
 };
@@ -27,8 +27,8 @@ const SEARCHED_IN_ALL_MAX: usize = 8_192;
 /// Returns the fields of a grant whose removal waits to be sent, or was sent and is not acknowledged.
 ///
 /// An entry names a column's records by pseudonyms only, so their removals are missed once they are sent.
-pub(crate) fn unheard_removals(tx: &Tx<'_>, peer: &Relationship, grant: &Grant) -> Result<Vec<Selector>, StoreFault> {
-    let lent = |place| grant.lent(place).filter(|lent| lent.taken_back.is_none()).map(|lent| &lent.selector);
+pub(crate) fn unheard_removals(tx: &Tx<'_>, peer: &Relationship, grant: &Grant) -> StoreResult<Vec<Selector>> {
+    let lent = |place| grant.still_lent(place).map(|lent| &lent.selector);
     let mut removed = Vec::new();
     for (key, row) in tx.scan::<DueRow>(&Key::due_of(grant.id), None, SEARCHED_MAX)? {
         if let Some(selector) = lent(key.selector()).filter(|_| row.gone.is_some()) {
@@ -47,13 +47,13 @@ pub(crate) fn unheard_removals(tx: &Tx<'_>, peer: &Relationship, grant: &Grant) 
 }
 
 /// Whether a removal may wait to be cut under this grant.
-pub(crate) fn has_due_removal(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
+pub(crate) fn has_due_removal(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     let due = tx.scan::<DueRow>(&Key::due_of(grant.id), None, SEARCHED_MAX)?;
     Ok(due.len() == SEARCHED_MAX || due.iter().any(|(_, row)| row.gone.is_some()))
 }
 
 /// Returns the peers for whom a removal waits to be sent.
-pub(crate) fn peers_with_due_removals(tx: &Tx<'_>) -> Result<BTreeSet<RelationshipId>, StepError> {
+pub(crate) fn peers_with_due_removals(tx: &Tx<'_>) -> StepResult<BTreeSet<RelationshipId>> {
     let due = tx.scan::<DueRow>(&Key::table(Table::Due), None, SEARCHED_IN_ALL_MAX)?;
     let removals = due.into_iter().filter(|(_, row)| row.gone.is_some());
     let grants: BTreeSet<GrantId> = removals.map(|(key, _)| GrantId::from_bytes(key.sixteen(0))).collect();

@@ -22,10 +22,10 @@ use crate::{
     sharing::grant::Grant,
     step::{
         command::{Direction, ExportedRecord, Mode},
-        store::StoreFault,
+        store::StoreResult,
         table::Key,
         task::Task,
-        tx::{RecordChange, StepError, Tx},
+        tx::{RecordChange, StepResult, Tx},
     },
 };
 
@@ -57,12 +57,12 @@ impl Coded for DecisionRow {}
 impl Coded for AnsweredRow {}
 impl Coded for EraRow {}
 
-fn era(tx: &Tx<'_>) -> Result<Option<EraRow>, StoreFault> {
+fn era(tx: &Tx<'_>) -> StoreResult<Option<EraRow>> {
     tx.get(&Key::meta("gifts-era"))
 }
 
 /// Increments the gift counter for a delivery or an acceptance, and returns the new value.
-pub(super) fn advance(tx: &mut Tx<'_>) -> Result<u64, StoreFault> {
+pub(super) fn advance(tx: &mut Tx<'_>) -> StoreResult<u64> {
     let noted = count(tx)? + 1;
     let row = EraRow { noted, ..era(tx)?.unwrap_or_default() };
     tx.put(&Key::meta("gifts"), &super::CountRow(noted));
@@ -72,7 +72,7 @@ pub(super) fn advance(tx: &mut Tx<'_>) -> Result<u64, StoreFault> {
 
 /// Records the givers of gifts that an earlier release received, so that those gifts also wait for acceptance. It does
 /// nothing in any other home.
-pub(crate) fn older_home(tx: &mut Tx<'_>) -> Result<(), StoreFault> {
+pub(crate) fn older_home(tx: &mut Tx<'_>) -> StoreResult<()> {
     let known = era(tx)?;
     if known.as_ref().map_or(0, |known| known.noted) == count(tx)? {
         return Ok(());
@@ -90,14 +90,14 @@ fn is_gift(grant: &Grant) -> bool {
 }
 
 /// Records that values under this grant are unsolicited. Values whose origin has no such row answered a request.
-pub(super) fn note_giver(tx: &mut Tx<'_>, grant: &Grant) -> Result<(), StoreFault> {
+pub(super) fn note_giver(tx: &mut Tx<'_>, grant: &Grant) -> StoreResult<()> {
     if giver(tx, grant.scoped())?.is_none() {
         tx.put(&Key::giver(grant.scoped()), &PeerRef(grant.relationship));
     }
     Ok(())
 }
 
-pub(super) fn giver(tx: &Tx<'_>, by: Scoped<GrantId>) -> Result<Option<RelationshipId>, StoreFault> {
+pub(super) fn giver(tx: &Tx<'_>, by: Scoped<GrantId>) -> StoreResult<Option<RelationshipId>> {
     Ok(tx.get(&Key::giver(by))?.map(|PeerRef(giver)| giver))
 }
 
@@ -106,12 +106,12 @@ pub(super) fn note_answered(tx: &mut Tx<'_>, path: &FieldPath, digest: [u8; 8]) 
     tx.put(&Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)), &AnsweredRow(digest));
 }
 
-pub(super) fn was_answered(tx: &Tx<'_>, path: &FieldPath, digest: [u8; 8]) -> Result<bool, StoreFault> {
+pub(super) fn was_answered(tx: &Tx<'_>, path: &FieldPath, digest: [u8; 8]) -> StoreResult<bool> {
     let row: Option<AnsweredRow> = tx.get(&Key::answered(tx.record_tag(&path.record), tx.field_tag(&path.field)))?;
     Ok(row.is_some_and(|row| row.0 == digest))
 }
 
-fn decision(tx: &Tx<'_>, giver: RelationshipId, kind: &Kind) -> Result<Option<DecisionRow>, StoreFault> {
+fn decision(tx: &Tx<'_>, giver: RelationshipId, kind: &Kind) -> StoreResult<Option<DecisionRow>> {
     tx.get(&Key::decision(giver, tx.kind_tag(kind)))
 }
 
@@ -126,7 +126,7 @@ struct Standing {
 }
 
 /// `row` is the key of the field's [`GiftRow`].
-fn standing(tx: &Tx<'_>, kind: &Kind, row: &Key) -> Result<Standing, StoreFault> {
+fn standing(tx: &Tx<'_>, kind: &Kind, row: &Key) -> StoreResult<Standing> {
     let own = Standing { giver: None, since: Some(0), first: Some(0) };
     let Some((by, digest)) = tx.get::<GiftRow>(row)?.and_then(|row| row.last) else { return Ok(own) };
     let Some(giver) = giver(tx, by)? else { return Ok(own) };
@@ -139,51 +139,36 @@ fn standing(tx: &Tx<'_>, kind: &Kind, row: &Key) -> Result<Standing, StoreFault>
 }
 
 /// Whether a field passes a test. A record's id passes if one of its given fields does, or if none was given.
-fn passes(
-    tx: &Tx<'_>,
-    record: &RecordPath,
-    field: &FieldName,
-    test: impl Fn(Standing) -> bool,
-) -> Result<bool, StoreFault> {
+fn passes(tx: &Tx<'_>, record: &RecordPath, field: &FieldName, test: impl Fn(Standing) -> bool) -> StoreResult<bool> {
     let of_field = key(tx, record, field);
     if !field.is_id() {
         return Ok(test(standing(tx, &record.kind, &of_field)?));
     }
-    let rows = tx.scan_raw(&Key::gifts_of(tx.record_tag(record)), None, usize::MAX)?;
-    for (row, _) in rows.iter().filter(|(row, _)| *row != of_field) {
+    let keys = tx.keys(&Key::gifts_of(tx.record_tag(record)))?;
+    for row in keys.iter().filter(|row| **row != of_field) {
         if test(standing(tx, &record.kind, row)?) {
             return Ok(true);
         }
     }
-    Ok(rows.is_empty())
+    Ok(keys.is_empty())
 }
 
 /// Whether a `*` that is lent now leaves this field out.
-pub(crate) fn waits(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> Result<bool, StoreFault> {
+pub(crate) fn waits(tx: &Tx<'_>, record: &RecordPath, field: &FieldName) -> StoreResult<bool> {
     Ok(is_given(record) && !passes(tx, record, field, |standing| standing.since.is_some())?)
 }
 
 /// Whether a field's present value has been our own since before a loan of ours began.
-pub(super) fn counts_for(
-    tx: &Tx<'_>,
-    loan: &Grant,
-    record: &RecordPath,
-    field: &FieldName,
-) -> Result<bool, StoreFault> {
+pub(super) fn counts_for(tx: &Tx<'_>, loan: &Grant, record: &RecordPath, field: &FieldName) -> StoreResult<bool> {
     Ok(is_older(tx, loan)? || passes(tx, record, field, |standing| is_before(standing.since, loan))?)
 }
 
 /// Whether any value of a field may have been our own when a loan of ours began.
-pub(super) fn counted_for(
-    tx: &Tx<'_>,
-    loan: &Grant,
-    record: &RecordPath,
-    field: &FieldName,
-) -> Result<bool, StoreFault> {
+pub(super) fn counted_for(tx: &Tx<'_>, loan: &Grant, record: &RecordPath, field: &FieldName) -> StoreResult<bool> {
     Ok(is_older(tx, loan)? || passes(tx, record, field, |standing| is_before(standing.first, loan))?)
 }
 
-fn is_older(tx: &Tx<'_>, loan: &Grant) -> Result<bool, StoreFault> {
+fn is_older(tx: &Tx<'_>, loan: &Grant) -> StoreResult<bool> {
     Ok(era(tx)?.is_some_and(|era| loan.gifts_before < era.loans_from))
 }
 
@@ -198,7 +183,7 @@ pub(crate) fn of_field(
     record: &RecordPath,
     field: &FieldName,
     source: &str,
-) -> Result<(Option<RelationshipId>, bool), StoreFault> {
+) -> StoreResult<(Option<RelationshipId>, bool)> {
     if !is_given(record) || !source.starts_with(SOURCE_PREFIX) {
         return Ok((None, false));
     }
@@ -207,7 +192,7 @@ pub(crate) fn of_field(
 }
 
 /// Fills in who gave a record unasked, and which of its fields wait for acceptance.
-pub(crate) fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> Result<(), StoreFault> {
+pub(crate) fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> StoreResult<()> {
     for (field, view) in &exported.fields {
         let (giver, waits) = of_field(tx, &exported.record, field, &view.source)?;
         exported.giver = exported.giver.or(giver);
@@ -218,7 +203,7 @@ pub(crate) fn mark(tx: &Tx<'_>, exported: &mut ExportedRecord) -> Result<(), Sto
 
 /// Whether we refuse this gift. A company takes a gift only if it accepted all its kinds beforehand. A person takes it
 /// unless they refused all of them.
-pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> Result<bool, StoreFault> {
+pub(crate) fn is_unwanted(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> {
     if !is_gift(grant) {
         return Ok(false);
     }
@@ -258,7 +243,7 @@ impl Task for Decide {
     /// The decision, and the active gifts that a refusal makes unwanted. The caller gives these back.
     type Output = (Decision, Vec<GrantId>);
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let (giver, kind) = (Relationship::named(tx, &self.peer)?, self.kind);
         if self.accepts && kind.is_reserved() {
             return Err(Refusal::ReservedKind { kind: kind.to_string() }.into());
@@ -294,7 +279,7 @@ pub struct Decided {
 impl Task for Decided {
     type Output = Decision;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Decision, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Decision> {
         let giver = Relationship::named(tx, &self.peer)?;
         let accepted = decision(tx, giver.id, &self.kind)?.map(|row| row.since.is_some());
         Ok(Decision { giver: giver.id, peer: giver.petname, kind: self.kind, accepted })
@@ -309,9 +294,9 @@ impl Task for Decisions {
     /// Sorted by petname and kind.
     type Output = Vec<Decision>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Self::Output, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let mut said: std::collections::BTreeMap<_, _> = self.0.into_iter().map(|of| (of, None)).collect();
-        for (_, row) in tx.scan::<DecisionRow>(&Key::decisions(), None, usize::MAX)? {
+        for row in tx.rows::<DecisionRow>(&Key::decisions())? {
             said.insert((row.giver, row.kind), Some(row.since.is_some()));
         }
         let mut all: Vec<Decision> = Vec::new();

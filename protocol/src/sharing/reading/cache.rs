@@ -32,7 +32,7 @@ use crate::{
     },
     step::{
         command::{Direction, FieldView, PeerState},
-        store::{Batch, StoreFault},
+        store::{Batch, StoreFault, StoreResult},
         table::{Key, Table},
         tx::{StepError, Tx},
     },
@@ -116,7 +116,7 @@ pub struct CachedPeer {
 
 impl ReadCache {
     /// Looks up a peer by petname, and caches it if it fits. On `None` the caller reads from the store.
-    pub fn peer(&mut self, tx: &Tx<'_>, petname: &str) -> Result<Option<CachedPeer>, StoreFault> {
+    pub fn peer(&mut self, tx: &Tx<'_>, petname: &str) -> StoreResult<Option<CachedPeer>> {
         if let Some(id) = self.names.get(petname)
             && let Some(peer) = self.peers.get(id)
             && peer.stale.is_nothing()
@@ -160,7 +160,7 @@ impl ReadCache {
         path: &FieldPath,
         purpose: Option<&Purpose>,
         heard: Option<Timestamp>,
-    ) -> Result<Option<Reading>, StoreFault> {
+    ) -> StoreResult<Option<Reading>> {
         let Some(peer) = self.peers.get_mut(&id) else { return Ok(None) };
         if !matches!(peer.state, PeerState::Paired | PeerState::Closed) {
             return Ok(None);
@@ -277,7 +277,7 @@ impl ReadCache {
     }
 
     /// Reloads a peer's stale rows. `false` if the peer is not cached.
-    fn freshen(&mut self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StoreFault> {
+    fn freshen(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
         let Some(peer) = self.peers.get_mut(&id) else { return Ok(false) };
         if peer.stale.relationship {
             // The relationship's name, state or keys changed. That is rare, so the whole peer is reloaded.
@@ -308,7 +308,7 @@ impl ReadCache {
     }
 
     /// Loads a peer. `false` if its grants do not fit.
-    fn load(&mut self, tx: &Tx<'_>, id: RelationshipId) -> Result<bool, StoreFault> {
+    fn load(&mut self, tx: &Tx<'_>, id: RelationshipId) -> StoreResult<bool> {
         let Some(relationship) = Relationship::find(tx, id)? else { return Ok(false) };
         let head = log::theirs(tx, &relationship)?.head;
         let mut peer = Lender {
@@ -370,7 +370,7 @@ impl Lender {
     fn add(&mut self, grant: Grant) {
         let slot = self.grants.iter().position(Option::is_none).unwrap_or(self.grants.len());
         for place in grant.live_selectors() {
-            let text = grant.selectors[usize::from(place)].selector.text().into_boxed_str();
+            let text = grant.selector(place).text().into_boxed_str();
             let here = self.places.entry(text).or_default();
             here.reserve_exact(1);
             here.push(CachedSelector { slot, place, keys: Keys::None });
@@ -391,7 +391,7 @@ impl Lender {
         let Some(held) = self.grants[slot].take() else { return };
         self.size_bytes -= held.grant.selectors.len() * SELECTOR_BYTES;
         for place in held.grant.live_selectors() {
-            let text = held.grant.selectors[usize::from(place)].selector.text();
+            let text = held.grant.selector(place).text();
             if let Some(here) = self.places.get_mut(text.as_str()) {
                 here.retain(|at| at.slot != slot);
                 if here.is_empty() {
@@ -405,7 +405,7 @@ impl Lender {
         let Some(slot) = self.slot_of(id) else { return };
         let Some(held) = &self.grants[slot] else { return };
         for place in held.grant.live_selectors() {
-            let text = held.grant.selectors[usize::from(place)].selector.text();
+            let text = held.grant.selector(place).text();
             for at in self.places.get_mut(text.as_str()).into_iter().flatten().filter(|at| at.slot == slot) {
                 at.keys = Keys::None;
             }

@@ -22,7 +22,7 @@ use crate::{
     step::{
         command::Mode,
         table::Key,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -58,7 +58,7 @@ impl Question<'_> {
         &self,
         tx: &Tx<'_>,
         candidates: impl Iterator<Item = Candidate<'a>> + Clone,
-    ) -> Result<Choice, StepError> {
+    ) -> StepResult<Choice> {
         let (mut purpose, mut best, mut live) = (None, None, None);
         for (position, candidate) in candidates.clone().enumerate() {
             if !self.counts(&candidate) || self.barred(&candidate).is_some() {

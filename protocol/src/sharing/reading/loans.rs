@@ -14,7 +14,7 @@ use crate::{
     sharing::{cell::HeldCell, grant::Grant},
     step::{
         command::{Direction, LoanView, Mode, Usage},
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -39,7 +39,7 @@ impl Budget {
 }
 
 /// Fetches the rows of these people and of their first loans from a remote store, with two round trips.
-pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) -> Result<(), StoreFault> {
+pub(crate) fn prefetch(tx: &Tx<'_>, people: &[RelationshipId], usage: &Usage) -> StoreResult<()> {
     const GRANTS_MAX: usize = 4;
     tx.prefetch([Table::Chosen, Table::Relationships, Table::TheirLogs, Table::Grants], people.iter().copied())?;
     if !tx.is_remote() || *usage == Usage::NoValues {
@@ -59,7 +59,7 @@ pub(crate) fn readable(
     peer: &Relationship,
     purposes: Option<&[Purpose]>,
     heard: Option<Timestamp>,
-) -> Result<Vec<(Grant, LoanView, Vec<u16>)>, StoreFault> {
+) -> StoreResult<Vec<(Grant, LoanView, Vec<u16>)>> {
     if !may_be_listed(tx, peer)? {
         return Ok(Vec::new());
     }
@@ -80,7 +80,7 @@ pub(crate) fn readable(
             as_of: (grant.mode == Mode::Once).then_some(grant.not_before),
             ends: grant.not_after,
             readable_until: readable_until.or(grant.not_after).filter(|until| *until != Timestamp::NEVER),
-            selectors: places.iter().map(|place| grant.selectors[usize::from(*place)].selector.clone()).collect(),
+            selectors: grant.selectors_at(&places),
             records: Vec::new(),
         };
         loans.push((grant, loan));
@@ -96,10 +96,10 @@ pub(crate) fn fill(
     (grant, current): (&Grant, Vec<u16>),
     loan: &mut LoanView,
     budget: &mut Budget,
-) -> Result<Vec<u16>, StoreFault> {
+) -> StoreResult<Vec<u16>> {
     let (mut records, mut places) = (BTreeMap::<RecordPath, Vec<_>>::new(), Vec::new());
     for place in current.into_iter().filter(|_| grant.mode != Mode::Reference) {
-        let (selector, mut after) = (&grant.selectors[usize::from(place)].selector, None);
+        let (selector, mut after) = (grant.selector(place), None);
         while !budget.is_cut {
             let cells = match selector {
                 Selector::Field(_) => {

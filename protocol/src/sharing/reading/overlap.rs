@@ -42,7 +42,7 @@ pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
         }
         let mut wholes = BTreeMap::<Whole<'_>, Vec<u16>>::new();
         for place in loan.live_selectors() {
-            wholes.entry(whole_of(&loan.selectors[usize::from(place)].selector)).or_default().push(place);
+            wholes.entry(whole_of(loan.selector(place))).or_default().push(place);
         }
         for (whole, parts) in wholes {
             let (key, rank) = ((loan.purpose.as_str(), whole), (loan.order, loan.not_before));
@@ -53,7 +53,7 @@ pub(super) fn current(loans: &[&Grant]) -> Vec<Vec<u16>> {
             }
             let fields = following.entry(key).or_default();
             for place in parts {
-                let known = fields.entry(loan.selectors[usize::from(place)].selector.field().as_str()).or_default();
+                let known = fields.entry(loan.selector(place).field().as_str()).or_default();
                 *known = (rank, index, place).max(*known);
             }
         }

@@ -10,7 +10,7 @@ use crate::{
     model::codec::Coded,
     peer::case::Case,
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         tx::Tx,
     },
@@ -37,7 +37,7 @@ pub(super) fn has(state: State) -> bool {
 }
 
 /// Brings the index up to date with a proposal that was just saved.
-pub(super) fn note(tx: &mut Tx<'_>, proposal: &Proposal) -> Result<(), StoreFault> {
+pub(super) fn note(tx: &mut Tx<'_>, proposal: &Proposal) -> StoreResult<()> {
     if !tx.has(&complete())? {
         for earlier in Proposal::all(tx)?.iter().filter(|one| has(one.body.state())) {
             tx.put(&key(earlier), &Mark);
@@ -53,12 +53,12 @@ pub(super) fn note(tx: &mut Tx<'_>, proposal: &Proposal) -> Result<(), StoreFaul
 }
 
 /// At least all proposals that are neither accepted nor declined.
-pub(super) fn candidates(tx: &Tx<'_>) -> Result<Vec<Proposal>, StoreFault> {
+pub(super) fn candidates(tx: &Tx<'_>) -> StoreResult<Vec<Proposal>> {
     if !tx.has(&complete())? {
         return Proposal::all(tx);
     }
     let mut all = Vec::new();
-    for (key, _) in tx.scan_raw(&Key::table(Table::AwaitedTerms), None, usize::MAX)? {
+    for key in tx.keys(&Key::table(Table::AwaitedTerms))? {
         all.extend(Proposal::find(tx, key.sixteen(0).into(), key.sixteen(16).into())?);
     }
     Ok(all)

@@ -20,7 +20,7 @@ use crate::{
     step::{
         command::NodeKind,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepError, StepResult, Tx},
     },
     wire::{
         extras::{Clause, Extras},
@@ -60,7 +60,7 @@ pub(super) fn choose(
     purpose: &Purpose,
     ask: Option<&Ask>,
     named: Option<&str>,
-) -> Result<Choice, StepError> {
+) -> StepResult<Choice> {
     let theirs = ask.and_then(|ask| ask.terms.clone()).map(|text| text.clauses);
     if named.is_some_and(|name| name != BUILT_IN) {
         check_parties(tx, peer)?;
@@ -120,7 +120,7 @@ pub(crate) fn agreement_for(
     purpose: &Purpose,
     ask: Option<AskId>,
     named: Option<&str>,
-) -> Result<Hash, StepError> {
+) -> StepResult<Hash> {
     let ask = ask.map(|ask| Ask::find(tx, peer.id, ask)).transpose()?.flatten();
     let (choice, peer) = (choose(tx, peer, purpose, ask.as_ref(), named)?, peer.petname.clone());
     Err(StepError::Refused(match choice.standing {
@@ -159,7 +159,7 @@ pub struct Choose {
 impl Task for Choose {
     type Output = Choice;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Choice, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Choice> {
         let (peer, purpose, ask) = match self.loan {
             Loan::Asked(id) => {
                 let ask = if self.propose { ask::open_to_us(tx, &id)? } else { Ask::named(tx, &id)? };

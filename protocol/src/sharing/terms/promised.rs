@@ -1,5 +1,5 @@
-//! The terms that a company promised one person in an offer that she chose. It signs them by itself, like those that it
-//! accepts from everybody.
+//! The terms that a company promised one person in an offer that they chose. It signs them by itself, like those that
+//! it accepts from everybody.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,9 +8,9 @@ use crate::{
     model::{codec::Coded, id::RelationshipId},
     peer::{case::Case, relationship::Relationship},
     step::{
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::extras::Clause,
 };
@@ -24,17 +24,17 @@ fn key(peer: RelationshipId) -> Key {
     Key::table(Table::Terms).and(peer.as_bytes()).and(&[0])
 }
 
-/// Replaces what is promised to a peer, and signs those of her proposals that waited for it.
-pub(crate) fn promise(tx: &mut Tx<'_>, peer: &Relationship, texts: Vec<Vec<Clause>>) -> Result<(), StepError> {
+/// Replaces what is promised to a peer, and signs those of its proposals that waited for it.
+pub(crate) fn promise(tx: &mut Tx<'_>, peer: &Relationship, texts: Vec<Vec<Clause>>) -> StepResult<()> {
     tx.put(&key(peer.id), &Promised(texts));
     Proposal::with(tx, peer.id)?.iter_mut().try_for_each(|proposal| proposal.sign_if_accepted(tx, peer))
 }
 
-pub(super) fn to(tx: &Tx<'_>, peer: RelationshipId) -> Result<Vec<Vec<Clause>>, StoreFault> {
+pub(super) fn to(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<Vec<Clause>>> {
     Ok(tx.get::<Promised>(&key(peer))?.unwrap_or_default().0)
 }
 
-pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> Result<(), StoreFault> {
+pub(crate) fn forget(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<()> {
     if tx.has(&key(peer))? {
         tx.delete(&key(peer));
     }

@@ -21,10 +21,10 @@ use crate::{
     },
     step::{
         command::Direction,
-        store::StoreFault,
+        store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
     wire::{body::Granted, extras::WithinLimits},
 };
@@ -65,7 +65,7 @@ fn ours(tx: &Tx<'_>, peer: &Relationship, loan: &Grant) -> Vec<u8> {
 }
 
 /// Sends our signature of a loan, if it is under signed terms.
-pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, loan: &Grant) -> Result<(), StepError> {
+pub(crate) fn sign(tx: &mut Tx<'_>, peer: &Relationship, loan: &Grant) -> StepResult<()> {
     if loan.agreement == agreement::built_in() || !peer.may_be_told() {
         return Ok(());
     }
@@ -84,7 +84,7 @@ impl EntryHandler for LoanSigned {
     const LINES: Lines = &[("log-terms-receipt", &[])];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
-    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> Result<Option<Grant>, StoreFault> {
+    fn allowed(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Grant>> {
         let Some(loan) = Grant::find(tx, peer.id, self.grant)? else { return Ok(None) };
         let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?;
         let may = agreed.is_some_and(|agreed| covers(&agreed, &loan))
@@ -93,12 +93,12 @@ impl EntryHandler for LoanSigned {
         Ok(may.then_some(loan))
     }
 
-    fn apply(said: &Authorized<Self>, loan: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> Result<(), StepError> {
+    fn apply(said: &Authorized<Self>, loan: Grant, peer: &mut Relationship, tx: &mut Tx<'_>) -> StepResult<()> {
         tx.put(&key(&loan), said.body());
         if loan.direction == Direction::Held { sign(tx, peer, &loan) } else { Ok(()) }
     }
 
-    fn line(&self, names: &Names<'_, '_>) -> Result<LogLine, StoreFault> {
+    fn line(&self, names: &Names<'_, '_>) -> StoreResult<LogLine> {
         names.of_grant("log-terms-receipt", self.grant, [])
     }
 
@@ -133,7 +133,7 @@ pub struct Issue(pub String);
 impl Task for Issue {
     type Output = Receipt;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Receipt, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Receipt> {
         let loan = Grant::named(tx, &self.0)?;
         let (peer, we_lend) = (Relationship::load(tx, loan.relationship)?, loan.direction == Direction::Given);
         let agreed = Proposal::agreed(tx, peer.id, loan.agreement)?.filter(|agreed| covers(agreed, &loan));

@@ -2,11 +2,7 @@
 
 use super::{AgreementId, Proposal, State, VERB, Verb, awaited, choice, propose, signer};
 use crate::{
-    model::{
-        id::{self, AskId},
-        refusal::Refusal,
-        time::Timestamp,
-    },
+    model::{id::AskId, refusal::Refusal, time::Timestamp},
     peer::{case::Case, relationship::Relationship},
     sharing::{
         ask,
@@ -18,7 +14,7 @@ use crate::{
     step::{
         command::{Listing, Page, PeerState},
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -33,7 +29,7 @@ pub struct View {
     pub has_ended: bool,
 }
 
-fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> Result<View, StepError> {
+fn view(tx: &Tx<'_>, sets: &[Set], proposal: Proposal) -> StepResult<View> {
     let peer = Relationship::load(tx, proposal.relationship)?;
     let name =
         sets.iter().find(|set| are_same(&set.clauses, &proposal.body.text().clauses)).map(|set| set.name.clone());
@@ -46,8 +42,7 @@ impl Proposal {
         let long = |one: &Self| one.agreement.map(|hash| AgreementId::of(&hash).long());
         all.retain(|one| long(one).is_some_and(|id| id.starts_with(beginning)));
         if all.len() > 1 {
-            let fits = id::some_of(all.iter().filter_map(long));
-            return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits });
+            return Err(Refusal::ambiguous(beginning, all.iter().filter_map(long)));
         }
         all.pop().ok_or_else(|| Refusal::NoSuchCase { id: beginning.to_owned(), verb: "agreements".to_owned() })
     }
@@ -65,7 +60,7 @@ pub struct Propose {
 impl Task for Propose {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         let clauses = sets::named(tx, &self.terms)?.clauses;
         let proposal = propose(tx, &self.peer, clauses, None, self.until)?;
         view(tx, &sets::all(tx)?, proposal)
@@ -91,7 +86,7 @@ pub struct Reply {
 
 impl Reply {
     /// The terms of an ask are not signed, so the person answers by proposing either that text or their own.
-    fn answer_ask(self, tx: &mut Tx<'_>) -> Result<Proposal, StepError> {
+    fn answer_ask(self, tx: &mut Tx<'_>) -> StepResult<Proposal> {
         let ask = ask::open_to_us(tx, &self.id)?;
         let peer = Relationship::load(tx, ask.relationship)?;
         let theirs = ask.terms.clone().ok_or(Refusal::AskHasNoTerms { id: self.id })?;
@@ -103,7 +98,7 @@ impl Reply {
         propose(tx, &peer.petname, clauses, Some(ask.id), None)
     }
 
-    fn answer_proposal(self, tx: &mut Tx<'_>) -> Result<Proposal, StepError> {
+    fn answer_proposal(self, tx: &mut Tx<'_>) -> StepResult<Proposal> {
         let mut proposal = Proposal::named(tx, &self.id)?;
         let (id, verb) = (proposal.shown.to_string(), VERB.to_owned());
         if proposal.body.next_verbs().is_empty() || proposal.has_lapsed(tx.wall()) {
@@ -131,7 +126,7 @@ impl Reply {
 impl Task for Reply {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         let proposal = if self.id.starts_with(AskId::PREFIX) { self.answer_ask(tx) } else { self.answer_proposal(tx) }?;
         view(tx, &sets::all(tx)?, proposal)
     }
@@ -144,7 +139,7 @@ pub struct Show(pub String);
 impl Task for Show {
     type Output = View;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<View, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<View> {
         let proposal = if self.0.starts_with(AgreementId::PREFIX) {
             Proposal::by_agreement(Proposal::all(tx)?, &self.0)?
         } else {
@@ -165,7 +160,7 @@ pub struct List {
 impl Task for List {
     type Output = Listing<View>;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<Listing<View>, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<View>> {
         let mut all = match self.peer {
             Some(name) => Proposal::with(tx, Relationship::named(tx, &name)?.id)?,
             None if self.state.is_some_and(awaited::has) => awaited::candidates(tx)?,

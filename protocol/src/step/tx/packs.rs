@@ -18,7 +18,7 @@ use crate::{
     },
     step::{
         pack::{Member, Pack, Packed, bucket_end, bucket_start, group_of, moved, tag_of},
-        store::StoreFault,
+        store::{StoreFault, StoreResult},
         table::{Key, Table},
     },
 };
@@ -50,7 +50,7 @@ impl Tx<'_> {
     ///
     /// # Errors
     /// [`StoreFault`], also if its pack is missing or does not open.
-    pub(crate) fn packed<T: Packed>(&self, key: &Key) -> Result<Option<T>, StoreFault> {
+    pub(crate) fn packed<T: Packed>(&self, key: &Key) -> StoreResult<Option<T>> {
         let (_, pack) = self.pack_around(&moved(key, T::PACKS, tag_of(key)))?;
         match pack.place(tag_of(key)) {
             Ok(place) => row_of(&pack.members[place]).map(Some),
@@ -60,13 +60,13 @@ impl Tx<'_> {
     }
 
     /// Whether there is such a packed row.
-    pub(crate) fn has_packed<T: Packed>(&self, key: &Key) -> Result<bool, StoreFault> {
+    pub(crate) fn has_packed<T: Packed>(&self, key: &Key) -> StoreResult<bool> {
         let (_, pack) = self.pack_around(&moved(key, T::PACKS, tag_of(key)))?;
         Ok(pack.place(tag_of(key)).is_ok() || (self.had_rows(T::LOOSE)? && self.has(key)?))
     }
 
     /// Writes a packed row. It fails as [`Tx::packed`] does, since the pack has to be read.
-    pub(crate) fn put_packed<T: Packed>(&mut self, key: &Key, row: &T) -> Result<(), StoreFault> {
+    pub(crate) fn put_packed<T: Packed>(&mut self, key: &Key, row: &T) -> StoreResult<()> {
         let member = Member::of(tag_of(key), row);
         self.count_packed(member.size_bytes());
         self.delete_loose::<T>(key)?;
@@ -79,7 +79,7 @@ impl Tx<'_> {
     }
 
     /// Removes a packed row. A pack that becomes empty leaves its tags to the next one, or goes if it is the only one.
-    pub(crate) fn delete_packed<T: Packed>(&mut self, key: &Key) -> Result<(), StoreFault> {
+    pub(crate) fn delete_packed<T: Packed>(&mut self, key: &Key) -> StoreResult<()> {
         self.count_packed(key.as_bytes().len());
         self.delete_loose::<T>(key)?;
         let tag = tag_of(key);
@@ -100,7 +100,7 @@ impl Tx<'_> {
         prefix: &Key,
         after: Option<&Key>,
         limit: usize,
-    ) -> Result<Vec<(Key, T)>, StoreFault> {
+    ) -> StoreResult<Vec<(Key, T)>> {
         let packs = Key::table(T::PACKS).and(&prefix.as_bytes()[1..]);
         let mut rows = Vec::new();
         // The key of the pack that was read last, or the cursor as such a key.
@@ -125,7 +125,7 @@ impl Tx<'_> {
     }
 
     /// Whether a table had any row when the step began. The store is asked once.
-    pub(crate) fn had_rows(&self, table: Table) -> Result<bool, StoreFault> {
+    pub(crate) fn had_rows(&self, table: Table) -> StoreResult<bool> {
         if let Some(known) = self.packs.had_rows.borrow().get(&table.byte()) {
             return Ok(*known);
         }
@@ -135,7 +135,7 @@ impl Tx<'_> {
     }
 
     /// Moves as many loose rows into packs as fit a step. Returns the last key, or `None` if there was none.
-    pub(crate) fn pack_loose<T: Packed>(&mut self, after: Option<&Key>) -> Result<Option<Key>, StoreFault> {
+    pub(crate) fn pack_loose<T: Packed>(&mut self, after: Option<&Key>) -> StoreResult<Option<Key>> {
         let mut last = None;
         for (key, stored) in self.scan_raw(&Key::table(T::LOOSE), after, STEP_WRITES_MAX / 2)? {
             // A damaged row stays, and is reported to whoever reads it. It must not stop the node at each start.
@@ -167,14 +167,14 @@ impl Tx<'_> {
         self.packs.written.1 += size_bytes;
     }
 
-    fn delete_loose<T: Packed>(&mut self, key: &Key) -> Result<(), StoreFault> {
+    fn delete_loose<T: Packed>(&mut self, key: &Key) -> StoreResult<()> {
         if self.had_rows(T::LOOSE)? && self.has(key)? {
             self.delete(key);
         }
         Ok(())
     }
 
-    fn pack_to_change(&mut self, wanted: &Key) -> Result<(Key, &mut Pack), StoreFault> {
+    fn pack_to_change(&mut self, wanted: &Key) -> StoreResult<(Key, &mut Pack)> {
         let (at, pack) = self.pack_around(wanted)?;
         // A pack with a second owner would be copied.
         self.packs.read.get_mut().remove(&at);
@@ -183,7 +183,7 @@ impl Tx<'_> {
     }
 
     /// The pack that covers the tag of `wanted`, with its key. A group without packs is covered by an empty one.
-    fn pack_around(&self, wanted: &Key) -> Result<(Key, Rc<Pack>), StoreFault> {
+    fn pack_around(&self, wanted: &Key) -> StoreResult<(Key, Rc<Pack>)> {
         let (group, tag) = (group_of(wanted), tag_of(wanted));
         let among = |open: &ByKey| {
             let next = open.range(wanted..).next();
@@ -215,7 +215,7 @@ impl Tx<'_> {
     }
 
     /// The first pack under `prefix` whose key is above `passed`.
-    fn pack_after(&self, prefix: &[u8], passed: Option<&Key>) -> Result<Option<(Key, Rc<Pack>)>, StoreFault> {
+    fn pack_after(&self, prefix: &[u8], passed: Option<&Key>) -> StoreResult<Option<(Key, Rc<Pack>)>> {
         let is_within_group = |key: &&Key| key.as_bytes().starts_with(prefix) && tag_of(key) != bucket_end(tag_of(key));
         if let Some(passed) = passed.filter(is_within_group) {
             let table = Table::of(prefix).expect("a pack has a table");
@@ -231,13 +231,13 @@ impl Tx<'_> {
         }
     }
 
-    fn open_pack(&self, at: Key, stored: &[u8]) -> Result<(Key, Rc<Pack>), StoreFault> {
+    fn open_pack(&self, at: Key, stored: &[u8]) -> StoreResult<(Key, Rc<Pack>)> {
         let pack = Pack::decode(&self.open(&at, stored)?).ok_or_else(|| unreadable(at.as_bytes()))?;
         Ok((at, Rc::new(pack)))
     }
 }
 
-fn row_of<T: Packed>(member: &Member) -> Result<T, StoreFault> {
+fn row_of<T: Packed>(member: &Member) -> StoreResult<T> {
     member.row().ok_or_else(|| unreadable(&[T::PACKS.byte()]))
 }
 

@@ -4,8 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{limits::KEPT_AHEAD_MAX, refusal::Code},
-    peer::capabilities::Vocabulary,
-    peer::relationship::Relationship,
+    peer::{capabilities::Capabilities, relationship::Relationship},
     step::{
         command::{self, Delivery, Mode, PeerState, Purge},
         table::Key,
@@ -324,7 +323,7 @@ fn a_peer_that_does_not_read_kept_messages_gets_none() {
     let (mut world, ana, bo) = apart(14);
     world.stop(ana);
     let id = world.relationship_with(ana, bo).unwrap();
-    let mut older = world.inspect(ana, |tx| Vocabulary::of(tx, id).unwrap());
+    let mut older = world.inspect(ana, |tx| Capabilities::of(tx, id).unwrap());
     older.theirs.kinds.retain(|spoken| spoken.kind != Kept::KIND);
     let (node, now) = (&world.nodes[ana.0], world.nodes[ana.0].now(world.now_us));
     let (vault, mut rng) = (node.vault(), node.rng.clone());

@@ -186,6 +186,28 @@ fn what_one_vendor_said_to_another_over_a_line_that_broke_outlives_its_own_resta
 }
 
 #[test]
+fn a_loan_between_connected_vendors_arrives_although_the_lender_crashed_before_sending_it() {
+    let mut world = World::seeded(5_058);
+    let (bank, shop) = (world.vendor("bank"), world.vendor("shop"));
+    world.pair(bank, shop);
+    world.set(bank, CITY, "Paris");
+    world.settle();
+    // After this start the shop has no reason to dial, and the bank connects for its question.
+    world.stop(shop);
+    world.start(shop);
+    world.ask(bank, shop, &[CITY], &[]);
+    world.settle();
+    world.cut(bank, shop);
+    world.grant(bank, shop, [CITY]);
+    assert!(world.peer(bank, shop).online);
+    world.crash(bank);
+    world.heal();
+    world.start(bank);
+    world.run_for(Duration::from_secs(20));
+    assert_eq!(world.known_to(shop, CITY), ["Paris"]);
+}
+
+#[test]
 fn a_vendor_that_moved_is_found_again_also_if_it_crashes_while_it_tells_so() {
     let (mut world, alice, shop, _) = lent(5_057);
     world.stop(alice);

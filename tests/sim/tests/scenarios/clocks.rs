@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::Code,
-    peer::capabilities::Vocabulary,
+    peer::capabilities::Capabilities,
     step::{
         command::{GrantState, Purge, Unconfirmed},
         table::{Key, Table},
@@ -38,7 +38,7 @@ fn leap(world: &mut World, node: NodeId) {
 /// From here on the lender believes that the holder's program does not read `Expired`.
 fn make_older(world: &mut World, lender: NodeId, holder: NodeId) {
     let id = world.relationship_with(lender, holder).unwrap();
-    let mut row = world.inspect(lender, |tx| Vocabulary::of(tx, id).unwrap());
+    let mut row = world.inspect(lender, |tx| Capabilities::of(tx, id).unwrap());
     row.theirs.kinds.retain(|spoken| spoken.kind != Expired::KIND);
     let node = &mut world.nodes[lender.0];
     let (vault, now) = (node.vault(), node.now(world.now_us));

@@ -7,7 +7,7 @@ use allod_protocol::{
         id::RelationshipId,
         limits::{RESEAL_ROUND, RESEALED_AT_ONCE_MAX, SESSIONS_KEPT, SESSIONS_MAX, VISIT_WITHIN},
     },
-    peer::{capabilities::Vocabulary, relationship::Relationship},
+    peer::{capabilities::Capabilities, relationship::Relationship},
     step::{
         command::{self, Delivery, Hindrance, Mode, Purge},
         job::Round,
@@ -132,7 +132,7 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
         customers.extend(crowd(&mut world, shop, count));
         edit(&mut world, shop, |tx| {
             for peer in Relationship::all(tx).unwrap() {
-                let mut row = Vocabulary::of(tx, peer.id).unwrap();
+                let mut row = Capabilities::of(tx, peer.id).unwrap();
                 row.theirs.kinds.retain(|spoken| spoken.kind != Dismissal::KIND);
                 tx.put(&Key::vocabulary(peer.id), &row);
             }

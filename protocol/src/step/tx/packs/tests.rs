@@ -7,7 +7,7 @@ use super::*;
 use crate::{
     engine::fixtures::{Memory, TestRng, now, vault},
     model::refusal::Refusal,
-    step::store::Batch,
+    step::store::{Batch, StoreResult},
 };
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,7 +69,7 @@ fn note(shape: u8, size_bytes: usize) -> Note {
     Note { shape: vec![b'a' + shape; 20], rest: vec![shape; size_bytes] }
 }
 
-fn all(tx: &Tx<'_>) -> Result<Vec<(Key, Note)>, StoreFault> {
+fn all(tx: &Tx<'_>) -> StoreResult<Vec<(Key, Note)>> {
     tx.scan_packed(&Key::table(Table::Records), None, usize::MAX)
 }
 
