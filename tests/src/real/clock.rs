@@ -36,7 +36,20 @@ const ENDS_WITHIN: Duration = Duration::from_secs(30);
 /// The library to preload. The program `faketime` is not asked, since it fails if a killed process had its number.
 #[must_use]
 pub fn library() -> Option<&'static str> {
+    remove_leftovers();
     LIBRARIES.into_iter().find(|path| Path::new(path).is_file())
+}
+
+/// libfaketime names a semaphore and a shared memory after its process, and leaves them behind if that is killed. Once
+/// process ids wrap around, a program that gets the same id exits before it starts.
+fn remove_leftovers() {
+    for file in fs::read_dir("/dev/shm").into_iter().flatten().flatten() {
+        if let Some(("sem.faketime_sem" | "faketime_shm", id)) = file.file_name().to_string_lossy().rsplit_once('_')
+            && !Path::new("/proc").join(id).exists()
+        {
+            let _ = fs::remove_file(file.path());
+        }
+    }
 }
 
 /// Jumps of both sides, by years and by an hour.

@@ -96,7 +96,7 @@ fn an_unusual_month_shows_its_reasons_and_can_be_asked_about() {
     let (mut ana, mut shop) = (world.home("ana", "person"), world.home("shop", "vendor"));
     let start = |node: &mut Node, day: &str| {
         let clock = [
-            ("LD_PRELOAD", "/usr/$LIB/faketime/libfaketimeMT.so.1"),
+            ("LD_PRELOAD", allod_tests::real::clock::library().unwrap()),
             ("FAKETIME_DONT_FAKE_MONOTONIC", "1"),
             ("FAKETIME", &format!("@{day} 12:00:00")),
         ];

@@ -9,6 +9,7 @@ use allod_api::{
     ChangePassphrase, DeclineAsk, Lock, OpenPage, Operation, PASSPHRASE_FILE_HEADER, PASSPHRASE_HEADER, RevokeGrant,
     RevokePeer, Route, ShowStatus, Stop, Unlock,
 };
+use allod_app::server::{ApiError, Proved};
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::refusal::Refusal;
 use axum::{
@@ -42,20 +43,12 @@ const OPEN: [Route; 9] = [
 #[derive(Clone, Copy)]
 pub struct Inside;
 
-/// Marks a request that carried the right passphrase.
-#[derive(Clone, Copy)]
-pub struct Proved;
-
 /// Puts the check in front of all routes.
 pub fn around(router: Router, node: Arc<Node>) -> Router {
     router.layer(middleware::from_fn_with_state(node, check))
 }
 
-async fn check(
-    State(node): State<Arc<Node>>,
-    mut request: Request,
-    next: Next,
-) -> Result<Response, allod_app::server::ApiError> {
+async fn check(State(node): State<Arc<Node>>, mut request: Request, next: Next) -> Result<Response, ApiError> {
     let route = request.extensions().get::<MatchedPath>().map_or("", MatchedPath::as_str);
     if OPEN.iter().any(|open| open.is(request.method().as_str(), route)) {
         let has_passphrase = [Unlock::ROUTE.path, ChangePassphrase::ROUTE.path].contains(&route);
