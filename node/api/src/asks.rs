@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{path::Selector, purpose::Purpose, value::Type},
-    sharing::ask_everybody::{Round, Stage, Tally},
+    sharing::ask_everybody::{Recipients, Round, Stage},
     step::command::{Answer, AskDirection, AskState, AskView, Delivery, Mode},
 };
 use serde::{Deserialize, Serialize};
@@ -185,8 +185,8 @@ json_structs! {
 
 impl RoundJson {
     #[must_use]
-    pub fn of(state: RoundState, selectors: [Vec<Selector>; 2], purpose: &Purpose, tally: Tally) -> Self {
-        let Tally { asked, lending, waiting, unable } = tally;
+    pub fn of(state: RoundState, selectors: [Vec<Selector>; 2], purpose: &Purpose, tally: Recipients) -> Self {
+        let Recipients { asked, lending, waiting, unable } = tally;
         let selectors = selectors.iter().flatten().map(ToString::to_string).collect();
         let purpose = Some(purpose.to_string());
         Self { state: state.into(), selectors, purpose, asked, lending, waiting, unable, ..Self::default() }

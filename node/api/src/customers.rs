@@ -5,7 +5,7 @@ use allod_protocol::{
         path::{RecordPath, Selector},
         value::Type,
     },
-    sharing::feed::{Activity, Deed},
+    sharing::feed::{Activity, ActivityKind},
     step::command::{LoanView, PeerState},
 };
 
@@ -181,7 +181,7 @@ json_structs! {
     }
 }
 
-same_cases!(Deed => CustomerDeed: Joined, Lent, Changed, Removed, TookBack, Left);
+same_cases!(ActivityKind => CustomerDeed: Joined, Lent, Changed, Removed, TookBack, Left);
 
 json_structs! {
     /// A deed with its customer.

@@ -9,7 +9,7 @@ use allod_app::{
 use allod_core::failure::Failure;
 use allod_protocol::{
     model::refusal::Refusal,
-    sharing::ask_everybody::{Begin, Count, Last, Tally},
+    sharing::ask_everybody::{Begin, Count, Last, Recipients},
     step::command::Asking,
 };
 
@@ -35,7 +35,7 @@ async fn own_round(api: &Api, request: AskEverybody) -> Result<RoundJson, Failur
     if !dry_run {
         return Ok(api.output(Begin(question)).await?.into());
     }
-    let mut page = Count { question, tally: Tally::default(), after: None };
+    let mut page = Count { question, tally: Recipients::default(), after: None };
     loop {
         (page.tally, page.after) = api.output(page.clone()).await?;
         if page.after.is_none() {

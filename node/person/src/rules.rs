@@ -11,7 +11,7 @@ use allod_app::server::{
 use allod_protocol::{
     exchanges::{
         rules,
-        rules::{Deed, Rule, View},
+        rules::{Rule, RuleOutcome, View},
     },
     model::{path::Selector, refusal::Refusal},
     step::command,
@@ -27,8 +27,8 @@ fn texts(selectors: &[Selector]) -> Vec<String> {
     selectors.iter().map(Selector::text).collect()
 }
 
-fn shown(View { id, rule, name, lends, waiting }: View, deeds: &[Deed]) -> RuleJson {
-    let deeds: Vec<&Deed> = deeds.iter().filter(|deed| deed.rule == id).collect();
+fn shown(View { id, rule, name, lends, waiting }: View, outcomes: &[RuleOutcome]) -> RuleJson {
+    let outcomes: Vec<&RuleOutcome> = outcomes.iter().filter(|outcome| outcome.rule == id).collect();
     RuleJson {
         rule: id,
         action: if rule.lends { RuleAction::Lend } else { RuleAction::Refuse },
@@ -37,9 +37,9 @@ fn shown(View { id, rule, name, lends, waiting }: View, deeds: &[Deed]) -> RuleJ
         purposes: rule.purposes,
         what: rule.things,
         selectors: texts(&lends),
-        answered: deeds.len() as u64,
-        last: deeds.first().map(|deed| Time(deed.at)),
-        last_peer: deeds.first().map(|deed| deed.peer.clone()),
+        answered: outcomes.len() as u64,
+        last: outcomes.first().map(|outcome| Time(outcome.at)),
+        last_peer: outcomes.first().map(|outcome| outcome.peer.clone()),
         waiting: waiting.into_iter().map(|(ask, peer)| RuleWaitingJson { ask: ask.long(), peer }).collect(),
     }
 }
@@ -57,8 +57,8 @@ async fn add_rule(api: Api, new: AddRule) -> Reply<RuleJson> {
 }
 
 async fn list_rules(api: Api, _: ListRules) -> Reply<Items<RuleJson>> {
-    let (views, deeds) = api.output(rules::List).await?;
-    Ok(views.into_iter().map(|view| shown(view, &deeds)).collect())
+    let (views, outcomes) = api.output(rules::List).await?;
+    Ok(views.into_iter().map(|view| shown(view, &outcomes)).collect())
 }
 
 async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson> {
@@ -77,8 +77,8 @@ async fn rule_candidates(api: Api, _: ListRuleCandidates) -> Reply<Items<RuleCan
 }
 
 async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
-    let ((_, deeds), now) = (api.output(rules::List).await?, api.now());
-    let loan = |Deed { at, peer, unseen, .. }| {
+    let ((_, outcomes), now) = (api.output(rules::List).await?, api.now());
+    let loan = |RuleOutcome { at, peer, unseen, .. }| {
         unseen.map(|grant| RuleLoanJson {
             grant: grant.shown.long(),
             selectors: texts(&grant.view(&peer, now, None).selectors),
@@ -89,7 +89,7 @@ async fn rule_loans(api: Api, _: ListRuleLoans) -> Reply<Items<RuleLoanJson>> {
             active: grant.is_active(now),
         })
     };
-    Ok(deeds.into_iter().filter_map(loan).collect())
+    Ok(outcomes.into_iter().filter_map(loan).collect())
 }
 
 async fn keep_rule_loan(api: Api, KeepRuleLoan { id }: KeepRuleLoan) -> Reply<DoneJson> {

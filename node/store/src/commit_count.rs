@@ -21,12 +21,12 @@ const SLOT_BYTES: usize = 16;
 
 /// The open file of the commit count.
 #[derive(Debug)]
-pub(super) struct Tally {
+pub(super) struct CommitCount {
     file: File,
     at_least: u64,
 }
 
-impl Tally {
+impl CommitCount {
     /// Opens or creates the count in `dir`. The caller syncs the directory.
     pub(super) fn open(dir: &Path) -> io::Result<Self> {
         let path = dir.join(FILE);
@@ -93,10 +93,10 @@ mod tests {
     #[test]
     fn the_highest_count_is_found_again() {
         let dir = tempfile::tempdir().unwrap();
-        assert_eq!(Tally::open(dir.path()).unwrap().at_least(), 0);
+        assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), 0);
         for commits in 1..20 {
-            Tally::open(dir.path()).unwrap().count(commits).unwrap();
-            assert_eq!(Tally::open(dir.path()).unwrap().at_least(), commits);
+            CommitCount::open(dir.path()).unwrap().count(commits).unwrap();
+            assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), commits);
         }
     }
 
@@ -105,14 +105,14 @@ mod tests {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join(FILE);
         assert!(counts_nothing(dir.path()).unwrap());
-        let tally = Tally::open(dir.path()).unwrap();
+        let commit_count = CommitCount::open(dir.path()).unwrap();
         let begun = fs::read(&path).unwrap();
         for written in (0..=begun.len()).map(|length| begun[..length].to_vec()).chain([vec![0; begun.len()]]) {
             fs::write(&path, &written).unwrap();
             assert!(counts_nothing(dir.path()).unwrap(), "{written:?}");
         }
         fs::write(&path, &begun).unwrap();
-        tally.count(1).unwrap();
+        commit_count.count(1).unwrap();
         assert!(!counts_nothing(dir.path()).unwrap());
         // Damage to both slots does not prove that the store was always empty.
         fs::write(&path, vec![7; begun.len()]).unwrap();
@@ -122,29 +122,29 @@ mod tests {
     #[test]
     fn a_torn_slot_leaves_the_one_before() {
         let dir = tempfile::tempdir().unwrap();
-        let tally = Tally::open(dir.path()).unwrap();
-        tally.count(6).unwrap();
-        tally.count(7).unwrap();
+        let commit_count = CommitCount::open(dir.path()).unwrap();
+        commit_count.count(6).unwrap();
+        commit_count.count(7).unwrap();
         let path = dir.path().join(FILE);
         let whole = fs::read(&path).unwrap();
         for byte in SLOT_BYTES..2 * SLOT_BYTES {
             let mut torn = whole.clone();
             torn[byte] ^= 0x10;
             fs::write(&path, torn).unwrap();
-            assert_eq!(Tally::open(dir.path()).unwrap().at_least(), 6, "{byte}");
+            assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), 6, "{byte}");
         }
     }
 
     #[test]
     fn a_count_of_another_length_is_begun_again_with_what_it_says() {
         let dir = tempfile::tempdir().unwrap();
-        Tally::open(dir.path()).unwrap().count(8).unwrap();
+        CommitCount::open(dir.path()).unwrap().count(8).unwrap();
         let path = dir.path().join(FILE);
         let whole = fs::read(&path).unwrap();
         for length in 0..whole.len() {
             fs::write(&path, &whole[..length]).unwrap();
             let expected = if length >= SLOT_BYTES { 8 } else { 0 };
-            assert_eq!(Tally::open(dir.path()).unwrap().at_least(), expected, "{length}");
+            assert_eq!(CommitCount::open(dir.path()).unwrap().at_least(), expected, "{length}");
             assert_eq!(fs::metadata(&path).unwrap().len(), 2 * SLOT_BYTES as u64);
         }
     }

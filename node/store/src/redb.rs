@@ -2,9 +2,9 @@
 //!
 //! Each commit is one durable transaction. After an unclean shutdown redb verifies every checksum (0.4 s for a million
 //! rows), and falls back to the previous commit if the last one is torn. An acknowledged commit that was damaged later
-//! looks the same, so a [`Tally`] counts commits outside the file. Quick repair is off, since it skips that check and
-//! costs a second sync in each commit. After a clean shutdown only small files are verified. [`Store::check`] verifies
-//! any size.
+//! looks the same, so a [`CommitCount`] counts commits outside the file. Quick repair is off, since it skips that check
+//! and costs a second sync in each commit. After a clean shutdown only small files are verified. [`Store::check`]
+//! verifies any size.
 
 use std::{
     cell::RefCell,
@@ -17,7 +17,7 @@ use allod_platform::home::Pinned;
 use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
 
 use crate::{
-    commit_count::Tally,
+    commit_count::CommitCount,
     fault_of,
     panic_guard::{Health, caught},
     past_the_lock, shutdown_mark,
@@ -41,7 +41,7 @@ pub(super) struct RedbStore {
     path: PathBuf,
     place: Pinned,
     commits: u64,
-    tally: Tally,
+    commit_count: CommitCount,
     health: Health,
 }
 
@@ -50,7 +50,7 @@ impl RedbStore {
     pub(super) fn open(dir: &Path, must_exist: bool) -> Result<Self, StoreFault> {
         let path = dir.join(DATA_FILE);
         let place = Pinned::of(dir).map_err(|error| fault_of(&error))?;
-        let tally = Tally::open(dir).map_err(|error| fault_of(&error))?;
+        let commit_count = CommitCount::open(dir).map_err(|error| fault_of(&error))?;
         let (db, commits) = caught(|| {
             let length_bytes = match fs::metadata(&path) {
                 Ok(metadata) => metadata.len(),
@@ -74,7 +74,7 @@ impl RedbStore {
                 transaction.commit().map_err(fault_in)?;
             }
             let commits = commits_in(&db)?;
-            if commits < tally.at_least() {
+            if commits < commit_count.at_least() {
                 return Err(StoreFault::Damaged { detail: "the last commits are missing".to_owned() });
             }
             shutdown_mark::remove(dir).map_err(|error| fault_of(&error))?;
@@ -86,7 +86,7 @@ impl RedbStore {
             path,
             place,
             commits,
-            tally,
+            commit_count,
             health: Health::default(),
         })
     }
@@ -154,7 +154,7 @@ impl Store for RedbStore {
             transaction.commit().map_err(fault_in)
         })?;
         self.commits = commits;
-        self.health.run(|| self.tally.count(commits).map_err(|error| fault_of(&error)))
+        self.health.run(|| self.commit_count.count(commits).map_err(|error| fault_of(&error)))
     }
 
     fn check(&self) -> Result<(), StoreFault> {

@@ -5,10 +5,10 @@
 //! flush is off. Syncing the data file is enough because [`slices`] keeps rows too short for blob files.
 //!
 //! On damage sled either panics, which [`Health`] catches, or skips and overwrites the unreadable part. To detect that,
-//! each batch also writes a [`Mark`]. Its commit count is compared with the shutdown mark and the [`Tally`], which
-//! reveals a truncated log. Its [`Content`] checksum reveals a gap in the middle. A small store is verified at each
-//! open, and a large one in the background after an unclean shutdown. If an open fails or loses commits, [`Former`]
-//! restores the files.
+//! each batch also writes a [`Mark`]. Its commit count is compared with the shutdown mark and the [`CommitCount`],
+//! which reveals a truncated log. Its [`Content`] checksum reveals a gap in the middle. A small store is verified at
+//! each open, and a large one in the background after an unclean shutdown. If an open fails or loses commits,
+//! [`Former`] restores the files.
 //!
 //! Half-written snapshots are deleted first ([`remove_unfinished_snapshots`]). A snapshot only saves reading the log,
 //! so an unreadable one is deleted too, if the store then passes all those checks ([`SledStore::recover`]).
@@ -31,7 +31,7 @@ use allod_protocol::step::store::{Batch, Counted, Row, Store, StoreFault, View};
 use crate::{
     checksum::Content,
     commit_count,
-    commit_count::Tally,
+    commit_count::CommitCount,
     damaged, fault_of,
     panic_guard::{Health, caught},
     past_the_lock,
@@ -66,7 +66,7 @@ pub(super) struct SledStore {
     data: File,
     place: Pinned,
     mark: Mark,
-    tally: Tally,
+    commit_count: CommitCount,
     /// The progress of the verification after an unclean shutdown, while it runs.
     count: Option<Count>,
     health: Health,
@@ -151,7 +151,7 @@ impl SledStore {
     fn try_open(dir: &Path, must_exist: bool, verified: Verified, elsewhere: &Cell<bool>) -> Result<Self, StoreFault> {
         let place = Pinned::of(dir).map_err(|error| fault_of(&error))?;
         let ended = shutdown_mark::read(dir).map_err(|error| fault_of(&error))?;
-        let tally = Tally::open(dir).map_err(|error| fault_of(&error))?;
+        let commit_count = CommitCount::open(dir).map_err(|error| fault_of(&error))?;
         let config = ::sled::Config::new()
             .path(dir)
             .cache_capacity(CACHE_BYTES)
@@ -175,14 +175,14 @@ impl SledStore {
                     Mark::default()
                 }
             };
-            if ended.is_some_and(|commits| commits != mark.commits) || tally.at_least() > mark.commits {
+            if ended.is_some_and(|commits| commits != mark.commits) || commit_count.at_least() > mark.commits {
                 return Err(damaged("the last commits are missing"));
             }
             db.flush().map_err(|error| fault_in(&error))?;
             Ok((db, data, mark))
         })?;
         let health = Health::default();
-        let mut store = Self { db: Some(db), data, place, mark, tally, count: None, health };
+        let mut store = Self { db: Some(db), data, place, mark, commit_count, count: None, health };
         store.health.run(|| store.data.sync_all().map_err(|error| fault_of(&error)))?;
         // This also runs after a clean shutdown, since one failed read can make sled skip part of its log.
         if verified == Verified::AtOnce || store.size_bytes() <= COUNTED_AT_OPEN_MAX_BYTES {
@@ -343,7 +343,7 @@ impl Store for SledStore {
         })?;
         self.mark = mark;
         self.count = count;
-        self.health.run(|| self.tally.count(mark.commits).map_err(|error| fault_of(&error)))
+        self.health.run(|| self.commit_count.count(mark.commits).map_err(|error| fault_of(&error)))
     }
 
     fn check(&self) -> Result<(), StoreFault> {

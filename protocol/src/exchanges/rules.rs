@@ -11,7 +11,7 @@ mod tasks;
 
 pub use flags::{Flags, FlagsOf, sort_of};
 use serde::{Deserialize, Serialize};
-pub use tasks::{Add, Deed, Lendable, List, Seen, View};
+pub use tasks::{Add, Lendable, List, RuleOutcome, Seen, View};
 
 use crate::{
     model::{

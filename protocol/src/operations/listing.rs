@@ -15,7 +15,7 @@ use crate::{
     },
     sharing::{
         ask::Ask,
-        feed::{self, Deed, Head, Listed},
+        feed::{self, ActivityKind, Head, Listed},
         grant::Grant,
         systems::System,
         terms::Proposal,
@@ -107,9 +107,9 @@ fn follow_state(tx: &mut Tx<'_>, key: &Key, person: RelationshipId) -> StoreResu
     };
     match (standing(tx.before(key)?), standing(tx.get(key)?)) {
         (before, now) if before == now => return Ok(()),
-        (None, _) => feed::did(tx, person, Deed::Joined, Vec::new())?,
+        (None, _) => feed::did(tx, person, ActivityKind::Joined, Vec::new())?,
         (Some((before, ..)), Some((PeerState::Closed, ..))) if before != PeerState::Closed => {
-            feed::did(tx, person, Deed::Left, Vec::new())?;
+            feed::did(tx, person, ActivityKind::Left, Vec::new())?;
         }
         _ => feed::moved(tx, person)?,
     }

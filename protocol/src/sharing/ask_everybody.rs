@@ -32,7 +32,7 @@ const STEP_MAX_BYTES: usize = 128 << 10;
 
 /// How many customers are asked, and why the others are not. Those who left or never confirmed are not counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Tally {
+pub struct Recipients {
     pub asked: u64,
     /// They lend it all for this purpose, apart from optional things that they chose to leave out.
     pub lending: u64,
@@ -57,7 +57,7 @@ pub struct Round {
     pub question: PlannedAsk,
     pub began: Timestamp,
     pub stage: Stage,
-    pub tally: Tally,
+    pub tally: Recipients,
     after: Option<RelationshipId>,
 }
 
@@ -73,7 +73,7 @@ fn plan(tx: &Tx<'_>, asking: Asking) -> StepResult<PlannedAsk> {
 }
 
 /// Whether this peer is to be asked. A customer who is not is counted here.
-fn is_for(question: &PlannedAsk, tx: &Tx<'_>, peer: &Relationship, tally: &mut Tally) -> StoreResult<bool> {
+fn is_for(question: &PlannedAsk, tx: &Tx<'_>, peer: &Relationship, tally: &mut Recipients) -> StoreResult<bool> {
     if matches!(peer.state, PeerState::Pending | PeerState::Closed) || Agent::is(tx, peer)? {
         return Ok(false);
     }
@@ -112,12 +112,12 @@ fn is_for(question: &PlannedAsk, tx: &Tx<'_>, peer: &Relationship, tally: &mut T
 #[derive(Clone, Debug)]
 pub struct Count {
     pub question: Asking,
-    pub tally: Tally,
+    pub tally: Recipients,
     pub after: Option<RelationshipId>,
 }
 
 impl Task for Count {
-    type Output = (Tally, Option<RelationshipId>);
+    type Output = (Recipients, Option<RelationshipId>);
 
     fn run(mut self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         let question = plan(tx, self.question)?;
@@ -144,7 +144,8 @@ impl Task for Begin {
         if let Some(running) = Last.run(tx)?.filter(|round| round.stage == Stage::Running) {
             return Err(Refusal::StillAskingEverybody { count: running.tally.asked }.into());
         }
-        let round = Round { question, began: tx.wall(), stage: Stage::Running, tally: Tally::default(), after: None };
+        let round =
+            Round { question, began: tx.wall(), stage: Stage::Running, tally: Recipients::default(), after: None };
         tx.put(&key(), &round);
         Job::AskEverybody.start(tx);
         Ok(round)

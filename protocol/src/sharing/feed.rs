@@ -229,7 +229,7 @@ impl Task for ListPeople {
 
 /// What a customer did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Deed {
+pub enum ActivityKind {
     Joined,
     Lent,
     Changed,
@@ -244,7 +244,7 @@ pub enum Deed {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Activity {
     pub person: RelationshipId,
-    pub deed: Deed,
+    pub deed: ActivityKind,
     pub selectors: Vec<Selector>,
     /// When it arrived, by our clock.
     pub at: Timestamp,
@@ -253,7 +253,12 @@ pub struct Activity {
 impl Coded for Activity {}
 
 /// Notes what a customer did, and moves them to the end of the feed. In a person's home it does nothing.
-pub(crate) fn did(tx: &mut Tx<'_>, person: RelationshipId, deed: Deed, selectors: Vec<Selector>) -> StoreResult<()> {
+pub(crate) fn did(
+    tx: &mut Tx<'_>,
+    person: RelationshipId,
+    deed: ActivityKind,
+    selectors: Vec<Selector>,
+) -> StoreResult<()> {
     /// Enough to say what a deed was about.
     const SELECTORS_KEPT: usize = 16;
     /// A customer has one line for each deed among this many, and so can't crowd out the others.

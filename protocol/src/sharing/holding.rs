@@ -23,7 +23,7 @@ use crate::{
         ask,
         cell::{HeldCell, open_cell},
         downloads,
-        feed::{self, Deed},
+        feed::{self, ActivityKind},
         field_keys::{FieldKeyRow, destroy_keys, destroy_older_keys, field_key},
         gift,
         grant::{Ended, Grant, forget_end},
@@ -74,7 +74,7 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
         tx.put(&Key::readable(relationship.id, tag, grant.id), &Readable(place));
     }
     grant.begin(tx)?;
-    tell_feed(tx, &grant, Deed::Lent, &grant.live_selectors())?;
+    tell_feed(tx, &grant, ActivityKind::Lent, &grant.live_selectors())?;
     if let Some(ask) = grant.ask {
         ask::answered_by(tx, relationship, ask, &grant)?;
     }
@@ -83,7 +83,7 @@ pub fn granted(tx: &mut Tx<'_>, relationship: &Relationship, order: &Authorized<
 }
 
 /// Notes in a company's feed what the lender did with these selectors.
-fn tell_feed(tx: &mut Tx<'_>, grant: &Grant, deed: Deed, places: &[u16]) -> StoreResult<()> {
+fn tell_feed(tx: &mut Tx<'_>, grant: &Grant, deed: ActivityKind, places: &[u16]) -> StoreResult<()> {
     if places.is_empty() || grant.mode == Mode::Give {
         return Ok(());
     }
@@ -206,10 +206,10 @@ pub fn cells(
     grant.last_delivery = Some(order.at());
     grant.save(tx);
     feed::moved(tx, relationship.id)?;
-    tell_feed(tx, grant, Deed::Changed, &replaced)?;
+    tell_feed(tx, grant, ActivityKind::Changed, &replaced)?;
     if !gone.is_empty() {
         let places = Vec::from_iter(gone.iter().map(|cell| cell.selector));
-        tell_feed(tx, grant, Deed::Removed, &places)?;
+        tell_feed(tx, grant, ActivityKind::Removed, &places)?;
         downloads::ended(tx, grant, &places)?;
         // The keys of removed single fields remain in the store's old bytes, sealed with the key of the grant's bucket.
         if gone.iter().any(|cell| cell.record.is_none()) {
@@ -268,7 +268,7 @@ fn end_selectors(
         return Ok(());
     }
     drop_selectors(tx, relationship, grant, places, at, Announce::Tell)?;
-    tell_feed(tx, grant, Deed::TookBack, places)?;
+    tell_feed(tx, grant, ActivityKind::TookBack, places)?;
     if grant.live_selectors().is_empty() {
         grant.ended = Some(Ended::Revoked { at });
         forget_end(tx, grant);

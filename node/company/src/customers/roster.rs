@@ -30,7 +30,7 @@ use allod_protocol::{
     },
     sharing::{
         ask::Ask,
-        feed::{self, Activity, Cursor, Deed, ReadFeed},
+        feed::{self, Activity, ActivityKind, Cursor, ReadFeed},
         terms::Proposal,
     },
     step::{
@@ -71,7 +71,7 @@ pub struct Customer {
     pub state: PeerState,
     /// When the last activity happened, or else the pairing.
     pub changed: Timestamp,
-    last: Option<(Deed, Arc<[Selector]>)>,
+    last: Option<(ActivityKind, Arc<[Selector]>)>,
     /// What is lent for, each with the time when the last such loan ends.
     purposes: Box<[(Purpose, Timestamp)]>,
     /// The hashes of each word with its purpose.

@@ -120,7 +120,7 @@ impl Task for Add {
 
 /// One answer that a rule gave.
 #[derive(Debug)]
-pub struct Deed {
+pub struct RuleOutcome {
     pub rule: String,
     pub at: Timestamp,
     pub peer: String,
@@ -133,10 +133,10 @@ pub struct Deed {
 pub struct List;
 
 impl Task for List {
-    type Output = (Vec<View>, Vec<Deed>);
+    type Output = (Vec<View>, Vec<RuleOutcome>);
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        let mut deeds = Vec::new();
+        let mut outcomes = Vec::new();
         for (key, Ruled { rule, at, is_seen }) in tx.scan_all(&Key::table(Table::Ruled))? {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.sixteen(0)))?;
             let unseen = match Ask::find(tx, peer.id, AskId::from_bytes(key.last_id()))?.and_then(|ask| ask.grant) {
@@ -146,13 +146,13 @@ impl Task for List {
             // A company cannot hide a loan by giving it back or by leaving.
             let unseen =
                 unseen.filter(|grant| grant.given_back || !peer.gets_values() || !grant.live_selectors().is_empty());
-            deeds.push(Deed { rule, at, peer: peer.petname, unseen });
+            outcomes.push(RuleOutcome { rule, at, peer: peer.petname, unseen });
         }
-        deeds.sort_by_key(|deed| std::cmp::Reverse(deed.at));
+        outcomes.sort_by_key(|outcome| std::cmp::Reverse(outcome.at));
         let mut views: Vec<View> =
             Rule::all(tx)?.into_iter().map(|(id, rule)| view(tx, id, rule)).collect::<Result<_, _>>()?;
         views.sort_by_cached_key(|view| (view.rule.lends, view.name.is_none(), view.name.clone()));
-        Ok((views, deeds))
+        Ok((views, outcomes))
     }
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     model::{purpose::Purpose, refusal::Refusal},
     operations::dealings::DealingsWith,
-    sharing::ask_everybody::{ASKED_AT_ONCE, Begin, Count, Last, Round, Stage, Tally},
+    sharing::ask_everybody::{ASKED_AT_ONCE, Begin, Count, Last, Recipients, Round, Stage},
     step::command::{self, AskState, Asking, Mode},
 };
 use allod_sim::{World, network::NodeId};
@@ -62,14 +62,14 @@ fn only_those_with_something_new_to_answer_are_asked_and_the_count_says_so_befor
     }
     world.forget(left, shop);
     world.settle();
-    let count = |purpose| Count { question: question(purpose), tally: Tally::default(), after: None };
-    let expected = Tally { asked: 2, lending: 1, waiting: 1, unable: 0 };
+    let count = |purpose| Count { question: question(purpose), tally: Recipients::default(), after: None };
+    let expected = Recipients { asked: 2, lending: 1, waiting: 1, unable: 0 };
     assert_eq!(world.done(shop, count("delivery")), (expected, None));
     assert_eq!(world.done(shop, count("marketing")).0.asked, 4, "a loan for one purpose is none for another");
     assert_eq!(world.outcome(silent, Begin(question("delivery"))), Err(Refusal::OnlyCompanies {}));
     assert_eq!(world.asks(shop).len(), 3, "counting asks nobody");
 
-    for tally in [expected, Tally { asked: 0, waiting: 3, ..expected }] {
+    for tally in [expected, Recipients { asked: 0, waiting: 3, ..expected }] {
         world.done(shop, Begin(question("delivery")));
         world.run_for(A_WHILE);
         let round = last(&mut world, shop);

@@ -7,7 +7,7 @@ use allod_protocol::{
     operations::customer_list::Link,
     peer::relationship::Relationship,
     sharing::{
-        feed::{Deed, ListPeople, ReadFeed, RecentActivity},
+        feed::{ActivityKind, ListPeople, ReadFeed, RecentActivity},
         systems::{Done, ListSystems, RemoveSystem, WaitingPurges},
     },
     step::{
@@ -107,7 +107,9 @@ fn a_removed_value_and_a_closed_relationship_wait_for_the_system_too() {
     crm.follow(&mut world);
     assert_eq!(confirmations(&mut world), 2);
     let deeds = Vec::from_iter(world.done(crm.node, RecentActivity).iter().map(|activity| activity.deed));
-    for deed in [Deed::Joined, Deed::Lent, Deed::Removed, Deed::TookBack, Deed::Left] {
+    for deed in
+        [ActivityKind::Joined, ActivityKind::Lent, ActivityKind::Removed, ActivityKind::TookBack, ActivityKind::Left]
+    {
         assert!(deeds.contains(&deed), "{deed:?} is not in {deeds:?}");
     }
 }
@@ -136,7 +138,7 @@ fn the_feed_moves_for_a_change_and_not_for_a_read_a_restart_or_the_purge_of_anot
         world.settle();
     }
     assert_eq!((crm.read(&mut world, 10), holds(&crm, "Nice")), (Some(1), true));
-    assert_eq!(world.done(shop, RecentActivity)[0].deed, Deed::Changed);
+    assert_eq!(world.done(shop, RecentActivity)[0].deed, ActivityKind::Changed);
 }
 
 #[test]
