@@ -125,7 +125,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
             ))
         }
     };
-    Ok(context.screen(Tab::Companies, &say_text(request.right.message("right")), &content))
+    Ok(context.screen(Tab::Companies, say_text(request.right.message("right")), &content))
 }
 
 /// Names the paths of the person's request in words.

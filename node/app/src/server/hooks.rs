@@ -20,6 +20,8 @@ type Outcome<'a, T = ()> = BoxFuture<'a, Result<T, Failure>>;
 type Hook<In, Out = ()> = for<'a> fn(&'a Api, &'a In) -> Outcome<'a, Out>;
 type PreviewHook<In> = for<'a> fn(&'a Api, In, &'a [Selector], &'a mut Vec<FieldView>) -> Outcome<'a>;
 type ListRightsHook = fn(&Api, rights::List) -> Outcome<'_, Items<RequestJson>>;
+type InfallibleHook<Out> = fn(&Api) -> BoxFuture<'_, Out>;
+type DialHook = fn(&Api, Vec<String>) -> BoxFuture<'_, ()>;
 type AskHook = for<'a> fn(&'a Api, &'a AskView, &'a mut AskDetailJson) -> Outcome<'a>;
 
 /// A route skips each hook that is not set. A hook's failure is the route's.
@@ -42,11 +44,11 @@ pub struct Hooks {
     /// Runs after a record or a field of this kind was removed.
     pub after_removal: Option<Hook<Kind>>,
     /// Wipes the copies of records in memory, after a gift was removed.
-    pub wipe_copies: Option<fn(&Api) -> BoxFuture<'_, ()>>,
+    pub wipe_copies: Option<InfallibleHook<()>>,
     /// Until when backups hold what is removed now.
-    pub backup_until: Option<fn(&Api) -> BoxFuture<'_, Option<Timestamp>>>,
+    pub backup_until: Option<InfallibleHook<Option<Timestamp>>>,
     /// Runs before the addresses of an invitation that the user entered are dialled.
-    pub before_dialling: Option<fn(&Api, Vec<String>) -> BoxFuture<'_, ()>>,
+    pub before_dialling: Option<DialHook>,
     /// Whether none of a peer's addresses leads to another machine.
     pub only_here: Option<fn(&[String]) -> bool>,
     /// Turns any name of a peer into its petname, or refuses a name that could also mean another company.

@@ -176,7 +176,7 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData,
             }
         }
     };
-    context.screen(Tab::Data, &allod_messages::plain(&one.title), &content)
+    context.screen(Tab::Data, allod_messages::plain(&one.title), &content)
 }
 
 fn row(name: &str, value: impl Render) -> Markup {

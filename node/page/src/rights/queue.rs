@@ -179,7 +179,7 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Fo
         @if preview.is_partial() { p { (bold("rights-system-makes-partial")) } }
         @if is_open { (context.one_shard_note("page-shards-request")) (form(context, request, &preview, typed)) }
     };
-    Ok(context.screen(Tab::Requests, &say_text(request.right.message("right")), &content))
+    Ok(context.screen(Tab::Requests, say_text(request.right.message("right")), &content))
 }
 
 fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson, typed: Option<&FormData>) -> Markup {

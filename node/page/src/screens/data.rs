@@ -144,7 +144,7 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
         }
         (context.pager(context.skipped() + records.len()))
     };
-    Ok(context.screen(Tab::Data, &kind_label(&locale(), &kind), &content))
+    Ok(context.screen(Tab::Data, kind_label(&locale(), &kind), &content))
 }
 
 /// A record's name in the list of its kind, and what stands beside it.
