@@ -123,6 +123,15 @@ fn nothing_is_seen_without_a_session_or_under_another_name() {
 }
 
 #[test]
+fn a_downloaded_backup_states_its_length() {
+    let world = World::new(Engine::Sled);
+    let alice = world.person("alice");
+    let backup = crate::insights::enter(&alice).submit("/settings", "/settings/copy", "");
+    // The client reads as many bytes as the answer states.
+    assert!(backup.head.contains(".backup") && !backup.body.is_empty(), "{}", backup.head);
+}
+
+#[test]
 fn a_browser_keeps_nothing_and_loads_nothing_from_elsewhere() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");

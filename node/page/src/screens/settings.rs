@@ -14,7 +14,7 @@ use allod_protocol::model::refusal::Code;
 use axum::{
     Router,
     body::Body,
-    http::StatusCode,
+    http::{StatusCode, header::CONTENT_LENGTH},
     response::{IntoResponse, Response},
     routing,
 };
@@ -249,7 +249,9 @@ pub fn attached(name: &str, kind: &'static str, body: Body) -> Response {
 async fn copy(context: PageContext) -> PageResult {
     let download =
         context.page.client().download(DownloadBackup::new()).await.map_err(|error| context.trouble(&error))?;
-    Ok(attached("backup", "application/octet-stream", download.into_body()))
+    // With the length, the browser shows the progress and notices a download that was cut short.
+    let length = download.header(CONTENT_LENGTH.as_str()).map(|length| [(CONTENT_LENGTH, length.to_owned())]);
+    Ok((length, attached("backup", "application/octet-stream", download.into_body())).into_response())
 }
 
 /// All records, or those of one kind, as one document for other programs.
