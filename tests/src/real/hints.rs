@@ -97,7 +97,7 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     }
     // One sender listens to all topics. What the node forwards to it proves that the node read the hints.
     let heard = score.heard_bytes.load(Relaxed);
-    if heard < wanted * HINT_BYTES as u64 / 100 {
+    if heard < forwarded_min_bytes(wanted) {
         findings.push(format!("the node passed on {heard} bytes, so that it listened to nobody"));
     }
     if most > RSS_MAX_BYTES {
@@ -121,7 +121,15 @@ fn on(plan: &Plan, engine: &str) -> Findings {
     findings.into_iter().map(|what| format!("hints {engine}: {what}")).collect()
 }
 
+/// How much of `wanted` hints the node must forward.
+fn forwarded_min_bytes(wanted: u64) -> u64 {
+    wanted * HINT_BYTES as u64 / 100
+}
+
 /// Sends that many hints as fast as they are accepted, and returns how many were sent.
+///
+/// The flood starts slowly, until the node is seen to forward hints. At full speed a busy node may forward none: it
+/// mutes the senders, and drops what has waited in a queue for a second.
 fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 {
     let until = Instant::now() + DEADLINE;
     let now = Timestamp::from_millis(
@@ -132,7 +140,6 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 
     let sent = || score.fed.load(Relaxed) * TOGETHER;
     let all = (0..64).fold(Rpc::default(), |rpc, topic| rpc.subscribe(&format!("/allod/mail/{topic:02}")));
     senders[0].write(Speaks::Mesh, all.bytes(), true);
-    thread::sleep(Duration::from_secs(3));
     while sent() < wanted && Instant::now() < until {
         for sender in senders {
             let mut rpc = Rpc::default();
@@ -152,6 +159,9 @@ fn flood(senders: &[Raw], score: &Score, wanted: u64, rng: &mut TestRng) -> u64 
                 rpc = rpc.publish(&format!("/allod/mail/{:02}", rng.below(64)), &data);
             }
             sender.write(Speaks::Mesh, rpc.bytes(), true);
+            if score.heard_bytes.load(Relaxed) < forwarded_min_bytes(wanted) {
+                thread::sleep(Duration::from_millis(500));
+            }
         }
         thread::sleep(Duration::from_millis(20));
     }

@@ -77,7 +77,10 @@ fn words(list: &'static str) -> HashSet<&'static str> {
     list.split_whitespace().collect()
 }
 
-#[expect(clippy::large_enum_variant, reason = "one value lives at a time, while its mail is read")]
+#[cfg_attr(
+    target_pointer_width = "64",
+    expect(clippy::large_enum_variant, reason = "one value lives at a time, while its mail is read")
+)]
 pub(super) enum Author {
     Company(Sender),
     Person(String),
