@@ -55,6 +55,8 @@ const BEHIND: Ipv4Addr = Ipv4Addr::new(127, 0, 0, 9);
 /// The nodes count as settled once nothing is written for this long.
 const SETTLED_FOR: Duration = Duration::from_secs(4);
 const SETTLED_WITHIN: Duration = Duration::from_secs(60);
+/// How long the test waits for the relay to change its first piece.
+const CHANGED_WITHIN: Duration = Duration::from_secs(120);
 /// How many replayers run at once.
 const REPEATERS: u64 = 3;
 
@@ -273,7 +275,13 @@ impl<'a> Story<'a> {
         self.work(5, self.seconds(2, 20), || {});
         self.level("bytes passed on");
         tapped.changes.store(true, Relaxed);
-        self.work(6, self.seconds(5, 120), || {});
+        // Pieces are changed at random, and a busy machine passes few of them.
+        self.work(6, self.seconds(5, 120), || {
+            let began = Instant::now();
+            while tapped.changed.load(Relaxed) == 0 && began.elapsed() < CHANGED_WITHIN {
+                thread::sleep(HURRY_EVERY);
+            }
+        });
         tapped.changes.store(false, Relaxed);
         self.level("after bytes were changed");
         println!(
