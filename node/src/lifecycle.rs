@@ -242,10 +242,10 @@ mod tests {
         let api = allod_daemon::api(Arc::clone(daemon.node()), allod_daemon::hooks::HOOKS, Default::default());
         api.kept::<OnceLock<Page>>().get_or_init(|| Page::of(&home.dir(), Default::default(), &allod_page::Computer));
         let (shown, id) = (api.kept::<LastViews>(), InvitationId::from_bytes([1; 16]));
-        let mut view = shown.last(id, &PairingStage::Comparing);
+        let mut view = shown.last(id, PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];
         shown.keep(id, &view);
         drop(lock(api.clone(), Lock::new()).await.unwrap());
-        assert!(shown.last(id, &PairingStage::Comparing).words.is_empty());
+        assert!(shown.last(id, PairingStage::Comparing).words.is_empty());
     }
 }

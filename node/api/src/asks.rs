@@ -2,15 +2,17 @@
 
 use std::time::Duration;
 
+pub use allod_protocol::step::command::AskDirection as AskWay;
 use allod_protocol::{
     model::{path::Selector, purpose::Purpose, value::Type},
     sharing::ask_everybody::{Recipients, Round, Stage},
-    step::command::{Answer, AskDirection, AskState, AskView, Delivery, Mode},
+    step::command::{Answer, AskState, AskView, Delivery, Mode},
 };
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use crate::{AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, TermsChoiceJson, Time, Word, convert_all};
+use crate::{
+    AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, TermsChoiceJson, Time, Word, to_texts,
+    word::AskDirectionSchema,
+};
 
 /// Shards that begin the same ask within this time are in one round. Their clocks may differ.
 const BEGUN_WITHIN: Duration = Duration::from_secs(60);
@@ -53,6 +55,8 @@ operations! {
 
     /// Asks both ways.
     GET "/v1/asks" ListAsks {
+        /// Whether an ask came in or went out.
+        #[schema(value_type = Option<AskDirectionSchema>)]
         direction: Option<AskWay>,
         /// Leaves out those that were answered or withdrawn
         open: bool,
@@ -83,11 +87,6 @@ operations! {
 }
 
 states! {
-    /// Whether an ask came in or went out.
-    #[derive(Serialize, Deserialize, ToSchema)]
-    #[serde(rename_all = "snake_case")]
-    pub enum AskWay { In = "in", Out = "out" }
-
     /// Whether a new ask has reached its peer.
     pub enum AskDelivery { Sent = "sent", Queued = "queued" }
 
@@ -102,9 +101,8 @@ json_structs! {
         ask: String,
         peer: String,
         /// `in`: we were asked. `out`: we asked.
-        direction: Word<AskWay> as String =
-            if ask.direction == AskDirection::Incoming { AskWay::In } else { AskWay::Out }.into(),
-        selectors: Vec<AskedSelectorJson> = convert_all(ask.selectors),
+        direction: Word<AskWay> as String,
+        selectors: Vec<AskedSelectorJson>,
         purpose: String,
         reason: Option<String>,
         benefit: Option<String>,
@@ -187,7 +185,7 @@ impl RoundJson {
     #[must_use]
     pub fn of(state: RoundState, selectors: [Vec<Selector>; 2], purpose: &Purpose, tally: Recipients) -> Self {
         let Recipients { asked, lending, waiting, unable } = tally;
-        let selectors = selectors.iter().flatten().map(ToString::to_string).collect();
+        let selectors = to_texts(selectors.iter().flatten());
         let purpose = Some(purpose.to_string());
         Self { state: state.into(), selectors, purpose, asked, lending, waiting, unable, ..Self::default() }
     }

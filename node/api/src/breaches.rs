@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use allod_protocol::exchanges::{breach::View, rules::sort_of};
 
-use crate::{DoneJson, Items, Time, ToldJson};
+use crate::{DoneJson, Items, Time, ToldJson, to_texts};
 
 operations! {
     /// Tells everybody whose lent fields a breach touches, also those who have left. After an interruption, or if a
@@ -49,7 +49,6 @@ json_structs! {
 
 impl From<View> for BreachJson {
     fn from(View { id, peer, breach, still_lent }: View) -> Self {
-        let distinct = |texts: BTreeSet<String>| texts.into_iter().collect();
         let sorts = breach.touched.iter().map(|(_, selector)| sort_of(selector));
         let advice = sorts.filter(|sort| ["bank", "identity", "others"].contains(sort)).chain(["messages"]);
         Self {
@@ -57,12 +56,17 @@ impl From<View> for BreachJson {
             peer,
             at: Time(breach.at),
             since: breach.since.and_then(Time::unless_never),
-            grants: distinct(breach.touched.iter().map(|(grant, _)| grant.long()).collect()),
-            selectors: distinct(breach.touched.iter().map(|(_, selector)| selector.text()).collect()),
-            still_lent: distinct(still_lent.iter().map(ToString::to_string).collect()),
-            advice: distinct(advice.map(str::to_owned).collect()),
+            grants: distinct(breach.touched.iter().map(|(grant, _)| grant)),
+            selectors: distinct(breach.touched.iter().map(|(_, selector)| selector)),
+            still_lent: distinct(still_lent),
+            advice: distinct(advice),
             text: breach.text,
             done: breach.is_done,
         }
     }
+}
+
+/// Each of these once, as a text, in order.
+fn distinct(items: impl IntoIterator<Item: ToString>) -> Vec<String> {
+    BTreeSet::from_iter(to_texts(items)).into_iter().collect()
 }

@@ -1,5 +1,7 @@
 //! Domain proofs, which a company publishes and a person's node checks.
 
+pub use allod_protocol::step::command::DomainState;
+
 use crate::{DoneJson, Items, PeerJson, Time, Word};
 
 operations! {
@@ -20,18 +22,6 @@ operations! {
 
     /// Checks a peer's domain now.
     POST "/v1/peers/{name}/check" CheckDomain[name] -> PeerJson;
-}
-
-states! {
-    /// What the check of a domain has found.
-    pub enum DomainState {
-        Checking = "checking",
-        Unchecked = "unchecked",
-        Denied = "denied",
-        Proven = "proven",
-        Stale = "stale",
-        Gone = "gone",
-    }
 }
 
 json_structs! {

@@ -2,7 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use allod_protocol::model::{path::Selector, purpose::Purpose, time::Timestamp};
+use allod_formats::json::to_json;
+use allod_protocol::{
+    exchanges::rights::RequestId,
+    model::{
+        id::{ImportId, InvitationId, RelationshipId},
+        market::MarketUrl,
+        path::{FieldPath, Kind, RecordPath, Selector},
+        purpose::Purpose,
+        time::Timestamp,
+        value,
+    },
+};
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 use zeroize::{Zeroize, Zeroizing};
@@ -17,7 +28,7 @@ pub trait IntoField<T> {
 
 macro_rules! into_field {
     ($([$($generics:tt)*] |$value:ident: $from:ty| -> $to:ty $body:block)+) => {$(
-        impl<$($generics)*> IntoField<$to> for $from {
+        impl<$($generics)*> $crate::field::IntoField<$to> for $from {
             fn into_field(self) -> $to {
                 let $value = self;
                 $body
@@ -41,9 +52,21 @@ into_field! {
     [] |time: Option<Timestamp>| -> Option<Time> { time.and_then(Time::unless_never) }
     [T] |case: T| -> Word<T> { Word::Known(case) }
     [T] |case: Option<T>| -> Option<Word<T>> { case.map(Word::Known) }
-    [] |purpose: Purpose| -> String { purpose.as_str().to_owned() }
-    [] |selectors: Vec<Selector>| -> Vec<String> { to_texts(selectors) }
+    [] |value: Option<value::Value>| -> Value { value.as_ref().map_or(Value::Null, to_json) }
 }
+
+/// Lets these types of the engine fill a field with their written form.
+macro_rules! written {
+    ($($type:ty),+) => {
+        into_field! {$(
+            [] |value: $type| -> String { value.to_string() }
+            [] |value: Option<$type>| -> Option<String> { value.map(IntoField::into_field) }
+            [] |values: Vec<$type>| -> Vec<String> { to_texts(values) }
+        )+}
+    };
+}
+
+written!(FieldPath, ImportId, InvitationId, Kind, MarketUrl, Purpose, RecordPath, RelationshipId, RequestId, Selector);
 
 /// A field that is not sent while it has its default, so that an older node takes the request.
 #[diagnostic::on_unimplemented(note = "make this optional field an `Option`")]

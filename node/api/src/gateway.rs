@@ -31,6 +31,7 @@ operations! {
     /// How far a pairing is. With `seen` it waits until the pairing has gone past that stage, or for 25 seconds.
     GET "/v1/pairings/{id}" GatewayPairing[id] {
         /// The `stage` of the last answer
+        #[schema(value_type = Option<crate::word::PairingStageSchema>)]
         seen: Option<PairingState>,
     } -> PairingJson;
 

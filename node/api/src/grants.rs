@@ -1,16 +1,15 @@
 //! Grants: lending, taking back, and who has or used what.
 
+pub use allod_protocol::step::command::Direction as GrantDirection;
 use allod_protocol::{
     model::{path::Selector, time::Timestamp},
     step::command::{
-        Answer, Direction, GrantState, GrantView, GrantedView, Mode, Purge, RevokedGrant, RevokedView, Unconfirmed,
+        Answer, GrantState, GrantView, GrantedView, Mode, Purge, RevokedGrant, RevokedView, Unconfirmed, Unusual,
         UsedView,
     },
 };
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use crate::{EntryJson, FieldJson, Items, Time, ToldJson, Word, convert_all, told};
+use crate::{EntryJson, FieldJson, Items, Time, ToldJson, Word, told, word::DirectionSchema};
 
 operations! {
     /// Lends without being asked.
@@ -38,6 +37,8 @@ operations! {
 
     /// Every grant and its state.
     GET "/v1/grants" ListGrants {
+        /// Whether we gave a grant or hold it.
+        #[schema(value_type = Option<DirectionSchema>)]
         direction: Option<GrantDirection>,
         peer: Option<String>,
         limit: Option<usize>,
@@ -74,11 +75,6 @@ operations! {
 }
 
 states! {
-    /// Whether we gave a grant or hold it.
-    #[derive(Serialize, Deserialize, ToSchema)]
-    #[serde(rename_all = "snake_case")]
-    pub enum GrantDirection { Given = "given", Held = "held" }
-
     /// How long a holder that has not heard of a grant's end can read its copy. The words select message variants.
     pub enum CopyAccess { Over = "over", Until = "until", Open = "open" }
 }
@@ -90,16 +86,13 @@ impl CopyAccess {
     }
 }
 
-same_cases!(Direction => GrantDirection: Given, Held);
-same_cases!(GrantDirection => Direction: Given, Held);
-
 json_structs! {
     /// One grant.
     pub struct GrantJson from grant: GrantView {
         grant: String,
         peer: String,
         /// `given` or `held`.
-        direction: Word<GrantDirection> as String = GrantDirection::from(grant.direction).into(),
+        direction: Word<GrantDirection> as String,
         selectors: Vec<String>,
         /// Selectors that were revoked while the rest of the grant stays active.
         taken_back: Vec<String>,
@@ -159,7 +152,7 @@ json_structs! {
     pub struct UsedJson from used: UsedView {
         at: Time,
         peer: String,
-        direction: Word<GrantDirection> as String = GrantDirection::from(used.direction).into(),
+        direction: Word<GrantDirection> as String,
         grant: String,
         path: String,
         purpose: String,
@@ -172,12 +165,11 @@ json_structs! {
         kept: bool,
         /// The reader downloaded it into a file, which taking back does not reach. Absent otherwise.
         downloaded?: bool,
-        unusual?: Option<UnusualJson> =
-            used.unusual.map(|month| UnusualJson { count: month.count, usual: month.usual }),
+        unusual?: Option<UnusualJson>,
     }
 
     /// In the month of a report (UTC), the peer used our things more than three times as often as usual.
-    pub struct UnusualJson {
+    pub struct UnusualJson from month: Unusual {
         count: u64,
         usual: u64,
     }
@@ -214,11 +206,11 @@ json_structs! {
     }
 
     /// What was taken back. What was read before stays known.
-    pub struct RevokedJson {
+    pub struct RevokedJson from view: RevokedView {
         revoked: Vec<RevokedGrantJson>,
         /// What the peer still gets under another grant.
         still_lent: Vec<StillLentJson>,
-        told: Vec<ToldJson>,
+        told: Vec<ToldJson> = Vec::new(),
         /// `awaited` or `confirmed`.
         purge: Word<Purge> as String,
         /// Until when an honest node that hears nothing may still read.
@@ -230,15 +222,7 @@ json_structs! {
 
 impl From<Answer<RevokedView>> for RevokedJson {
     fn from((view, who): Answer<RevokedView>) -> Self {
-        let still = |(grant, selector): (String, Selector)| StillLentJson { grant, selector: selector.to_string() };
-        Self {
-            revoked: convert_all(view.revoked),
-            still_lent: view.still_lent.into_iter().map(still).collect(),
-            told: told(who),
-            purge: view.purge.into(),
-            lease_until: view.lease_until.and_then(Time::unless_never),
-            downloaded: view.downloaded,
-        }
+        Self { told: told(who), ..view.into() }
     }
 }
 
@@ -254,9 +238,9 @@ json_structs! {
     }
 
     /// A selector that another grant to the same peer covers.
-    pub struct StillLentJson {
-        grant: String,
-        selector: String,
+    pub struct StillLentJson from still: (String, Selector) {
+        grant: String = still.0,
+        selector: String = still.1.to_string(),
     }
 
     /// A grant that its holder ended.

@@ -1,10 +1,7 @@
 //! Importing files, and listing and undoing imports.
 
-use allod_formats::{
-    import::{Format, Understood},
-    json,
-};
-use allod_protocol::step::command::{AboutOtherView, BroughtView, HeldBackView, ImportView};
+use allod_formats::import::{Format, Understood};
+use allod_protocol::step::command::{AboutOtherView, BroughtView, HeldBackView, ImportView, UndoneView};
 use serde_json::{Map, Value};
 
 use crate::{Items, Time, Word, to_texts};
@@ -117,6 +114,7 @@ impl ImportedJson {
 
     /// Adds the answer for one more file.
     pub fn add(&mut self, file: &str, more: Self) {
+        let sum = |one: Option<u64>, other| one.into_iter().chain(other).reduce(u64::saturating_add);
         self.import = self.import.take().or(more.import);
         if self.format.is_empty() {
             self.format = more.format;
@@ -130,10 +128,10 @@ impl ImportedJson {
         self.held_back.extend(more.held_back);
         self.held_back_more += more.held_back_more;
         self.skipped.extend(more.skipped.into_iter().map(|one| SkippedJson { file: Some(file.to_owned()), ..one }));
-        self.numbered = self.numbered.into_iter().chain(more.numbered).reduce(u64::saturating_add);
-        self.originals = self.originals.into_iter().chain(more.originals).reduce(u64::saturating_add);
-        self.other_papers = self.other_papers.into_iter().chain(more.other_papers).reduce(u64::saturating_add);
-        self.mails = self.mails.into_iter().chain(more.mails).reduce(u64::saturating_add);
+        self.numbered = sum(self.numbered, more.numbered);
+        self.originals = sum(self.originals, more.originals);
+        self.other_papers = sum(self.other_papers, more.other_papers);
+        self.mails = sum(self.mails, more.mails);
     }
 }
 
@@ -152,7 +150,7 @@ json_structs! {
     /// A record that an import made or changed.
     #[derive(Clone)]
     pub struct BroughtJson from brought: BroughtView {
-        record: String = brought.record.to_string(),
+        record: String,
         /// What a person would call it.
         name: Option<String>,
         /// `new` or `changed`.
@@ -163,12 +161,12 @@ json_structs! {
     /// A field that would change for a peer who has it, or a record that is about somebody else than its row.
     #[derive(Clone)]
     pub struct HeldBackJson from held: HeldBackView {
-        path: String = held.path.to_string(),
+        path: String,
         peer: String,
         /// Its value, `null` if it has none.
-        now: Value = held.now.as_ref().map_or(Value::Null, json::to_json),
+        now: Value,
         /// What it would be, `null` if it would be gone.
-        then: Value = held.then.as_ref().map_or(Value::Null, json::to_json),
+        then: Value,
         /// `path` is a record about `peer`, and the row is not. No `yes` changes it, and `skipped` says what to do.
         about_other?: bool = false,
     }
@@ -184,7 +182,7 @@ impl From<&AboutOtherView> for HeldBackJson {
 json_structs! {
     /// What an import brought.
     pub struct ImportJson from import: ImportView {
-        import: String = import.import.long(),
+        import: String,
         at: Time,
         /// The names of its files.
         files: Vec<String> = to_texts(import.sources.iter().filter_map(|source| file_name(source))),
@@ -197,9 +195,9 @@ json_structs! {
     }
 
     /// What undoing an import did.
-    pub struct UndoneJson {
+    pub struct UndoneJson from undone: UndoneView {
         #[serde(flatten)]
-        import: ImportJson,
+        import: ImportJson = undone.import.into(),
         /// Records that it had made.
         removed: u64,
         /// Records that are again what they were.

@@ -5,7 +5,8 @@
 /// - `field?: T` is left out of the JSON when it is `None`, empty or false.
 /// - `field: T as S` has the schema of `S`.
 /// - `pub struct Name from view: View` also implements `From<View>`. Each field is filled from the view's field of the
-///   same name, by [`IntoField`](crate::IntoField), unless it ends with `= value`.
+///   same name, by [`IntoField`](crate::IntoField), unless it ends with `= value`. An `Option` or a `Vec` of that
+///   view then fills a field of another struct too.
 macro_rules! json_structs {
     ($(
         $(#[$about:meta])*
@@ -28,7 +29,7 @@ macro_rules! json_structs {
     )+};
 }
 
-/// Writes the `From` of a struct in `json_structs!`, if it names a view.
+/// Writes the conversions of a struct in `json_structs!`, if it names a view.
 macro_rules! from_view {
     ($name:ident { $($field:ident,)+ }) => {};
     ($name:ident from $view:ident: $view_type:ty { $($field:ident $(= $value:expr)?,)+ }) => {
@@ -36,6 +37,11 @@ macro_rules! from_view {
             fn from($view: $view_type) -> Self {
                 Self { $($field: from_view!($view.$field $(= $value)?),)+ }
             }
+        }
+
+        into_field! {
+            [] |view: Option<$view_type>| -> Option<$name> { view.map($name::from) }
+            [] |views: Vec<$view_type>| -> Vec<$name> { $crate::field::convert_all(views) }
         }
     };
     ($view:ident.$field:ident) => { $crate::field::IntoField::into_field($view.$field) };
@@ -52,7 +58,8 @@ macro_rules! json_enums {
     )+};
 }
 
-/// Implements `From` for an enum that has each case of another under the same name.
+/// Implements `From` for an enum that has each case of another under the same name. Where both would have the same
+/// cases, the engine's enum serves for both: see `states!`.
 macro_rules! same_cases {
     ($from:ident => $to:ident: $($case:ident),+) => {
         impl From<$from> for $to {

@@ -12,6 +12,8 @@
 //! ```
 
 #[macro_use]
+mod field;
+#[macro_use]
 mod json;
 #[macro_use]
 mod operation;
@@ -34,7 +36,6 @@ mod customer_list;
 mod customers;
 mod domain;
 mod error;
-mod field;
 mod files;
 mod gateway;
 mod gifts;

@@ -2,15 +2,14 @@
 
 use std::time::Duration;
 
+pub use allod_protocol::step::command::PairingStage as PairingState;
 use allod_protocol::{
     model::limits::ACCEPT_WITHIN,
     peer::pairing::invitation::Scanned,
-    step::command::{EmojiView, InvitationView, PairingStage},
+    step::command::{Emoji, InvitationView, PairingView},
 };
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
-use crate::{ErrorBody, Items, PlannedAskJson, Time, ToldJson, Word};
+use crate::{ErrorBody, Items, PlannedAskJson, Time, ToldJson, Word, to_texts, word::PairingStageSchema};
 
 /// The id of the refusal that asks for consent to a code's markets.
 pub const MARKETS_NOT_AGREED: &str = "node-markets-not-agreed";
@@ -61,6 +60,7 @@ operations! {
     /// Waits until a pairing has gone past the stage that was seen last, or for 25 seconds.
     GET "/v1/pairings/{id}" ShowPairing[id] {
         /// `open` unless given, `comparing` or `waiting`
+        #[schema(value_type = Option<PairingStageSchema>)]
         seen: Option<PairingState>,
     } -> PairingJson;
 
@@ -68,22 +68,6 @@ operations! {
     #[serde(transparent)]
     POST "/v1/pairings/{id}/confirm" ConfirmPairing[id](body: ConfirmRequest) -> PairingJson;
 }
-
-states! {
-    /// The progress of a pairing.
-    #[derive(Serialize, Deserialize, ToSchema)]
-    #[serde(rename_all = "snake_case")]
-    pub enum PairingState {
-        Open = "open",
-        Comparing = "comparing",
-        Waiting = "waiting",
-        Paired = "paired",
-        Ended = "ended",
-    }
-}
-
-same_cases!(PairingStage => PairingState: Open, Comparing, Waiting, Paired, Ended);
-same_cases!(PairingState => PairingStage: Open, Comparing, Waiting, Paired, Ended);
 
 json_structs! {
     /// An invitation to show.
@@ -98,7 +82,7 @@ json_structs! {
 
     /// An invitation without its secret.
     pub struct InvitationJson from invitation: InvitationView {
-        id: String = invitation.id.long(),
+        id: String,
         expires: Time,
         /// `open`, `used`, `expired` or `cancelled`.
         state: String,
@@ -113,7 +97,7 @@ json_structs! {
 
     /// How far a pairing is.
     #[derive(Clone, Debug, Default)]
-    pub struct PairingJson {
+    pub struct PairingJson from pairing: PairingView {
         id: String,
         /// `open`, `comparing`, `waiting` (for the other side's person), `paired` or `ended`.
         stage: Word<PairingState> as String,
@@ -123,7 +107,7 @@ json_structs! {
         /// Seven emoji that say the same.
         emoji: Vec<EmojiJson>,
         /// Whether our side's person said that they are the same.
-        confirmed: bool,
+        confirmed: bool = matches!(pairing.stage, PairingState::Waiting | PairingState::Paired),
         /// How many others tried the same invitation.
         others_tried: u64,
         /// The account that the inviter says this is for.
@@ -135,16 +119,16 @@ json_structs! {
         /// It began with a counter code: nobody compares the words now, and `same` only says whether to connect.
         by_code?: bool,
         /// Why it ended.
-        error?: Option<serde_json::Value> as Option<ErrorBody>,
+        error?: Option<serde_json::Value> as Option<ErrorBody> = None,
     }
 
     /// One emoji and its name.
     #[derive(Clone, Debug)]
-    pub struct EmojiJson from emoji: EmojiView {
-        emoji: String,
+    pub struct EmojiJson from emoji: Emoji {
+        emoji: String = emoji.symbol.into(),
         /// In English.
-        name: String = emoji.name_en,
-        name_fr: String,
+        name: String = emoji.english.into(),
+        name_fr: String = emoji.french.into(),
     }
 
     /// A peer that was found again.
@@ -160,5 +144,5 @@ json_structs! {
 /// The markets that a code names, as requests and sentences write them.
 #[must_use]
 pub fn invitation_markets(scanned: &Scanned) -> Vec<String> {
-    scanned.markets().iter().map(ToString::to_string).collect()
+    to_texts(scanned.markets())
 }

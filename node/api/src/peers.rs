@@ -3,13 +3,14 @@
 use allod_formats::time_text;
 use allod_protocol::{
     model::value::Type,
-    step::command::{DoubtView, PeerState, PeerView, Untold, Via},
+    operations::dealings::Dealings,
+    step::command::{Concern, DoubtView, PeerState, PeerView, Untold, Via},
     wire::body::NodeKind,
 };
 
 use crate::{
     AskJson, DomainJson, DoneJson, FieldJson, GrantJson, Items, OptionalWord, ProposalJson, RequestJson, RevokedJson,
-    Time, ToldJson, Word, convert_all, to_texts,
+    Time, ToldJson, Word, convert_all,
 };
 
 operations! {
@@ -77,7 +78,7 @@ json_structs! {
     /// One relationship.
     pub struct PeerJson from peer: PeerView {
         /// Never changes; it is taken wherever a peer is named.
-        id: String = peer.id.long(),
+        id: String,
         /// Our own name for it.
         peer: String,
         /// `person` or `vendor`, as it says itself.
@@ -100,9 +101,9 @@ json_structs! {
         /// `direct` or `market`: the way that its connection takes. It is null while there is none.
         via: Option<Word<Via>> as Option<String>,
         /// The markets at which both sides have a box.
-        markets?: Vec<String> = to_texts(peer.markets),
+        markets?: Vec<String>,
         /// Its other markets, which this node does not contact.
-        other_markets?: Vec<String> = to_texts(peer.other_markets),
+        other_markets?: Vec<String>,
         /// It is offline, and has neither a public address nor a market in common with this node.
         needs_market?: bool = false,
         /// It has many customers, and asked this node to come back by then. It is not connected, but news goes to it at
@@ -121,7 +122,7 @@ json_structs! {
         /// It is a company that has not said that it reads requests.
         needs_letters?: bool,
         /// Doubts about who one of the two sides is, after somebody restored a backup.
-        doubts?: Vec<DoubtJson> = convert_all(peer.doubts),
+        doubts?: Vec<DoubtJson>,
         /// Entries of ours that it has not acknowledged.
         queued: u64,
         /// Fields whose newest version it does not have yet.
@@ -130,9 +131,9 @@ json_structs! {
         /// Why it was not reached last.
         last_problem: Option<ProblemJson> = None,
         /// Problems that do not stop the relationship.
-        concerns?: Vec<ConcernJson> = peer.concerns.iter().map(|concern| concern.line().into()).collect(),
+        concerns?: Vec<ConcernJson>,
         /// What was taken back, if it has not heard of that.
-        untold?: Option<UntoldJson> = peer.untold.map(Into::into),
+        untold?: Option<UntoldJson>,
     }
 }
 
@@ -152,12 +153,12 @@ impl PeerJson {
 
 json_structs! {
     /// One thing that is wrong with a peer.
-    pub struct ConcernJson from line: (&str, u64) {
+    pub struct ConcernJson from concern: Concern {
         /// `concern-` and `clock-ahead`, `clock-behind`, `false-claim`, `old-keys`, `older`, `newer` or `over-quota`:
         /// its key in the message catalogues.
-        id: String = line.0.to_owned(),
+        id: String = concern.line().0.into(),
         /// The minutes by which its clock differs, or the age of the keys in days; else 0.
-        count: u64 = line.1,
+        count: u64 = concern.line().1,
     }
 
     /// Where a log stands.
@@ -222,12 +223,12 @@ json_structs! {
     }
 
     /// What goes on with one peer besides grants. Each list has at most 50 items: the open ones, and then the newest.
-    pub struct DealingsJson {
+    pub struct DealingsJson from all: Dealings {
         asks: Vec<AskJson>,
-        requests: Vec<RequestJson>,
-        proposals: Vec<ProposalJson>,
+        requests: Vec<RequestJson> = convert_all(all.requests),
+        proposals: Vec<ProposalJson> = convert_all(all.proposals),
         /// On a company's node: the fields of each of the 20 records about this customer that changed last.
-        records: Vec<Vec<FieldJson>>,
+        records: Vec<Vec<FieldJson>> = all.records.into_iter().map(convert_all).collect(),
         /// How many records are about this customer. Counting stops at 1,000.
         record_count: u64,
         /// The systems for which the confirmation of a purge waits.

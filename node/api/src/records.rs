@@ -3,7 +3,8 @@
 use allod_formats::{export, json, time_text::known_time};
 use allod_protocol::{
     model::value::Type,
-    step::command::{ExportedRecord, FieldView, RecordView, WrittenView},
+    sharing::gift,
+    step::command::{ExportedRecord, FieldView, RecordView, Written},
 };
 use serde_json::{Map, Value};
 
@@ -123,8 +124,8 @@ json_structs! {
     }
 
     /// A field and the number of its newest version.
-    pub struct VersionJson from written: WrittenView {
-        path: String = written.path.to_string(),
+    pub struct VersionJson from written: Written {
+        path: String,
         version: u64,
     }
 
@@ -133,7 +134,7 @@ json_structs! {
     pub struct FieldJson from field: FieldView {
         path: String,
         /// Decimals and integers beyond 2^53 are strings as written, bytes are Base64, the other types are JSON's own.
-        value: serde_json::Value = json::to_json(&field.value),
+        value: Value = json::to_json(&field.value),
         r#type: Word<Type> as String = field.value.kind_of().into(),
         version: u64,
         at: Time,
@@ -142,7 +143,7 @@ json_structs! {
         peer?: Option<String>,
         grant?: Option<String>,
         /// Under which selector it would leave, where that is the question.
-        selector?: Option<String> = field.selector.map(|selector| selector.to_string()),
+        selector?: Option<String>,
         /// On a company's node: whom the record is about, in a word that `/v1/set` takes. No other peer can get it.
         about?: Option<String>,
     }
@@ -150,7 +151,7 @@ json_structs! {
     /// A record without its values.
     pub struct RecordJson from record: RecordView {
         id: String,
-        kind: String = record.kind.to_string(),
+        kind: String,
         fields: Vec<String>,
         at: Time,
         /// As in a field.
@@ -172,7 +173,7 @@ impl From<ExportedRecord> for ExportedJson {
     fn from(exported: ExportedRecord) -> Self {
         let fields = exported.fields.iter().map(|(name, field)| {
             let mut json = export::field_to_json(&field.value, field.version, &known_time(field.at), &field.source);
-            if field.source.starts_with(allod_protocol::sharing::gift::SOURCE_PREFIX) {
+            if field.source.starts_with(gift::SOURCE_PREFIX) {
                 json[export::ACCEPTED] = (!exported.waiting.contains(name)).into();
             }
             (name.to_string(), json)

@@ -1,6 +1,6 @@
 //! The JSON types that many answers share, such as pages of a listing and delivery statuses.
 
-use allod_protocol::step::command::{self, Delivery, DeliveryStatus, Hindrance};
+use allod_protocol::step::command::{self, Answer, Delivery, DeliveryStatus, Hindrance};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
@@ -34,19 +34,25 @@ impl<T> FromIterator<T> for Items<T> {
 
 impl<T> Items<T> {
     /// A page of the engine's listing.
-    pub fn of<U>(listing: command::Listing<U>) -> Self
-    where
-        T: From<U>,
-    {
+    pub fn of<U: Into<T>>(listing: command::Listing<U>) -> Self {
         Self { items: convert_all(listing.items), next: listing.next }
     }
 
     /// A listing that has one page.
-    pub fn all<U>(items: Vec<U>) -> Self
-    where
-        T: From<U>,
-    {
+    pub fn all<U: Into<T>>(items: Vec<U>) -> Self {
         Self { items: convert_all(items), next: None }
+    }
+}
+
+impl<T, U: Into<T>> From<Answer<command::Listing<U>>> for Items<T> {
+    fn from((listing, _): Answer<command::Listing<U>>) -> Self {
+        Self::of(listing)
+    }
+}
+
+impl<T, U: Into<T>> From<Answer<Vec<U>>> for Items<T> {
+    fn from((items, _): Answer<Vec<U>>) -> Self {
+        Self::all(items)
     }
 }
 
@@ -76,5 +82,11 @@ pub struct DoneJson {
 impl DoneJson {
     pub const fn done() -> Self {
         Self { done: true }
+    }
+}
+
+impl From<Answer<()>> for DoneJson {
+    fn from(_: Answer<()>) -> Self {
+        Self::done()
     }
 }

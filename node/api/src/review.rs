@@ -1,8 +1,12 @@
 //! A company's review of its keys, codes and systems after a restore.
 
-use allod_protocol::{operations::review::Waiting, sharing::api_keys::ApiKey};
+use allod_protocol::{
+    model::{id::CodeId, time::Timestamp},
+    operations::review::Waiting,
+    sharing::api_keys::ApiKey,
+};
 
-use crate::{Time, convert_all, to_texts};
+use crate::{Time, to_texts};
 
 operations! {
     /// What waits for the review, on any shard.
@@ -15,20 +19,13 @@ operations! {
 json_structs! {
     /// What waits for a company's review after a restore.
     #[derive(Default)]
-    pub struct ReviewJson {
+    pub struct ReviewJson from waiting: Waiting {
         /// The systems that the backup knows. Absent once the company has said that the list is complete.
         systems: Option<Vec<String>>,
         /// The gateway's keys that are off.
         keys: Vec<ReviewKeyJson>,
         /// The counter codes that are off.
         codes: Vec<ReviewCodeJson>,
-    }
-}
-
-impl From<Waiting> for ReviewJson {
-    fn from(Waiting { systems, keys, codes }: Waiting) -> Self {
-        let codes = codes.into_iter().map(|(code, made)| ReviewCodeJson { code: code.long(), made: Time(made) });
-        Self { systems, keys: convert_all(keys), codes: codes.collect() }
     }
 }
 
@@ -63,8 +60,8 @@ json_structs! {
 
     /// A counter code that is off.
     #[derive(PartialEq)]
-    pub struct ReviewCodeJson {
-        code: String,
-        made: Time,
+    pub struct ReviewCodeJson from code: (CodeId, Timestamp) {
+        code: String = code.0.long(),
+        made: Time = Time(code.1),
     }
 }

@@ -2,17 +2,17 @@
 
 mod outcome;
 
+pub use allod_protocol::step::command::AskDirection as RequestDirection;
 use allod_protocol::{
-    exchanges::rights::{Answered, Explanation, Right, State, View},
+    exchanges::rights::{Answered, Explanation, Right, State, Transfer, View},
     operations::fulfil::parts::OpenRequest,
     peer::case::Case,
+    step::command::Answer,
 };
-use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use utoipa::ToSchema;
 
 pub use self::outcome::*;
-use crate::{FieldJson, Items, LetterJson, LetterReply, Mailing, Time, ToldJson, Word};
+use crate::{FieldJson, Items, LetterJson, LetterReply, Mailing, Time, ToldJson, Word, told, word::AskDirectionSchema};
 
 operations! {
     /// What the answer `done` to a request would give, erase or correct now.
@@ -45,6 +45,7 @@ operations! {
     /// Requests both ways, oldest first, of all shards.
     GET "/v1/rights" ListRights {
         /// `in` or `out`
+        #[schema(value_type = Option<AskDirectionSchema>)]
         direction: Option<RequestDirection>,
         /// Only those that wait for our answer, by due date
         waiting: bool,
@@ -149,10 +150,10 @@ impl RequestJson {
         let is_answer = self.outcome.given.is_some();
         let we_receive = is_answer == self.is_ours();
         match (self.outcome.transfer.as_ref()?.known().filter(|_| is_answer || self.next.is_some())?, we_receive) {
-            (TransferState::UnderWay, true) => Some("rights-data-coming"),
-            (TransferState::UnderWay, false) => Some("rights-data-ready"),
-            (TransferState::Held, _) => Some("rights-data-held"),
-            (TransferState::Lost, _) => Some("rights-data-lost"),
+            (Transfer::UnderWay, true) => Some("rights-data-coming"),
+            (Transfer::UnderWay, false) => Some("rights-data-ready"),
+            (Transfer::Held, _) => Some("rights-data-held"),
+            (Transfer::Lost, _) => Some("rights-data-lost"),
             _ => None,
         }
     }
@@ -198,11 +199,6 @@ impl From<View> for RequestJson {
 }
 
 states! {
-    /// Whether we received a request or made it.
-    #[derive(Serialize, Deserialize, ToSchema)]
-    #[serde(rename_all = "lowercase")]
-    pub enum RequestDirection { In = "in", Out = "out" }
-
     /// The state of a request. Only one by letter can have the last four.
     pub enum RequestState {
         Waiting = "waiting",
@@ -289,12 +285,18 @@ impl SentRequestJson {
     }
 }
 
+impl From<Answer<View>> for SentRequestJson {
+    fn from((view, who): Answer<View>) -> Self {
+        Self::new(view.into(), "allod", told(who))
+    }
+}
+
 json_structs! {
     /// An open request, as a company's systems see it.
     pub struct OpenRightJson from open: OpenRequest {
-        request: String = open.request.long(),
+        request: String,
         /// The `c-` id of who asks.
-        person: String = open.person.long(),
+        person: String,
         /// The customer number, or else the account. Without one, the company does not know who this is.
         customer: Option<String>,
         right: RightWord = open.right.into(),
@@ -363,7 +365,7 @@ json_enums! {
 
 impl RightWord {
     pub fn word(self) -> &'static str {
-        Right::from(self).word()
+        Right::from(self).as_str()
     }
 
     /// Whether it is about `data` or about a `contract`.

@@ -2,7 +2,7 @@
 
 use allod_protocol::{exchanges::rules::Flags, model::path::Selector};
 
-use crate::{AskFlagJson, DoneJson, Items, Time};
+use crate::{AskFlagJson, DoneJson, Items, Time, to_texts};
 
 operations! {
     /// Adds a rule. It answers the asks that arrive from now on.
@@ -87,9 +87,9 @@ impl AskFlagJson {
     #[must_use]
     pub fn of(flags: Flags) -> Vec<Self> {
         let both = [("purpose", flags.beyond_purpose), ("before", flags.beyond_before)].into_iter();
-        let flag = |(beyond, selectors): (&str, Vec<_>)| Self {
+        let flag = |(beyond, selectors): (&str, Vec<Selector>)| Self {
             beyond: beyond.to_owned(),
-            selectors: selectors.iter().map(Selector::text).collect(),
+            selectors: to_texts(selectors),
         };
         both.filter(|(_, selectors)| !selectors.is_empty()).map(flag).collect()
     }

@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 
 use allod_formats::{lang::Lang, text::plain};
+pub use allod_protocol::sharing::terms::clauses::KeptBy as Enforcement;
 use allod_protocol::{
     sharing::{
         grant::hex,
         terms::{
             AgreementId, State, Verb, View,
             choice::{Choice, Standing},
-            clauses::{self, KeptBy, Ready},
+            clauses::{self, Ready},
             sets::Listed,
         },
     },
@@ -95,9 +96,6 @@ states! {
     #[serde(rename_all = "lowercase")]
     #[cfg_attr(feature = "clap", derive(clap::ValueEnum))]
     pub enum TermsAnswerWord { Accept = "accept", Decline = "decline", Counter = "counter" }
-
-    /// What enforces a clause.
-    pub enum Enforcement { Software = "software", Check = "check", Promise = "promise" }
 
     /// How far terms are from being signed. A proposal is in one of the first four states.
     pub enum TermsState {
@@ -343,7 +341,7 @@ impl ClauseJson {
 impl From<&Clause> for ClauseJson {
     fn from(clause: &Clause) -> Self {
         let ready = Ready::of(clause);
-        let kept_by = ready.map_or(Enforcement::Promise, |ready| ready.kept_by.into());
+        let kept_by = ready.map_or(Enforcement::Promise, |ready| ready.kept_by);
         let json = Self {
             clause: ready.map_or(Self::OWN, |ready| ready.word).to_owned(),
             text: String::new(),
@@ -374,7 +372,6 @@ fn changes(persons: &[Clause], companys: &[Clause]) -> Vec<TermsChangeJson> {
 
 same_cases!(State => TermsState: Proposed, Countered, Accepted, Declined);
 same_cases!(OpenProposalState => State: Proposed, Countered);
-same_cases!(KeptBy => Enforcement: Software, Check, Promise);
 
 fn answer_word(verb: Verb) -> Option<Word<TermsAnswerWord>> {
     Some(Word::Known(match verb {

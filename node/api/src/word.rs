@@ -3,12 +3,20 @@
 use std::fmt;
 
 use allod_protocol::{
-    exchanges::wishes::WishState,
+    exchanges::{rights::Transfer, wishes::WishState},
     model::{market::Category, refusal::Code, value::Type},
-    step::command::{AskState, Delivery, GrantState, Hindrance, Mode, PeerState, Purge, Unconfirmed, Via},
+    sharing::terms::clauses::KeptBy,
+    step::command::{
+        AskDirection, AskState, Delivery, Direction, DomainState, GrantState, Hindrance, Mode, PairingStage, PeerState,
+        Purge, Unconfirmed, Via,
+    },
     wire::body::NodeKind,
 };
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use utoipa::{
+    PartialSchema, ToSchema,
+    openapi::{Object, RefOr, Schema, schema},
+};
 
 /// One case of an enum, which JSON has as its word.
 ///
@@ -50,7 +58,25 @@ macro_rules! states {
 }
 
 states!(AskState, Category, Code, Delivery, GrantState, Hindrance, Mode, NodeKind, PeerState, Purge, Type);
-states!(Unconfirmed, Via, WishState);
+states!(AskDirection, Direction, DomainState, KeptBy, PairingStage, Transfer, Unconfirmed, Via, WishState);
+
+/// Declares the schemas of the engine's enums that requests name, since the engine itself knows no OpenAPI.
+macro_rules! word_schemas {
+    ($($name:ident: $words:ty),+) => {$(
+        pub(crate) enum $name {}
+
+        impl ToSchema for $name {}
+
+        impl PartialSchema for $name {
+            fn schema() -> RefOr<Schema> {
+                let words = <$words>::ALL.map(Words::word);
+                Object::builder().schema_type(schema::Type::String).enum_values(Some(words)).into()
+            }
+        }
+    )+};
+}
+
+word_schemas!(AskDirectionSchema: AskDirection, DirectionSchema: Direction, PairingStageSchema: PairingStage);
 
 impl<T: Words> Word<T> {
     #[must_use]

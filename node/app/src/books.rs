@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use allod_core::{failure::Failure, finance::Books};
+use allod_core::finance::Books;
 
 use crate::{
     index::{self, with_index},
-    server::{Api, internal},
+    server::{Api, Reply, internal},
 };
 
 /// Held while books are made, so that only one set is made at a time.
@@ -14,7 +14,7 @@ use crate::{
 struct Bookkeeping(tokio::sync::Mutex<()>);
 
 /// The books as of now. Searches and lists go on while they are made.
-pub async fn books(api: &Api) -> Result<Arc<Books>, Failure> {
+pub async fn books(api: &Api) -> Reply<Arc<Books>> {
     let made = api.to_its_end(|api| async move {
         let bookkeeping = api.kept::<Bookkeeping>();
         let _turn = bookkeeping.0.lock().await;

@@ -1,7 +1,6 @@
 //! Routes under `/v1/breaches`, with which a company reports a breach and a person reads such reports.
 
-use allod_api::{BreachJson, BreachToldJson, CloseBreach, DoneJson, Items, ListBreaches, ReportBreach, told};
-use allod_core::failure::Failure;
+use allod_api::{BreachToldJson, CloseBreach, ListBreaches, ReportBreach, told};
 use allod_protocol::exchanges::breach::{self, Tell};
 
 use crate::{
@@ -10,7 +9,14 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("breaches", [report_breach, list_breaches, close_breach])
+    routes!(
+        "breaches",
+        [
+            report_breach,
+            list_breaches = |ListBreaches {}| Ok(breach::List),
+            close_breach = |CloseBreach { id }| Ok(breach::Done(id))
+        ]
+    )
 }
 
 async fn report_breach(api: Api, others: Others, new: ReportBreach) -> Reply<BreachToldJson> {
@@ -23,7 +29,7 @@ async fn report_breach(api: Api, others: Others, new: ReportBreach) -> Reply<Bre
     Ok(all)
 }
 
-async fn tell(api: &Api, new: ReportBreach) -> Result<BreachToldJson, Failure> {
+async fn tell(api: &Api, new: ReportBreach) -> Reply<BreachToldJson> {
     let since = read_optional_time(&new.since)?;
     let mut page =
         Tell { selectors: selectors(&new.selectors)?, since, text: new.text, dry_run: new.dry_run, after: None };
@@ -37,13 +43,4 @@ async fn tell(api: &Api, new: ReportBreach) -> Result<BreachToldJson, Failure> {
         }
         page.after = next;
     }
-}
-
-async fn list_breaches(api: Api, _: ListBreaches) -> Reply<Items<BreachJson>> {
-    Ok(Items::all(api.output(breach::List).await?))
-}
-
-async fn close_breach(api: Api, CloseBreach { id }: CloseBreach) -> Reply<DoneJson> {
-    api.run(breach::Done(id)).await?;
-    Ok(DoneJson::done())
 }

@@ -3,9 +3,8 @@
 //! An answer that has left this month comes from the engine. Any other is computed when it is needed and is not stored.
 
 use allod_core::{
-    computed,
-    computed::{AsOf, Lack},
-    failure::{Failure, NodeRefusal},
+    computed::{self, AsOf, Lack},
+    failure::NodeRefusal,
 };
 use allod_protocol::{
     model::{
@@ -16,12 +15,16 @@ use allod_protocol::{
         time::Timestamp,
         value::{Scalar, Value},
     },
+    operations::view::Grants,
     record::answers::{FixedAnswer, List},
-    step::command::{self, Direction, FieldView, GrantState, Missing},
+    step::command::{self, Direction, FieldView, GrantState, Missing, Page},
 };
 use jiff::civil::Date;
 
-use crate::{index::with_index, server::Api};
+use crate::{
+    index::with_index,
+    server::{Api, Reply},
+};
 
 /// One answer as it would leave now.
 pub struct Computed {
@@ -40,7 +43,7 @@ pub fn as_of(api: &Api) -> AsOf {
 ///
 /// # Errors
 /// The node is a company's, whose records are about other people.
-pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Result<Vec<Computed>, Failure> {
+pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Reply<Vec<Computed>> {
     if answers.is_empty() {
         return Ok(Vec::new());
     }
@@ -63,7 +66,7 @@ pub async fn all(api: &Api, as_of: &AsOf, answers: &[ComputedAnswer]) -> Result<
 ///
 /// # Errors
 /// A selector has a `*` or an unknown name, or an answer lacks its inputs.
-pub async fn leaving(api: &Api, selectors: &[Selector]) -> Result<MonthlyAnswers, Failure> {
+pub async fn leaving(api: &Api, selectors: &[Selector]) -> Reply<MonthlyAnswers> {
     let as_of = as_of(api);
     let values = values(api, &as_of, selectors, Missing::Refused).await?;
     Ok(MonthlyAnswers { month: as_of.month(), values })
@@ -74,7 +77,7 @@ async fn values(
     as_of: &AsOf,
     selectors: &[Selector],
     missing: Missing,
-) -> Result<Vec<(ComputedAnswer, Scalar)>, Failure> {
+) -> Reply<Vec<(ComputedAnswer, Scalar)>> {
     let mut answers = Vec::new();
     for selector in selectors {
         match ComputedAnswer::named_by(selector) {
@@ -100,12 +103,7 @@ async fn values(
 }
 
 /// Adds the answers among these selectors to the engine's preview of the others.
-pub async fn preview(
-    api: &Api,
-    selectors: &[Selector],
-    missing: Missing,
-    views: &mut Vec<FieldView>,
-) -> Result<(), Failure> {
+pub async fn preview(api: &Api, selectors: &[Selector], missing: Missing, views: &mut Vec<FieldView>) -> Reply<()> {
     let as_of = as_of(api);
     // An older home may have a record at an answer's path, which is never lent.
     views.retain(|view| view.selector.as_ref().is_none_or(|selector| !selector.kind().is_computed()));
@@ -116,18 +114,14 @@ pub async fn preview(
 }
 
 /// Replaces each answer of a preview by the value that this peer holds, which may be that of an earlier month.
-pub async fn as_lent(
-    api: &Api,
-    peer: String,
-    selectors: &[Selector],
-    views: &mut Vec<FieldView>,
-) -> Result<(), Failure> {
+pub async fn as_lent(api: &Api, peer: String, selectors: &[Selector], views: &mut Vec<FieldView>) -> Reply<()> {
     let answers = Vec::from_iter(ComputedAnswer::ALL.into_iter().filter(|one| selectors.contains(&one.selector())));
     if answers.is_empty() {
         return Ok(());
     }
-    let (fixed, mut grants) = (api.output(List).await?, api.output(command::AccessPeer { peer }).await?);
-    grants.retain(|grant| grant.direction == Direction::Given);
+    let fixed = api.output(List).await?;
+    let grants =
+        api.output(Grants { direction: Some(Direction::Given), peer: Some(peer), page: Page::ALL }).await?.items;
     for answer in answers {
         let naming = grants.iter().filter(|grant| grant.selectors.contains(&answer.selector()));
         let lent_at = naming.max_by_key(|grant| (grant.state == GrantState::Active, grant.from)).map(|one| one.from);
@@ -140,7 +134,7 @@ pub async fn as_lent(
 }
 
 /// Reads own paths, if some of them are answers. A record such as `answer/age` gives its answers that have a value.
-pub async fn get(api: &Api, paths: &[Path]) -> Result<Option<Vec<FieldView>>, Failure> {
+pub async fn get(api: &Api, paths: &[Path]) -> Reply<Option<Vec<FieldView>>> {
     if !paths.iter().any(|(Path::Record(record) | Path::Field(FieldPath { record, .. }))| record.kind.is_computed()) {
         return Ok(None);
     }
@@ -170,7 +164,7 @@ pub async fn get(api: &Api, paths: &[Path]) -> Result<Option<Vec<FieldView>>, Fa
 }
 
 /// The values that have left, newest first, if this is the path of an answer.
-pub async fn history(api: &Api, path: &str) -> Result<Option<Vec<FieldView>>, Failure> {
+pub async fn history(api: &Api, path: &str) -> Reply<Option<Vec<FieldView>>> {
     let Some(answer) = ComputedAnswer::parse(path) else { return Ok(None) };
     let fixed = api.output(List).await?;
     let versions = fixed.iter().filter(|one| one.answer == answer).zip(1..);
@@ -189,7 +183,7 @@ fn view(answer: ComputedAnswer, value: Scalar, at: Timestamp) -> FieldView {
 }
 
 /// Each answer with the value that would leave now, or `None` if its inputs are missing. Nothing is fixed.
-pub async fn current(api: &Api) -> Result<Vec<(ComputedAnswer, Option<Scalar>)>, Failure> {
+pub async fn current(api: &Api) -> Reply<Vec<(ComputedAnswer, Option<Scalar>)>> {
     if api.is_company() {
         return Ok(ComputedAnswer::ALL.map(|answer| (answer, None)).into());
     }

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use allod_api::{AcceptGift, GiftJson, Items, ListGifts, RefuseGift, ShowGift, told};
-use allod_core::failure::Failure;
 use allod_protocol::{
     model::path::Kind,
     sharing::gift::acceptance::{Decide, Decided, Decision, Decisions},
@@ -51,7 +50,7 @@ async fn refuse_gift(api: Api, RefuseGift { name: peer, kind }: RefuseGift) -> R
     decide(&api, Decide { peer, kind: read_kind(&kind)?, accepts: false }).await
 }
 
-async fn decide(api: &Api, decide: Decide) -> Result<GiftJson, Failure> {
+async fn decide(api: &Api, decide: Decide) -> Reply<GiftJson> {
     // Unwanted gifts must be given back even if the caller disconnects.
     let decided = api.to_its_end(|api| async move {
         let (decision, unwanted) = api.output(decide).await?;

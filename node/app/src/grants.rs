@@ -4,14 +4,16 @@ use std::time::Duration;
 
 use allod_api::{
     FieldJson, GaveBackJson, GiveBack, GrantDetailJson, GrantJson, GrantedJson, Items, Lend, ListGrants, ListUses,
-    PreviewGrant, RevokeGrant, RevokedJson, ShowAccess, ShowGrant, UsedJson, convert_all, told,
+    PreviewGrant, RevokeGrant, ShowAccess, ShowGrant, UsedJson, convert_all, told,
 };
 use allod_protocol::{
+    operations::view,
     sharing::terms::choice::Loan,
-    step::command::{self, GrantState, Lending, Missing, Mode},
+    step::command::{self, GrantState, Lending, Missing, Mode, Page},
 };
 
 use crate::{
+    books,
     log::entry_json,
     server::{
         Api, Reply, Routes, bad_parameter,
@@ -21,7 +23,23 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("grants", [grant, grants, preview, grant_detail, revoke, give_back, used, access])
+    routes!(
+        "grants",
+        [
+            grant,
+            grants = |ListGrants { direction, peer, limit, after }| Ok(view::Grants {
+                direction,
+                peer,
+                page: page(limit, after)?
+            }),
+            preview,
+            grant_detail,
+            revoke = |RevokeGrant { id }| Ok(command::RevokeGrant { grant: id }),
+            give_back,
+            used,
+            access
+        ]
+    )
 }
 
 async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
@@ -48,7 +66,7 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     let (mut fields, mut stored) = (Vec::new(), all.clone());
     stored.retain(|selector| !selector.kind().is_computed());
     if !stored.is_empty() || all.is_empty() {
-        fields = api.output(command::Preview { peer: peer.clone(), selectors: stored, missing }).await?;
+        fields = api.output(view::Preview { peer: peer.clone(), selectors: stored, missing }).await?;
     }
     if let Some(preview) = api.host.hooks.preview {
         preview(&api, missing, &all, &mut fields).await?;
@@ -61,14 +79,8 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     Ok(Items::all(fields))
 }
 
-async fn grants(api: Api, request: ListGrants) -> Reply<Items<GrantJson>> {
-    let direction = request.direction.map(Into::into);
-    let page = page(request.limit, request.after)?;
-    Ok(Items::of(api.output(command::Grants { direction, peer: request.peer, page }).await?))
-}
-
 async fn grant_detail(api: Api, ShowGrant { id }: ShowGrant) -> Reply<GrantDetailJson> {
-    let (grant, entries, used) = api.output(command::GrantDetail { grant: id }).await?;
+    let (grant, entries, used) = api.output(view::GrantDetail { grant: id }).await?;
     Ok(GrantDetailJson {
         grant: grant.into(),
         entries: entries.into_iter().map(entry_json).collect(),
@@ -77,7 +89,7 @@ async fn grant_detail(api: Api, ShowGrant { id }: ShowGrant) -> Reply<GrantDetai
 }
 
 async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBackJson> {
-    let (grant, _, _) = api.output(command::GrantDetail { grant: id.clone() }).await?;
+    let (grant, _, _) = api.output(view::GrantDetail { grant: id.clone() }).await?;
     let removes = remove && grant.mode == Mode::Give;
     let mut answer = GaveBackJson { grant: grant.grant, told: Vec::new(), removed: removes.then_some(0) };
     if !removes || grant.state == GrantState::Active {
@@ -93,16 +105,11 @@ async fn give_back(api: Api, GiveBack { id, remove }: GiveBack) -> Reply<GaveBac
             break;
         }
     }
-    if answer.removed.is_some_and(|removed| removed > 0)
-        && let Some(wipe_copies) = api.host.hooks.wipe_copies
-    {
-        wipe_copies(&api).await;
+    if answer.removed.is_some_and(|removed| removed > 0) {
+        // The removed values leave memory too.
+        books::forget(&api).await;
     }
     Ok(answer)
-}
-
-async fn revoke(api: Api, RevokeGrant { id }: RevokeGrant) -> Reply<RevokedJson> {
-    Ok(api.run(command::RevokeGrant { grant: id }).await?.into())
 }
 
 async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
@@ -111,18 +118,16 @@ async fn used(api: Api, request: ListUses) -> Reply<Items<UsedJson>> {
     let mut page = page(request.limit, request.after)?;
     if let Some(since) = since.filter(|_| page.after.is_none()) {
         // The list is in order of time, and its cursor counts the lines to skip.
-        let all = command::Page { limit: usize::MAX, after: None };
-        let all = api.output(command::Used { peer: peer.clone(), page: all }).await?;
+        let all = api.output(view::Used { peer: peer.clone(), page: Page::ALL }).await?;
         page.after = Some(all.items.partition_point(|used| used.at < since).to_string());
     }
-    Ok(Items::of(api.output(command::Used { peer, page }).await?))
+    api.answer(view::Used { peer, page }).await
 }
 
 async fn access(api: Api, request: ShowAccess) -> Reply<Items<GrantJson>> {
-    let grants = match (request.path, request.peer) {
-        (Some(path), None) => api.output(command::AccessField { path: field_path(&path)? }).await?,
-        (None, Some(peer)) => api.output(command::AccessPeer { peer }).await?,
-        _ => return Err(bad_parameter("path", "or else \"peer\" is needed, and not both")),
-    };
-    Ok(Items::all(grants))
+    match (request.path, request.peer) {
+        (Some(path), None) => api.answer(view::AccessField { path: field_path(&path)? }).await,
+        (None, peer @ Some(_)) => api.answer(view::Grants { direction: None, peer, page: Page::ALL }).await,
+        _ => Err(bad_parameter("path", "or else \"peer\" is needed, and not both")),
+    }
 }

@@ -1,7 +1,7 @@
 //! The node's own records in memory, and the routes under `/v1/kinds`, which list them by kind.
 
 use allod_api::{Items, KindJson, ListKinds, ListOfKind, SortedRecordJson};
-use allod_core::{failure::Failure, index::Index};
+use allod_core::index::Index;
 
 use crate::server::{Api, Reply, Routes, internal};
 
@@ -17,10 +17,7 @@ pub(crate) fn routes() -> Routes {
 
 /// Updates the index and runs `work` on it, on a thread that may block. If the update fails, the index is rebuilt next
 /// time.
-pub async fn with_index<T: Send + 'static>(
-    api: &Api,
-    work: impl FnOnce(&mut Index) -> T + Send + 'static,
-) -> Result<T, Failure> {
+pub async fn with_index<T: Send + 'static>(api: &Api, work: impl FnOnce(&mut Index) -> T + Send + 'static) -> Reply<T> {
     // This runs in its own task, so that the index is not lost when a caller disconnects.
     let done = api.to_its_end(|api| async move {
         let (shared, host) = (api.kept::<SharedIndex>(), &api.host);

@@ -5,8 +5,11 @@
 use allod_api::{EntryJson, HeadJson, Items, LineJson, ReadLatest, ReadLog, Time, VerifiedJson, VerifyLogs};
 use allod_core::limits::{PAGE_DEFAULT, PAGE_MAX};
 use allod_messages::{Facts, Lang, Messages};
-use allod_protocol::step::command::{self, EntryView, LogQuery};
-use serde_json::Value;
+use allod_protocol::{
+    operations::view,
+    step::command::{self, EntryView},
+};
+use serde_json::{Map, Value};
 
 use crate::server::{Api, Reply, Routes, page, read_optional_time};
 
@@ -16,20 +19,17 @@ pub fn routes() -> Routes {
 
 /// Returns a message's English text, and its id and facts.
 fn line((id, facts): (&'static str, Vec<(&'static str, String)>)) -> (String, LineJson) {
-    // Counts must be numbers, because they select a plural form.
-    let number = |name: &str, text: &str| ["count", "gone"].contains(&name).then(|| text.parse::<u64>().ok()).flatten();
-    let known = facts.iter().fold(Facts::none(), |known, (name, text)| match number(name, text) {
-        Some(count) => known.with(*name, count),
-        None => known.with(*name, text),
-    });
-    let facts = facts
-        .into_iter()
-        .map(|(name, text)| {
-            let value = number(name, &text).map_or_else(|| Value::String(text), Value::from);
-            (name.to_owned(), value)
-        })
-        .collect();
-    (Messages::of(Lang::English).text(msg!(id, ..known)), LineJson { id: id.into(), facts })
+    let (mut known, mut json) = (Facts::none(), Map::new());
+    for (name, text) in facts {
+        // Counts must be numbers, because they select a plural form.
+        let count = text.parse::<u64>().ok().filter(|_| ["count", "gone"].contains(&name));
+        known = match count {
+            Some(count) => known.with(name, count),
+            None => known.with(name, &text),
+        };
+        json.insert(name.to_owned(), count.map_or(text.into(), Value::from));
+    }
+    (Messages::of(Lang::English).text(msg!(id, ..known)), LineJson { id: id.into(), facts: json })
 }
 
 pub fn entry_json(entry: EntryView) -> EntryJson {
@@ -52,21 +52,19 @@ fn entries(listing: command::Listing<EntryView>) -> Items<EntryJson> {
     Items { items: listing.items.into_iter().map(entry_json).collect(), next: listing.next }
 }
 
-async fn log(api: Api, request: ReadLog) -> Reply<Items<EntryJson>> {
-    let peer = request.peer;
-    let since = read_optional_time(&request.since)?;
-    let page = page(request.limit, request.after)?;
-    Ok(entries(api.output(command::Log { query: LogQuery { peer, since, page } }).await?))
+async fn log(api: Api, ReadLog { peer, since, limit, after }: ReadLog) -> Reply<Items<EntryJson>> {
+    let (since, page) = (read_optional_time(&since)?, page(limit, after)?);
+    Ok(entries(api.output(view::Log { peer, since, page }).await?))
 }
 
 async fn latest(api: Api, request: ReadLatest) -> Reply<Items<EntryJson>> {
     let (peer, skip) = (request.peer, request.skip.unwrap_or(0));
     let limit = request.limit.unwrap_or(PAGE_DEFAULT).min(PAGE_MAX);
-    Ok(entries(api.output(command::Latest { peer, skip, limit }).await?))
+    Ok(entries(api.output(view::Latest { peer, skip, limit }).await?))
 }
 
 async fn verify(api: Api, VerifyLogs { peer }: VerifyLogs) -> Reply<VerifiedJson> {
-    let verified = api.output(command::Verify { peer }).await?;
+    let verified = api.output(view::Verify { peer }).await?;
     let (gaps, gaps_of) = verified.gaps.into_iter().map(line).unzip();
     let heads = verified.heads.into_iter().map(|(log, seq, hash)| (log, HeadJson { seq, hash })).collect();
     Ok(VerifiedJson { ok: verified.ok, entries: verified.entries, gaps, gaps_of, heads })

@@ -1,15 +1,15 @@
 //! Routes that list, rename and sync paired peers: `/v1/peers` and `/v1/sync`.
 
 use allod_api::{
-    ChangesJson, DomainJson, DomainState, DoneJson, Items, ListChanges, ListPeers, ListUntold, PeerJson, ProblemJson,
-    RenamePeer, SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time, UntoldPeerJson,
+    ChangesJson, DomainJson, Items, ListChanges, ListPeers, ListUntold, PeerJson, ProblemJson, RenamePeer,
+    SetPeerAccount, SetPeerCustomer, ShowPeer, SyncPeers, Time, UntoldPeerJson, to_texts,
 };
-use allod_core::{domain_file::key_text, failure::Failure};
+use allod_core::domain_file::key_text;
 use allod_protocol::{
     model::{address::any_is_open_to_all, time::Timestamp},
-    operations::view::AllUntold,
+    operations::view::{self, AllUntold},
     peer::{
-        domain::{self, Standing},
+        domain::Standing,
         naming::{SetAccount, SetCustomer},
     },
     step::command::{self, Direction, GrantView, PeerState, PeerView},
@@ -18,7 +18,19 @@ use allod_protocol::{
 use crate::server::{Api, Reply, Routes};
 
 pub fn routes() -> Routes {
-    routes!("peers", [peers, untold, changes, peer, rename, peer_account, peer_customer, sync])
+    routes!(
+        "peers",
+        [
+            peers,
+            untold,
+            changes,
+            peer,
+            rename = |RenamePeer { name, to }| Ok(command::Rename { old: name, new: to }),
+            peer_account,
+            peer_customer,
+            sync
+        ]
+    )
 }
 
 pub fn problem_json(id: &str, at: Timestamp) -> ProblemJson {
@@ -36,17 +48,8 @@ pub fn needs_market(peer: &PeerView, is_here: bool) -> bool {
     is_missed && is_elsewhere && !any_is_open_to_all(&peer.addresses)
 }
 
-pub fn domain_json(standing: Standing) -> DomainJson {
-    let state = match standing.state {
-        domain::State::Checking => DomainState::Checking,
-        domain::State::Unchecked => DomainState::Unchecked,
-        domain::State::NotNamed => DomainState::Denied,
-        domain::State::Proven => DomainState::Proven,
-        domain::State::Stale => DomainState::Stale,
-        domain::State::Gone => DomainState::Gone,
-    };
-    let (key, checked) = (key_text(&standing.key), standing.checked.map(Time));
-    DomainJson { name: standing.domain, key, state: state.into(), checked }
+pub fn domain_json(Standing { domain, key, state, checked, .. }: Standing) -> DomainJson {
+    DomainJson { name: domain, key: key_text(&key), state: state.into(), checked: checked.map(Time) }
 }
 
 /// A peer, with the three fields that `From` leaves empty.
@@ -83,29 +86,20 @@ async fn untold(api: Api, _: ListUntold) -> Reply<Items<UntoldPeerJson>> {
 
 async fn changes(api: Api, request: ListChanges) -> Reply<ChangesJson> {
     let (revision, changed) = api.event_buffer().changes.after(request.after);
-    Ok(ChangesJson {
-        revision,
-        asks: api.event_buffer().changes.asks(),
-        peers: changed.map(|ids| ids.iter().map(|id| id.long()).collect()),
-    })
+    Ok(ChangesJson { revision, asks: api.event_buffer().changes.asks(), peers: changed.map(to_texts) })
 }
 
 pub(crate) async fn peer(api: Api, ShowPeer { name }: ShowPeer) -> Reply<PeerJson> {
     Ok(peer_json(&api, api.output(command::Peer { name }).await?))
 }
 
-async fn rename(api: Api, request: RenamePeer) -> Reply<DoneJson> {
-    api.run(command::Rename { old: request.name, new: request.to }).await?;
-    Ok(DoneJson::done())
-}
-
-async fn peer_account(api: Api, request: SetPeerAccount) -> Reply<PeerJson> {
-    let id = api.output(SetAccount { peer: request.name, account: request.account }).await?;
+async fn peer_account(api: Api, SetPeerAccount { name, account }: SetPeerAccount) -> Reply<PeerJson> {
+    let id = api.output(SetAccount { peer: name, account }).await?;
     peer(api, ShowPeer::new(id.long())).await
 }
 
-async fn peer_customer(api: Api, request: SetPeerCustomer) -> Reply<PeerJson> {
-    let id = api.output(SetCustomer { peer: request.name, customer: request.customer }).await?;
+async fn peer_customer(api: Api, SetPeerCustomer { name, customer }: SetPeerCustomer) -> Reply<PeerJson> {
+    let id = api.output(SetCustomer { peer: name, customer }).await?;
     peer(api, ShowPeer::new(id.long())).await
 }
 
@@ -114,12 +108,12 @@ async fn sync(api: Api, request: SyncPeers) -> Reply<Items<PeerJson>> {
 }
 
 /// Everything that the person lends or has lent, to one peer or to all.
-pub async fn loans(api: &Api, peer: Option<String>) -> Result<Vec<GrantView>, Failure> {
-    api.list_all(|page| command::Grants { direction: Some(Direction::Given), peer: peer.clone(), page }).await
+pub async fn loans(api: &Api, peer: Option<String>) -> Reply<Vec<GrantView>> {
+    api.list_all(|page| view::Grants { direction: Some(Direction::Given), peer: peer.clone(), page }).await
 }
 
 /// The name by which the engine knows the peer that the user named.
-pub(crate) async fn petname(api: &Api, name: String) -> Result<String, Failure> {
+pub(crate) async fn petname(api: &Api, name: String) -> Reply<String> {
     match api.host.hooks.petname {
         Some(hook) => hook(api, &name).await,
         None => Ok(name),

@@ -44,7 +44,7 @@ pub use self::{
     errors::{ApiError, internal, read_optional_time, read_time},
     hooks::Hooks,
     input::{Parameters, bad_parameter, page},
-    routes::{Answers, Reply, Routes},
+    routes::{Answers, Reply, Routes, forward},
 };
 
 /// Marks a request from another node of the company. It is answered for this shard alone, and never passed on.
@@ -94,6 +94,11 @@ impl Api {
     /// Runs a command, and returns only its output.
     pub async fn output<C: Command>(&self, command: C) -> Reply<C::Output> {
         Ok(self.run(command).await?.0)
+    }
+
+    /// Runs a command, and converts its answer into that of an operation.
+    pub async fn answer<C: Command, A: From<Answer<C::Output>>>(&self, command: C) -> Reply<A> {
+        Ok(self.run(command).await?.into())
     }
 
     /// Like [`Self::output`], but returns `None` if what the command names is not found.

@@ -4,7 +4,6 @@ mod receipt;
 pub mod routes;
 
 use allod_api::TermsChoiceJson;
-use allod_core::failure::Failure;
 use allod_protocol::{
     model::path::Selector,
     sharing::terms::choice::{Choose, Loan},
@@ -12,7 +11,7 @@ use allod_protocol::{
 };
 use futures::FutureExt;
 
-use crate::server::Api;
+use crate::server::{Api, Reply};
 
 /// Runs a command that lends. If its terms were never proposed, this proposes them and tries again: a company that
 /// accepts them in advance has signed by the time it acknowledges them.
@@ -22,7 +21,7 @@ pub async fn lend<C: Command>(
     named: Option<String>,
     selectors: &[Selector],
     command: impl Fn() -> C,
-) -> Result<Answer<C::Output>, Failure> {
+) -> Reply<Answer<C::Output>> {
     let unstored = match api.host.hooks.before_lending {
         Some(supply) => Some(supply(api, selectors).await?),
         None => None,

@@ -15,6 +15,7 @@ use allod_protocol::{
         market::MarketUrl,
         refusal::{Code, Fact},
     },
+    operations::view,
     step::{
         command::{self, Concern, PeerState, PeerView},
         store::StoreFault,
@@ -138,7 +139,7 @@ async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     const NAME: &str = "logs";
     let (mut entries, mut gaps) = (0, 0);
     for peer in sample.map_or(vec![None], |sample| sample.iter().map(|peer| Some(peer.id.long())).collect()) {
-        match node.engine.run(command::Verify { peer }).await {
+        match node.engine.run(view::Verify { peer }).await {
             Ok((verified, _)) => (entries, gaps) = (entries + verified.entries, gaps + verified.gaps.len() as u64),
             Err(failure) if failure.code == Code::Locked => return Check::bad(NAME, "doctor-logs-locked"),
             Err(failure) => return Check::bad(NAME, "doctor-logs-failed").text("detail", failure.id),

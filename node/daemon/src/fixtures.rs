@@ -20,10 +20,11 @@ use allod_protocol::{
         refusal::Refusal,
         time::{Now, Timestamp},
     },
+    operations::view,
     step::{
         command::{
             self, AnyCommand, Command, ImportCounts, ImportedView, Listing, NodeKind, PeerState, PeerView, StatusView,
-            Ticket, VerifiedView, WatchEvent, WrittenView,
+            Ticket, VerifiedView, WatchEvent, Written,
         },
         effect::{Effect, Message},
         event::Event,
@@ -96,7 +97,12 @@ impl Puppet {
                         path: Some(item.path.to_string()),
                     }));
                     step.changed.push(RecordChange::Record(item.path.record.clone()));
-                    written.push(WrittenView { path: item.path, version: self.writes });
+                    written.push(Written {
+                        path: item.path,
+                        version: self.writes,
+                        unchanged: false,
+                        made_record: false,
+                    });
                 }
                 Ok(command::Set::output(written))
             }
@@ -118,9 +124,9 @@ impl Puppet {
                 let counts = ImportCounts { records, new: records, ..ImportCounts::default() };
                 Ok(command::Import::output(ImportedView { counts, ..ImportedView::default() }))
             }
-            AnyCommand::Verify { .. } => {
+            AnyCommand::Task { 0: task, .. } if (&*task as &dyn std::any::Any).is::<view::Verify>() => {
                 let gaps: Vec<_> = self.script.gap.lock().unwrap().iter().map(|gap| (*gap, Vec::new())).collect();
-                Ok(command::Verify::output(VerifiedView { ok: gaps.is_empty(), entries: 0, gaps, heads: Vec::new() }))
+                Ok(view::Verify::output(VerifiedView { ok: gaps.is_empty(), entries: 0, gaps, heads: Vec::new() }))
             }
             AnyCommand::Get { .. } => Ok(command::Get::output(Vec::new())),
             AnyCommand::Peers { .. } => Ok(command::Peers::output(self.script.peers.lock().unwrap().clone())),

@@ -1,6 +1,6 @@
 //! What the features of computers add to the routes that a phone also has.
 
-use allod_app::{books, computed, files, server::Hooks};
+use allod_app::{computed, files, server::Hooks};
 
 use crate::{HasNode, assistants, daily_backups};
 
@@ -13,7 +13,6 @@ pub const HOOKS: Hooks = Hooks {
     describe_ask: Some(|api, ask, detail| Box::pin(assistants::routes::describe_ask(api, ask, detail))),
     before_unproved_answer: Some(|api, ask| Box::pin(assistants::routes::check_unproved_answer(api, ask))),
     after_removal: Some(|api, kind| Box::pin(files::after_removal(api, kind))),
-    wipe_copies: Some(|api| Box::pin(books::forget(api))),
     backup_until: Some(|api| Box::pin(daily_backups::schedule::holds_until(api))),
     before_dialling: Some(|api, addresses| Box::pin(api.node().expect(addresses))),
     only_here: Some(allod_network::only_here),

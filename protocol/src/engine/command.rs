@@ -10,7 +10,7 @@ mod revoking;
 
 use super::{Live, waits::Telling};
 use crate::{
-    exchanges::{rekey, wishes},
+    exchanges::rekey,
     model::{
         id::RelationshipId,
         path::{Path, Selector},
@@ -18,10 +18,7 @@ use crate::{
         refusal::Refusal,
         time::Timestamp,
     },
-    operations::{
-        import, restore,
-        view::{self, check},
-    },
+    operations::{restore, view},
     peer::{
         case::Case,
         incarnation, log, naming,
@@ -29,19 +26,20 @@ use crate::{
     },
     record,
     sharing::{
+        agent,
+        agreement::built_in,
         ask::{self, Ask},
         delivery, gift, give_back,
-        grant::{self, Grant, Terms},
+        grant::{Grant, Terms},
         grant_history,
         lending::{give, split},
         reading, suspended,
         terms::{AgreementId, choice::agreement_for},
-        usage,
     },
     step::{
         command::{
-            self, AnyCommand, AskDirection, AskState, Command, EntryView, FieldView, GrantView, GrantedView, Hindrance,
-            ImportPage, Lending, Listing, Missing, Mode, Page, PeerState, PeerView, Ticket, UsedView,
+            self, AnyCommand, Command, FieldView, GrantView, GrantedView, Hindrance, ImportPage, Lending, Listing,
+            Mode, PeerState, PeerView, Ticket,
         },
         store::StoreResult,
         task::AnyTask,
@@ -58,7 +56,6 @@ fn needs_room(command: &AnyCommand) -> bool {
             | AnyCommand::Import { page: ImportPage { dry_run: false, .. } }
             | AnyCommand::UndoImport { .. }
             | AnyCommand::Invite { .. }
-            | AnyCommand::InviteCustomer { .. }
             | AnyCommand::AddCode { .. }
             | AnyCommand::Accept { .. }
             | AnyCommand::Ask { .. }
@@ -95,7 +92,6 @@ impl Live {
             AnyCommand::Status {} => return Ok(self.status(tx, ticket)?),
             AnyCommand::Set { items, about } => return self.set(tx, ticket, &items, about),
             AnyCommand::Import { page } => command::Import::output(self.import(tx, page)?),
-            AnyCommand::Imports { page } => command::Imports::output(import::list(tx, &page)?),
             AnyCommand::UndoImport { import, consent, after } => {
                 command::UndoImport::output(self.undo_import(tx, &import, consent, after)?)
             }
@@ -114,19 +110,9 @@ impl Live {
                 }
                 (None, None) => command::List::output(record::list(tx, kind.as_ref(), &page)?),
             },
-            AnyCommand::History { path, page } => command::History::output(record::history(tx, &path, &page)?),
             AnyCommand::Remove { path } => return self.remove(tx, ticket, &path),
-            AnyCommand::Export { kind, page } => {
-                let mut listing = record::export(tx, kind.as_ref(), &page)?;
-                listing.items.iter_mut().try_for_each(|exported| gift::acceptance::mark(tx, exported))?;
-                wishes::add_to_export(tx, kind.as_ref(), &mut listing)?;
-                command::Export::output(listing)
-            }
-            AnyCommand::Invite { lifetime, account } => {
-                self.invite(tx, command::InviteCustomer { lifetime, account, customer: None, ask: None })?
-            }
-            AnyCommand::InviteCustomer { lifetime, account, customer, ask } => {
-                self.invite(tx, command::InviteCustomer { lifetime, account, customer, ask })?
+            AnyCommand::Invite { lifetime, account, customer, ask } => {
+                self.invite(tx, command::Invite { lifetime, account, customer, ask })?
             }
             AnyCommand::AddCode { ask, at } => command::AddCode::output(self.add_code(tx, ask, at)?),
             AnyCommand::Codes {} => command::Codes::output(self.codes(tx)?),
@@ -182,20 +168,6 @@ impl Live {
                 let mut ask = ask::open_of_ours(tx, &ask)?;
                 return self.end_ask(tx, ticket, &mut ask, AskEnd::Withdrawn, None);
             }
-            AnyCommand::Asks { direction, page } => command::Asks::output(view::asks(tx, direction, &page)?),
-            AnyCommand::AskDetail { ask } => {
-                let ask = Ask::named(tx, &ask)?;
-                let relationship = Relationship::load(tx, ask.relationship)?;
-                let ask = ask.shown_in(relationship.state);
-                let selectors: Vec<Selector> = ask.selectors().cloned().collect();
-                let ours_to_lend = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
-                let values = if ours_to_lend {
-                    view::preview(tx, Some(relationship.id), &selectors, Missing::Skipped)?
-                } else {
-                    Vec::new()
-                };
-                command::AskDetail::output((ask.view(&relationship.petname), values))
-            }
             AnyCommand::AnswerAsk { ask, only, until, mode, terms } => {
                 let ask = ask::open_to_us(tx, &ask)?;
                 let relationship = Relationship::load(tx, ask.relationship)?;
@@ -210,7 +182,7 @@ impl Live {
                     selectors,
                     purpose: ask.purpose.clone(),
                     mode: mode.unwrap_or(ask.mode),
-                    until: until.or(crate::sharing::agent::default_end(tx, &relationship, &ask)?),
+                    until: until.or(agent::default_end(tx, &relationship, &ask)?),
                     lease: None,
                     ask: Some(ask.id),
                     agreement: Some(agreement_for(tx, &relationship, &ask.purpose, Some(ask.id), terms.as_deref())?),
@@ -233,18 +205,6 @@ impl Live {
                 self.waits.tell(tx, ticket, command::Give::output(()), telling);
                 return Ok(());
             }
-            AnyCommand::Preview { peer, selectors, missing } => {
-                grant::check_terms(&selectors, None, None, tx.wall())?;
-                let peer = peer.map(|peer| Relationship::named(tx, &peer)).transpose()?;
-                command::Preview::output(view::preview(tx, peer.map(|peer| peer.id), &selectors, missing)?)
-            }
-            AnyCommand::Grants { direction, peer, page } => {
-                let relationship = peer.map(|peer| Relationship::named(tx, &peer)).transpose()?.map(|peer| peer.id);
-                let wanted = |grant: &Grant| direction.is_none_or(|wanted| wanted == grant.direction);
-                command::Grants::output(view::grants(tx, relationship, wanted, &page)?)
-            }
-            AnyCommand::GrantDetail { grant } => command::GrantDetail::output(grant_detail(tx, &grant)?),
-            AnyCommand::Used { peer, page } => command::Used::output(used(tx, peer.as_deref(), &page)?),
             AnyCommand::RevokeGrant { grant } => {
                 let grant = Grant::named_among(tx, &grant, Grant::is_ours)?;
                 return self.revoke_grant(tx, ticket, grant);
@@ -269,16 +229,6 @@ impl Live {
                 return self.choose(tx, ticket, command::ChooseOffer { wish, offer, only, terms, shunned });
             }
             AnyCommand::TakeChoice { post } => command::TakeChoice::output(self.take_choice(tx, &post)?),
-            AnyCommand::AccessField { path } => command::AccessField::output(view::access(tx, &path)?),
-            AnyCommand::AccessPeer { peer } => {
-                let relationship = Relationship::named(tx, &peer)?;
-                command::AccessPeer::output(view::grants(tx, Some(relationship.id), |_| true, &Page::ALL)?.items)
-            }
-            AnyCommand::Latest { peer, skip, limit } => {
-                command::Latest::output(Listing { items: view::latest(tx, peer.as_deref(), skip, limit)?, next: None })
-            }
-            AnyCommand::Log { query } => command::Log::output(view::entries(tx, &query)?),
-            AnyCommand::Verify { peer } => command::Verify::output(check::verify(tx, peer.as_deref())?),
         };
         tx.reply(ticket, Ok(output));
         Ok(())
@@ -399,11 +349,9 @@ impl Live {
     fn grant(&mut self, tx: &mut Tx<'_>, ticket: Ticket, relationship: &Relationship, terms: Terms) -> StepResult<()> {
         let selectors = terms.selectors.clone();
         let (row, answers) = self.lend(tx, relationship, terms)?;
-        let sequence = log::own(tx, relationship)?.next - 1;
         let lease_until = row.lease_until(Some((tx.wall(), Timestamp::NEVER)));
         let view = GrantedView {
-            signed: (row.agreement != crate::sharing::agreement::built_in())
-                .then(|| AgreementId::of(&row.agreement).long()),
+            signed: (row.agreement != built_in()).then(|| AgreementId::of(&row.agreement).long()),
             mode: row.mode,
             grant: row.id.to_string(),
             peer: relationship.petname.clone(),
@@ -412,7 +360,7 @@ impl Live {
             until: row.not_after,
             lease_until,
         };
-        let telling = vec![self.telling(relationship, sequence)];
+        let telling = vec![self.telling_newest(tx, relationship)?];
         self.waits.tell(tx, ticket, command::Grant::output(view), telling);
         Ok(())
     }
@@ -474,28 +422,4 @@ fn chosen(ask: &Ask, only: Vec<Selector>) -> Result<Vec<Selector>, Refusal> {
         Some(stranger) => Err(Refusal::NotAsked { selector: stranger.to_string() }),
         None => Ok(only),
     }
-}
-
-fn grant_detail(tx: &Tx<'_>, id: &str) -> StepResult<(GrantView, Vec<EntryView>, Vec<UsedView>)> {
-    let grant = Grant::named(tx, id)?;
-    let relationship = Relationship::load(tx, grant.relationship)?;
-    let shown = view::grant(tx, &grant)?.ok_or_else(|| Refusal::NoSuchGrant { id: id.to_owned() })?;
-    let entries = view::entries_of(tx, &relationship, &grant)?;
-    let used = usage::list(tx, &relationship, Some(grant.id))?;
-    Ok((shown, entries, used))
-}
-
-fn used(tx: &Tx<'_>, peer: Option<&str>, page: &Page) -> StepResult<Listing<UsedView>> {
-    let relationships = Relationship::named_or_all(tx, peer)?;
-    let mut items = Vec::new();
-    for relationship in &relationships {
-        items.extend(usage::list(tx, relationship, None)?);
-    }
-    items.sort_by_key(|used| used.at);
-    let start: usize = page.after.as_ref().and_then(|after| after.parse().ok()).unwrap_or(0);
-    let total = items.len();
-    let items: Vec<_> = items.into_iter().skip(start).take(page.limit).collect();
-    let reached = start + items.len();
-    let next = (reached < total).then(|| reached.to_string());
-    Ok(Listing { items, next })
 }

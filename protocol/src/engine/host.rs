@@ -207,7 +207,7 @@ impl<'a> HostStep<'a> {
     fn pair(&mut self, id: AgentId, name: &str) -> StepResult<RelationshipId> {
         let (agent, failed) = (Side::Agent(id), || StepError::from(Refusal::PairingFailed {}));
         let confirm = |id| command::Confirm { id, words: WordsAre::TheSame };
-        let invite = command::Invite { lifetime: INVITATION_LIFETIME, account: None };
+        let invite = command::Invite::new(INVITATION_LIFETIME);
         let (invitation, text, _) = self.ask(agent, invite)?;
         let ours = self.ask(Side::Person, command::Accept { text, petname: None })?;
         let theirs = self.ask(agent, confirm(invitation))?;

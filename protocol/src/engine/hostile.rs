@@ -36,7 +36,7 @@ use crate::{
         grant::Grant,
     },
     step::{
-        command::{self, ImportItem, Input, Lending, LogQuery, Mode, Page, PeerState, SetItem},
+        command::{self, ImportItem, Input, Lending, Mode, Page, PeerState, SetItem},
         event::Event,
         secret::StoredKey,
         table::{Key, Table},
@@ -279,9 +279,7 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
     ours.wrote(&peer, &asked(AskId::from_bytes([9; 16]), &"x".repeat(TEXT_MAX_BYTES + 1)));
     peer.claims(&mut ours, &Body::Unknown { kind: 4_242, bytes: vec![1] }, None).unwrap();
     let page = Page { limit: 100, after: None };
-    let Ok(Some(entries)) = ours.does(command::Log { query: LogQuery { peer: None, since: None, page } }) else {
-        panic!("a log")
-    };
+    let Ok(Some(entries)) = ours.does(view::Log { peer: None, since: None, page }) else { panic!("a log") };
     let kinds: Vec<&str> = entries.items.iter().map(|entry| entry.kind.as_str()).collect();
     for kind in ["unreadable kind 5", "unknown kind 4242"] {
         assert!(kinds.contains(&kind), "{kinds:?}");
@@ -290,8 +288,8 @@ fn an_entry_that_cannot_be_read_is_shown_as_that_and_stops_nothing() {
         let line = entry.summary.0;
         assert!(view::lines().any(|(known, _)| *known == line), "{line} may be missing in a catalogue");
     }
-    assert!(matches!(ours.does(command::GrantDetail { grant: id().long() }), Ok(Some((_, _, _)))));
-    let Ok(Some(verified)) = ours.does(command::Verify { peer: None }) else { panic!("it is verified") };
+    assert!(matches!(ours.does(view::GrantDetail { grant: id().long() }), Ok(Some((_, _, _)))));
+    let Ok(Some(verified)) = ours.does(view::Verify { peer: None }) else { panic!("it is verified") };
     assert!(verified.ok, "{:?}", verified.gaps);
 }
 
@@ -353,7 +351,7 @@ fn a_change_of_keys_that_comes_too_early_waits_for_its_time_and_keeps_nothing_up
     assert_eq!(change(&mut ours, peer.ours), (written, most, true), "it is noted, and no word is said");
     peer.claims(&mut ours, &asked(AskId::from_bytes([9; 16]), "to deliver"), None).unwrap();
     let page = Page { limit: 100, after: None };
-    let Ok(Some(asks)) = ours.does(command::Asks { direction: None, page }) else { panic!("asks") };
+    let Ok(Some(asks)) = ours.does(view::Asks { direction: None, only_open: false, page }) else { panic!("asks") };
     assert_eq!(asks.items.len(), 1, "what follows is heard");
 
     ours.late = REKEY_EVERY - Duration::from_secs(7_200);
@@ -451,7 +449,7 @@ fn asks_that_were_withdrawn_are_not_counted_through() {
     let counted = ours.sees(|tx| tx.scan_raw(&Key::asks_of(id), None, usize::MAX).unwrap().len());
     assert_eq!(counted, 1);
     let page = Page { limit: 100, after: None };
-    let Ok(Some(asks)) = ours.does(command::Asks { direction: None, page }) else { panic!("asks") };
+    let Ok(Some(asks)) = ours.does(view::Asks { direction: None, only_open: false, page }) else { panic!("asks") };
     assert_eq!(asks.items.len(), 41, "they are shown");
     let ask = AskId::from_bytes([39; 16]).long();
     let over =
@@ -548,7 +546,7 @@ fn a_record_reads_back_however_long_the_name_of_its_file_is() {
     let source = format!("import:{}", "é".repeat(10_000));
     ours.does(command::Import::new(vec![ImportItem::new(record, fields)], &source)).unwrap();
     let page = Page { limit: 10, after: None };
-    let Ok(Some(exported)) = ours.does(command::Export { kind: None, page }) else { panic!("an export") };
+    let Ok(Some(exported)) = ours.does(view::Export { kind: None, page }) else { panic!("an export") };
     assert_eq!(exported.items[0].fields.len(), FIELDS_PER_RECORD_MAX);
 }
 
@@ -575,7 +573,7 @@ fn an_ask_for_many_columns_costs_one_look_through_the_records() {
     let required = (0..100).map(|number| format!("contact/*/f{number}").parse().unwrap()).collect();
     peer.claims(&mut ours, &Body::Asked(Asked { required, ..wanted }), None).unwrap();
     let before = ours.memory.1.get();
-    assert!(matches!(ours.does(command::AskDetail { ask: id.long() }), Ok(Some((_, _)))));
+    assert!(matches!(ours.does(view::AskDetail { ask: id.long() }), Ok(Some((_, _)))));
     let read = ours.memory.1.get() - before;
     assert!(read < 500, "{read} rows");
 }

@@ -102,7 +102,7 @@ fn nobody() -> Ours {
 
 fn invites(ours: &mut Ours) -> (InvitationId, Invitation) {
     ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-    match ours.does(command::Invite { lifetime: Duration::from_secs(120), account: None }) {
+    match ours.does(command::Invite::new(Duration::from_secs(120))) {
         Ok(Some((id, text, _))) => (id, Invitation::parse(&text).unwrap()),
         other => panic!("an invitation: {other:?}"),
     }

@@ -15,6 +15,7 @@ use crate::{
         path::Path,
         refusal::Code,
     },
+    operations::view,
     peer::{
         case::Case,
         log,
@@ -59,8 +60,7 @@ fn a_node_that_listens_everywhere_names_addresses_that_others_can_dial() {
     let mut named = |listening: &[&str]| -> Vec<String> {
         let addresses = listening.iter().map(|&address| address.to_owned()).collect();
         ours.takes(Event::Listening { addresses });
-        let Ok(Some((_, text, _))) = ours.does(command::Invite { lifetime: Duration::from_secs(60), account: None })
-        else {
+        let Ok(Some((_, text, _))) = ours.does(command::Invite::new(Duration::from_secs(60))) else {
             panic!("an invitation");
         };
         Invitation::parse(&text).unwrap().addresses().iter().map(multiaddr).collect()
@@ -307,7 +307,7 @@ fn a_peer_was_last_seen_when_it_left_and_its_lease_counts_from_then() {
     assert_eq!(view(&mut ours).last_seen, Some(met.after(21 * DAY)));
     ours.does(command::RevokePeer { peer: "one".to_owned(), selectors: Vec::new() }).unwrap();
     let page = Page { limit: 9, after: None };
-    let Ok(Some(grants)) = ours.does(command::Grants { direction: None, peer: None, page }) else {
+    let Ok(Some(grants)) = ours.does(view::Grants { direction: None, peer: None, page }) else {
         panic!("grants");
     };
     assert_eq!(grants.items[0].lease_until, Some(met.after(28 * DAY)));

@@ -23,7 +23,7 @@ use matching::{Circumstances, Who};
 use places::{ExistingRecord, Place, Slot};
 pub use plan::{Plan, Tagging};
 use undo::{FieldChange, ImportRow, Wrote};
-pub use undo::{Undone, list, undo};
+pub use undo::{Imports, Undone, undo};
 
 use crate::{
     model::{

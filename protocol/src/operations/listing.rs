@@ -79,7 +79,7 @@ pub(crate) fn follow(tx: &mut Tx<'_>) -> StoreResult<()> {
             }
             Some(Table::Asks) if tx.is_changed(&key)? => {
                 let ask = tx.get::<Ask>(&key)?.or(tx.before(&key)?);
-                changed.extend(ask.filter(|ask| ask.direction == AskDirection::Incoming).map(|_| person));
+                changed.extend(ask.filter(|ask| ask.direction == AskDirection::In).map(|_| person));
             }
             Some(Table::TheirLogs | Table::Listed) if tx.is_changed(&key)? => drop(heard.insert(person)),
             _ => {}

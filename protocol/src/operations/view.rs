@@ -1,16 +1,17 @@
 //! Builds the listings and views that users see from stored rows.
 //!
-//! Nothing here writes to the store. [`check`] verifies whole logs.
+//! Nothing here writes to the store. [`Verify`] checks whole logs.
 
-pub mod check;
+mod check;
 mod latest;
+mod tasks;
 
-use std::collections::BTreeMap;
+use std::{cmp::Reverse, collections::BTreeMap, mem, time::Duration};
 
-pub use self::latest::latest;
+pub use self::{check::Verify, latest::Latest, tasks::*};
 use crate::{
     dispatch::kinds::{self, Body},
-    exchanges::rules::Ruled,
+    exchanges::{rights::needs_letters, rules::Ruled},
     link::{dialler::Dialler, session::Sessions},
     model::{
         id::{LogId, RelationshipId},
@@ -20,7 +21,10 @@ use crate::{
     },
     peer::{
         about::{self, rule},
+        arrival::Arrival,
         case::Case,
+        chosen::Chosen,
+        concern, domain,
         entry_handler::{Lines, LogLine, Names},
         incarnation, log,
         relationship::{Freeze, Relationship},
@@ -34,8 +38,8 @@ use crate::{
     },
     step::{
         command::{
-            AskDirection, AskView, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView, Listing,
-            LogQuery, Missing, Page, PeerState, PeerView, Purge, Unconfirmed, Untold, Via, Whose,
+            AskDirection, AskView, Direction, DoubtView, EntryView, FieldView, GrantState, GrantView, Listing, Missing,
+            Page, PeerState, PeerView, Purge, Unconfirmed, Untold, Via, Whose,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -102,14 +106,14 @@ pub(crate) fn page_of_peers(
 pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, dialler: &Dialler) -> StoreResult<PeerView> {
     let own = log::own(tx, relationship)?;
     let their = log::theirs(tx, relationship)?;
-    let grants = Grant::open_with(tx, relationship.id)?;
+    let (given, held): (Vec<_>, Vec<_>) =
+        Grant::open_with(tx, relationship.id)?.into_iter().partition(|grant| grant.direction == Direction::Given);
     let heard = their.head.map(|head| (head.at, head.until));
-    let held = grants.iter().filter(|grant| grant.direction == Direction::Held && grant.is_active(tx.wall()));
+    let held = held.iter().filter(|grant| grant.is_active(tx.wall()));
     let lease_until = held.filter_map(|grant| grant.lease_until(heard)).min();
-    let given: Vec<Grant> = grants.iter().filter(|grant| grant.direction == Direction::Given).cloned().collect();
     let confirmed = relationship.state != PeerState::Pending;
-    let chosen = crate::peer::chosen::Chosen::of(tx, relationship.id)?;
-    let arrival = crate::peer::arrival::Arrival::of(tx, relationship.id)?;
+    let chosen = Chosen::of(tx, relationship.id)?;
+    let arrival = Arrival::of(tx, relationship.id)?;
     let uncompared = arrival.by_code.map(|by_code| by_code.words).or(arrival.by_offer);
     Ok(PeerView {
         by_code: uncompared.is_some(),
@@ -121,7 +125,7 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         peer: relationship.petname.clone(),
         kind: confirmed.then_some(relationship.their_profile.kind),
         calls_itself: relationship.their_profile.name.clone(),
-        domain: crate::peer::domain::standing(tx, relationship)?,
+        domain: domain::standing(tx, relationship)?,
         since: relationship.since,
         online: sessions.is_live(relationship.id),
         via: sessions.of(relationship.id).map(|id| if id.link.is_through_market() { Via::Market } else { Via::Direct }),
@@ -137,11 +141,11 @@ pub fn peer(tx: &Tx<'_>, relationship: &Relationship, sessions: &Sessions, diall
         state: relationship.state,
         suspended: relationship.state == PeerState::Restored || suspended::any(tx, relationship.id)?,
         knows_newer: relationship.frozen == Some(Freeze::WeAreOlder),
-        needs_letters: confirmed && crate::exchanges::rights::needs_letters(tx, relationship)?,
+        needs_letters: confirmed && needs_letters(tx, relationship)?,
         doubts: doubts(relationship, tx.wall()),
         addresses: relationship.addresses(),
         told_addresses: relationship.told_profile.as_ref().map(|told| told.addresses.clone()).unwrap_or_default(),
-        concerns: crate::peer::concern::about(tx, relationship)?,
+        concerns: concern::about(tx, relationship)?,
         last_problem: dialler.problem(relationship.id),
         untold: untold(tx, relationship)?,
     })
@@ -228,7 +232,9 @@ struct PeerFacts {
     state: PeerState,
     /// Whether our grants to it are suspended.
     suspended: bool,
+    /// The time of its newest head, and until when that holds.
     their_heard: Option<(Timestamp, Timestamp)>,
+    last_contact: Option<Timestamp>,
 }
 
 impl<'a, 'tx> Peers<'a, 'tx> {
@@ -243,11 +249,17 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         let facts = match Relationship::find(self.tx, id)? {
             Some(relationship) => {
                 let their = log::theirs(self.tx, &relationship)?;
-                let their_heard = their.head.map(|head| (head.at, head.until));
+                let (their_heard, last_contact) = (their.head.map(|head| (head.at, head.until)), their.last_contact());
                 let suspended = relationship.state == PeerState::Restored
                     || relationship.doubts.paused_until.is_some()
                     || relationship.is_contested_there();
-                Some(PeerFacts { petname: relationship.petname, state: relationship.state, suspended, their_heard })
+                Some(PeerFacts {
+                    petname: relationship.petname,
+                    state: relationship.state,
+                    suspended,
+                    their_heard,
+                    last_contact,
+                })
             }
             None => None,
         };
@@ -260,7 +272,7 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         // The lease of our own grant runs from the last head that the peer got, which dates from the last contact.
         let heard = match grant.direction {
             Direction::Held => facts.their_heard,
-            Direction::Given => self.given_heard(grant)?,
+            Direction::Given => Some((facts.last_contact.unwrap_or(grant.not_before), Timestamp::NEVER)),
         };
         let mut view = grant.view(&facts.petname, self.tx.wall(), heard);
         if view.purge == Purge::Awaited
@@ -281,36 +293,34 @@ impl<'a, 'tx> Peers<'a, 'tx> {
         }
         Ok(Some(view))
     }
-
-    /// The latest time at which the peer can have received a head of ours, which is when we last heard from it.
-    fn given_heard(&self, grant: &Grant) -> StoreResult<Option<(Timestamp, Timestamp)>> {
-        let their: Option<log::TheirLog> = self.tx.get(&Key::their_log(grant.relationship))?;
-        let at = their.and_then(|their| their.last_contact()).unwrap_or(grant.not_before);
-        Ok(Some((at, Timestamp::NEVER)))
-    }
 }
 
-/// Lists the grants that match a filter, oldest first.
-pub fn grants(
-    tx: &Tx<'_>,
-    relationship: Option<RelationshipId>,
-    wanted: impl Fn(&Grant) -> bool,
-    of: &Page,
-) -> StoreResult<Listing<GrantView>> {
-    let mut found = match relationship {
-        Some(id) => Grant::with(tx, id)?,
-        None => Grant::all(tx)?,
-    };
-    found.retain(|grant| wanted(grant));
-    found.sort_by_key(|grant| (grant.not_before, grant.id));
-    let Listing { items, next } = of.of(found, |grant| grant.shown.long());
-    Ok(Listing { items: grant_views(tx, &items)?, next })
+/// Lists grants, oldest first.
+#[derive(Debug)]
+pub struct Grants {
+    pub direction: Option<Direction>,
+    pub peer: Option<String>,
+    pub page: Page,
+}
+
+impl Task for Grants {
+    type Output = Listing<GrantView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let mut found = match self.peer {
+            Some(peer) => Grant::with(tx, Relationship::named(tx, &peer)?.id)?,
+            None => Grant::all(tx)?,
+        };
+        found.retain(|grant| self.direction.is_none_or(|wanted| wanted == grant.direction));
+        found.sort_by_key(|grant| (grant.not_before, grant.id));
+        let Listing { items, next } = self.page.of(found, |grant| grant.shown.long());
+        Ok(Listing { items: grant_views(tx, &items)?, next })
+    }
 }
 
 fn grant_views(tx: &Tx<'_>, grants: &[Grant]) -> StoreResult<Vec<GrantView>> {
     let mut peers = Peers::new(tx);
-    let views = grants.iter().map(|grant| peers.grant(grant)).collect::<Result<Vec<_>, _>>()?;
-    Ok(views.into_iter().flatten().collect())
+    grants.iter().filter_map(|grant| peers.grant(grant).transpose()).collect()
 }
 
 /// The grants under which a field is or was lent, oldest first. For a peer that confirmed its purges, only the latest
@@ -324,7 +334,7 @@ pub fn access(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<Vec<GrantView>> {
         }
     }
     let (mut dropped, mut found): (Vec<Grant>, Vec<Grant>) = all.into_iter().partition(Grant::is_dropped);
-    dropped.sort_by_key(|grant| std::cmp::Reverse(grant.ended_at()));
+    dropped.sort_by_key(|grant| Reverse(grant.ended_at()));
     for grant in dropped {
         if !found.iter().any(|other| other.relationship == grant.relationship) {
             found.push(grant);
@@ -339,38 +349,30 @@ pub fn grant(tx: &Tx<'_>, row: &Grant) -> StoreResult<Option<GrantView>> {
     Peers::new(tx).grant(row)
 }
 
-/// Lists the asks of one direction or of both, oldest first.
-pub fn asks(tx: &Tx<'_>, direction: Option<AskDirection>, of: &Page) -> StoreResult<Listing<AskView>> {
-    listed_asks(tx, Ask::all(tx)?, direction, of)
+/// Lists asks, oldest first.
+#[derive(Debug)]
+pub struct Asks {
+    pub direction: Option<AskDirection>,
+    /// Reads none of the ended asks. The open ones of a closed relationship show as withdrawn.
+    pub only_open: bool,
+    pub page: Page,
 }
 
-/// Lists the open asks alone, without reading the ended ones. Those of a closed relationship show as withdrawn.
-#[derive(Debug)]
-pub struct OpenAsks(pub Option<AskDirection>, pub Page);
-
-impl Task for OpenAsks {
+impl Task for Asks {
     type Output = Listing<AskView>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        Ok(listed_asks(tx, Ask::all_open(tx)?, self.0, &self.1)?)
+        let mut found = if self.only_open { Ask::all_open(tx)? } else { Ask::all(tx)? };
+        found.sort_by_key(|ask| (ask.at, ask.id));
+        found.retain(|ask| self.direction.is_none_or(|wanted| wanted == ask.direction));
+        let Listing { items, next } = self.page.of(found, |ask| ask.shown.long());
+        let mut peers = Peers::new(tx);
+        let mut views = Vec::with_capacity(items.len());
+        for ask in items {
+            views.extend(peers.facts(ask.relationship)?.map(|facts| ask.shown_in(facts.state).view(&facts.petname)));
+        }
+        Ok(Listing { items: views, next })
     }
-}
-
-fn listed_asks(
-    tx: &Tx<'_>,
-    mut found: Vec<Ask>,
-    direction: Option<AskDirection>,
-    of: &Page,
-) -> StoreResult<Listing<AskView>> {
-    found.sort_by_key(|ask| (ask.at, ask.id));
-    found.retain(|ask| direction.is_none_or(|wanted| wanted == ask.direction));
-    let Listing { items, next } = of.of(found, |ask| ask.shown.long());
-    let mut peers = Peers::new(tx);
-    let mut views = Vec::with_capacity(items.len());
-    for ask in items {
-        views.extend(peers.facts(ask.relationship)?.map(|facts| ask.shown_in(facts.state).view(&facts.petname)));
-    }
-    Ok(Listing { items: views, next })
 }
 
 /// The exact values that a peer would get under these selectors, at most [`PREVIEW_MAX_VALUES`] for each column.
@@ -401,7 +403,7 @@ pub fn preview(
                     let found = record::columns(tx, peer, kind, &fields, PREVIEW_MAX_VALUES, waits)?;
                     columns.extend(fields.into_iter().map(|field| (kind, field)).zip(found));
                 }
-                let of_column = columns.get_mut(&(kind, field)).map(std::mem::take).unwrap_or_default();
+                let of_column = columns.get_mut(&(kind, field)).map(mem::take).unwrap_or_default();
                 views.extend(of_column.into_iter().map(|view| FieldView { selector: Some(selector.clone()), ..view }));
             }
         }
@@ -416,64 +418,65 @@ fn column_of<'a>(selector: &'a Selector, of: &Kind) -> Option<&'a FieldName> {
     }
 }
 
-/// The entries of the logs, oldest first.
-pub fn entries(tx: &Tx<'_>, query: &LogQuery) -> StepResult<Listing<EntryView>> {
-    let relationships = Relationship::named_or_all(tx, query.peer.as_deref())?;
-    let mut views = Vec::new();
-    for relationship in &relationships {
-        for (log, direction) in incarnation::logs(tx, relationship)? {
-            views.extend(log_entries(tx, relationship, log, direction, |at, _| {
-                query.since.is_none_or(|since| at >= since)
-            })?);
-        }
-    }
-    views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
-    Ok(query.page.of(views, |view| format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))))
+/// Lists the entries of the logs, oldest first.
+#[derive(Debug)]
+pub struct Log {
+    pub peer: Option<String>,
+    pub since: Option<Timestamp>,
+    pub page: Page,
 }
 
-fn log_entries(
+impl Task for Log {
+    type Output = Listing<EntryView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        entries(tx, &self)
+    }
+}
+
+pub(crate) fn entries(tx: &Tx<'_>, Log { peer, since, page }: &Log) -> StepResult<Listing<EntryView>> {
+    let mut views = Vec::new();
+    for relationship in &Relationship::named_or_all(tx, peer.as_deref())? {
+        views.extend(entries_of(tx, relationship, |at, _| since.is_none_or(|since| at >= since))?);
+    }
+    views.sort_by(|one, other| (one.at, &one.log, one.seq).cmp(&(other.at, &other.log, other.seq)));
+    Ok(page.of(views, |view| format!("{}:{}:{}", view.log, view.seq, hex(view.peer.as_bytes()))))
+}
+
+/// The wanted entries of one relationship, log by log.
+fn entries_of(
     tx: &Tx<'_>,
     relationship: &Relationship,
-    log: LogId,
-    direction: &'static str,
     wanted: impl Fn(Timestamp, &Body) -> bool,
 ) -> StoreResult<Vec<EntryView>> {
     let mut views = Vec::new();
-    let mut last: Option<Profile> = None;
-    for sequence in 1.. {
-        let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { break };
-        // A peer can put any date on an entry, but it wrote the entry after the one of ours that it acknowledges.
-        if direction == "received"
-            && let Ok(Some((ours, _))) =
-                kinds::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
-            && wire.at < ours.at
-            && ours.at <= tx.wall()
-        {
-            wire.at = ours.at.after(std::time::Duration::from_millis(1));
-        }
-        let mut same_as_before = false;
-        if let Body::Paired(Paired { profile }) | Body::Profile(profile) = &body {
-            let moved = last.replace(profile.clone()).map(|last| Profile { mailbox: profile.mailbox, ..last });
-            same_as_before = moved.as_ref() == Some(profile);
-        }
-        if wanted(wire.at, &body) {
-            let mut view = entry(tx, relationship, log, sequence, direction, wire.at, &body)?;
-            if same_as_before {
-                view.summary.0 = "log-mailbox";
-            }
-            views.push(view);
-        }
-    }
-    Ok(views)
-}
-
-/// The entries of one grant, both ways, oldest first.
-pub(crate) fn entries_of(tx: &Tx<'_>, relationship: &Relationship, grant: &Grant) -> StoreResult<Vec<EntryView>> {
-    let mut views = Vec::new();
     for (log, direction) in incarnation::logs(tx, relationship)? {
-        views.extend(log_entries(tx, relationship, log, direction, |_, body| body.concerns(grant.id))?);
+        let mut last: Option<Profile> = None;
+        for sequence in 1.. {
+            let Some((mut wire, body)) = kinds::kept_body(tx, relationship, log, sequence)? else { break };
+            // A peer can put any date on an entry, but it wrote the entry after the one of ours that it acknowledges.
+            if direction == "received"
+                && let Ok(Some((ours, _))) =
+                    kinds::kept_body(tx, relationship, wire.acknowledged.log, wire.acknowledged.sequence)
+                && wire.at < ours.at
+                && ours.at <= tx.wall()
+            {
+                wire.at = ours.at.after(Duration::from_millis(1));
+            }
+            let mut same_as_before = false;
+            if let Body::Paired(Paired { profile }) | Body::Profile(profile) = &body {
+                let moved = last.replace(profile.clone()).map(|last| Profile { mailbox: profile.mailbox, ..last });
+                same_as_before = moved.as_ref() == Some(profile);
+            }
+            if wanted(wire.at, &body) {
+                let mut view = entry(tx, relationship, log, sequence, direction, wire.at, &body)?;
+                if same_as_before {
+                    view.summary.0 = "log-mailbox";
+                }
+                views.push(view);
+            }
+        }
     }
-    views.sort_by_key(|view| view.at);
     Ok(views)
 }
 

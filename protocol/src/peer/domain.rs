@@ -263,7 +263,7 @@ pub fn standing(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Standing
     let found = claim.as_ref().and_then(|claim| checks.found(claim));
     let state = match (&checks.proven, found) {
         (None, None) => State::Checking,
-        (None, Some(Found::NotNamed)) => State::NotNamed,
+        (None, Some(Found::NotNamed)) => State::Denied,
         (None, Some(_)) => State::Unchecked,
         (Some((_, at)), Some(Found::Named)) if tx.wall().since(*at) < 8 * DAY => State::Proven,
         (Some(_), Some(Found::Named | Found::NoAnswer)) => State::Stale,

@@ -530,8 +530,7 @@ mod tests {
         };
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-        let Ok(Some((id, text, _))) = ours.does(command::Invite { lifetime: Duration::from_secs(120), account: None })
-        else {
+        let Ok(Some((id, text, _))) = ours.does(command::Invite::new(Duration::from_secs(120))) else {
             panic!("an invitation")
         };
         let secrets = |ours: &mut Ours| {
@@ -552,7 +551,7 @@ mod tests {
         use crate::{engine::fixtures::Ours, step::event::Event};
         let (mut ours, _) = Ours::with(Side::Inviter, &[], PeerState::Paired);
         ours.takes(Event::Listening { addresses: vec!["/ip4/192.0.2.1/tcp/4001".to_owned()] });
-        ours.does(command::Invite { lifetime: Duration::from_secs(120), account: None }).unwrap();
+        ours.does(command::Invite::new(Duration::from_secs(120))).unwrap();
         let has_keys = |ours: &mut Ours| {
             let rows = ours.sees(|tx| tx.scan::<InvitationRow>(&Key::table(Table::Invitations), None, 9).unwrap());
             rows.iter().any(|(_, row)| !row.secrets.is_empty())

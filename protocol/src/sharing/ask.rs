@@ -210,7 +210,7 @@ pub(crate) fn welcome(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
 
 /// Sends a checked ask to one peer.
 pub(crate) fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: PlannedAsk) -> StepResult<(Ask, u64)> {
-    if count_open(tx, relationship.id, AskDirection::Outgoing)? >= OPEN_ASKS_MAX {
+    if count_open(tx, relationship.id, AskDirection::Out)? >= OPEN_ASKS_MAX {
         return Err(Refusal::TooManyAsks { peer: relationship.petname.clone(), most: OPEN_ASKS_MAX as u64 }.into());
     }
     let id = AskId::random(tx.rng);
@@ -218,7 +218,7 @@ pub(crate) fn pose(tx: &mut Tx<'_>, relationship: &Relationship, planned: Planne
         id,
         shown: id,
         relationship: relationship.id,
-        direction: AskDirection::Outgoing,
+        direction: AskDirection::Out,
         required: planned.required,
         optional: planned.optional,
         purpose: planned.purpose,
@@ -251,7 +251,7 @@ fn tell(tx: &mut Tx<'_>, relationship: &Relationship, ask: &Ask, event: &'static
 /// Finds an open incoming ask by a prefix of its id.
 pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
     let ask = Ask::named(tx, beginning)?;
-    if ask.direction != AskDirection::Incoming {
+    if ask.direction != AskDirection::In {
         return Err(Refusal::OwnAsk { id: ask.shown.to_string() }.into());
     }
     is_open(ask)
@@ -260,7 +260,7 @@ pub(crate) fn open_to_us(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
 /// Finds an open outgoing ask by a prefix of its id.
 pub(crate) fn open_of_ours(tx: &Tx<'_>, beginning: &str) -> StepResult<Ask> {
     let ask = Ask::named(tx, beginning)?;
-    if ask.direction != AskDirection::Outgoing {
+    if ask.direction != AskDirection::Out {
         return Err(Refusal::NotOwnAsk { id: ask.shown.to_string() }.into());
     }
     is_open(ask)
@@ -339,7 +339,7 @@ impl Case for Ask {
     }
 
     fn is_ours(&self) -> bool {
-        self.direction == AskDirection::Outgoing
+        self.direction == AskDirection::Out
     }
 
     fn is_over(&self) -> bool {
@@ -401,7 +401,7 @@ impl EntryHandler for Asked {
             return Ok(());
         }
         // An ask over the limit stays in the log and is not shown.
-        if count_open(tx, peer.id, AskDirection::Incoming)? >= OPEN_ASKS_MAX {
+        if count_open(tx, peer.id, AskDirection::In)? >= OPEN_ASKS_MAX {
             return Ok(());
         }
         let body = said.body().clone();
@@ -409,7 +409,7 @@ impl EntryHandler for Asked {
             id: body.ask,
             shown: body.ask,
             relationship: peer.id,
-            direction: AskDirection::Incoming,
+            direction: AskDirection::In,
             required: body.required,
             optional: body.optional,
             purpose: body.purpose,

@@ -5,7 +5,10 @@
 
 pub mod sets;
 
-use crate::wire::extras::{AskTerms, Clause, WithinLimits};
+use crate::{
+    model::words::words,
+    wire::extras::{AskTerms, Clause, WithinLimits},
+};
 
 /// The machine-readable line of a free-text clause.
 const OWN_WORDS: &str = "dpv:hasRule dpv:Rule";
@@ -16,12 +19,14 @@ const TEXT_MAX_BYTES: usize = 32 * 1024;
 /// Clauses with their salt, in the form that they also have on an ask.
 pub type Text = AskTerms;
 
-/// What enforces a clause. Each node decides this locally, and it is never sent.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum KeptBy {
-    Software,
-    Check,
-    Promise,
+words! {
+    /// What enforces a clause. Each node decides this locally, and it is never sent.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum KeptBy {
+        Software = "software",
+        Check = "check",
+        Promise = "promise",
+    }
 }
 
 /// A clause that comes with the program.

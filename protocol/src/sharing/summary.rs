@@ -74,7 +74,7 @@ impl Task for Renew {
             return Ok(());
         }
         let (mut asks, mut grants) = (Ask::all_open(tx)?, Grant::all_open(tx)?);
-        asks.retain(|ask| ask.direction == AskDirection::Incoming && ask.state == AskState::Open);
+        asks.retain(|ask| ask.direction == AskDirection::In && ask.state == AskState::Open);
         grants.retain(|grant| grant.direction == Direction::Given && !grant.is_over());
         let is_free = |path: &FieldPath| {
             !asks.iter().flat_map(Ask::selectors).any(|selector| selector.covers(path))

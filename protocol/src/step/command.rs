@@ -1,7 +1,7 @@
 //! The commands that the engine takes, and their answers.
 //!
-//! A [`Command`] is a struct that names the type of its output. Those of the engine stand in the table below. Those of
-//! an exchange are [`Task`]s, and stand in its module. All are given in the same way.
+//! A [`Command`] is a struct that names the type of its output. Those that need the engine's memory stand in the table
+//! below. All others are [`Task`]s, and stand in the module that they concern. All are given in the same way.
 //!
 //! A command comes with a ticket; its answer carries the same ticket, and comes after all that it depends on is
 //! durable. Peers are named by petname, ids by any unambiguous beginning: the engine resolves them, since it alone
@@ -36,7 +36,7 @@ pub struct Page {
 
 impl Page {
     /// One page with every item.
-    pub(crate) const ALL: Self = Self { limit: usize::MAX - 1, after: None };
+    pub const ALL: Self = Self { limit: usize::MAX - 1, after: None };
 
     /// Returns this page of an in-memory list. An unknown cursor starts from the first item.
     pub fn of<T>(&self, items: Vec<T>, cursor: impl Fn(&T) -> String) -> Listing<T> {
@@ -177,14 +177,6 @@ pub struct Why {
     pub reason: String,
 }
 
-/// Which part of a log is listed.
-#[derive(Clone, Debug, Default)]
-pub struct LogQuery {
-    pub peer: Option<String>,
-    pub since: Option<Timestamp>,
-    pub page: Page,
-}
-
 /// A request from our own side to the engine.
 pub trait Command: Debug + Send + 'static {
     /// What it returns if it is not refused.
@@ -278,29 +270,24 @@ commands! {
 
     // Records.
     /// Writes fields and sets whom records are about, atomically. [`crate::peer::about::read`] resolves the names.
-    Set { items: Vec<SetItem>, about: Vec<(RecordPath, String)> } -> Vec<WrittenView>;
+    Set { items: Vec<SetItem>, about: Vec<(RecordPath, String)> } -> Vec<Written>;
     Import { page: ImportPage } -> ImportedView;
-    /// What each import brought, newest first.
-    Imports { page: Page } -> Listing<ImportView>;
     /// Undoes one page of an import, newest first. `after` is the page undone last. Later manual changes stay.
     UndoImport { import: String, consent: Consent, after: Option<u32> } -> UndoneView;
     Get { paths: Vec<Path>, from: Option<String>, why: Why } -> Vec<FieldView>;
     List { kind: Option<Kind>, record: Option<RecordPath>, from: Option<String>, page: Page } -> Listing<RecordView>;
-    History { path: FieldPath, page: Page } -> Listing<FieldView>;
     /// Returns how many fields were removed.
     Remove { path: Path } -> u64;
-    /// Whole records with values, for `export`.
-    Export { kind: Option<Kind>, page: Page } -> Listing<ExportedRecord>;
 
     // Pairing.
-    /// Returns the invitation's id, its text and when it expires. `account` labels the customer's account.
-    Invite { lifetime: Duration, account: Option<String> } -> (InvitationId, String, Timestamp);
-    /// Like [`Invite`], with the company's own number for the customer, which is never sent, and an ask that goes out
-    /// once both sides are paired. An ask whose `until` has passed by then is not sent.
-    InviteCustomer {
+    /// Returns the invitation's id, its text and when it expires.
+    Invite {
         lifetime: Duration,
+        /// The label of the customer's account.
         account: Option<String>,
+        /// The company's own number for the customer, which is never sent.
         customer: Option<String>,
+        /// It goes out once both sides are paired, unless its `until` has passed by then.
         ask: Option<Box<Asking>>,
     } -> (InvitationId, String, Timestamp);
     /// Makes a counter code with our present addresses. Whoever pairs by it gets the ask.
@@ -335,9 +322,6 @@ commands! {
     /// Returns the ask's id.
     Ask { lending: Lending, optional: Vec<Selector>, reason: Option<String>, benefit: Option<String> } -> String;
     WithdrawAsk { ask: String } -> ();
-    Asks { direction: Option<AskDirection>, page: Page } -> Listing<AskView>;
-    /// Returns the ask, and the values that would leave.
-    AskDetail { ask: String } -> (AskView, Vec<FieldView>);
     AnswerAsk {
         ask: String,
         only: Vec<Selector>,
@@ -352,11 +336,6 @@ commands! {
     /// Writes fields of one record about a customer, and gives them for good, all or nothing. Repeating it changes
     /// nothing. With `everybody` as the peer, it writes a record about everybody and makes no gift.
     Give { peer: String, items: Vec<SetItem>, purpose: Purpose } -> ();
-    /// The exact values that a peer would get under these selectors, or that anybody would if no peer is named.
-    Preview { peer: Option<String>, selectors: Vec<Selector>, missing: Missing } -> Vec<FieldView>;
-    Grants { direction: Option<Direction>, peer: Option<String>, page: Page } -> Listing<GrantView>;
-    GrantDetail { grant: String } -> (GrantView, Vec<EntryView>, Vec<UsedView>);
-    Used { peer: Option<String>, page: Page } -> Listing<UsedView>;
     RevokeGrant { grant: String } -> RevokedView;
     RevokePeer { peer: String, selectors: Vec<Selector> } -> RevokedView;
     /// Ends a grant that we hold.
@@ -386,13 +365,6 @@ commands! {
     } -> bool;
     /// Acts on a post from one of a seller's boxes for choices. Repeating it is harmless.
     TakeChoice { post: Vec<u8> } -> ChoiceIs;
-    AccessField { path: FieldPath } -> Vec<GrantView>;
-    AccessPeer { peer: String } -> Vec<GrantView>;
-    Log { query: LogQuery } -> Listing<EntryView>;
-    /// The newest entries first, without routine ones.
-    Latest { peer: Option<String>, skip: usize, limit: usize } -> Listing<EntryView>;
-    /// Checks the chains and signatures of all logs, or of one peer's, and the store's counts.
-    Verify { peer: Option<String> } -> VerifiedView;
 }
 
 /// The offer that a person chooses.
@@ -427,6 +399,14 @@ impl Get {
     #[must_use]
     pub fn new(paths: Vec<Path>, from: Option<String>) -> Self {
         Self { paths, from, why: Why::default() }
+    }
+}
+
+impl Invite {
+    /// An invitation that names no customer and asks for nothing.
+    #[must_use]
+    pub const fn new(lifetime: Duration) -> Self {
+        Self { lifetime, account: None, customer: None, ask: None }
     }
 }
 

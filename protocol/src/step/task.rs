@@ -1,10 +1,10 @@
-//! Tasks: commands that need only the store, and so can live in the module of their exchange.
+//! Tasks: commands that need only the store, and so can live in the module that they concern.
 //!
 //! The engine runs a task as one step and answers after the commit. If the task appended entries, the engine sends them
 //! and reports who has received them. Every task is a [`crate::step::command::Command`]. Commands that need the
 //! engine's memory, such as sessions or pairings, stand in the table of [`crate::step::command`] instead.
 
-use std::fmt::Debug;
+use std::{any::Any, fmt::Debug};
 
 use crate::step::{
     answer::{AnyOutput, Output},
@@ -24,7 +24,7 @@ pub trait Task: Debug + Send + Sync + 'static {
 }
 
 /// A type-erased [`Task`].
-pub trait AnyTask: Debug + Send + Sync {
+pub trait AnyTask: Any + Debug + Send + Sync {
     fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> StepResult<AnyOutput>;
 
     /// See [`Task::MAY_USE_RESERVE`].

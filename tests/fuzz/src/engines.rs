@@ -5,9 +5,12 @@
 
 use std::time::Duration;
 
-use allod_protocol::step::{
-    command::{self, Mode},
-    effect::Channel,
+use allod_protocol::{
+    operations::view,
+    step::{
+        command::{self, Mode},
+        effect::Channel,
+    },
 };
 use allod_sim::{
     network::NodeId,
@@ -125,7 +128,7 @@ impl Play {
     }
 
     fn verify(&mut self, node: NodeId) {
-        if let Came::Answer(Ok((view, _))) = self.world.command(node, command::Verify { peer: None }) {
+        if let Came::Answer(Ok((view, _))) = self.world.command(node, view::Verify { peer: None }) {
             assert!(view.ok, "the logs of {} do not hold together: {:?}", self.world.name(node), view.gaps);
         }
     }

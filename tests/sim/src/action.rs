@@ -23,6 +23,7 @@ use allod_protocol::{
         time::Timestamp,
         value::Value,
     },
+    operations::view,
     peer::petname::{EVERYBODY, NOBODY},
     step::command::{
         self, AnyCommand, AnyOutput, AskDirection, AskState, Command, Consent, Direction, FieldView, GrantedView,
@@ -454,7 +455,8 @@ impl Actors<'_> {
     }
 
     fn answer_ask(&mut self, person: NodeId) {
-        let done = self.command(person, command::Asks { direction: Some(AskDirection::Incoming), page: all() });
+        let done =
+            self.command(person, view::Asks { direction: Some(AskDirection::In), only_open: false, page: all() });
         let Some(Ok((asks, _))) = done.answer else { return };
         let open: Vec<_> = asks.items.into_iter().filter(|ask| ask.state == AskState::Open).collect();
         let Some(ask) = self.rng.pick(&open).cloned() else { return };
@@ -482,7 +484,7 @@ impl Actors<'_> {
         let (all, lent) = (asked.len(), if only.is_empty() { asked } else { only });
         let state = if lent.len() < all { AskState::Partly } else { AskState::Granted };
         assert_eq!((given.selectors, given.until), (lent, until.or(ask.until)), "{} is answered otherwise", ask.ask);
-        let shown = self.command(person, command::AskDetail { ask: ask.ask.clone() }).answer;
+        let shown = self.command(person, view::AskDetail { ask: ask.ask.clone() }).answer;
         if let Some(Ok(((shown, _), _))) = shown {
             assert_eq!((shown.state, shown.grant), (state, Some(given.grant)), "{} ended otherwise", ask.ask);
         }
@@ -609,7 +611,7 @@ impl Actors<'_> {
         let reachable = |node: NodeId, world: &World| !world.nodes[node.0].addresses().is_empty();
         let (inviter, scanner) = if reachable(one, self.world) { (one, other) } else { (other, one) };
         self.say(|world| format!("{} pairs with {}", world.name(inviter), world.name(scanner)));
-        let done = self.command(inviter, command::Invite { lifetime: Duration::from_secs(120), account: None });
+        let done = self.command(inviter, command::Invite::new(Duration::from_secs(120)));
         let Some(Ok(((invited, text, _), _))) = done.answer else { return };
         let done = self.command(scanner, command::Accept { text, petname: None });
         let Some(Ok((view, _))) = done.answer else { return };

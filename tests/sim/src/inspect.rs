@@ -351,7 +351,7 @@ impl World {
         let with = self.relationship_with(id, other);
         let all = self.inspect(id, |tx| intact(Ask::all(tx)));
         let open = |ask: &&Ask| Some(ask.relationship) == with && ask.state == AskState::Open;
-        all.iter().filter(|ask| ask.direction == AskDirection::Incoming).filter(open).count()
+        all.iter().filter(|ask| ask.direction == AskDirection::In).filter(open).count()
     }
 
     /// How often the keys of a node's relationships were changed.

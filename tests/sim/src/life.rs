@@ -14,6 +14,7 @@ use allod_protocol::{
         limits::RESTORES_AHEAD_MAX,
         path::{FieldPath, Selector},
     },
+    operations::view,
     sharing::grant::Ended,
     step::{
         command::{self, Direction, Mode, NodeKind, PeerState, Purge},
@@ -495,7 +496,7 @@ impl Life {
         let mut honest = self.ids();
         honest.retain(|id| !self.model.is_tampered(*id));
         for id in &honest {
-            let view = self.world.done(*id, command::Verify { peer: None });
+            let view = self.world.done(*id, view::Verify { peer: None });
             let known = self.world.known_peers(*id);
             let bad: Vec<_> = view.gaps.iter().filter(|(_, facts)| !self.is_of_tampered(facts, &known)).collect();
             assert!(bad.is_empty(), "the logs of {} do not verify: {bad:?}", self.world.name(*id));

@@ -14,6 +14,7 @@ use allod_protocol::{
         time::Timestamp,
         value::{Scalar, Value},
     },
+    operations::view,
     peer::markets::{Market, Markets},
     sharing::grant::hex,
     step::command::{
@@ -132,7 +133,7 @@ impl World {
 
     /// An open invitation: its id and text.
     pub fn invitation(&mut self, inviter: NodeId) -> (InvitationId, String) {
-        let (id, text, _) = self.done(inviter, command::Invite { lifetime: Duration::from_secs(120), account: None });
+        let (id, text, _) = self.done(inviter, command::Invite::new(Duration::from_secs(120)));
         (id, text)
     }
 
@@ -288,12 +289,12 @@ impl World {
 
     /// One grant, as a node sees it.
     pub fn grant_of(&mut self, node: NodeId, grant: &str) -> GrantView {
-        self.done(node, command::GrantDetail { grant: grant.to_owned() }).0
+        self.done(node, view::GrantDetail { grant: grant.to_owned() }).0
     }
 
     /// All grants of a node in a direction.
     pub fn grants(&mut self, node: NodeId, direction: Direction) -> Vec<GrantView> {
-        self.done(node, command::Grants { direction: Some(direction), peer: None, page: all() }).items
+        self.done(node, view::Grants { direction: Some(direction), peer: None, page: all() }).items
     }
 
     /// What a node reads of what another lends it.
@@ -356,7 +357,7 @@ impl World {
     /// Uses that a node knows of with another.
     pub fn used(&mut self, node: NodeId, other: NodeId) -> Vec<UsedView> {
         let peer = Some(self.name(other).to_owned());
-        self.done(node, command::Used { peer, page: all() }).items
+        self.done(node, view::Used { peer, page: all() }).items
     }
 
     /// Asks another for fields. Returns the ask's id.
@@ -375,7 +376,7 @@ impl World {
 
     /// All asks that a node knows.
     pub fn asks(&mut self, node: NodeId) -> Vec<AskView> {
-        self.done(node, command::Asks { direction: None, page: all() }).items
+        self.done(node, view::Asks { direction: None, only_open: false, page: all() }).items
     }
 
     /// Verifies the logs of a node.
@@ -383,7 +384,7 @@ impl World {
     /// # Panics
     /// If they do not verify.
     pub fn verify(&mut self, node: NodeId) {
-        let view = self.done(node, command::Verify { peer: None });
+        let view = self.done(node, view::Verify { peer: None });
         assert!(view.ok, "{}: {:?}", self.name(node), view.gaps);
     }
 }

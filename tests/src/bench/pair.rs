@@ -133,8 +133,7 @@ impl Pair {
     pub fn meet(&mut self, n: usize) {
         // A node accepts only so many first messages a second.
         self.let_pass(Duration::from_millis(20));
-        let (ticket, event) =
-            self.vendor.event_of(command::Invite { lifetime: Duration::from_secs(60), account: None });
+        let (ticket, event) = self.vendor.event_of(command::Invite::new(Duration::from_secs(60)));
         self.run(Who::Vendor, event);
         let Some(Ok(((invited, text, _), _))) = self.vendor.take_reply::<command::Invite>(ticket) else {
             panic!("an invitation is made")

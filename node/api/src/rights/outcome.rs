@@ -1,5 +1,7 @@
 //! What the answer to a rights request did, or would do.
 
+use std::collections::BTreeSet;
+
 use allod_formats::time_text::known_time;
 use allod_protocol::{
     exchanges::rights::{
@@ -30,7 +32,7 @@ json_structs! {
         /// The lent copies that the erasure gave back. Once they are confirmed to be gone, they are among `erased`.
         given_back?: Option<Vec<RightTallyJson>>,
         /// How far the values have come: `under_way`, `held`, `complete` or `lost`.
-        transfer?: Option<Word<TransferState>> as Option<String>,
+        transfer?: Option<Word<Transfer>> as Option<String>,
         /// Until when request and answer stay as proof.
         proof_until?: Option<Time>,
     }
@@ -38,10 +40,9 @@ json_structs! {
 
 impl RightOutcomeJson {
     pub fn of(request: &rights::Request, transfer: Option<Transfer>, copies_remain: bool) -> Self {
-        let transfer = transfer.map(TransferState::from);
         let proof_until = request.proof_until().map(Time);
         let covered = request.covered.clone().unwrap_or_default();
-        let (transfer, systems) = (transfer.map(Word::Known), covered.systems.iter().map(Into::into).collect());
+        let (transfer, systems) = (transfer.map(Word::Known), convert_all(&covered.systems));
         let plain = Self { transfer, proof_until, systems, copies_remain, ..Self::default() };
         let Some(Outcome { done, kept, until, .. }) = &request.outcome else { return plain };
         let right = request.body.right;
@@ -78,18 +79,6 @@ impl RightOutcomeJson {
     /// Whether an erasure keeps something without giving an end date.
     pub fn keeps_without_end(&self) -> bool {
         self.erased.is_some() && self.kept_until.is_none() && self.kept.as_ref().is_some_and(|kept| !kept.is_empty())
-    }
-}
-
-same_cases!(Transfer => TransferState: UnderWay, Held, Complete, Lost);
-
-states! {
-    /// How far the values of a request or an answer have come.
-    pub enum TransferState {
-        UnderWay = "under_way",
-        Held = "held",
-        Complete = "complete",
-        Lost = "lost",
     }
 }
 
@@ -276,7 +265,7 @@ pub fn is_annex(kind: &str) -> bool {
 /// Keeps the values of an answer that may be lent to another company. This drops the first company's conclusions, and
 /// its ids, by which two companies could match a person.
 pub fn lendable(mut values: Vec<FieldJson>) -> Vec<FieldJson> {
-    let concluded: std::collections::BTreeSet<String> =
+    let concluded: BTreeSet<String> =
         values.iter().filter_map(|one| one.path.strip_suffix(CONCLUDED)).map(str::to_owned).collect();
     values.retain(|one| {
         let mut parts = one.path.splitn(3, '/');

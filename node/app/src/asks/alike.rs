@@ -4,7 +4,6 @@
 //! number in the address book is somebody else's.
 
 use allod_api::AlikeJson;
-use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_messages::things::ALSO_ME;
 use allod_protocol::{
@@ -13,10 +12,10 @@ use allod_protocol::{
         schema::Schema,
     },
     record::SOURCE_TYPED,
-    step::command::{self, AskDirection, AskState, AskView, FieldView, Page},
+    step::command::{self, AskView, FieldView, Page},
 };
 
-use crate::server::Api;
+use crate::server::{Api, Reply};
 
 /// Records are searched in pages of this size, up to [`PAGES_MAX`] pages.
 const PAGE: usize = 500;
@@ -26,23 +25,12 @@ const CANDIDATES_MAX: usize = 64;
 /// A field that every imported vCard has.
 const CARD: &str = "vcard_version";
 
-/// Finds a similar value, if there is one, for each field of an open ask that has no value.
-pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<AlikeJson>, Failure> {
-    if ask.direction != AskDirection::Incoming || ask.state != AskState::Open {
-        return Ok(Vec::new());
-    }
+/// Finds a similar value, if there is one, for each field of an open ask to us that has no value.
+pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Reply<Vec<AlikeJson>> {
     let has_value = |selector: &Selector| values.iter().any(|value| value.selector.as_ref() == Some(selector));
-    let lacking: Vec<&FieldPath> = ask
-        .selectors
-        .iter()
-        .filter(|(selector, _)| !has_value(selector))
-        .filter_map(|(selector, _)| match selector {
-            Selector::Field(field) => Some(field),
-            Selector::Column { .. } => None,
-        })
-        .collect();
     let mut found = Vec::new();
-    for field in lacking {
+    for (selector, _) in ask.selectors.iter().filter(|(selector, _)| !has_value(selector)) {
+        let Selector::Field(field) = selector else { continue };
         let candidates = candidates(api, field).await?;
         if candidates.is_empty() {
             continue;
@@ -66,7 +54,7 @@ pub async fn find(api: &Api, ask: &AskView, values: &[FieldView]) -> Result<Vec<
 }
 
 /// Returns the fields that mean the same as `wanted`, in records of the same kind.
-async fn candidates(api: &Api, wanted: &FieldPath) -> Result<Vec<Path>, Failure> {
+async fn candidates(api: &Api, wanted: &FieldPath) -> Reply<Vec<Path>> {
     let kind = &wanted.record.kind;
     let Some(schema) = Schema::of(kind) else { return Ok(Vec::new()) };
     let mut candidates = Vec::new();

@@ -1,10 +1,12 @@
 //! Routes under `/v1/asks`, which make, list, answer, decline and withdraw asks.
 
 use allod_api::{
-    AnswerAsk, AskDetailJson, AskFlagJson, AskJson, AskWay, AskedJson, DeclineAsk, DoneJson, GrantedJson, Items,
-    ListAsks, PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all,
+    AnswerAsk, AskDetailJson, AskFlagJson, AskedJson, DeclineAsk, GrantedJson, ListAsks, PlannedAskJson, SendAsk,
+    ShowAsk, WithdrawAsk, convert_all,
 };
 use allod_protocol::{
+    exchanges::rules::FlagsOf,
+    operations::view,
     sharing::terms::choice::Loan,
     step::command::{self, AskDirection, AskState, Asking, Lending},
 };
@@ -21,7 +23,21 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("asks", [ask, asks, ask_detail, answer, decline, withdraw])
+    routes!(
+        "asks",
+        [
+            ask,
+            asks = |ListAsks { direction, open, limit, after }| Ok(view::Asks {
+                direction,
+                only_open: open,
+                page: page(limit, after)?
+            }),
+            ask_detail,
+            answer,
+            decline = |DeclineAsk { id, reason }| Ok(command::DeclineAsk { ask: id, reason }),
+            withdraw = |WithdrawAsk { id }| Ok(command::WithdrawAsk { ask: id })
+        ]
+    )
 }
 
 async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
@@ -35,32 +51,19 @@ pub async fn send(api: &Api, peer: String, ask: Asking) -> Reply<AskedJson> {
     let Asking { required, optional, purpose, reason, benefit, until, lasts, mode, terms } = ask;
     let until = until.into_iter().chain(lasts.map(|lasts| api.now().after(lasts))).min();
     let lending = Lending { peer, selectors: required, purpose, until, mode, terms };
-    Ok(api.run(command::Ask { lending, optional, reason, benefit }).await?.into())
-}
-
-async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
-    let direction = request.direction.map(|way| match way {
-        AskWay::In => AskDirection::Incoming,
-        AskWay::Out => AskDirection::Outgoing,
-    });
-    let page = page(request.limit, request.after)?;
-    let listing = match request.open {
-        true => api.output(allod_protocol::operations::view::OpenAsks(direction, page)).await?,
-        false => api.output(command::Asks { direction, page }).await?,
-    };
-    Ok(Items::of(listing))
+    api.answer(command::Ask { lending, optional, reason, benefit }).await
 }
 
 async fn ask_detail(api: Api, ShowAsk { id }: ShowAsk) -> Reply<AskDetailJson> {
-    let (ask, mut values) = api.output(command::AskDetail { ask: id }).await?;
-    let flags = AskFlagJson::of(api.output(allod_protocol::exchanges::rules::FlagsOf(ask.ask.clone())).await?);
-    let waits = ask.direction == AskDirection::Incoming && ask.state == AskState::Open;
+    let (ask, mut values) = api.output(view::AskDetail { ask: id }).await?;
+    let flags = AskFlagJson::of(api.output(FlagsOf(ask.ask.clone())).await?);
+    let waits = ask.direction == AskDirection::In && ask.state == AskState::Open;
     if waits && let Some(preview) = api.host.hooks.preview {
         let asked = Vec::from_iter(ask.selectors.iter().map(|(selector, _)| selector.clone()));
         preview(&api, command::Missing::Skipped, &asked, &mut values).await?;
     }
     let under = if waits { terms::choice_for(&api, &ask.ask).await } else { None };
-    let alike = alike::find(&api, &ask, &values).await?;
+    let alike = if waits { alike::find(&api, &ask, &values).await? } else { Vec::new() };
     let values = convert_all(values);
     let mut detail = AskDetailJson { ask: ask.clone().into(), values, flags, under, alike, agent: None };
     if let Some(describe) = api.host.hooks.describe_ask {
@@ -81,7 +84,7 @@ async fn answer(api: Api, proved: Option<axum::Extension<Proved>>, request: Answ
     let only = match request.only {
         Some(only) => selectors(&only)?,
         None => {
-            let (ask, _) = api.output(command::AskDetail { ask: id.clone() }).await?;
+            let (ask, _) = api.output(view::AskDetail { ask: id.clone() }).await?;
             ask.selectors.into_iter().map(|asked| asked.0).filter(|one| !one.is_delicate()).collect()
         }
     };
@@ -91,14 +94,4 @@ async fn answer(api: Api, proved: Option<axum::Extension<Proved>>, request: Answ
     }
     let lend = || command::AnswerAsk { ask: id.clone(), only: only.clone(), until, mode, terms: request.terms.clone() };
     Ok(terms::lend(&api, Loan::Asked(id.clone()), request.terms.clone(), &only, lend).await?.into())
-}
-
-async fn decline(api: Api, request: DeclineAsk) -> Reply<DoneJson> {
-    api.run(command::DeclineAsk { ask: request.id, reason: request.reason }).await?;
-    Ok(DoneJson::done())
-}
-
-async fn withdraw(api: Api, WithdrawAsk { id }: WithdrawAsk) -> Reply<DoneJson> {
-    api.run(command::WithdrawAsk { ask: id }).await?;
-    Ok(DoneJson::done())
 }

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use allod_core::{domain_file::fetch, failure::Failure};
+use allod_core::domain_file::fetch;
 use allod_protocol::peer::domain::{Check, Checked, Due};
 
-use crate::server::Api;
+use crate::server::{Api, Reply};
 
 /// The wait after the start, when the network may not be up, and while the node is locked.
 const LATER: Duration = Duration::from_secs(60);
@@ -13,7 +13,7 @@ const LATER: Duration = Duration::from_secs(60);
 const WAIT_MAX: Duration = Duration::from_secs(3_600);
 
 /// Checks one claim and stores the result.
-pub async fn run(api: &Api, check: Check) -> Result<(), Failure> {
+pub async fn run(api: &Api, check: Check) -> Reply<()> {
     let (found, listed) = fetch(api.system().environment(), &check.claim).await;
     api.run(Checked(check, found, listed)).await.map(drop)
 }

@@ -1,6 +1,7 @@
 //! The routes `/v1/files`, which store a file of a company's answer and hand any stored file back.
 
 use allod_api::{DownloadFile, FILE_NAME_HEADER, StoredFileJson, UploadFile};
+use allod_core::failure::NodeRefusal;
 use axum::{
     body::Body,
     http::header::{CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE, X_CONTENT_TYPE_OPTIONS},
@@ -21,7 +22,7 @@ async fn keep_answer_file(api: Api, file: Whole, request: UploadFile) -> Reply<S
 }
 
 async fn stored_file(api: Api, DownloadFile { id: fingerprint }: DownloadFile) -> Reply<Response> {
-    let file = store::find(&api, &fingerprint).await?;
+    let file = store::find(&api, &fingerprint).await?.ok_or(NodeRefusal::NoFile {})?;
     // A stranger wrote it, so no browser may show it.
     let headers = [
         (CONTENT_TYPE.as_str(), "application/octet-stream".to_owned()),

@@ -10,7 +10,7 @@ use std::{
 };
 
 use allod_api::{ANSWER_FILE_KIND, FILE_NAMING_KINDS, STORED_FILE_MAX_BYTES, may_name_file, safe_name_for};
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::failure::NodeRefusal;
 use allod_protocol::{
     model::{
         path::Kind,
@@ -25,7 +25,7 @@ use tokio::sync::{Mutex, Notify};
 use zeroize::Zeroizing;
 
 use crate::server::{
-    Api,
+    Api, Reply,
     input::{field_path, read_kind},
 };
 
@@ -64,7 +64,7 @@ pub fn fingerprint(bytes: &[u8]) -> String {
 }
 
 /// Stores a file, unless it is there already. Write the record that names it before dropping the result.
-pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Result<StoredFile, Failure> {
+pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Reply<StoredFile> {
     if bytes.len() > STORED_FILE_MAX_BYTES {
         return Err(NodeRefusal::FileTooLarge { mebibytes: STORED_FILE_MAX_BYTES as u64 >> 20 }.into());
     }
@@ -79,7 +79,7 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Result<StoredFile, Fail
         _protection: protection,
         cleanup: Arc::clone(&cleanup),
     };
-    if !has(api, &file.fingerprint).await? {
+    if find(api, &file.fingerprint).await?.is_none() {
         let mut parts = bytes.chunks(PART_BYTES);
         for number in 0..file.parts() {
             let (file, part) = (file.clone(), Zeroizing::new(parts.next().unwrap_or_default().to_vec()));
@@ -90,7 +90,7 @@ pub async fn put(api: &Api, name: &str, bytes: &[u8]) -> Result<StoredFile, Fail
 }
 
 /// Stores a file of a company's answer with a record that names it, and returns that record.
-pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Result<String, Failure> {
+pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Reply<String> {
     let kept = put(api, name, bytes).await?;
     let record = format!("{ANSWER_FILE_KIND}/{}", &kept.fingerprint[..32]);
     let fields = [
@@ -107,28 +107,23 @@ pub async fn put_answer(api: &Api, name: &str, bytes: &[u8]) -> Result<String, F
     Ok(record)
 }
 
-async fn has(api: &Api, fingerprint: &str) -> Result<bool, Failure> {
+pub(super) async fn find(api: &Api, fingerprint: &str) -> Reply<Option<File>> {
     let fingerprint = fingerprint.to_owned();
-    api.step(move |tx| Ok(files::find(tx, &fingerprint)?.is_some())).await
+    api.step(move |tx| Ok(files::find(tx, &fingerprint)?)).await
 }
 
-pub(super) async fn find(api: &Api, fingerprint: &str) -> Result<File, Failure> {
-    let fingerprint = fingerprint.to_owned();
-    Ok(api.step(move |tx| Ok(files::find(tx, &fingerprint)?)).await?.ok_or(NodeRefusal::NoFile {})?)
-}
-
-pub(super) async fn part(api: &Api, fingerprint: &str, number: u32) -> Result<Zeroizing<Vec<u8>>, Failure> {
+pub(super) async fn part(api: &Api, fingerprint: &str, number: u32) -> Reply<Zeroizing<Vec<u8>>> {
     let fingerprint = fingerprint.to_owned();
     Ok(api.step(move |tx| Ok(files::read(tx, &fingerprint, number)?)).await?.ok_or(NodeRefusal::NoFile {})?)
 }
 
 /// Whether a record names this file, even if it is not stored.
-pub async fn is_named(api: &Api, fingerprint: &str) -> Result<bool, Failure> {
+pub async fn is_named(api: &Api, fingerprint: &str) -> Reply<bool> {
     Ok(unnamed(api, BTreeSet::from([fingerprint.to_owned()])).await?.is_empty())
 }
 
 /// Returns those of these fingerprints that no record names.
-async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Result<BTreeSet<String>, Failure> {
+async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Reply<BTreeSet<String>> {
     for kind in FILE_NAMING_KINDS {
         let mut after = None;
         while !fingerprints.is_empty() {
@@ -145,7 +140,7 @@ async fn unnamed(api: &Api, mut fingerprints: BTreeSet<String>) -> Result<BTreeS
 }
 
 /// Removes the files that no record names and that no [`StoredFile`] protects.
-pub async fn remove_unnamed(api: &Api) -> Result<(), Failure> {
+pub async fn remove_unnamed(api: &Api) -> Reply<()> {
     let cleanup = api.kept::<Cleanup>();
     let mut protected = cleanup.protected.lock().await;
     protected.retain(|protection| protection.strong_count() > 0);
@@ -168,7 +163,7 @@ pub async fn remove_unnamed(api: &Api) -> Result<(), Failure> {
 }
 
 /// Removes the unnamed files at once, if a record of this kind may have named one.
-pub async fn after_removal(api: &Api, kind: &Kind) -> Result<(), Failure> {
+pub async fn after_removal(api: &Api, kind: &Kind) -> Reply<()> {
     if may_name_file(kind) { remove_unnamed(api).await } else { Ok(()) }
 }
 

@@ -11,11 +11,14 @@ use allod_platform::process::give_back_memory;
 use allod_protocol::{
     model::path::RecordPath,
     operations::scan::{self, Scanned},
-    step::tx::{StepError, Tx},
+    step::tx::{StepResult, Tx},
 };
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
-use crate::{index::with_index, server::Api};
+use crate::{
+    index::with_index,
+    server::{Api, Reply},
+};
 
 /// The records that one step reads, which takes a few milliseconds.
 const LOADED_PER_STEP: usize = 250;
@@ -25,7 +28,7 @@ const LOADED_PER_STEP: usize = 250;
 struct MergeLock(Arc<Mutex<()>>);
 
 /// Merges a file if it is such an export. The caller keeps the guard until the records are written.
-pub async fn merge(api: &Api, name: &str, file: &mut Encoded) -> Result<Option<OwnedMutexGuard<()>>, Failure> {
+pub async fn merge(api: &Api, name: &str, file: &mut Encoded) -> Reply<Option<OwnedMutexGuard<()>>> {
     if file.format != Format::AppleHealth {
         return Ok(None);
     }
@@ -58,7 +61,7 @@ struct Load {
 }
 
 impl Load {
-    fn next_step(mut self, tx: &mut Tx<'_>) -> Result<Self, StepError> {
+    fn next_step(mut self, tx: &mut Tx<'_>) -> StepResult<Self> {
         let start = self.left.len().saturating_sub(LOADED_PER_STEP);
         let read = scan::these(tx, &self.left[start..], &mut |record: &Scanned<'_>| {
             let field = |name: &str| Some(&*record.fields.iter().find(|field| field.name == name)?.value);

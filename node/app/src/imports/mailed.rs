@@ -4,11 +4,10 @@
 
 use std::collections::BTreeMap;
 
-use allod_core::failure::Failure;
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 
-use crate::server::{Api, rows::Row};
+use crate::server::{Api, Reply, rows::Row};
 
 pub const BILLS: &str = "bills";
 pub const COMPANIES: &str = "companies";
@@ -23,6 +22,6 @@ impl Row for Mailed {
     const NAME: &'static str = "imports.mailed";
 }
 
-pub async fn note(api: &Api, import: Option<String>, what: &'static str) -> Result<(), Failure> {
+pub async fn note(api: &Api, import: Option<String>, what: &'static str) -> Reply<()> {
     api.change_row(move |mailed: &mut Mailed| mailed.0.extend(import.map(|id| (id, what.to_owned())))).await.map(drop)
 }

@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 
 use allod_api::{
     DOCUMENT_KIND, ImportFile, ImportJson, ImportedJson, Items, ListImports, STORED_FILE_MAX_BYTES, SkippedJson,
-    UndoImport, UndoneJson, WAITING_DOCUMENT_KIND, convert_all,
+    UndoImport, UndoneJson, WAITING_DOCUMENT_KIND,
 };
 use allod_core::{
     computer::blocking,
@@ -31,14 +31,17 @@ use allod_protocol::{
         path::{Kind, Selector},
         refusal::Refusal,
     },
-    step::command::{self, Consent, GrantState, Mode},
+    operations::import::Imports,
+    sharing::summary::Summary,
+    step::command::{self, Consent, FieldView, GrantState, Mode},
 };
 
 use self::writing::hold_back;
 pub use self::{originals::is_no_bill, writing::Writing};
-use super::mailed::Mailed;
+use super::{health, mailed::Mailed};
 use crate::{
     books, files,
+    peers::loans,
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{Whole, path, read_kind},
@@ -60,14 +63,13 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
     let name = request.name.unwrap_or_default();
     let name = from.as_ref().map(|company| format!("{company}/{name}")).unwrap_or(name);
     let is_exported_original = from.is_none() && export::is_original(&name);
-    let format = match request.format {
-        None => None,
-        Some(word) => Some(Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"))?),
-    };
+    let read_format =
+        |word: String| Format::parse(&word).ok_or_else(|| bad_parameter("format", "is none that can be read"));
+    let format = request.format.map(read_format).transpose()?;
     let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
     let import = request.import.map(whole_id).transpose()?;
     let map = request.map.map(|text| TableMap::parse(&text)).transpose();
-    let map = map.map_err(|why| Failure::from(NodeRefusal::ImportBadMap { why }))?;
+    let map = map.map_err(|why| NodeRefusal::ImportBadMap { why })?;
     if about.is_some() && number.is_some() {
         return Err(bad_parameter("number", "does not go with about"));
     }
@@ -88,7 +90,7 @@ async fn import_file(api: Api, file: Whole, request: ImportFile) -> Reply<Import
         )?)
     };
     let mut read = blocking(read).await?;
-    let _turn = super::health::merge(&api, &writing.name, &mut read).await?;
+    let _turn = health::merge(&api, &writing.name, &mut read).await?;
     let Imported { format, mut records, mut skipped, notes, shape } = read;
     let original = original.filter(|_| format.is_paper());
     let table = match notes.table {
@@ -165,15 +167,15 @@ fn leave_out_kinds(records: &mut Records, kinds: &BTreeSet<Kind>, wants_reserved
     }
     // A summary of payments that is lent must stay what the person saw, and Allod writes it again for each ask.
     if kinds.iter().any(|kind| kind.as_str() == "summary") {
-        records.retain_items(|item| !allod_protocol::sharing::summary::Summary::is_record(&item.record));
+        records.retain_items(|item| !Summary::is_record(&item.record));
     }
     unwanted.into_iter().map(|(kind, reason)| Skipped { place: Position::List(kind.to_owned()), reason }).collect()
 }
 
 /// Whether importing records of these kinds could disclose something. The engine holds back changes to lent
 /// values, but allows new values in a lent column, and changes under a suspended grant.
-pub async fn would_leave(api: &Api, kinds: &BTreeSet<Kind>) -> Result<bool, Failure> {
-    let loans = crate::peers::loans(api, None).await?;
+pub async fn would_leave(api: &Api, kinds: &BTreeSet<Kind>) -> Reply<bool> {
+    let loans = loans(api, None).await?;
     Ok(loans.iter().filter(|loan| loan.mode != Mode::Once).any(|loan| {
         let mut lent =
             loan.selectors.iter().filter(|lent| kinds.contains(lent.kind()) && !loan.taken_back.contains(lent));
@@ -185,7 +187,7 @@ pub async fn would_leave(api: &Api, kinds: &BTreeSet<Kind>) -> Result<bool, Fail
     }))
 }
 
-pub fn whole_id(text: String) -> Result<ImportId, Failure> {
+pub fn whole_id(text: String) -> Reply<ImportId> {
     match ImportId::beginning(&text).and_then(|bytes| bytes.try_into().ok()) {
         Some(bytes) => Ok(ImportId::from_bytes(bytes)),
         None => Err(Failure::from(Refusal::NoSuchImport { id: text })),
@@ -193,7 +195,7 @@ pub fn whole_id(text: String) -> Result<ImportId, Failure> {
 }
 
 /// Returns the fields of `contact/me`, or none if it does not exist yet.
-async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::FieldView>, Failure> {
+async fn own_details(api: &Api) -> Reply<Vec<FieldView>> {
     match api.output(command::Get::new(vec![path("contact/me")?], None)).await {
         Err(failure) if failure.id == "no-record" => Ok(Vec::new()),
         fields => fields,
@@ -201,10 +203,8 @@ async fn own_details(api: &Api) -> Result<Vec<allod_protocol::step::command::Fie
 }
 
 async fn imports(api: Api, request: ListImports) -> Reply<Items<ImportJson>> {
-    let page = page(request.limit, request.after)?;
-    let listing = api.output(command::Imports { page }).await?;
-    let Mailed(mut mailed) = api.row::<Mailed>().await?;
-    let mut all: Items<ImportJson> = Items::of(listing);
+    let mut all: Items<ImportJson> = api.answer(Imports { page: page(request.limit, request.after)? }).await?;
+    let Mailed(mut mailed) = api.row().await?;
     for import in &mut all.items {
         import.from_mailbox = mailed.remove(&import.import);
     }
@@ -216,35 +216,23 @@ async fn undo(api: Api, request: UndoImport) -> Reply<UndoneJson> {
     undo_all(&api, request.id, consent).await
 }
 
-pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Result<UndoneJson, Failure> {
-    let (mut removed, mut restored, mut kept) = (0, 0, 0);
-    let (mut held_back, mut held_back_more) = (Vec::new(), 0);
-    let (mut import, mut after) = (id, None);
-    loop {
-        let command = command::UndoImport { import: import.clone(), consent, after };
-        let page = api.output(command).await?;
-        removed += page.removed;
-        restored += page.restored;
-        kept += page.kept;
-        hold_back(&mut held_back, &mut held_back_more, page.held_back, page.held_back_more);
-        if page.next.is_none() {
-            // The removed values leave memory now, and not only at the next search.
-            books::forget(api).await;
-            files::remove_unnamed(api).await?;
-            tables::forget(api, page.import.import.long()).await?;
-            return Ok(UndoneJson {
-                import: page.import.into(),
-                removed,
-                restored,
-                kept,
-                held_back: convert_all(held_back),
-                held_back_more,
-            });
-        }
-        // A new import could make the short id ambiguous between two pages.
-        import = page.import.import.long();
-        after = page.next;
+pub async fn undo_all(api: &Api, id: String, consent: Consent) -> Reply<UndoneJson> {
+    let mut all = api.output(command::UndoImport { import: id, consent, after: None }).await?;
+    // A new import could make the short id ambiguous between two pages.
+    let import = all.import.import.long();
+    while all.next.is_some() {
+        let page = api.output(command::UndoImport { import: import.clone(), consent, after: all.next }).await?;
+        all.removed += page.removed;
+        all.restored += page.restored;
+        all.kept += page.kept;
+        hold_back(&mut all.held_back, &mut all.held_back_more, page.held_back, page.held_back_more);
+        (all.import, all.next) = (page.import, page.next);
     }
+    // The removed values leave memory now, and not only at the next search.
+    books::forget(api).await;
+    files::remove_unnamed(api).await?;
+    tables::forget(api, import).await?;
+    Ok(all.into())
 }
 
 #[cfg(test)]

@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use allod_core::{failure::Failure, market::client::Client, system::reached};
+use allod_core::{market::client::Client, system::reached};
 use allod_protocol::{
     model::market::{MarketUrl, NamedBy},
     peer::markets::{self, Market, Markets},
 };
 use tokio::sync::watch;
 
-use crate::server::Api;
+use crate::server::{Api, Reply};
 
 /// How long a command waits for markets.
 pub const WAIT_MAX: Duration = Duration::from_secs(5);
@@ -18,7 +18,7 @@ pub const WAIT_MAX: Duration = Duration::from_secs(5);
 ///
 /// # Errors
 /// While the node is locked. Keep no client beyond one round of work, so that locking ends all contact.
-pub async fn clients(api: &Api) -> Result<Vec<(Market, Client)>, Failure> {
+pub async fn clients(api: &Api) -> Reply<Vec<(Market, Client)>> {
     let with_client = |market: Market| {
         let client = api.markets().get(&market.access());
         (market, client)
@@ -27,7 +27,7 @@ pub async fn clients(api: &Api) -> Result<Vec<(Market, Client)>, Failure> {
 }
 
 /// The client for any market. One that is not ours is contacted only at a public address.
-pub async fn client(api: &Api, url: &MarketUrl) -> Result<Client, Failure> {
+pub async fn client(api: &Api, url: &MarketUrl) -> Reply<Client> {
     let ours = api.output(Markets::List).await?;
     Ok(api.markets().get(&markets::access(&ours, url)))
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use allod_api::{AddMarket, Items, ListMarkets, MarketJson, RemoveMarket, to_texts};
 use allod_core::{
     domain_file,
-    failure::{Failure, NodeRefusal},
+    failure::NodeRefusal,
     http_client::Route,
     market::client::{Client, MarketError},
     system::Environment,
@@ -59,23 +59,21 @@ async fn add_market(api: Api, request: AddMarket) -> Reply<Items<MarketJson>> {
     if !ours.iter().any(|known| known.access() == market.access()) {
         confirm(&Client::new(environment, &market.access()), market.proxy.is_some()).await?;
     }
-    change(&api, Markets::Add(market)).await?;
-    list_markets(api, ListMarkets::new()).await
+    change(api, Markets::Add(market)).await
 }
 
 async fn remove_market(api: Api, request: RemoveMarket) -> Reply<Items<MarketJson>> {
     let url = MarketUrl::parse(&request.market).ok_or(NodeRefusal::BadMarket {})?;
-    change(&api, Markets::Remove(url)).await?;
+    change(api, Markets::Remove(url)).await
+}
+
+async fn change(api: Api, task: Markets) -> Reply<Items<MarketJson>> {
+    took_effect(&api, &api.output(task).await?);
     list_markets(api, ListMarkets::new()).await
 }
 
-async fn change(api: &Api, task: Markets) -> Result<(), Failure> {
-    took_effect(api, &api.output(task).await?);
-    Ok(())
-}
-
 /// Checks that a market answers at this address, and knows itself by it.
-async fn confirm(client: &Client, has_proxy: bool) -> Result<(), Failure> {
+async fn confirm(client: &Client, has_proxy: bool) -> Reply<()> {
     let market = client.url();
     let about = match client.about().await {
         Err(MarketError::Unreachable) if has_proxy => {

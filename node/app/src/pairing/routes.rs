@@ -6,8 +6,8 @@
 use std::{collections::VecDeque, sync::Mutex, time::Duration};
 
 use allod_api::{
-    AcceptInvitation, CancelInvitations, ConfirmPairing, InvitationJson, Invite, InvitedJson, Items, ListInvitations,
-    MovedJson, PairingJson, PairingState, PlannedAskJson, ReportMove, ShowPairing, Time, convert_all,
+    AcceptInvitation, CancelInvitations, ConfirmPairing, Invite, InvitedJson, ListInvitations, MovedJson, PairingJson,
+    PlannedAskJson, ReportMove, ShowPairing, Time, convert_all,
 };
 use allod_core::{
     failure::Failure,
@@ -22,7 +22,7 @@ use allod_protocol::{
         refusal::Refusal,
     },
     peer::pairing::invitation::{Scanned, read_invitation},
-    step::command::{self, Answer, Asking, PairingStage, PairingView, WordsAre},
+    step::command::{self, Asking, PairingStage, PairingView, WordsAre},
 };
 
 use super::through_markets::{check_consent, explained};
@@ -33,11 +33,22 @@ use crate::server::{
 };
 
 pub fn routes() -> Routes {
-    routes!("pairing", [invite, invitations, cancel, accept, moved, pairing, confirm])
+    routes!(
+        "pairing",
+        [
+            invite,
+            invitations = |ListInvitations {}| Ok(command::Invitations {}),
+            cancel = |CancelInvitations {}| Ok(command::CancelInvitations {}),
+            accept,
+            moved,
+            pairing,
+            confirm
+        ]
+    )
 }
 
 /// Parses an ask's paths, purpose, time and mode. The engine checks the rest.
-pub fn read_planned_ask(ask: PlannedAskJson) -> Result<Box<Asking>, Failure> {
+pub fn read_planned_ask(ask: PlannedAskJson) -> Reply<Box<Asking>> {
     if ask.lasts_s.is_some_and(|seconds| !(1..=LASTS_MAX.as_secs()).contains(&seconds)) {
         return Err(bad_parameter("lasts_s", "must be from a second to a hundred years"));
     }
@@ -56,22 +67,13 @@ pub fn read_planned_ask(ask: PlannedAskJson) -> Result<Box<Asking>, Failure> {
     }))
 }
 
-pub fn pairing_json(pairing: PairingView) -> PairingJson {
-    let ended = pairing.ended.map(|refusal| error_json(&refusal.into()).error);
-    PairingJson {
-        id: pairing.id.long(),
-        confirmed: matches!(pairing.stage, PairingStage::Waiting | PairingStage::Paired),
-        stage: PairingState::from(pairing.stage).into(),
-        peer: pairing.peer,
-        words: pairing.words,
-        emoji: convert_all(pairing.emoji),
-        others_tried: pairing.others_tried,
-        account: pairing.account,
-        person: pairing.person.map(|person| person.long()),
-        customer: pairing.customer,
-        by_code: pairing.by_code,
-        error: ended.map(|body| serde_json::to_value(body).expect("an error's JSON has string keys only")),
-    }
+/// A pairing, with the reason for its end that `From` leaves out.
+pub fn pairing_json(mut pairing: PairingView) -> PairingJson {
+    PairingJson { error: pairing.ended.take().and_then(|refusal| error_body(refusal.into())), ..pairing.into() }
+}
+
+fn error_body(failure: Failure) -> Option<serde_json::Value> {
+    serde_json::to_value(error_json(&failure).error).ok()
 }
 
 /// The last view of each pairing, which a long poll returns when it times out.
@@ -90,13 +92,13 @@ impl LastViews {
     }
 
     /// The remembered view, or else a bare one at the stage that the caller has seen.
-    pub fn last(&self, id: InvitationId, seen: &PairingStage) -> PairingJson {
+    pub fn last(&self, id: InvitationId, seen: PairingStage) -> PairingJson {
         let shown = locked(&self.0);
         let known = shown.iter().find(|(other, _)| *other == id).map(|(_, view)| view.clone());
         known.unwrap_or_else(|| PairingJson {
             id: id.long(),
-            stage: PairingState::from(seen.clone()).into(),
-            confirmed: *seen >= PairingStage::Waiting,
+            stage: seen.into(),
+            confirmed: seen >= PairingStage::Waiting,
             ..PairingJson::default()
         })
     }
@@ -107,34 +109,27 @@ impl LastViews {
     }
 }
 
-fn view(api: &Api, (pairing, _): Answer<PairingView>) -> Reply<PairingJson> {
+/// Converts a view, and remembers it.
+fn view(api: &Api, pairing: PairingView) -> PairingJson {
     let id = pairing.id;
     let view = pairing_json(pairing);
     api.kept::<LastViews>().keep(id, &view);
-    Ok(view)
+    view
 }
 
-fn invitation_id(text: &str) -> Result<InvitationId, Failure> {
+fn invitation_id(text: &str) -> Reply<InvitationId> {
     InvitationId::whole(text).ok_or_else(|| Refusal::NoSuchPairing {}.into())
 }
 
 pub async fn invite(api: Api, request: Invite) -> Reply<InvitedJson> {
     let lifetime = request.expires_s.map_or(INVITATION_LIFETIME, Duration::from_secs);
     let ask = request.ask.map(read_planned_ask).transpose()?;
-    let invite = command::InviteCustomer { lifetime, account: request.account, customer: request.customer, ask };
+    let invite = command::Invite { lifetime, account: request.account, customer: request.customer, ask };
     let (id, text, expires) = api.output(invite).await?;
     Ok(InvitedJson { id: id.long(), invitation: text, expires: Time(expires) })
 }
 
-async fn invitations(api: Api, _: ListInvitations) -> Reply<Items<InvitationJson>> {
-    Ok(Items::all(api.output(command::Invitations {}).await?))
-}
-
-async fn cancel(api: Api, _: CancelInvitations) -> Reply<Items<InvitationJson>> {
-    Ok(Items::all(api.output(command::CancelInvitations {}).await?))
-}
-
-async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_markets: &[String]) -> Result<(), Failure> {
+async fn allow_dialling(api: &Api, scanned: &Scanned, agreed_markets: &[String]) -> Reply<()> {
     check_consent(api, scanned, agreed_markets).await?;
     if let Some(before_dialling) = api.host.hooks.before_dialling {
         before_dialling(api, scanned.addresses()).await;
@@ -149,10 +144,9 @@ async fn accept(api: Api, request: AcceptInvitation) -> Reply<PairingJson> {
         allow_dialling(&api, scanned, &request.markets).await?;
     }
     let explain = |failure| scanned.iter().fold(failure, explained);
-    let answer = api.run(command::Accept { text: request.text, petname: request.name }).await.map_err(explain)?;
-    let ended = answer.0.ended.clone().map(|refusal| error_json(&explain(refusal.into())).error);
-    let view = view(&api, answer)?;
-    Ok(PairingJson { error: ended.and_then(|error| serde_json::to_value(error).ok()), ..view })
+    let pairing = api.output(command::Accept { text: request.text, petname: request.name }).await.map_err(explain)?;
+    let error = pairing.ended.clone().and_then(|refusal| error_body(explain(refusal.into())));
+    Ok(PairingJson { error, ..view(&api, pairing) })
 }
 
 async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
@@ -164,16 +158,16 @@ async fn moved(api: Api, request: ReportMove) -> Reply<MovedJson> {
 
 async fn pairing(api: Api, ShowPairing { id, seen }: ShowPairing) -> Reply<PairingJson> {
     let id = invitation_id(&id)?;
-    let seen = seen.map_or(PairingStage::Open, Into::into);
-    match api.system().timeout(LONG_POLL, api.run(command::AwaitPairing { id, seen: seen.clone() })).await {
-        Some(answer) => view(&api, answer?),
-        None => Ok(api.kept::<LastViews>().last(id, &seen)),
+    let seen = seen.unwrap_or(PairingStage::Open);
+    match api.system().timeout(LONG_POLL, api.output(command::AwaitPairing { id, seen })).await {
+        Some(pairing) => Ok(view(&api, pairing?)),
+        None => Ok(api.kept::<LastViews>().last(id, seen)),
     }
 }
 
-async fn confirm(api: Api, ConfirmPairing { id, body: request }: ConfirmPairing) -> Reply<PairingJson> {
-    let words = if request.same { WordsAre::TheSame } else { WordsAre::Different };
-    view(&api, api.run(command::Confirm { id: invitation_id(&id)?, words }).await?)
+async fn confirm(api: Api, ConfirmPairing { id, body }: ConfirmPairing) -> Reply<PairingJson> {
+    let words = if body.same { WordsAre::TheSame } else { WordsAre::Different };
+    Ok(view(&api, api.output(command::Confirm { id: invitation_id(&id)?, words }).await?))
 }
 
 #[cfg(test)]
@@ -213,14 +207,14 @@ mod tests {
     fn a_wait_that_ran_out_shows_what_was_shown_last() {
         let shown = LastViews::default();
         let id = InvitationId::from_bytes([1; 16]);
-        assert_eq!(shown.last(id, &PairingStage::Waiting).stage, PairingState::Waiting);
-        let mut view = shown.last(id, &PairingStage::Comparing);
+        assert_eq!(shown.last(id, PairingStage::Waiting).stage, PairingStage::Waiting);
+        let mut view = shown.last(id, PairingStage::Comparing);
         view.words = vec!["abaca".to_owned()];
         shown.keep(id, &view);
-        assert_eq!(shown.last(id, &PairingStage::Comparing).words, ["abaca"]);
+        assert_eq!(shown.last(id, PairingStage::Comparing).words, ["abaca"]);
         for number in 0..PAIRINGS_SHOWN_MAX {
             shown.keep(InvitationId::from_bytes([u8::try_from(number + 2).unwrap(); 16]), &view);
         }
-        assert!(shown.last(id, &PairingStage::Comparing).words.is_empty());
+        assert!(shown.last(id, PairingStage::Comparing).words.is_empty());
     }
 }

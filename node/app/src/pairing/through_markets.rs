@@ -7,10 +7,10 @@ use allod_protocol::{
     peer::{markets::Markets, pairing::invitation::Scanned},
 };
 
-use crate::server::Api;
+use crate::server::{Api, Reply};
 
 /// Refuses unless each market that the code names is ours, or among those that the caller agreed to.
-pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> Result<(), Failure> {
+pub async fn check_consent(api: &Api, scanned: &Scanned, agreed: &[String]) -> Reply<()> {
     let mut unknown = scanned.markets();
     unknown.retain(|url| !agreed.iter().any(|typed| MarketUrl::parse(typed).as_ref() == Some(url)));
     if !unknown.is_empty() {

@@ -4,7 +4,6 @@ use allod_api::{
     ExportPageJson, ExportRecords, FieldJson, Items, ListRecords, ReadFields, ReadHistory, RecordJson, RemovePath,
     RemovedJson, SetFields, SetItemJson, Time, WrittenJson, convert_all, told,
 };
-use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_messages::{Lang, typed};
 use allod_protocol::{
@@ -15,7 +14,11 @@ use allod_protocol::{
         schema::Schema,
         value::{Scalar, Type, Value},
     },
-    peer::petname::{EVERYBODY, NOBODY},
+    operations::view,
+    peer::{
+        about::NoOthers,
+        petname::{EVERYBODY, NOBODY},
+    },
     step::command::{self, Input, SetItem, Why},
 };
 use axum::http::{HeaderMap, header::CONTENT_LANGUAGE};
@@ -47,7 +50,7 @@ async fn set(api: Api, headers: HeaderMap, request: SetFields) -> Reply<WrittenJ
     let is_written = |(record, _): &&(_, String)| items.iter().any(|item: &SetItem| item.path.record == *record);
     let written_about: Vec<_> = about.iter().filter(is_written).cloned().collect();
     if !written_about.is_empty() {
-        api.run(allod_protocol::peer::about::NoOthers(written_about)).await?;
+        api.run(NoOthers(written_about)).await?;
     }
     let (written, who) = api.run(command::Set { items, about }).await?;
     Ok(WrittenJson { written: convert_all(written), told: told(who) })
@@ -65,7 +68,7 @@ fn record_of(path: Path) -> RecordPath {
 
 /// Builds the field that marks a value as concluded. Its record must be about one peer, or no answer to a rights
 /// request would include it.
-async fn criteria(api: &Api, item: &SetItemJson) -> Result<Option<SetItem>, Failure> {
+async fn criteria(api: &Api, item: &SetItemJson) -> Reply<Option<SetItem>> {
     let Some(criteria) = &item.concluded else { return Ok(None) };
     let (path, mut about) = (field_path(&format!("{}{CONCLUDED}", item.path))?, item.about.clone());
     if about.is_none() {
@@ -78,17 +81,18 @@ async fn criteria(api: &Api, item: &SetItemJson) -> Result<Option<SetItem>, Fail
     Ok(Some(SetItem { path, explicit: None, schema: None, input: Input::Typed(Value::text(criteria)) }))
 }
 
-fn set_item(item: SetItemJson, lang: Lang) -> Result<SetItem, Failure> {
+fn set_item(item: SetItemJson, lang: Lang) -> Reply<SetItem> {
     let path = field_path(&item.path)?;
     let read = |word: String| Type::parse(&word).ok_or(Refusal::UnknownType { word });
     let explicit = item.r#type.map(read).transpose()?;
     let schema = Schema::of(&path.record.kind).and_then(|schema| schema.type_of(&path.field));
+    let expected = explicit.or(schema);
     let input = match (item.value, item.bytes) {
-        (Some(serde_json::Value::String(text)), None) => written(&path, explicit.or(schema), text, lang)?,
-        (Some(value), None) => written(&path, explicit.or(schema), value.to_string(), Lang::English)?,
+        (Some(serde_json::Value::String(text)), None) => written(&path, expected, text, lang)?,
+        (Some(value), None) => written(&path, expected, value.to_string(), Lang::English)?,
         (None, Some(text)) => {
             let bytes = BASE64.decode(text.as_bytes()).map_err(|_| bad_parameter("bytes", "is not Base64"))?;
-            from_bytes(&path, explicit.or(schema), bytes, lang)?
+            from_bytes(&path, expected, bytes, lang)?
         }
         _ => return Err(bad_parameter("items", "needs either value or bytes in each")),
     };
@@ -98,7 +102,7 @@ fn set_item(item: SetItemJson, lang: Lang) -> Result<SetItem, Failure> {
 /// Turns text into the engine's input. Lists and maps (JSON) and bytes (Base64) are parsed here, and the engine parses
 /// the other types. If only the engine knows the field's type, it gets every possible reading, including those specific
 /// to the language.
-pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lang) -> Result<Input, Failure> {
+pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lang) -> Reply<Input> {
     match expected {
         Some(expected @ (Type::List | Type::Map | Type::Bytes)) => json::parse_input(expected, &text)
             .map(Input::Typed)
@@ -119,7 +123,7 @@ pub fn written(path: &FieldPath, expected: Option<Type>, text: String, lang: Lan
 
 /// Turns a file's bytes into the engine's input. They are read as UTF-8 text, unless the field holds bytes, or has no
 /// known type and they are not UTF-8.
-fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: Lang) -> Result<Input, Failure> {
+fn from_bytes(path: &FieldPath, expected: Option<Type>, bytes: Vec<u8>, lang: Lang) -> Reply<Input> {
     if expected == Some(Type::Bytes) {
         return Ok(Input::Typed(Value::Scalar(Scalar::Bytes(bytes))));
     }
@@ -148,7 +152,7 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     {
         return Ok(Items::all(fields));
     }
-    Ok(Items::all(api.output(command::Get { paths, from, why }).await?))
+    api.answer(command::Get { paths, from, why }).await
 }
 
 async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
@@ -159,7 +163,7 @@ async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
         None => {}
     }
     let page = page(request.limit, request.after)?;
-    Ok(Items::of(api.output(command::List { kind, record, from: request.from, page }).await?))
+    api.answer(command::List { kind, record, from: request.from, page }).await
 }
 
 async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
@@ -169,7 +173,7 @@ async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
     {
         return Ok(Items::of(page.of(versions, |view| view.version.to_string())));
     }
-    Ok(Items::of(api.output(command::History { path: field_path(&request.path)?, page }).await?))
+    api.answer(view::History { path: field_path(&request.path)?, page }).await
 }
 
 async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
@@ -188,10 +192,8 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
 
 async fn export(api: Api, request: ExportRecords) -> Reply<ExportPageJson> {
     let kind = request.kind.map(|text| read_kind(&text)).transpose()?;
-    let page = page(request.limit, request.after)?;
-    let listing = api.output(command::Export { kind, page }).await?;
-    let exported = Time(api.now());
-    Ok(ExportPageJson { exported, page: Items::of(listing) })
+    let page = api.answer(view::Export { kind, page: page(request.limit, request.after)? }).await?;
+    Ok(ExportPageJson { exported: Time(api.now()), page })
 }
 
 #[cfg(test)]

@@ -1,12 +1,11 @@
 //! The person's name and address for use as a letter's sender.
 
-use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_messages::letter_format::is_email;
 use allod_protocol::step::command::{self, FieldView};
 use serde_json::Value as Json;
 
-use crate::server::{Api, input::path};
+use crate::server::{Api, Reply, input::path};
 
 /// The person's own details.
 #[derive(Default)]
@@ -20,7 +19,7 @@ pub struct Sender {
 }
 
 /// The fields at a path; none if nothing is there.
-pub async fn fields(api: &Api, at: &str) -> Result<Vec<FieldView>, Failure> {
+pub async fn fields(api: &Api, at: &str) -> Reply<Vec<FieldView>> {
     Ok(api.find(command::Get::new(vec![path(at)?], None)).await?.unwrap_or_default())
 }
 
@@ -36,7 +35,7 @@ pub fn name(field: &FieldView) -> &str {
     field.path.rsplit('/').next().unwrap_or_default()
 }
 
-pub async fn sender(api: &Api) -> Result<Sender, Failure> {
+pub async fn sender(api: &Api) -> Reply<Sender> {
     let card = fields(api, "contact/me").await?;
     let own = |wanted: &str| card.iter().find(|field| name(field) == wanted).map(written).unwrap_or_default();
     let mut address = vec![own("street"), format!("{} {}", own("postcode"), own("city")).trim().to_owned()];

@@ -1,6 +1,6 @@
 //! The routes behind the screen of one peer: what goes on with it, and the values that a customer lends.
 
-use allod_api::{DealingsJson, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time, convert_all};
+use allod_api::{DealingsJson, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time, to_texts};
 use allod_formats::json;
 use allod_protocol::{
     operations::dealings::DealingsWith,
@@ -14,16 +14,7 @@ pub fn routes() -> Routes {
 }
 
 async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
-    let all = api.output(DealingsWith(name)).await?;
-    Ok(DealingsJson {
-        asks: convert_all(all.asks),
-        requests: convert_all(all.requests),
-        proposals: convert_all(all.proposals),
-        records: all.records.into_iter().map(convert_all).collect(),
-        record_count: all.record_count,
-        waits_for: all.waits_for,
-        sharing_number: all.sharing_number,
-    })
+    Ok(api.output(DealingsWith(name)).await?.into())
 }
 
 async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
@@ -34,7 +25,7 @@ async fn read_lent(api: Api, request: ReadLent) -> Reply<ReadLentJson> {
     let mut answer = ReadLentJson { values: Vec::new(), live: Vec::new(), is_cut };
     for loan in read.into_iter().flat_map(|person| person.loans) {
         if loan.mode == Mode::Reference {
-            answer.live.extend(loan.selectors.iter().map(ToString::to_string));
+            answer.live.extend(to_texts(loan.selectors));
         }
         for (record, fields) in loan.records {
             answer.values.extend(fields.into_iter().map(|(name, value)| ReadValueJson {

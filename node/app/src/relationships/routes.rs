@@ -1,14 +1,24 @@
 //! The routes that end or resume everything that is lent to a peer.
 
-use allod_api::{
-    AcceptBackup, ForgetPeer, ForgottenJson, ResumePeer, ResumedJson, RevokePeer, RevokedJson, convert_all, told,
-};
+use allod_api::{AcceptBackup, ForgetPeer, ForgottenJson, ResumePeer, ResumedJson, RevokePeer, convert_all, told};
 use allod_protocol::step::command;
 
 use crate::server::{Api, Reply, Routes, input::selectors};
 
 pub fn routes() -> Routes {
-    routes!("peers", [forget, resume, accept_backup, revoke_peer]).merge(super::dealings::routes())
+    routes!(
+        "peers",
+        [
+            forget,
+            resume,
+            accept_backup,
+            revoke_peer = |request: RevokePeer| Ok(command::RevokePeer {
+                peer: request.name,
+                selectors: selectors(&request.selectors)?
+            })
+        ]
+    )
+    .merge(super::dealings::routes())
 }
 
 async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJson> {
@@ -24,9 +34,4 @@ async fn resume(api: Api, ResumePeer { name }: ResumePeer) -> Reply<ResumedJson>
 async fn accept_backup(api: Api, AcceptBackup { name }: AcceptBackup) -> Reply<ResumedJson> {
     api.run(command::AcceptBackup { peer: name.clone() }).await?;
     Ok(ResumedJson { peer: name, resumed: Vec::new() })
-}
-
-async fn revoke_peer(api: Api, request: RevokePeer) -> Reply<RevokedJson> {
-    let command = command::RevokePeer { peer: request.name, selectors: selectors(&request.selectors)? };
-    Ok(api.run(command).await?.into())
 }

@@ -4,20 +4,15 @@ use allod_api::{
     AnswerRight, GuessesJson, OutcomeWord, PreviewRight, RightCorrectionJson, RightPreviewJson, SentRequestJson,
     convert_all,
 };
-use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_protocol::{
-    exchanges::{
-        rights,
-        rights::{Explanation, Step, View},
-    },
+    exchanges::rights::{self, Explanation, Step},
     model::limits::SELECTORS_MAX,
-    operations::{fulfil, fulfil::clues::Gather},
-    step::command::DeliveryStatus,
+    operations::fulfil::{self, clues::Gather},
 };
 
-use super::{parts, routes::sent, unlinked_records, unlinked_records::Sought};
-use crate::server::{Api, Reply, Routes, bad_parameter, input::record_path, read_time};
+use super::{parts, unlinked_records, unlinked_records::Sought};
+use crate::server::{Api, Reply, Routes, bad_parameter, input::record_path, read_optional_time};
 
 pub fn routes() -> Routes {
     routes!("rights", [answer_right, preview_right]).merge(parts::routes())
@@ -30,12 +25,12 @@ async fn answer_right(api: Api, answer: AnswerRight) -> Reply<SentRequestJson> {
         guesses = unlinked_records::guess(&api, asker, Sought::default()).await?.unwrap_or_default();
         guesses.probable.retain(|one| !answer.include.contains(&one.record));
     }
-    let answered = sent(carry_out(&api, answer).await?);
+    let answered = carry_out(&api, answer).await?;
     let (left_out, left_out_more) = (guesses.probable, Some(guesses.more).filter(|more| *more > 0));
     Ok(SentRequestJson { left_out, left_out_more, ..answered })
 }
 
-async fn carry_out(api: &Api, answer: AnswerRight) -> Result<(View, Vec<DeliveryStatus>), Failure> {
+async fn carry_out(api: &Api, answer: AnswerRight) -> Reply<SentRequestJson> {
     let step = match answer.outcome {
         OutcomeWord::Done => Step::Done,
         OutcomeWord::Partly => Step::Partly,
@@ -48,15 +43,14 @@ async fn carry_out(api: &Api, answer: AnswerRight) -> Result<(View, Vec<Delivery
         if !answer.keep.is_empty() || answer.until.is_some() || !answer.include.is_empty() {
             return Err(bad_parameter("by_hand", "does not go with keep, until or include"));
         }
-        return api.run(reply).await;
+        return api.answer(reply).await;
     }
-    let until = answer.until.as_deref().map(read_time);
     if answer.include.len() > SELECTORS_MAX {
         return Err(bad_parameter("include", &format!("has more than {SELECTORS_MAX} records")));
     }
     let records = answer.include.iter().map(|record| record_path(record)).collect::<Result<_, _>>()?;
-    let answer = fulfil::Fulfil { reply, keep: answer.keep, until: until.transpose()? };
-    api.run(fulfil::Including { records, answer }).await
+    let answer = fulfil::Fulfil { reply, keep: answer.keep, until: read_optional_time(&answer.until)? };
+    api.answer(fulfil::Including { records, answer }).await
 }
 
 async fn preview_right(api: Api, PreviewRight { id, q, record }: PreviewRight) -> Reply<RightPreviewJson> {

@@ -26,10 +26,10 @@ use crate::server::{
 };
 
 pub fn routes() -> Routes {
-    routes!("rights", [open_rights, give_part])
+    routes!("rights", [open_rights = |ListOpenRights { limit, after }| Ok(ListOpen(page(limit, after)?)), give_part])
 }
 
-fn read_record(part: PartRecordJson) -> Result<SystemRecord, Failure> {
+fn read_record(part: PartRecordJson) -> Reply<SystemRecord> {
     let record = record_path(&part.record)?;
     let given = part.fields.iter().filter(|(_, json)| !json.is_null());
     let fields = given.map(|(name, json)| field(&record, name, json)).collect::<Result<_, _>>()?;
@@ -52,8 +52,8 @@ fn field(record: &RecordPath, name: &str, json: &serde_json::Value) -> Result<(F
 }
 
 /// The open requests by due date, without those whose asker is in doubt.
-pub async fn list_open(api: &Api, page: Page) -> Result<Items<OpenRightJson>, Failure> {
-    Ok(Items::of(api.output(ListOpen(page)).await?))
+pub async fn list_open(api: &Api, page: Page) -> Reply<Items<OpenRightJson>> {
+    api.answer(ListOpen(page)).await
 }
 
 /// Stores a system's part. With `person`, a whole `c-` id, a request of anybody else is not found.
@@ -63,7 +63,7 @@ pub async fn put_part(
     person: Option<String>,
     request: String,
     part: RightPartRequest,
-) -> Result<WaitingForJson, Failure> {
+) -> Reply<WaitingForJson> {
     let RightPartRequest { records, erased, kept, page, more } = part;
     if page == Some(0) {
         return Err(bad_parameter("page", "begins at 1"));
@@ -77,10 +77,6 @@ pub async fn put_part(
     let kept = kept.into_iter().map(keeps).collect::<Result<_, Failure>>()?;
     let put = PutPart { system, person, request, page: page.unwrap_or(1), more, records, erased, kept };
     Ok(WaitingForJson { waiting_for: api.output(put).await? })
-}
-
-async fn open_rights(api: Api, request: ListOpenRights) -> Reply<Items<OpenRightJson>> {
-    list_open(&api, page(request.limit, request.after)?).await
 }
 
 async fn give_part(api: Api, GivePart { id, system, body }: GivePart) -> Reply<WaitingForJson> {

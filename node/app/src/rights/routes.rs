@@ -1,16 +1,10 @@
 //! Routes under `/v1/rights`, which make, list and withdraw rights requests.
 
 use allod_api::{
-    FieldJson, Items, ListRights, ReadRightValues, RequestDirection, RequestJson, RequestRight, SentRequestJson,
-    ShowRight, WithdrawRight, told,
+    Items, ListRights, ReadRightValues, RequestDirection, RequestJson, RequestRight, SentRequestJson, ShowRight,
+    WithdrawRight,
 };
-use allod_protocol::{
-    exchanges::{
-        rights,
-        rights::{Explanation, Step, View},
-    },
-    step::command::DeliveryStatus,
-};
+use allod_protocol::exchanges::rights::{self, Explanation, Step};
 
 use crate::{
     peers::petname,
@@ -19,28 +13,37 @@ use crate::{
 };
 
 pub fn routes() -> Routes {
-    routes!("rights", [request_right, list_rights, show_right, withdraw_right, right_values])
-}
-
-pub(super) fn sent((view, peers): (View, Vec<DeliveryStatus>)) -> SentRequestJson {
-    SentRequestJson::new(view.into(), "allod", told(peers))
+    routes!(
+        "rights",
+        [
+            request_right,
+            list_rights,
+            show_right,
+            withdraw_right = |WithdrawRight { id }| Ok(rights::Reply {
+                request: id,
+                step: Step::Withdrawn,
+                explanation: Explanation::default()
+            }),
+            right_values = |ReadRightValues { id }| Ok(rights::Arrived(id))
+        ]
+    )
 }
 
 async fn request_right(api: Api, new: RequestRight) -> Reply<SentRequestJson> {
     let peer = petname(&api, new.who).await?;
-    api.run(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await.map(sent)
+    api.answer(rights::New { peer, right: new.right.into(), paths: new.paths, text: new.text }).await
 }
 
 async fn list_rights(api: Api, others: Others, request: ListRights) -> Reply<Items<RequestJson>> {
     let ours = request.direction.map(|direction| direction == RequestDirection::Out);
     let (page, is_waiting) = (page(request.limit, request.after)?, request.waiting);
     let own = if is_waiting {
-        Items::of(api.output(rights::ListWaiting(others.own_page(&page))).await?)
+        api.answer(rights::ListWaiting(others.own_page(&page))).await?
     } else {
         let list = rights::List { ours, page: others.own_page(&page) };
         match api.host.hooks.list_rights {
             Some(hook) => hook(&api, list).await?,
-            None => Items::of(api.output(list).await?),
+            None => api.answer(list).await?,
         }
     };
     let is_by_due = is_waiting || ours == Some(false);
@@ -56,12 +59,4 @@ async fn show_right(api: Api, ShowRight { id }: ShowRight) -> Reply<RequestJson>
         Some(hook) => hook(&api, &id).await?,
         None => api.output(rights::Show(id)).await?.into(),
     })
-}
-
-async fn withdraw_right(api: Api, WithdrawRight { id: request }: WithdrawRight) -> Reply<SentRequestJson> {
-    api.run(rights::Reply { request, step: Step::Withdrawn, explanation: Explanation::default() }).await.map(sent)
-}
-
-async fn right_values(api: Api, ReadRightValues { id }: ReadRightValues) -> Reply<Items<FieldJson>> {
-    Ok(Items::all(api.output(rights::Arrived(id)).await?))
 }

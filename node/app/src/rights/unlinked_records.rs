@@ -5,12 +5,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{EvidenceJson, GuessesJson, SameWord, UnlinkedJson};
-use allod_core::{
-    failure::Failure,
-    index::{
-        Index,
-        links::{Lookup, phone_key},
-    },
+use allod_core::index::{
+    Index,
+    links::{Lookup, phone_key},
 };
 use allod_formats::payee::key;
 use allod_messages::{record_text::text_in, things::ME};
@@ -25,7 +22,10 @@ use allod_protocol::{
 };
 use serde_json::Value;
 
-use crate::{index::with_index, server::Api};
+use crate::{
+    index::with_index,
+    server::{Api, Reply},
+};
 
 /// Most records that are listed as probable, and as found by a search.
 const LISTED_MAX: usize = 100;
@@ -43,7 +43,7 @@ pub struct Sought {
 }
 
 /// Returns `None` for a request whose answer takes no records.
-pub async fn guess(api: &Api, asker: Clues, sought: Sought) -> Result<Option<GuessesJson>, Failure> {
+pub async fn guess(api: &Api, asker: Clues, sought: Sought) -> Reply<Option<GuessesJson>> {
     let Some(clues) = asker.clues else { return Ok(None) };
     let mut all = with_index(api, move |index| guesses(index, &clues, &asker.paths, sought)).await?;
     let number = asker.chosen.number();
@@ -56,11 +56,7 @@ pub async fn guess(api: &Api, asker: Clues, sought: Sought) -> Result<Option<Gue
 
 /// Those of these records that carry the number of another connected customer. They are never offered for an answer,
 /// since an impostor can match all else that they hold.
-async fn of_other_customers(
-    api: &Api,
-    list: &[UnlinkedJson],
-    number: Option<&str>,
-) -> Result<BTreeSet<String>, Failure> {
+async fn of_other_customers(api: &Api, list: &[UnlinkedJson], number: Option<&str>) -> Reply<BTreeSet<String>> {
     let records = Vec::from_iter(list.iter().filter_map(|one| one.record.parse::<RecordPath>().ok()));
     let standings = api.output(Standings(records.clone())).await?;
     let mut of_other_customers = BTreeSet::new();

@@ -2,7 +2,6 @@
 //!
 //! None of them enters the index, and each result counts as an ordinary read.
 
-use allod_core::failure::Failure;
 use allod_formats::payee::key;
 use allod_protocol::{
     model::{
@@ -14,11 +13,11 @@ use allod_protocol::{
     sharing::reading::{self, ReadOutcome},
     step::{
         command::{self, FieldView, Page, Why},
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
-use crate::server::Api;
+use crate::server::{Api, Reply};
 
 /// Records that one step of the engine looks through.
 const RECORDS_PER_STEP: usize = 100;
@@ -38,7 +37,7 @@ type Matches = Vec<(usize, FieldPath)>;
 
 impl LentSearch {
     /// Returns the matches of one page, and the next cursor.
-    fn page(self, tx: &mut Tx<'_>) -> Result<(Matches, Option<String>), StepError> {
+    fn page(self, tx: &mut Tx<'_>) -> StepResult<(Matches, Option<String>)> {
         let (peer, purpose) = (Relationship::named(tx, &self.peer)?, self.purpose.as_ref());
         let page = Page { limit: RECORDS_PER_STEP, after: self.after };
         let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;
@@ -58,7 +57,7 @@ impl LentSearch {
     }
 
     /// Some of the values that match, shortest first, and whether more follow.
-    pub async fn read(mut self, api: &Api, skip: usize, limit: usize) -> Result<(Vec<FieldView>, bool), Failure> {
+    pub async fn read(mut self, api: &Api, skip: usize, limit: usize) -> Reply<(Vec<FieldView>, bool)> {
         let mut found = Vec::new();
         loop {
             let search = self.clone();

@@ -106,6 +106,12 @@ impl Entry {
         Self { route, query: if has_body { Vec::new() } else { fields }, has_body, tag, handler, schemas }
     }
 
+    /// Whether its query may have a parameter of this name.
+    pub(super) fn has_parameter(&self, name: &str) -> bool {
+        let is_part = self.route.parts.contains(&name) && !self.route.has_segment(name);
+        is_part || self.query.iter().any(|field| field.name == name)
+    }
+
     /// The operation's object in the document. The schemas that it names are added to `schemas`.
     fn described(&self, schemas: &mut Value) -> Value {
         let ([mut request, answer], route) = (self.schemas.map(|schemas| schemas()), self.route);

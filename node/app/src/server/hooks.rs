@@ -20,7 +20,7 @@ type Outcome<'a, T = ()> = BoxFuture<'a, Result<T, Failure>>;
 type Hook<In, Out = ()> = for<'a> fn(&'a Api, &'a In) -> Outcome<'a, Out>;
 type PreviewHook<In> = for<'a> fn(&'a Api, In, &'a [Selector], &'a mut Vec<FieldView>) -> Outcome<'a>;
 type ListRightsHook = fn(&Api, rights::List) -> Outcome<'_, Items<RequestJson>>;
-type InfallibleHook<Out> = fn(&Api) -> BoxFuture<'_, Out>;
+type BackupHook = fn(&Api) -> BoxFuture<'_, Option<Timestamp>>;
 type DialHook = fn(&Api, Vec<String>) -> BoxFuture<'_, ()>;
 type AskHook = for<'a> fn(&'a Api, &'a AskView, &'a mut AskDetailJson) -> Outcome<'a>;
 
@@ -43,10 +43,8 @@ pub struct Hooks {
     pub before_unproved_answer: Option<Hook<str>>,
     /// Runs after a record or a field of this kind was removed.
     pub after_removal: Option<Hook<Kind>>,
-    /// Wipes the copies of records in memory, after a gift was removed.
-    pub wipe_copies: Option<InfallibleHook<()>>,
     /// Until when backups hold what is removed now.
-    pub backup_until: Option<InfallibleHook<Option<Timestamp>>>,
+    pub backup_until: Option<BackupHook>,
     /// Runs before the addresses of an invitation that the user entered are dialled.
     pub before_dialling: Option<DialHook>,
     /// Whether none of a peer's addresses leads to another machine.

@@ -5,7 +5,7 @@
 
 use std::{
     any::TypeId,
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeMap,
     str::FromStr,
     sync::{Arc, Mutex},
 };
@@ -18,7 +18,7 @@ use allod_core::{
 };
 use allod_protocol::{
     model::{
-        path::{FieldPath, Kind, Path, RecordPath, Selector},
+        path::{FieldPath, Kind, Path, PathError, RecordPath, Selector},
         purpose::Purpose,
         refusal::Refusal,
     },
@@ -79,23 +79,19 @@ pub fn peek<O: Operation>(request: &Parts) -> Result<O, Failure> {
 
 /// Refuses each query parameter that its operation does not have.
 pub fn enforced(router: Router<Api>, entries: &[Arc<Entry>]) -> Router<Api> {
-    let mut known = BTreeSet::new();
-    for Entry { route, query, .. } in entries.iter().map(Arc::as_ref) {
-        let parts = route.parts.iter().copied().filter(|part| !route.has_segment(part));
-        let names = parts.chain(query.iter().map(|field| field.name.as_str()));
-        known.extend(names.map(|name| format!("{} {}?{name}", route.method, route.path)));
-    }
-    router.route_layer(middleware::map_request_with_state(Arc::new(known), only_known))
+    router.route_layer(middleware::map_request_with_state(Arc::from(entries), only_known))
 }
 
 async fn only_known(
-    State(known): State<Arc<BTreeSet<String>>>,
-    route: MatchedPath,
+    State(entries): State<Arc<[Arc<Entry>]>>,
+    path: MatchedPath,
     Parameters(given): Parameters,
     request: Request,
 ) -> Result<Request, ApiError> {
     let method = if request.method() == "HEAD" { "GET" } else { request.method().as_str() };
-    match given.iter().find(|(name, _)| !known.contains(&format!("{method} {}?{name}", route.as_str()))) {
+    let is_known =
+        |name| entries.iter().any(|entry| entry.route.is(method, path.as_str()) && entry.has_parameter(name));
+    match given.iter().find(|(name, _)| !is_known(name)) {
         Some((name, _)) => Err(bad_parameter(name, "is none of this route's").into()),
         None => Ok(request),
     }
@@ -213,8 +209,12 @@ pub fn bad_parameter(name: &str, why: &str) -> Failure {
     NodeRefusal::BadParameter { name: name.chars().take(64).collect(), why: why.to_owned() }.into()
 }
 
-pub fn path(text: &str) -> Result<Path, Failure> {
+fn parsed<T: FromStr<Err = PathError>>(text: &str) -> Result<T, Failure> {
     text.parse().map_err(|error| Refusal::bad_path(text, &error).into())
+}
+
+pub fn path(text: &str) -> Result<Path, Failure> {
+    parsed(text)
 }
 
 pub fn field_path(text: &str) -> Result<FieldPath, Failure> {
@@ -225,12 +225,11 @@ pub fn field_path(text: &str) -> Result<FieldPath, Failure> {
 }
 
 pub fn record_path(text: &str) -> Result<RecordPath, Failure> {
-    text.parse().map_err(|error| Refusal::bad_path(text, &error).into())
+    parsed(text)
 }
 
 pub fn selectors(texts: &[String]) -> Result<Vec<Selector>, Failure> {
-    let read = |text: &String| text.parse().map_err(|error| Refusal::bad_path(text, &error).into());
-    texts.iter().map(read).collect()
+    texts.iter().map(|text| parsed(text)).collect()
 }
 
 pub fn read_purpose(word: &str) -> Result<Purpose, Failure> {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use allod_api::{Items, MergedItems, Operation, Raw};
 use allod_core::failure::Failure;
+use allod_protocol::step::command::{Answer, Command};
 use axum::{
     Json, Router,
     extract::FromRequestParts,
@@ -22,11 +23,24 @@ use super::{Api, ApiError, document::Entry, input};
 pub type Reply<T> = Result<T, Failure>;
 
 /// The routes of these handlers, under one tag of the document. A handler's name is its `operationId`.
+///
+/// An operation that only runs one command needs no handler: `name = |request| Ok(command)` names that command.
 #[macro_export]
 macro_rules! routes {
-    ($tag:literal, [$($handler:path),+ $(,)?]) => {
-        $crate::server::Routes::default()$(.with($tag, stringify!($handler), $handler))+
+    ($tag:literal, [$($name:path $(= $command:expr)?),+ $(,)?]) => {
+        $crate::server::Routes::default()$(.with($tag, stringify!($name), $crate::routes!($name $(= $command)?)))+
     };
+    ($handler:path) => { $handler };
+    ($name:path = $command:expr) => { $crate::server::forward($command) };
+}
+
+/// The handler that runs the command for a request, and converts its answer.
+pub fn forward<O, C>(command: fn(O) -> Reply<C>) -> impl Handler<O, ()>
+where
+    O: Operation<Answer: From<Answer<C::Output>> + Serialize>,
+    C: Command,
+{
+    move |api: Api, request| async move { api.answer::<_, O::Answer>(command(request)?).await }
 }
 
 /// Routes with their entries of the OpenAPI document.

@@ -9,13 +9,14 @@ use allod_protocol::{
         command::Output,
         table::Key,
         task::Task,
-        tx::{StepError, Tx},
+        tx::{StepResult, Tx},
     },
 };
+use sha2::{Digest, Sha256};
 
 use super::Api;
 
-type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> Result<T, StepError> + Send + Sync>;
+type Work<T> = Box<dyn FnOnce(&mut Tx<'_>) -> StepResult<T> + Send + Sync>;
 
 #[derive(Debug)]
 struct Step<T>(Opaque<Work<T>>);
@@ -32,7 +33,7 @@ impl<T> std::fmt::Debug for Opaque<T> {
 impl<T: Output> Task for Step<T> {
     type Output = T;
 
-    fn run(self, tx: &mut Tx<'_>) -> Result<T, StepError> {
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<T> {
         self.0.0(tx)
     }
 }
@@ -64,7 +65,7 @@ impl Api {
     /// Runs `work` as one durable step of the engine.
     pub async fn step<T: Send + Sync + 'static>(
         &self,
-        work: impl FnOnce(&mut Tx<'_>) -> Result<T, StepError> + Send + Sync + 'static,
+        work: impl FnOnce(&mut Tx<'_>) -> StepResult<T> + Send + Sync + 'static,
     ) -> Result<T, Failure> {
         let (Opaque(output), _) = self.run(Step(Opaque(Box::new(|tx| work(tx).map(Opaque))))).await?;
         Ok(output)
@@ -73,6 +74,6 @@ impl Api {
 
 /// A short digest that is the same in every version, for rows that only need to recognise something.
 pub fn fingerprint(bytes: &[u8]) -> u64 {
-    let digest = <sha2::Sha256 as sha2::Digest>::digest(bytes);
+    let digest = Sha256::digest(bytes);
     digest.iter().take(8).fold(0, |number, byte| number << 8 | u64::from(*byte))
 }

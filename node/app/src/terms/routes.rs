@@ -5,7 +5,6 @@ use allod_api::{
     ProposalJson, ProposeTerms, SetDefaultTerms, ShowLoanTerms, ShowProposal, ShowReceipt, ShowTerms, TermsAnswerWord,
     TermsChoiceJson, TermsJson, told,
 };
-use allod_core::failure::Failure;
 use allod_messages::{Lang, terms::title};
 use allod_protocol::{
     sharing::{
@@ -18,7 +17,7 @@ use allod_protocol::{
             sets::Sets,
         },
     },
-    step::command::DeliveryStatus,
+    step::command::Answer,
 };
 use serde_json::Value;
 
@@ -81,7 +80,7 @@ async fn accept_terms(api: Api, request: AcceptTerms) -> Reply<Items<TermsJson>>
 }
 
 /// Reads a proposal again after a step, since the peer's answer can have come with its acknowledgement.
-async fn sent(api: &Api, (view, peers): (View, Vec<DeliveryStatus>)) -> Reply<ProposalJson> {
+async fn sent(api: &Api, (view, peers): Answer<View>) -> Reply<ProposalJson> {
     let now = api.output(terms::Show(view.proposal.shown.long())).await?;
     Ok(ProposalJson { told: told(peers), ..now.into() })
 }
@@ -92,7 +91,7 @@ async fn propose_terms(api: Api, new: ProposeTerms) -> Reply<ProposalJson> {
     sent(&api, api.run(terms::Propose { peer, terms: new.terms, until }).await?).await
 }
 
-async fn peer(api: &Api, who: Option<String>) -> Result<Option<String>, Failure> {
+async fn peer(api: &Api, who: Option<String>) -> Reply<Option<String>> {
     let Some(name) = who else { return Ok(None) };
     Ok(Some(petname(api, name).await?))
 }
@@ -102,7 +101,7 @@ async fn list_proposals(api: Api, others: Others, request: ListProposals) -> Rep
     let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
     // A name is one shard's own.
     let others = if peer.is_some() { Others::default() } else { others };
-    let own = Items::of(api.output(terms::List { peer, state, page: others.own_page(&page) }).await?);
+    let own = api.answer(terms::List { peer, state, page: others.own_page(&page) }).await?;
     Ok(others.merge(&page, own, |proposal: &ProposalJson| proposal.at.to_string()).await)
 }
 
@@ -127,7 +126,7 @@ async fn terms_for_loan(api: Api, request: ShowLoanTerms) -> Reply<TermsChoiceJs
 
 async fn list_agreements(api: Api, request: ListAgreements) -> Reply<Items<AgreementJson>> {
     let (peer, page) = (peer(&api, request.who).await?, page(request.limit, request.after)?);
-    Ok(Items::of(api.output(terms::List { peer, state: Some(terms::State::Accepted), page }).await?))
+    api.answer(terms::List { peer, state: Some(terms::State::Accepted), page }).await
 }
 
 async fn show_receipt(api: Api, ShowReceipt { id }: ShowReceipt) -> Reply<Value> {

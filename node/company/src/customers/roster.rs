@@ -101,7 +101,7 @@ fn standings(tx: &mut Tx<'_>, people: Vec<RelationshipId>) -> Result<Vec<(Standi
         let (chosen, peer) = (Chosen::of(tx, id)?, Relationship::find(tx, id)?);
         let peer = peer.filter(|peer| peer.state != PeerState::Closed);
         let requests = Request::open_with(tx, id)?.into_iter().filter(|request| !request.is_ours);
-        let ask = Ask::open_with(tx, id)?.into_iter().find(|ask| ask.direction == AskDirection::Incoming);
+        let ask = Ask::open_with(tx, id)?.into_iter().find(|ask| ask.direction == AskDirection::In);
         let standing = Standing {
             is_named: chosen.name.is_some(),
             is_doubted: peer

@@ -165,7 +165,7 @@ async fn count(api: &Api) -> Result<Metrics, Failure> {
     all.totals("webhook_attempts", "Attempts to deliver a webhook", "outcome", &api.kept::<Attempts>().counts());
 
     let rights = api.step(open_rights).await?;
-    let open = Right::ALL.map(|right| (right.word(), rights.iter().filter(|(one, _)| *one == right).count() as u64));
+    let open = Right::ALL.map(|right| (right.as_str(), rights.iter().filter(|(one, _)| *one == right).count() as u64));
     all.gauges("rights_open", "Requests that wait for an answer", "right", &open);
     let overdue = rights.iter().filter(|(_, due)| *due < now).count();
     all.gauge("rights_overdue", "Requests whose deadline has passed", overdue as u64);

@@ -14,6 +14,7 @@ use allod_home::init::confirm_socket_path;
 use allod_messages::{assistants::text::handed, plain};
 use allod_protocol::{
     model::{answer::SOURCE_COMPUTED, limits::PETNAME_MAX_BYTES, refusal::Refusal},
+    operations::view,
     sharing::agent::{self, AgentId},
     step::command::{self, AskView},
 };
@@ -85,7 +86,7 @@ pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) 
 /// Refuses to grant an assistant's ask without the passphrase, even from a signed-in page.
 pub async fn check_unproved_answer(api: &Api, ask: &str) -> Result<(), Failure> {
     if api.node().gate.is_closed()
-        && let (ask, _) = api.output(command::AskDetail { ask: ask.to_owned() }).await?
+        && let (ask, _) = api.output(view::AskDetail { ask: ask.to_owned() }).await?
         && asking(api, &ask).await?.is_some()
     {
         return Err(NodeRefusal::AgentGate {}.into());

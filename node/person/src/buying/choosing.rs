@@ -11,25 +11,19 @@ use allod_app::{
 use allod_core::{domain_file, failure::NodeRefusal};
 use allod_formats::{text::registered_domain, time_text::now};
 use allod_protocol::{
-    exchanges::{
-        wishes,
-        wishes::{DealState, Origin, Plan, Show, WishState, WishView},
-    },
+    exchanges::wishes::{self, DealState, Origin, Plan, Show, WishState, WishView},
     model::{
         id::some_of,
         market::{ComputedAnswer, IntentId, MarketUrl, OfferId},
         path::{FieldPath, Selector},
         refusal::Refusal,
     },
+    operations::view,
     peer::{
-        domain,
-        domain::{Claim, State},
+        domain::{self, Claim, State},
         markets::Markets,
     },
-    step::{
-        command,
-        command::{ChooseOffer, Hindrance, Missing, Picked, WithAnswers},
-    },
+    step::command::{self, ChooseOffer, Hindrance, Missing, Picked, WithAnswers},
     wire::post::SignedOffer,
 };
 use futures::future::try_join_all;
@@ -128,7 +122,7 @@ async fn values(api: &Api, lends: &[FieldPath]) -> Reply<Vec<FieldJson>> {
         return Ok(Vec::new());
     }
     let selectors = Vec::from_iter(lends.iter().cloned().map(Selector::Field));
-    let preview = command::Preview { peer: None, selectors: selectors.clone(), missing: Missing::Skipped };
+    let preview = view::Preview { peer: None, selectors: selectors.clone(), missing: Missing::Skipped };
     let mut views = api.output(preview).await?;
     computed::preview(api, &selectors, Missing::Skipped, &mut views).await?;
     Ok(views.into_iter().map(Into::into).collect())
@@ -138,7 +132,7 @@ async fn values(api: &Api, lends: &[FieldPath]) -> Reply<Vec<FieldJson>> {
 fn claim(origin: &Origin) -> Option<Claim> {
     match origin {
         Origin::Market { seller, .. } => Some(seller.clone()),
-        Origin::Peer { domain: Some(claim), .. } if matches!(claim.state, State::NotNamed | State::Gone) => {
+        Origin::Peer { domain: Some(claim), .. } if matches!(claim.state, State::Denied | State::Gone) => {
             Some(Claim { domain: claim.domain.clone(), key: claim.key })
         }
         Origin::Peer { .. } | Origin::Typed { .. } => None,

@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::{computer::blocking, failure::NodeRefusal, limits::PAGE_MAX};
-use allod_protocol::step::{command, command::Page};
+use allod_protocol::{operations::import::Imports, step::command::Page};
 
 use super::{
     folders::{FOLDERS_MAX, Folder, Folders, Waiting},
@@ -26,7 +26,7 @@ async fn collect_list(api: Api, _: ListFolders) -> Reply<Items<CollectedJson>> {
     }
     if folders.values().any(|folder| !folder.waiting.is_empty()) {
         let page = Page { limit: PAGE_MAX, after: None };
-        let imports = api.output(command::Imports { page }).await?;
+        let imports = api.output(Imports { page }).await?;
         let is_imported = |waiting: &Waiting| {
             let mut later =
                 imports.items.iter().filter(|import| import.at > waiting.at).flat_map(|import| &import.sources);

@@ -22,10 +22,8 @@ use allod_protocol::{
         path::{Path, RecordPath},
         value::Value,
     },
-    step::{
-        command,
-        command::{Input, SetItem},
-    },
+    operations::view,
+    step::command::{self, Input, SetItem},
 };
 use serde_json::{Map, Value as Json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
@@ -42,7 +40,7 @@ pub struct StoredRecord {
 impl StoredRecord {
     pub async fn all(api: &Api, kind: &str) -> Reply<Vec<Self>> {
         let kind = read_kind(kind)?;
-        let records = api.list_all(|page| command::Export { kind: Some(kind.clone()), page }).await?;
+        let records = api.list_all(|page| view::Export { kind: Some(kind.clone()), page }).await?;
         let mut all = Vec::from_iter(records.into_iter().map(|record| Self {
             fields: record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
             path: record.record,

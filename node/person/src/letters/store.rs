@@ -20,10 +20,8 @@ use allod_protocol::{
         refusal::Refusal,
         value::{Type, Value},
     },
-    step::{
-        command,
-        command::{FieldView, Input, Page, SetItem},
-    },
+    operations::view,
+    step::command::{self, FieldView, Input, Page, SetItem},
 };
 use serde_json::{Map, Value as Json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
@@ -41,7 +39,7 @@ pub async fn former_address(api: &Api) -> Reply<Option<String>> {
     let (mut parts, mut halfway) = (Vec::new(), None);
     for field in ["street", "postcode", "city"] {
         let (path, page) = (field_path(&format!("contact/me/{field}"))?, Page { limit: PAGE_MAX, after: None });
-        let Ok(listing) = api.output(command::History { path, page }).await else { return Ok(None) };
+        let Ok(listing) = api.output(view::History { path, page }).await else { return Ok(None) };
         let mut versions = listing.items;
         versions.sort_by_key(|version| version.version);
         versions.dedup_by_key(|version| written(version));

@@ -19,22 +19,21 @@ use crate::{
     sharing::ask,
     step::{
         command::{
-            self, AnyOutput, Asking, CodeAt, CodeView, Command, InviteCustomer, PairingStage, PeerState, Ticket,
-            WordsAre,
+            self, AnyOutput, Asking, CodeAt, CodeView, Command, Invite, PairingStage, PeerState, Ticket, WordsAre,
         },
         tx::{StepResult, Tx},
     },
 };
 
 impl Live {
-    pub(super) fn invite(&mut self, tx: &mut Tx<'_>, invite: InviteCustomer) -> StepResult<AnyOutput> {
-        let InviteCustomer { lifetime, account, customer, ask } = invite;
+    pub(super) fn invite(&mut self, tx: &mut Tx<'_>, invite: Invite) -> StepResult<AnyOutput> {
+        let Invite { lifetime, account, customer, ask } = invite;
         if lifetime.is_zero() || lifetime > INVITATION_LIFETIME_MAX {
             return Err(Refusal::BadExpiry { most_s: INVITATION_LIFETIME_MAX.as_secs() }.into());
         }
         let ask = ask.map(|asking| ask::plan(tx, *asking, tx.wall().after(lifetime))).transpose()?.map(Box::new);
         let invitee = Invitee { account, customer, ask };
-        Ok(InviteCustomer::output(self.pairings.invite(tx, &self.reachable(), lifetime, invitee)?))
+        Ok(Invite::output(self.pairings.invite(tx, &self.reachable(), lifetime, invitee)?))
     }
 
     pub(super) fn add_code(&self, tx: &mut Tx<'_>, ask: Option<Box<Asking>>, at: CodeAt) -> StepResult<CodeView> {

@@ -19,7 +19,7 @@ use crate::{
     step::{
         command::{
             self, Command, Consent, Direction, Gone, Hindrance, ImportPage, ImportedView, PeerState, Removed, SetItem,
-            Ticket, UndoneView, WatchEvent, Whose, Written, WrittenView,
+            Ticket, UndoneView, WatchEvent, Whose, Written,
         },
         job::{Job, Round},
         tx::{StepResult, Tx},
@@ -38,8 +38,7 @@ impl Live {
         let about = about.collect::<StepResult<Vec<_>>>()?;
         let written = record::set(tx, items)?;
         let telling = self.tell_changes(tx, &written, &about)?;
-        let views = written.into_iter().map(|one| WrittenView { path: one.path, version: one.version }).collect();
-        self.waits.tell(tx, ticket, command::Set::output(views), telling);
+        self.waits.tell(tx, ticket, command::Set::output(written), telling);
         Ok(())
     }
 

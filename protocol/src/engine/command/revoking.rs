@@ -134,7 +134,6 @@ impl Live {
         }
         self.plan_renewal(tx, relationship)?;
         self.press_end(tx, relationship)?;
-        let sequence = log::own(tx, relationship)?.next - 1;
         let answer = command::RevokeGrant::output(RevokedView {
             revoked: revoked.into_iter().map(|(_, one)| one).collect(),
             still_lent: still,
@@ -142,7 +141,7 @@ impl Live {
             lease_until,
             downloaded,
         });
-        let telling = vec![self.telling(relationship, sequence)];
+        let telling = vec![self.telling_newest(tx, relationship)?];
         self.waits.tell(tx, ticket, answer, telling);
         Ok(())
     }

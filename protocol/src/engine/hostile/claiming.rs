@@ -67,7 +67,7 @@ fn a_revocation_is_heard_by_a_have_and_confirmed_only_by_an_entry_which_cannot_b
     assert_eq!(purge(shown(&mut ours, &peer, grant)), (Purge::Awaited, Some(Unconfirmed::Heard)));
     peer.claims(&mut ours, &Body::Purged(Purged::Selectors { grant, selectors: vec![0] }), None).unwrap();
     assert_eq!(purge(shown(&mut ours, &peer, grant)), (Purge::Confirmed, None));
-    let query = LogQuery { peer: None, since: None, page: Page { limit: 100, after: None } };
+    let query = view::Log { peer: None, since: None, page: Page { limit: 100, after: None } };
     let entries = ours.sees(|tx| view::entries(tx, &query).unwrap().items);
     assert_eq!(entries.last().unwrap().summary.0, "log-purged");
 }

@@ -81,7 +81,7 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
     }
     let of = |ours: &mut Ours, peer: &str| {
         let page = Page { limit: 100, after: None };
-        let Ok(Some(asks)) = ours.does(command::Asks { direction: None, page }) else { panic!("asks") };
+        let Ok(Some(asks)) = ours.does(view::Asks { direction: None, only_open: false, page }) else { panic!("asks") };
         asks.items.into_iter().find(|ask| ask.peer == peer).expect("it is shown")
     };
     assert_eq!(of(&mut ours, "one").ask, agreed.to_string());
@@ -123,6 +123,6 @@ fn a_home_that_stored_rows_under_plain_ids_goes_on() {
         tx.put(&Key::grant_id(id()), &PeerRef(with.id));
     });
     assert_eq!(reads(&mut ours, &peer), Ok("version 1".to_owned()));
-    assert!(ours.does(command::GrantDetail { grant: id().to_string() }).is_ok());
-    assert!(matches!(ours.does(command::Verify { peer: None }), Ok(Some(logs)) if logs.ok));
+    assert!(ours.does(view::GrantDetail { grant: id().to_string() }).is_ok());
+    assert!(matches!(ours.does(view::Verify { peer: None }), Ok(Some(logs)) if logs.ok));
 }

@@ -183,7 +183,7 @@ fn a_grant_is_taken_back_by_its_id_whatever_ids_others_choose() {
     for (typed, meant) in [(&short, mine), (&shown, theirs)] {
         assert_eq!(ours.sees(|tx| Grant::named(tx, typed).unwrap().id), meant);
     }
-    let both = ours.does(command::GrantDetail { grant: "g-".to_owned() });
+    let both = ours.does(view::GrantDetail { grant: "g-".to_owned() });
     assert!(matches!(both, Err(Refusal::Ambiguous { fits, .. }) if fits.contains(&short) && fits.contains(&shown)));
 
     ours.does(command::RevokeGrant { grant: short }).unwrap();
@@ -207,11 +207,12 @@ fn a_listing_ends_whatever_ids_others_choose() {
     let (mut after, mut after_ask) = (None, None);
     for _ in 0..4 {
         let page = Page { limit: 1, after };
-        let listed = ours.does(command::Grants { direction: None, peer: None, page });
+        let listed = ours.does(view::Grants { direction: None, peer: None, page });
         let Ok(Some(listed)) = listed else { panic!("{listed:?}") };
         grants += listed.items.len();
         after = listed.next;
-        let listed = ours.does(command::Asks { direction: None, page: Page { limit: 1, after: after_ask } });
+        let listed =
+            ours.does(view::Asks { direction: None, only_open: false, page: Page { limit: 1, after: after_ask } });
         let Ok(Some(listed)) = listed else { panic!("{listed:?}") };
         asks += listed.items.len();
         after_ask = listed.next;

@@ -11,6 +11,7 @@ use crate::{
         path::{CONCLUDED, Path, Selector},
         refusal::Refusal,
         time::Timestamp,
+        words::words,
     },
     peer::{
         about,
@@ -33,37 +34,26 @@ const TOLD_MAX: usize = 64;
 /// The maximum length of a path or a recipient's name. The longest valid path has 258 bytes.
 const ITEM_MAX_BYTES: usize = 258;
 
-/// What a person asks for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Right {
-    Access,
-    Erase,
-    Port,
-    Rectify,
-    Restrict,
-    Object,
-    /// Asks that a human review an automated decision.
-    Review,
-    /// Ends a running contract.
-    Cancel,
-    /// Withdraws from a purchase.
-    Undo,
+words! {
+    /// What a person asks for.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+    pub enum Right {
+        Access = "access",
+        Erase = "erase",
+        Port = "port",
+        Rectify = "rectify",
+        Restrict = "restrict",
+        Object = "object",
+        /// Asks that a human review an automated decision.
+        Review = "review",
+        /// Ends a running contract.
+        Cancel = "cancel",
+        /// Withdraws from a purchase.
+        Undo = "undo",
+    }
 }
 
 impl Right {
-    /// All rights, in the order of their numbers.
-    pub const ALL: [Self; 9] = [
-        Self::Access,
-        Self::Erase,
-        Self::Port,
-        Self::Rectify,
-        Self::Restrict,
-        Self::Object,
-        Self::Review,
-        Self::Cancel,
-        Self::Undo,
-    ];
-
     /// Whether the answer brings the person records.
     #[must_use]
     pub fn brings_records(self) -> bool {
@@ -74,12 +64,6 @@ impl Right {
     #[must_use]
     pub(crate) fn is_about_records(self) -> bool {
         self.brings_records() || matches!(self, Self::Erase | Self::Rectify)
-    }
-
-    /// Its name in commands and in JSON.
-    #[must_use]
-    pub fn word(self) -> &'static str {
-        ["access", "erase", "port", "rectify", "restrict", "object", "review", "cancel", "undo"][self as usize]
     }
 }
 

@@ -19,6 +19,7 @@ use crate::{
         limits::RESTORE_PAUSE,
         refusal::Refusal,
         time::Timestamp,
+        words::words,
     },
     peer::{
         case::Case,
@@ -55,15 +56,17 @@ pub struct Part {
     pub gone: bool,
 }
 
-/// The progress of a parcel's transfer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Transfer {
-    UnderWay,
-    /// We hold the values back, because the peer's identity is in doubt.
-    Held,
-    Complete,
-    /// Some parts will never arrive.
-    Lost,
+words! {
+    /// The progress of a parcel's transfer.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Transfer {
+        UnderWay = "under_way",
+        /// We hold the values back, because the peer's identity is in doubt.
+        Held = "held",
+        Complete = "complete",
+        /// Some parts will never arrive.
+        Lost = "lost",
+    }
 }
 
 /// One parcel's row, on either side.

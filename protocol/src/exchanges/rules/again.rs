@@ -37,7 +37,7 @@ const DAY: Duration = Duration::from_secs(86_400);
 /// of domain or a request to stop requires new consent.
 fn trusted_since(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp>> {
     let domain = domain::standing(tx, peer)?;
-    let is_denied = domain.as_ref().is_some_and(|domain| matches!(domain.state, State::Gone | State::NotNamed));
+    let is_denied = domain.as_ref().is_some_and(|domain| matches!(domain.state, State::Gone | State::Denied));
     if is_denied || !peer.gets_values() || peer.their_profile.kind != NodeKind::Vendor {
         return Ok(None);
     }

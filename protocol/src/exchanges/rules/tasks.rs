@@ -60,7 +60,7 @@ fn view(tx: &Tx<'_>, id: String, rule: Rule) -> StepResult<View> {
 fn waiting(tx: &Tx<'_>, rule: &Rule) -> StoreResult<Vec<(AskId, String)>> {
     let mut waiting = Vec::new();
     for ask in Ask::all_open(tx)? {
-        if ask.direction == AskDirection::Incoming && ask.state == AskState::Open && rule.applies_to(&ask) {
+        if ask.direction == AskDirection::In && ask.state == AskState::Open && rule.applies_to(&ask) {
             let peer = Relationship::load(tx, ask.relationship)?;
             if peer.their_profile.kind != NodeKind::Agent && peer.state == PeerState::Paired {
                 waiting.push((ask.shown, peer.petname));

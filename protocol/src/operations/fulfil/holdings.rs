@@ -20,7 +20,7 @@ use crate::{
     record::{self, RecordRow},
     sharing::{grant::Grant, reading},
     step::{
-        command::{Direction, LogQuery, Mode, Page},
+        command::{Direction, Mode, Page},
         store::{StoreFault, StoreResult},
         table::Key,
         tx::{StepResult, Tx},
@@ -167,7 +167,7 @@ pub(super) fn log(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<Holding>> 
         (FieldName::known("addresses"), Value::List(addresses)),
     ];
     let mut all = vec![Holding { record: made(COMPANY_LOG, "who"), fields }];
-    let entries = view::entries(tx, &LogQuery { peer: Some(peer.id.long()), since: None, page: Page::ALL })?.items;
+    let entries = view::entries(tx, &view::Log { peer: Some(peer.id.long()), since: None, page: Page::ALL })?.items;
     for (number, some) in entries.chunks(LINES_PER_RECORD).enumerate() {
         let lines = some.iter().map(|entry| {
             let line =

@@ -10,6 +10,7 @@ use crate::{
         refusal::Refusal,
         value::Value,
     },
+    operations::{import::Imports, view},
     peer::relationship::Side,
     record,
     sharing::gift::acceptance::Decide,
@@ -225,7 +226,7 @@ fn a_renamed_card_stays_one_record_and_its_old_number_is_no_longer_current() {
     assert_eq!(value(&mut ours, "contact/mira-olsen/phone"), "");
     assert_eq!(value(&mut ours, "contact/mira-olsen/phone_2"), "222");
     let past =
-        command::History { path: "contact/mira-olsen/phone".parse().unwrap(), page: Page { limit: 9, after: None } };
+        view::History { path: "contact/mira-olsen/phone".parse().unwrap(), page: Page { limit: 9, after: None } };
     let Some(past) = ours.does(past).unwrap() else { panic!("versions") };
     assert_eq!(past.items[0].value, Value::text("111"));
     removes(&mut ours, "contact/mira-olsen");
@@ -382,7 +383,7 @@ fn imports_are_undone_in_turn_and_listed_newest_first() {
     let mut after = None;
     loop {
         let page = Page { limit: 2, after };
-        let Some(page) = ours.does(command::Imports { page }).unwrap() else { panic!("a listing") };
+        let Some(page) = ours.does(Imports { page }).unwrap() else { panic!("a listing") };
         listed.extend(page.items);
         after = page.next;
         if after.is_none() {

@@ -29,6 +29,7 @@ use crate::{
         },
         store::StoreResult,
         table::{Key, Table},
+        task::Task,
         tx::{StepResult, Tx},
     },
 };
@@ -113,20 +114,26 @@ impl ImportRow {
     }
 }
 
-/// Lists one page of imports, newest first. The cursor is an import's full id.
-///
-/// # Errors
-/// [`Refusal::NoSuchImport`] for an unknown cursor.
-pub fn list(tx: &Tx<'_>, page: &Page) -> StepResult<Listing<ImportView>> {
-    let rows = tx.scan_all::<ImportRow>(&Key::table(Table::Imports))?;
-    let mut items: Vec<ImportView> =
-        rows.into_iter().map(|(key, row)| row.view(ImportId::from_bytes(key.sixteen(0)))).collect();
-    items.sort_by_key(|import| std::cmp::Reverse((import.at, import.import)));
-    if let Some(after) = &page.after {
-        let place = items.iter().position(|import| import.import.long() == *after);
-        items.drain(..=place.ok_or_else(|| Refusal::NoSuchImport { id: after.clone() })?);
+/// Lists what each import brought, newest first. An unknown cursor is refused.
+#[derive(Debug)]
+pub struct Imports {
+    pub page: Page,
+}
+
+impl Task for Imports {
+    type Output = Listing<ImportView>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let rows = tx.scan_all::<ImportRow>(&Key::table(Table::Imports))?;
+        let mut items: Vec<ImportView> =
+            rows.into_iter().map(|(key, row)| row.view(ImportId::from_bytes(key.sixteen(0)))).collect();
+        items.sort_by_key(|import| std::cmp::Reverse((import.at, import.import)));
+        if let Some(after) = &self.page.after {
+            let place = items.iter().position(|import| import.import.long() == *after);
+            items.drain(..=place.ok_or_else(|| Refusal::NoSuchImport { id: after.clone() })?);
+        }
+        Ok(self.page.cut(items.into_iter(), |import| import.import.long()))
     }
-    Ok(page.cut(items.into_iter(), |import| import.import.long()))
 }
 
 fn named(tx: &Tx<'_>, beginning: &str) -> StepResult<(ImportId, ImportRow)> {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use allod_crypto::{
     KeySchedule, Role, XWingSecret, Zeroizing,
     pairing::{
-        Bundle, BundleSecrets, CounterCode, Emoji, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas,
+        Bundle, BundleSecrets, CounterCode, Invitation, InviterAwaitsFifth, InviterAwaitsThird, Paired, Sas,
         ScannerAwaitsFourth, ScannerAwaitsSecond,
     },
 };
@@ -23,7 +23,7 @@ use crate::{
         markets,
     },
     step::{
-        command::{EmojiView, PairingStage, PairingView, Ticket},
+        command::{PairingStage, PairingView, Ticket},
         store::StoreResult,
         tx::Tx,
     },
@@ -195,18 +195,13 @@ impl Pairing {
     }
 
     pub(super) fn view(&self, id: InvitationId) -> PairingView {
-        let emoji = |emoji: &Emoji| EmojiView {
-            emoji: emoji.symbol.to_owned(),
-            name_en: emoji.english.to_owned(),
-            name_fr: emoji.french.to_owned(),
-        };
         let account = self.account.clone().map(|account| account.0);
         PairingView {
             id,
-            stage: self.stage.clone(),
+            stage: self.stage,
             peer: self.peer.clone(),
             words: self.sas.map(|sas| sas.words().map(str::to_owned).to_vec()).unwrap_or_default(),
-            emoji: self.sas.map(|sas| sas.emoji().map(emoji).to_vec()).unwrap_or_default(),
+            emoji: self.sas.map(|sas| sas.emoji().map(|emoji| *emoji).to_vec()).unwrap_or_default(),
             ended: self.ended.clone(),
             others_tried: self.others_tried,
             person: self.relationship.filter(|_| self.stage != PairingStage::Ended),

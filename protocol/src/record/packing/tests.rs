@@ -6,6 +6,7 @@ use super::*;
 use crate::{
     engine::fixtures::Ours,
     model::{path::FieldName, value::Value},
+    operations::view,
     peer::relationship::Side,
     record,
     step::{
@@ -86,7 +87,7 @@ fn an_older_home_is_whole_after_a_kill_behind_any_step_of_its_packing() {
     finishes_jobs(&mut ours);
     assert!(seen.len() > 3, "{seen:?}");
     assert_eq!((exported(&mut ours), import(&mut ours, "renamed")), (records, 0));
-    assert!(ours.does(command::Verify { peer: None }).unwrap().unwrap().ok);
+    assert!(ours.does(view::Verify { peer: None }).unwrap().unwrap().ok);
 }
 
 #[test]

@@ -5,22 +5,28 @@ use crate::{
     wire::body::Mode,
 };
 
-/// Which way a grant or an ask goes, seen from here.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum Direction {
-    /// We lend.
-    Given,
-    /// We hold.
-    Held,
+words! {
+    /// Which way a grant goes, seen from here.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum Direction {
+        /// We lend.
+        Given = "given",
+        /// We hold.
+        Held = "held",
+    }
 }
 
-/// Who asked whom.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
-pub enum AskDirection {
-    /// The peer asked us.
-    Incoming,
-    /// We asked the peer.
-    Outgoing,
+words! {
+    /// Who asked whom.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, serde::Serialize, serde::Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum AskDirection {
+        /// The peer asked us.
+        In = "in",
+        /// We asked the peer.
+        Out = "out",
+    }
 }
 
 words! {

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+pub use allod_crypto::pairing::Emoji;
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -58,19 +59,22 @@ words! {
     }
 }
 
-/// The progress of a pairing. Later stages are greater.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum PairingStage {
-    /// The invitation is open, or the other side is being dialled.
-    Open,
-    /// Both screens show the words: people compare.
-    Comparing,
-    /// We confirmed, the other side has not.
-    Waiting,
-    /// Both confirmed.
-    Paired,
-    /// It ended without a relationship. [`PairingView::ended`] has the reason.
-    Ended,
+words! {
+    /// The progress of a pairing. Later stages are greater.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+    #[serde(rename_all = "snake_case")]
+    pub enum PairingStage {
+        /// The invitation is open, or the other side is being dialled.
+        Open = "open",
+        /// Both screens show the words: people compare.
+        Comparing = "comparing",
+        /// We confirmed, the other side has not.
+        Waiting = "waiting",
+        /// Both confirmed.
+        Paired = "paired",
+        /// It ended without a relationship. [`PairingView::ended`] has the reason.
+        Ended = "ended",
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -79,7 +83,7 @@ pub struct PairingView {
     pub stage: PairingStage,
     pub peer: Option<String>,
     pub words: Vec<String>,
-    pub emoji: Vec<EmojiView>,
+    pub emoji: Vec<Emoji>,
     /// Why it ended.
     pub ended: Option<Refusal>,
     /// How many other attempts were made with the same invitation.
@@ -94,13 +98,6 @@ pub struct PairingView {
     pub by_code: bool,
     /// The markets that its invitation or code names.
     pub markets: Vec<MarketUrl>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct EmojiView {
-    pub emoji: String,
-    pub name_en: String,
-    pub name_fr: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -301,20 +298,22 @@ impl Concern {
     }
 }
 
-/// The result of verifying a peer's domain.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum DomainState {
-    /// The first check has not ended.
-    Checking,
-    /// The domain has never answered.
-    Unchecked,
-    Proven,
-    /// It was proven, and has not answered or been asked lately.
-    Stale,
-    /// The domain does not name the key, and never did.
-    NotNamed,
-    /// It was proven. Now the domain does not name the key, or the peer does not show it.
-    Gone,
+words! {
+    /// The result of verifying a peer's domain.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum DomainState {
+        /// The first check has not ended.
+        Checking = "checking",
+        /// The domain has never answered.
+        Unchecked = "unchecked",
+        Proven = "proven",
+        /// It was proven, and has not answered or been asked lately.
+        Stale = "stale",
+        /// The domain does not name the key, and never did.
+        Denied = "denied",
+        /// It was proven. Now the domain does not name the key, or the peer does not show it.
+        Gone = "gone",
+    }
 }
 
 /// A peer's domain as people see it.

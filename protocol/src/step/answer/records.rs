@@ -10,12 +10,6 @@ use crate::model::{
     value::Value,
 };
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WrittenView {
-    pub path: FieldPath,
-    pub version: u64,
-}
-
 /// The result of writing one field.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Written {

@@ -15,7 +15,7 @@ pub(super) fn act(actors: &mut Actors<'_>) {
     let Some(seeker) = actors.someone() else { return };
     let Some((peer, petname)) = actors.peer(seeker) else { return };
     let Some(inviter) = (if actors.rng.below(3) == 0 { actors.someone() } else { Some(peer) }) else { return };
-    let invited = actors.command(inviter, command::Invite { lifetime: Duration::from_secs(1), account: None });
+    let invited = actors.command(inviter, command::Invite::new(Duration::from_secs(1)));
     let Some(Ok(((_, text, _), _))) = invited.answer else { return };
     actors.say(|world| format!("{} looks for {petname} where {} is", world.name(seeker), world.name(inviter)));
     let ticket = actors.world.give(seeker, command::Moved { text, peer: petname.clone() });

@@ -7,9 +7,10 @@ use allod_protocol::{
         path::{FieldPath, Path, Selector},
         value::{Date, Decimal, Moment, Scalar, Type, Value},
     },
+    operations::view,
     step::command::{
         self, AskDirection, AskState, Command, Consent, ImportCounts, ImportItem, ImportPage, ImportedView, Input,
-        Lending, LogQuery, Mode, Page, PairingStage, SetItem, StatusView, WordsAre, downcast,
+        Lending, Mode, Page, PairingStage, SetItem, StatusView, WordsAre, downcast,
     },
 };
 
@@ -171,7 +172,8 @@ impl Actors<'_> {
     }
 
     fn withdraw_ask(&mut self, vendor: NodeId) {
-        let done = self.command(vendor, command::Asks { direction: Some(AskDirection::Outgoing), page: all() });
+        let done =
+            self.command(vendor, view::Asks { direction: Some(AskDirection::Out), only_open: false, page: all() });
         let Some(Ok((asks, _))) = done.answer else { return };
         let open: Vec<_> = asks.items.into_iter().filter(|ask| ask.state == AskState::Open).collect();
         let Some(ask) = self.rng.pick(&open).map(|ask| ask.ask.clone()) else { return };
@@ -222,7 +224,7 @@ impl Actors<'_> {
         let is_reachable = !self.world.nodes[one.0].addresses().is_empty();
         let (inviter, scanner) = if is_reachable { (one, other) } else { (other, one) };
         self.say(|world| format!("{} and {} find different words", world.name(inviter), world.name(scanner)));
-        let done = self.command(inviter, command::Invite { lifetime: Duration::from_secs(120), account: None });
+        let done = self.command(inviter, command::Invite::new(Duration::from_secs(120)));
         let Some(Ok(((invited, text, _), _))) = done.answer else { return };
         let Some((id, PairingStage::Comparing)) = self.accepted(scanner, &text) else { return };
         if let Some(third) = others.into_iter().find(|third| ![inviter, scanner].contains(third))
@@ -263,10 +265,10 @@ impl Actors<'_> {
             command::Peers {}.erase(),
             command::Invitations {}.erase(),
             command::Sync { peer: None }.erase(),
-            command::Grants { direction: None, peer: None, page: few() }.erase(),
-            command::Asks { direction: None, page: few() }.erase(),
-            command::Used { peer: None, page: few() }.erase(),
-            command::Log { query: LogQuery { peer: None, since: None, page: few() } }.erase(),
+            view::Grants { direction: None, peer: None, page: few() }.erase(),
+            view::Asks { direction: None, only_open: false, page: few() }.erase(),
+            view::Used { peer: None, page: few() }.erase(),
+            view::Log { peer: None, since: None, page: few() }.erase(),
             command::List { kind: None, record: None, from: None, page: few() }.erase(),
         ];
         for command in shown {

@@ -115,7 +115,7 @@ pub(super) fn old_home(world: &mut World, peer: &mut Evil) {
 pub(super) fn junk_pairings(world: &mut World, peer: &Evil, rng: &mut TestRng) {
     let victim = peer.victim;
     let known = world.known_peers(victim).len();
-    let invited = world.command(victim, command::Invite { lifetime: Duration::from_secs(600), account: None });
+    let invited = world.command(victim, command::Invite::new(Duration::from_secs(600)));
     for _ in 0..12 {
         let junk = |rng: &mut TestRng, most| -> Vec<u8> {
             (0..rng.between(1, most)).map(|_| u8::try_from(rng.below(256)).expect("a byte")).collect()

@@ -45,7 +45,7 @@ fn three(seed: u64) -> (World, [NodeId; 3]) {
 /// The values that wait to be accepted.
 fn waiting(world: &mut World, node: NodeId) -> Vec<String> {
     world.settle();
-    let listing = world.done(node, command::Export { kind: None, page: all() });
+    let listing = world.done(node, view::Export { kind: None, page: all() });
     let mut texts = Vec::new();
     for one in &listing.items {
         let waits = one.fields.iter().filter(|(field, _)| one.waiting.contains(field));

@@ -8,6 +8,7 @@ use allod_protocol::{
         purpose::Purpose,
         refusal::{Code, Refusal},
     },
+    operations::view,
     step::command::{self, AskState, Direction, Lending, Mode},
 };
 use allod_sim::{World, network::NodeId};
@@ -121,7 +122,7 @@ fn the_ask_of_an_ended_relationship_is_open_on_neither_side() {
     world.forget(alice, shop);
     world.settle();
     assert_eq!([alice, shop].map(|node| state(&mut world, node)), [AskState::Withdrawn; 2]);
-    let (ask, values) = world.done(alice, command::AskDetail { ask });
+    let (ask, values) = world.done(alice, view::AskDetail { ask });
     assert_eq!((ask.state, values.len()), (AskState::Withdrawn, 0));
 }
 
@@ -168,7 +169,7 @@ fn an_ask_is_answered_by_whoever_was_asked_and_with_what_was_asked_for() {
     assert!(matches!(world.outcome(alice, withdraw).unwrap_err(), Refusal::NotOwnAsk { .. }));
     let more = world.outcome(alice, answer(&["contact/me/city", "contact/me/email"])).unwrap_err();
     assert!(matches!(more, Refusal::NotAsked { .. }), "{more:?}");
-    let values = |world: &mut World| world.done(alice, command::AskDetail { ask: ask.clone() }).1.len();
+    let values = |world: &mut World| world.done(alice, view::AskDetail { ask: ask.clone() }).1.len();
     assert_eq!((values(&mut world), state(&mut world, alice)), (2, AskState::Open));
     world.done(alice, command::DeclineAsk { ask: ask.clone(), reason: None });
     assert_eq!(values(&mut world), 0, "what is over shows no values");
@@ -190,12 +191,12 @@ fn the_beginning_of_a_name_fits_up_to_its_last_letter() {
             let last = if &name[end..=end] == "0" { "1" } else { "0" };
             format!("{}{last}", &name[..end])
         };
-        let refused = world.outcome(alice, command::AskDetail { ask: other(&ask) });
+        let refused = world.outcome(alice, view::AskDetail { ask: other(&ask) });
         assert!(matches!(refused, Err(Refusal::NoSuchAsk { .. })), "{ask}: {refused:?}");
-        let refused = world.outcome(alice, command::GrantDetail { grant: other(&grant) });
+        let refused = world.outcome(alice, view::GrantDetail { grant: other(&grant) });
         assert!(matches!(refused, Err(Refusal::NoSuchGrant { .. })), "{grant}: {refused:?}");
-        world.done(alice, command::AskDetail { ask: ask[..=end].to_owned() });
-        world.done(alice, command::GrantDetail { grant: grant[..=end].to_owned() });
+        world.done(alice, view::AskDetail { ask: ask[..=end].to_owned() });
+        world.done(alice, view::GrantDetail { grant: grant[..=end].to_owned() });
     }
 }
 

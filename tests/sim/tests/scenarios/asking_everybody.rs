@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{purpose::Purpose, refusal::Refusal},
-    operations::dealings::DealingsWith,
+    operations::{dealings::DealingsWith, view},
     sharing::ask_everybody::{ASKED_AT_ONCE, Begin, Count, Last, Recipients, Round, Stage},
-    step::command::{self, AskState, Asking, Mode},
+    step::command::{AskState, Asking, Mode},
 };
 use allod_sim::{World, network::NodeId};
 
@@ -105,6 +105,6 @@ fn a_full_disk_stops_a_round_and_the_round_says_so() {
     world.run_for(A_WHILE);
     let round = last(&mut world, shop);
     assert_eq!(round.stage, Stage::Stopped);
-    let sent = world.done(shop, command::Asks { direction: None, page: allod_sim::story::all() }).items;
+    let sent = world.done(shop, view::Asks { direction: None, only_open: false, page: allod_sim::story::all() }).items;
     assert_eq!(round.tally.asked, sent.len() as u64);
 }

@@ -13,11 +13,11 @@ use allod_protocol::{
         time::{Now, Timestamp},
         value::{Scalar, Value},
     },
-    operations::restore,
+    operations::{restore, view},
     record::answers::Fix,
     sharing::agent::{AgentId, PERSON},
     step::{
-        command::{self, Command, Input, Lending, Mode, NodeKind, Outcome, Purge, SetItem, Ticket},
+        command::{self, Command, Input, Lending, Mode, NodeKind, Outcome, Page, Purge, SetItem, Ticket},
         effect::Effect,
         event::Event,
         store::View,
@@ -199,8 +199,10 @@ fn removing_restoring_or_dropping_the_passphrase_leaves_nothing_to_the_next_assi
         for table in [Table::Agents, Table::AgentVaults, Table::AgentRows] {
             assert_eq!(home.store.scan(&[table.byte()], None, 1).unwrap(), []);
         }
-        let Ok(grants) = home.does(command::AccessPeer { peer: "Max".into() }) else { panic!() };
-        assert_eq!(grants[0].purge, Purge::Confirmed);
+        let Ok(grants) = home.does(view::Grants { direction: None, peer: Some("Max".into()), page: Page::ALL }) else {
+            panic!()
+        };
+        assert_eq!(grants.items[0].purge, Purge::Confirmed);
         home.add().unwrap();
         assert!(!home.reads());
     }

@@ -343,7 +343,7 @@ fn a_choice_cannot_make_a_seller_dial_an_address_or_pair_without_bound() {
     let volt = seller(&mut world, "volt");
     let (signed, mut rng) = (standing(&mut world, volt), TestRng::stream(1, "choices"));
     let mut sealed = |world: &mut World, inviter: NodeId| {
-        let text = world.done(inviter, command::Invite { lifetime: 60 * MINUTE, account: None }).1;
+        let text = world.done(inviter, command::Invite::new(60 * MINUTE)).1;
         let invitation = Invitation::parse(&text).unwrap().to_bytes().to_vec();
         Post::Choice(Choice { offer: signed.hash(), invitation }.seal(&signed.inbox, &mut rng).unwrap()).encode()
     };

@@ -8,6 +8,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
         value::Value,
     },
+    operations::view,
     peer::about::Unusable,
     step::command::{self, Command, FieldView, GrantState, ImportItem, Missing, Mode, NodeKind, PeerState, Purge},
 };
@@ -51,7 +52,7 @@ fn amounts(world: &mut World, customer: NodeId, shop: NodeId) -> Vec<String> {
 /// What the shop's person is shown before lending to a customer.
 fn shown(world: &mut World, shop: NodeId, customer: &str, selector: &str) -> Vec<FieldView> {
     let selectors = vec![selector.parse().unwrap()];
-    let preview = command::Preview { peer: Some(customer.to_owned()), selectors, missing: Missing::Refused };
+    let preview = view::Preview { peer: Some(customer.to_owned()), selectors, missing: Missing::Refused };
     world.done(shop, preview)
 }
 
@@ -123,7 +124,7 @@ fn an_ask_for_a_column_shows_and_gives_the_asker_its_own_rows() {
     world.set_about(shop, "transaction/2/amount", "2", "ben");
     let ask = world.ask(ana, shop, &[AMOUNT], &["transaction/2/amount"]);
     world.settle();
-    let (_, values) = world.done(shop, command::AskDetail { ask: ask.clone() });
+    let (_, values) = world.done(shop, view::AskDetail { ask: ask.clone() });
     assert_eq!(values.iter().map(|view| text_of(&view.value)).collect::<Vec<_>>(), ["1"]);
     let all = command::AnswerAsk { ask: ask.clone(), only: Vec::new(), until: None, mode: None, terms: None };
     assert!(matches!(refusal(&mut world, shop, all), Refusal::AboutAnother { about, .. } if about == "ben"));
@@ -145,7 +146,7 @@ fn a_record_about_another_is_lent_by_no_name_in_no_mode() {
     }
     let selectors: Vec<Selector> = vec!["transaction/1/amount".parse().unwrap()];
     for peer in [Some("ben".to_owned()), None] {
-        let preview = command::Preview { peer, selectors: selectors.clone(), missing: Missing::Refused };
+        let preview = view::Preview { peer, selectors: selectors.clone(), missing: Missing::Refused };
         assert!(matches!(refusal(&mut world, shop, preview), Refusal::AboutAnother { .. }));
     }
     world.grant(shop, ana, ["transaction/1/amount"]);
@@ -340,7 +341,7 @@ fn nobody_is_told_who_has_anothers_record() {
         world.grant(shop, customer, [AMOUNT]);
     }
     world.settle();
-    let access = command::AccessField { path: "transaction/1/amount".parse().unwrap() };
+    let access = view::AccessField { path: "transaction/1/amount".parse().unwrap() };
     let grants = world.done(shop, access);
     assert_eq!(grants.iter().map(|grant| grant.peer.as_str()).collect::<Vec<_>>(), ["ana"]);
 }

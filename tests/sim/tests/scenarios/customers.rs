@@ -34,7 +34,8 @@ impl Shop {
         let ids = |world: &World| world.inspect(*shop, |tx| Relationship::all(tx).unwrap());
         let (before, person) = (ids(world), world.person(name));
         let (inviter, scanner) = if shop_invites { (*shop, person) } else { (person, *shop) };
-        let invite = command::Invite { lifetime: Duration::from_secs(120), account: account.map(str::to_owned) };
+        let invite =
+            command::Invite { account: account.map(str::to_owned), ..command::Invite::new(Duration::from_secs(120)) };
         let (id, text, _) = world.done(inviter, invite);
         let accept = command::Accept { text, petname: typed.map(str::to_owned) };
         let scanned = world.done(scanner, accept);
@@ -127,7 +128,8 @@ fn a_customers_own_invitation_chooses_no_account_and_his_name_is_no_id_and_not_e
     assert_eq!([shop.reads(&ana), shop.reads(&ana[..7]), shop.reads("everybody")], [&*ana, &ana, "Ok(Everybody)"]);
     let unusable = shop.0.outcome(shop.1, Unusable(vec![ana[..7].to_owned(), ana[..10].to_owned()])).unwrap();
     assert_eq!(unusable.len(), 1, "in a file, a few letters are a customer's number");
-    let invite = command::Invite { lifetime: Duration::from_secs(120), account: Some("Everybody ".to_owned()) };
+    let invite =
+        command::Invite { account: Some("Everybody ".to_owned()), ..command::Invite::new(Duration::from_secs(120)) };
     assert!(matches!(shop.0.outcome(shop.1, invite), Err(Refusal::BadAccount { .. })));
 }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::refusal::Refusal,
-    operations::customer_list::Link,
+    operations::{customer_list::Link, view},
     peer::relationship::Relationship,
     sharing::{
         feed::{ActivityKind, ListPeople, ReadFeed, RecentActivity},
@@ -94,7 +94,7 @@ fn a_removed_value_and_a_closed_relationship_wait_for_the_system_too() {
     let (mut world, alice, mut crm, grant) = lent(3_003);
     let confirmations = |world: &mut World| {
         world.run_for(A_WHILE);
-        let (_, entries, _) = world.done(alice, allod_protocol::step::command::GrantDetail { grant: grant.clone() });
+        let (_, entries, _) = world.done(alice, view::GrantDetail { grant: grant.clone() });
         entries.iter().filter(|entry| entry.kind == "Purged").count()
     };
     world.remove(alice, CITY);
@@ -165,7 +165,7 @@ fn the_lender_reads_once_that_a_system_keeps_her_values_and_a_plain_read_is_coun
     crm.follow(&mut world);
     world.run_for(A_WHILE);
     assert_eq!(world.grant_of(alice, &grant).last_use, None, "keeping is no use");
-    let latest = world.done(alice, allod_protocol::step::command::Latest { peer: None, skip: 0, limit: 9 }).items;
+    let latest = world.done(alice, view::Latest { peer: None, skip: 0, limit: 9 }).items;
     let lines = Vec::from_iter(latest.iter().map(|entry| entry.summary.0));
     assert!(lines.contains(&"log-kept") && !lines.contains(&"log-used"), "{lines:?}");
     for usage in [Usage::NoValues, Usage::Counted { reason: "parcel".to_owned() }] {

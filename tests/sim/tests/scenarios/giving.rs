@@ -12,6 +12,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
         value::Value,
     },
+    operations::view,
     peer::relationship::Relationship,
     sharing::{agreement, gift},
     step::command::{self, Direction, ImportItem, Lending, Mode, Purge},
@@ -126,7 +127,7 @@ fn no_star_that_was_lent_before_covers_a_gift() {
     world.remove(alice, &path_of(&world, alice, "20").record.to_string());
     assert_eq!(given(&mut world, alice), ["12"]);
     assert_eq!(world.peer(alice, bank).mine_seq, written, "the bank hears of no arrival and no removal");
-    let access = command::AccessField { path: path_of(&world, alice, "12") };
+    let access = view::AccessField { path: path_of(&world, alice, "12") };
     assert!(world.done(alice, access).iter().all(|grant| grant.peer != "bank"));
 
     // After a restore whole columns are handed over again.

@@ -5,6 +5,7 @@ use std::time::Duration;
 use allod_protocol::{
     dispatch::kinds::Body,
     model::refusal::Refusal,
+    operations::view,
     step::{
         command::{self, Direction, GrantState, Purge},
         table::Table,
@@ -80,7 +81,7 @@ fn a_holder_that_forgets_says_what_it_dropped_and_what_it_never_took() {
     world.heal();
     world.run_for(A_WHILE);
     for grant in [held, crossed] {
-        let (grant, entries, _) = world.done(alice, command::GrantDetail { grant });
+        let (grant, entries, _) = world.done(alice, view::GrantDetail { grant });
         assert_eq!(entries.iter().filter(|entry| entry.kind == "Purged").count(), 1, "{entries:?}");
         assert_eq!(grant.purge, Purge::Confirmed);
     }

@@ -6,7 +6,7 @@ use allod_crypto::{BundleSecrets, Invitation, pairing::Scanner};
 use allod_protocol::{
     model::{codec::Coded, limits::COMPANY_INVITATIONS_MAX, purpose::Purpose, refusal::Refusal},
     step::{
-        command::{self, Asking, InviteCustomer, Mode, PairingStage, WordsAre},
+        command::{self, Asking, Invite, Mode, PairingStage, WordsAre},
         effect::Channel,
     },
     wire::pair::{PairAnswer, PairRequest},
@@ -29,8 +29,8 @@ pub fn asking(selector: &str) -> Box<Asking> {
     })
 }
 
-fn invite(customer: &str, ask: Option<Box<Asking>>) -> InviteCustomer {
-    InviteCustomer { lifetime: HOUR, account: None, customer: Some(customer.to_owned()), ask }
+fn invite(customer: &str, ask: Option<Box<Asking>>) -> Invite {
+    Invite { lifetime: HOUR, account: None, customer: Some(customer.to_owned()), ask }
 }
 
 #[test]

@@ -8,13 +8,14 @@ use allod_protocol::{
         path::RecordPath,
         refusal::Refusal,
     },
+    operations::view,
     peer::{
         incarnation,
         log::{self, OwnLog},
         relationship::Relationship,
     },
     step::{
-        command::{self, Page},
+        command::Page,
         secret::StoredKey,
         table::{EntryPart, Key, Table},
         tx::Tx,
@@ -109,7 +110,7 @@ fn found_after(harm: impl FnOnce(&mut Tx<'_>, &Relationship)) -> Vec<&'static st
     harm(&mut tx, &relationship);
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
-    let view = world.done(alice, command::Verify { peer: None });
+    let view = world.done(alice, view::Verify { peer: None });
     assert_eq!(view.ok, view.gaps.is_empty());
     view.gaps.into_iter().map(|(gap, _)| gap).collect()
 }
@@ -172,7 +173,7 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
     }
     let (writes, _) = tx.finish();
     node.disk.commit(&writes).unwrap();
-    let view = world.done(alice, command::Verify { peer: None });
+    let view = world.done(alice, view::Verify { peer: None });
     assert_eq!(view.gaps.iter().filter(|(gap, _)| *gap == "verify-missing").count(), 2);
 }
 
@@ -222,7 +223,7 @@ fn an_export_goes_on_page_by_page_to_the_last_record() {
     }
     let (mut seen, mut after) = (Vec::new(), None);
     for _ in 0..3 {
-        let command = command::Export { kind: None, page: Page { limit: 2, after } };
+        let command = view::Export { kind: None, page: Page { limit: 2, after } };
         let listing = world.done(alice, command);
         seen.extend(listing.items.into_iter().map(|one| one.record.to_string()));
         after = listing.next;

@@ -9,6 +9,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
         value::Value,
     },
+    operations::view,
     step::{
         command::{self, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Missing, Mode, Purge},
         table::Table,
@@ -320,7 +321,7 @@ fn a_reference_is_read_sixty_times_an_hour_and_no_more() {
     let refused = twice(&mut world);
     assert!(matches!(refused, Err(Refusal::TooManyReads { most: 60, .. })), "{refused:?}");
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris", "one is left");
-    let (_, entries, _) = world.done(alice, command::GrantDetail { grant });
+    let (_, entries, _) = world.done(alice, view::GrantDetail { grant });
     let served = entries.iter().filter(|entry| entry.summary.0 == "log-served").count();
     assert_eq!(served, 120, "each is shown with its grant");
 }
@@ -493,8 +494,8 @@ fn nothing_is_lent_on_terms_that_cannot_be() {
     assert!(world.stored_grants(alice, Direction::Given).is_empty());
     for selectors in [&[][..], &["contact/me/city", "contact/me/city"], &many] {
         let lending = world.grant_command(alice, shop, selectors, &Terms::default()).lending;
-        let shown = world
-            .outcome(alice, command::Preview { peer: None, selectors: lending.selectors, missing: Missing::Refused });
+        let shown =
+            world.outcome(alice, view::Preview { peer: None, selectors: lending.selectors, missing: Missing::Refused });
         assert!(matches!(shown, Err(Refusal::BadSelection { .. })), "nor shown: {shown:?}");
     }
 }
@@ -575,7 +576,7 @@ fn a_column_that_few_records_have_is_shown_before_it_is_lent() {
     };
     let shown = |world: &mut World, selector: &str| {
         let selectors = vec![selector.parse().unwrap()];
-        let values = world.done(alice, command::Preview { peer: None, selectors, missing: Missing::Refused });
+        let values = world.done(alice, view::Preview { peer: None, selectors, missing: Missing::Refused });
         values.len()
     };
     for first in (0..2_200).step_by(200) {
@@ -633,7 +634,7 @@ fn before_something_is_lent_each_value_that_would_leave_is_shown() {
         world.set(alice, path, text);
     }
     let selectors = ["contact/me/city", "transaction/*/amount"].map(|selector| selector.parse().unwrap()).to_vec();
-    let values = world.done(alice, command::Preview { peer: None, selectors, missing: Missing::Refused });
+    let values = world.done(alice, view::Preview { peer: None, selectors, missing: Missing::Refused });
     let mut shown: Vec<(String, String)> = values.into_iter().map(|view| (view.path, view.value.to_string())).collect();
     shown.sort();
     assert_eq!(shown, leaving.map(|(path, text)| (path.to_owned(), text.to_owned())));

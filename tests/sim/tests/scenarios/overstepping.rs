@@ -174,7 +174,7 @@ fn an_ask_stays_what_was_asked_until_whoever_may_ends_it() {
     assert!(is_taken(&evil.tells(&mut world, &asks_for(1, &[CITY]), None)));
     // What the person looks at does not become something else before she answers.
     evil.tells(&mut world, &asks_for(1, &[CITY, STREET]), None);
-    let shown = world.asks(alice).into_iter().find(|ask| ask.direction == AskDirection::Incoming).unwrap();
+    let shown = world.asks(alice).into_iter().find(|ask| ask.direction == AskDirection::In).unwrap();
     assert_eq!(shown.selectors.iter().map(|(selector, _)| selector.to_string()).collect::<Vec<_>>(), [CITY]);
     evil.tells(&mut world, &ends(AskEnd::Declined), None);
     for (number, ask) in [(1, asked), (2, withdrawn)] {

@@ -485,7 +485,7 @@ fn so_many_invitations_are_open_at_once_and_for_no_longer_than_an_hour() {
     for _ in 0..INVITATIONS_MAX {
         world.invitation(alice);
     }
-    let invite = |world: &mut World, lifetime| world.outcome(alice, command::Invite { lifetime, account: None });
+    let invite = |world: &mut World, lifetime| world.outcome(alice, command::Invite::new(lifetime));
     let refused = invite(&mut world, Duration::from_secs(120)).unwrap_err();
     assert_eq!(refused, Refusal::TooManyOpen { most: INVITATIONS_MAX as u64 });
     world.run_for(Duration::from_secs(121));

@@ -10,12 +10,13 @@ use allod_protocol::{
         limits::{EPOCH_MAX, RESTORES_AHEAD_MAX, STATED_MAX},
         refusal::Code,
     },
+    operations::view,
     peer::{
         incarnation::{self, Incarnation},
         log,
         relationship::Relationship,
     },
-    step::command::{self, Direction, GrantState, LogQuery, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed},
+    step::command::{self, Direction, GrantState, Mode, Page, PairingStage, PeerState, Purge, Unconfirmed},
     wire::{
         body::{Closed, KeysChanged, KeysPayload, Paired, Resumed, Stated},
         doubt::Objection,
@@ -167,8 +168,8 @@ fn what_is_stated_can_be_read_again_whatever_epochs_a_lender_names() {
     assert_eq!(said, Met::Silence);
     let home = backup(&world, shop);
     world.put_back(shop, home);
-    let query = LogQuery { peer: None, since: None, page: all() };
-    let entries = world.done(shop, command::Log { query });
+    let query = view::Log { peer: None, since: None, page: all() };
+    let entries = world.done(shop, query);
     assert!(entries.items.iter().any(|entry| entry.summary.0 == "log-resumed"));
 }
 
@@ -544,8 +545,8 @@ fn who_states_the_last_epoch_again_and_again_leaves_us_a_log_that_reads() {
         world.break_link(evil.link());
         world.run_for(Duration::from_secs(60));
     }
-    let query = LogQuery { peer: None, since: None, page: Page { limit: 1_000, after: None } };
-    let entries = world.done(alice, command::Log { query });
+    let query = view::Log { peer: None, since: None, page: Page { limit: 1_000, after: None } };
+    let entries = world.done(alice, query);
     let kinds: Vec<&str> = entries.items.iter().map(|entry| entry.kind.as_str()).collect();
     assert_eq!(kinds.iter().filter(|kind| **kind == "Resumed").count(), 6);
     assert!(!kinds.iter().any(|kind| kind.starts_with("unreadable")), "{kinds:?}");

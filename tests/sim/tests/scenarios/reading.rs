@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{path::Path, refusal::Code},
+    operations::view,
     step::{
         command::{self, Direction, Mode, Page},
         table::Table,
@@ -391,7 +392,7 @@ fn a_grant_shows_the_use_that_was_made_of_it_and_of_no_other() {
     world.text(shop, alice, "contact/me/street");
     world.settle();
     for (grant, path) in [(city, "contact/me/city"), (street, "contact/me/street")] {
-        let (_, _, used) = world.done(alice, command::GrantDetail { grant });
+        let (_, _, used) = world.done(alice, view::GrantDetail { grant });
         assert_eq!(used.iter().map(|used| used.path.as_str()).collect::<Vec<_>>(), [path]);
     }
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{path::FieldName, refusal::Code, value::Value},
+    operations::view,
     step::{
         command::{self, ImportItem, Mode},
         table::Table,
@@ -258,7 +259,7 @@ fn however_many_versions_a_field_has_all_outlive_the_removal_of_another() {
     // All of the record's rows are sealed anew.
     world.remove(alice, "contact/me/city");
     world.settle();
-    let history = command::History { path: "contact/me/note".parse().unwrap(), page: all() };
+    let history = view::History { path: "contact/me/note".parse().unwrap(), page: all() };
     let versions = world.done(alice, history);
     let kept: Vec<String> = versions.items.iter().rev().map(|view| text_of(&view.value)).collect();
     assert_eq!(kept, notes, "newest first");

@@ -5,8 +5,9 @@ use std::time::Duration;
 use allod_protocol::{
     dispatch::kinds::Body,
     model::refusal::{Code, Refusal},
+    operations::view,
     step::{
-        command::{self, Command, Delivery, Direction, GrantState, LogQuery, Mode, PeerState, Purge},
+        command::{self, Command, Delivery, Direction, GrantState, Mode, PeerState, Purge},
         table::Table,
     },
     wire::body::Purged,
@@ -276,8 +277,8 @@ fn of_what_was_taken_back_before_it_was_handed_over_nothing_leaves() {
         world.settle();
         assert_eq!(world.text(shop, alice, "contact/me/street"), "old");
         // Not even to a shop that would look at it: no entry of Alice's after the first of that step speaks of them.
-        let query = LogQuery { peer: Some("shop".to_owned()), since: None, page: all() };
-        let entries = world.done(alice, command::Log { query });
+        let query = view::Log { peer: Some("shop".to_owned()), since: None, page: all() };
+        let entries = world.done(alice, query);
         let entries = entries.items.into_iter().filter(|entry| entry.direction == "sent");
         let begun = entries.clone().find(|entry| entry.summary.0 == "log-revoked").expect("it was taken back").seq;
         assert!(begun <= revoked);
@@ -657,7 +658,7 @@ fn who_has_access_to_a_field_are_those_to_whom_it_is_lent() {
     }
     let access = |world: &mut World, path: &str| {
         world
-            .done(alice, command::AccessField { path: path.parse().unwrap() })
+            .done(alice, view::AccessField { path: path.parse().unwrap() })
             .into_iter()
             .map(|view| (view.grant, view.state))
             .collect::<Vec<_>>()

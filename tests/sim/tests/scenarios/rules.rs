@@ -178,7 +178,7 @@ fn a_silent_domain_stops_nothing_and_a_lost_proof_stops_the_rule() {
     }
     night.proves(prove("shop.example"));
     for (found, state, lends) in [
-        (Found::NotNamed, State::NotNamed, false),
+        (Found::NotNamed, State::Denied, false),
         (Found::Named, State::Proven, true),
         (Found::NoAnswer, State::Stale, true),
         (Found::NotNamed, State::Gone, false),

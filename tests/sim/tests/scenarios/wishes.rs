@@ -15,6 +15,7 @@ use allod_protocol::{
         refusal::{Code, Refusal},
         value::Scalar,
     },
+    operations::view,
     peer::domain::Ours,
     sharing::terms::{self, Response, clauses::Ready, sets::Sets},
     step::{
@@ -508,7 +509,7 @@ fn a_quote_request_is_in_her_export_and_in_the_answers_to_access_and_erasure() {
     let (mut world, ana, volt, wish) = customer(48_501, None);
     world.done(ana, sending(wish, "volt"));
     follow(&mut world, ana, &[Category::Energy]);
-    let exported = world.done(ana, command::Export { kind: None, page: all() }).items;
+    let exported = world.done(ana, view::Export { kind: None, page: all() }).items;
     let [intent] = &Vec::from_iter(exported.iter().filter(|one| one.record.kind.as_str() == "intent"))[..] else {
         panic!("one")
     };

@@ -2,7 +2,10 @@
 
 use std::{ops::Range, path::Path, thread};
 
-use allod_protocol::step::command::{self, Mode, PairingStage, PeerState, PeerView, Purge, WordsAre};
+use allod_protocol::{
+    operations::view,
+    step::command::{self, Mode, PairingStage, PeerState, PeerView, Purge, WordsAre},
+};
 use allod_store::EngineName;
 use serde_json::{Value, json};
 
@@ -131,7 +134,7 @@ impl Shop {
     pub fn revoke(&mut self, customer: usize) -> Result<(), String> {
         let grant = self.customers[customer].grant.clone();
         self.crowd.give(customer, command::RevokeGrant { grant: grant.clone() });
-        let purge = |crowd: &mut Crowd| crowd.ask(customer, command::GrantDetail { grant: grant.clone() }).0.purge;
+        let purge = |crowd: &mut Crowd| crowd.ask(customer, view::GrantDetail { grant: grant.clone() }).0.purge;
         let confirmed = self.crowd.until(|crowd| (purge(crowd) == Purge::Confirmed).then_some(()));
         confirmed.map_err(|why| format!("customer {customer} takes back: {why}"))
     }

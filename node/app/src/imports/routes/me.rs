@@ -1,8 +1,9 @@
 //! Finds the person's own card in a file that they imported with `--me`.
 
+use crate::server::Reply;
 use std::collections::BTreeSet;
 
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::failure::NodeRefusal;
 use allod_formats::import::{Format, Records};
 use allod_protocol::{
     model::{path::FieldName, value::Value},
@@ -19,7 +20,7 @@ const NAMED_MAX: usize = 5;
 ///
 /// # Errors
 /// [`NodeRefusal::NoOwnCard`] or [`NodeRefusal::SeveralOwnCards`].
-pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -> Result<usize, Failure> {
+pub(super) fn own_card(format: Format, records: &Records, known: &[FieldView]) -> Reply<usize> {
     let is_own = |item: ImportItem| (item.record.kind.as_str(), item.record.id.as_str()) == ("contact", "me");
     if let Some(place) = (format == Format::Allod).then(|| records.iter().position(is_own)).flatten() {
         return Ok(place);

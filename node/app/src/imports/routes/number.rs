@@ -3,7 +3,7 @@
 //! Each row keeps its number in the field `customer_number`, so that it can be linked when its customer has connected.
 
 use allod_api::ListColumnJson;
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::failure::NodeRefusal;
 use allod_formats::import::{self, Format, Records};
 use allod_protocol::{
     model::{
@@ -13,7 +13,7 @@ use allod_protocol::{
     operations::customer_list::{NUMBER, WithNumbers},
 };
 
-use crate::server::Api;
+use crate::server::{Api, Reply};
 
 /// How many rows are looked through for columns, how many values of each are shown, and how much of each value.
 const ROWS_SEEN: usize = 200;
@@ -40,7 +40,7 @@ pub(super) fn columns(format: Format, records: &Records) -> Option<Vec<ListColum
 /// Gives each row its number, and its customer where exactly one has that number. Returns how many rows have one.
 ///
 /// `column` is a title or the field that it became.
-pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Result<u64, Failure> {
+pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Reply<u64> {
     // A record's own id is no column, so a column of that name is stored under another.
     let titled = match import::field_name(column).as_str() {
         ID_FIELD => "source_id".to_owned(),
@@ -69,7 +69,7 @@ pub(super) async fn link(api: &Api, column: &str, records: &mut Records) -> Resu
 }
 
 /// The whole id of each number's customer, where exactly one has it.
-pub async fn with_numbers(api: &Api, numbers: &[String]) -> Result<Vec<Option<String>>, Failure> {
+pub async fn with_numbers(api: &Api, numbers: &[String]) -> Reply<Vec<Option<String>>> {
     // A person's home refuses even where there are no numbers.
     let mut found = api.output(WithNumbers(Vec::new())).await?;
     for some in numbers.chunks(NUMBERS_PER_STEP) {

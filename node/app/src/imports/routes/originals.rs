@@ -1,7 +1,7 @@
 //! Keeps the file behind an imported document, and gives the files of an export back to their records.
 
 use allod_api::{ImportedJson, ZIP_FORMAT};
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::failure::NodeRefusal;
 use allod_formats::import::{Format, Records, paper};
 use allod_protocol::{
     model::{path::Path, value::Value},
@@ -9,7 +9,10 @@ use allod_protocol::{
 };
 
 use super::Writing;
-use crate::{files, server::Api};
+use crate::{
+    files,
+    server::{Api, Reply},
+};
 
 /// Whether these are the records of a paper that is neither a bill nor a credit note.
 #[must_use]
@@ -20,13 +23,7 @@ pub fn is_no_bill(format: Format, records: &Records) -> bool {
 
 impl Writing {
     /// Stores a paper, and then its record. One that is known keeps its record, with what the person or a mail added.
-    pub async fn write_paper(
-        self,
-        api: &Api,
-        format: Format,
-        records: Records,
-        bytes: &[u8],
-    ) -> Result<ImportedJson, Failure> {
+    pub async fn write_paper(self, api: &Api, format: Format, records: Records, bytes: &[u8]) -> Reply<ImportedJson> {
         let kept = if self.dry_run { None } else { Some(files::put(api, &self.name, bytes).await?) };
         let fingerprint = kept.as_ref().map_or_else(|| files::fingerprint(bytes), |kept| kept.fingerprint.clone());
         if api.find(command::Get::new(vec![Path::Record(paper::record_of(&fingerprint))], None)).await?.is_some() {
@@ -43,7 +40,7 @@ impl Writing {
     }
 
     /// Stores an original of an export, unread. Its record came before it, and says what the person made of it.
-    pub(super) async fn return_original(self, api: &Api, bytes: &[u8]) -> Result<ImportedJson, Failure> {
+    pub(super) async fn return_original(self, api: &Api, bytes: &[u8]) -> Reply<ImportedJson> {
         if !self.dry_run {
             if !files::is_named(api, &files::fingerprint(bytes)).await? {
                 return Err(NodeRefusal::FileUnnamed {}.into());

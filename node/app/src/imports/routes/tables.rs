@@ -3,7 +3,7 @@
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::{TableMap, TableMaps, Understood};
 
-use crate::server::Api;
+use crate::server::{Api, Reply};
 
 /// Records that an import used a map. `is_answer` means that the map came with the request instead of from memory.
 pub(super) async fn remember(
@@ -12,7 +12,7 @@ pub(super) async fn remember(
     table: &Understood,
     is_answer: bool,
     import: Option<String>,
-) -> Result<(), Failure> {
+) -> Reply<()> {
     if !is_answer && !table.remembered {
         return Ok(());
     }
@@ -24,7 +24,7 @@ pub(super) async fn remember(
 }
 
 /// Forgets the maps that this import used.
-pub(super) async fn forget(api: &Api, import: String) -> Result<(), Failure> {
+pub(super) async fn forget(api: &Api, import: String) -> Reply<()> {
     let home = api.home().to_owned();
     blocking(move || TableMaps::forget(&home, &import).map_err(|error| Failure::io(&home, &error))).await
 }

@@ -3,11 +3,10 @@
 //! They are reported, and all other rows are imported. Once that customer is paired, importing the file again adds
 //! them.
 
-use allod_core::failure::Failure;
 use allod_formats::import::{Position, Reason, Records, Skipped};
 use allod_protocol::{model::refusal::Refusal, peer::about::Unusable};
 
-use crate::server::Api;
+use crate::server::{Api, Reply};
 
 /// How many names the engine resolves in one step, which must stay short.
 const WORDS_PER_STEP: usize = 1_000;
@@ -16,7 +15,7 @@ const WORDS_PER_STEP: usize = 1_000;
 ///
 /// # Errors
 /// On a person's node, if the file says of any record whom it is about.
-pub(super) async fn leave_out(api: &Api, records: &mut Records) -> Result<Vec<Skipped>, Failure> {
+pub(super) async fn leave_out(api: &Api, records: &mut Records) -> Reply<Vec<Skipped>> {
     let mut counts = records.subjects();
     if counts.is_empty() {
         return Ok(Vec::new());

@@ -1,6 +1,6 @@
 //! Writes the records of one file, in pages of one engine step each. Only the current page is decoded.
 
-use allod_api::{HeldBackJson, ImportedJson, SUMMED_RECORDS_MAX, SkippedJson, convert_all};
+use allod_api::{ImportedJson, SUMMED_RECORDS_MAX, SkippedJson, convert_all};
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
@@ -20,7 +20,11 @@ use allod_protocol::{
     },
 };
 
-use crate::{books, events::are_fields_watched, server::Api};
+use crate::{
+    books,
+    events::are_fields_watched,
+    server::{Api, Reply},
+};
 
 /// The prefix of an imported field's source. The file's name follows it.
 const SOURCE: &str = "import";
@@ -48,7 +52,7 @@ impl Writing {
         format: &'static str,
         mine: Option<ImportItem>,
         mut records: Records,
-    ) -> Result<ImportedJson, Failure> {
+    ) -> Reply<ImportedJson> {
         let found = records.len();
         let records = blocking(move || {
             records.keep_newest();
@@ -85,7 +89,7 @@ impl Writing {
             unchanged: unchanged + superseded,
             stay_removed: all.stay_removed,
             brought: convert_all(all.brought),
-            held_back: all.held_back.into_iter().map(HeldBackJson::from).chain(others.iter().map(Into::into)).collect(),
+            held_back: [convert_all(all.held_back), convert_all(&others)].concat(),
             held_back_more: all.held_back_more,
             skipped: others.into_iter().map(about_other).collect(),
             ..ImportedJson::default()
@@ -93,7 +97,7 @@ impl Writing {
     }
 
     /// Imports a page, and adds its answer to `all`. Returns whether each of its records was written whole.
-    async fn send(&self, api: &Api, page: ImportPage, all: &mut ImportedView) -> Result<bool, Failure> {
+    async fn send(&self, api: &Api, page: ImportPage, all: &mut ImportedView) -> Reply<bool> {
         let page = ImportPage {
             source: if self.name.is_empty() { SOURCE.to_owned() } else { format!("{SOURCE}:{}", self.name) },
             dry_run: self.dry_run,
@@ -135,7 +139,7 @@ pub(super) fn hold_back(all: &mut Vec<HeldBackView>, more: &mut u64, page: Vec<H
 }
 
 /// Returns the order in which the records are imported.
-async fn plan(api: &Api, records: &Records, dry_run: bool) -> Result<Vec<Placed>, Failure> {
+async fn plan(api: &Api, records: &Records, dry_run: bool) -> Reply<Vec<Placed>> {
     if records.len() <= UNPLANNED_MAX {
         return Ok((0..).take(records.len()).map(|index| (index, None)).collect());
     }
