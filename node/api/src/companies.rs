@@ -246,7 +246,19 @@ impl Who {
     /// Whether any way to send it a letter is known or guessed.
     #[must_use]
     pub fn is_reachable(&self) -> bool {
-        self.email.is_some() || self.address.is_some() || self.web.is_some()
+        self.destination().is_some()
+    }
+
+    /// Where its letters go: the email address, or else the postal address, or else the web site.
+    #[must_use]
+    pub fn destination(&self) -> Option<&String> {
+        self.email.as_ref().or(self.address.as_ref()).or(self.web.as_ref())
+    }
+
+    /// Whether the user confirmed a postal address and no email address.
+    #[must_use]
+    pub fn answers_by_post(&self) -> bool {
+        !self.guessed && self.email.is_none() && self.address.is_some()
     }
 
     /// Whether the person said where its letters go.

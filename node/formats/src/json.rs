@@ -35,7 +35,9 @@ fn with_members(value: &Value, member: fn(&Scalar) -> Json) -> Json {
     }
 }
 
-fn scalar_to_json(scalar: &Scalar) -> Json {
+/// The JSON of a value that is no list or map.
+#[must_use]
+pub fn scalar_to_json(scalar: &Scalar) -> Json {
     match scalar {
         Scalar::Text(text) => Json::String(text.clone()),
         Scalar::Integer(integer) => match i64::try_from(*integer) {

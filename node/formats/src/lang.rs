@@ -27,6 +27,14 @@ impl Lang {
         if language.eq_ignore_ascii_case("fr") { Self::French } else { Self::English }
     }
 
+    /// The one of two values that is for this language.
+    pub fn pick<T>(self, english: T, french: T) -> T {
+        match self {
+            Self::English => english,
+            Self::French => french,
+        }
+    }
+
     /// The language of this process's environment, or else of the desktop.
     #[must_use]
     #[cfg(not(target_arch = "wasm32"))]

@@ -1,13 +1,14 @@
 //! Describes computed answers for people, on the page and in the terminal alike.
 
 use allod_core::computed::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH};
+use allod_formats::json::scalar_to_json;
 use allod_protocol::model::{
     market::{Area, ComputedAnswer},
-    value::{Scalar, Value},
+    value::Scalar,
 };
 use serde_json::Value as Json;
 
-use crate::{Lang, Message, Messages, plain};
+use crate::{Lang, Message, Messages, currency::around, plain};
 
 /// The end of the ids of an answer's messages, such as `age-band`.
 #[must_use]
@@ -36,7 +37,7 @@ pub fn mention(lang: Lang, answer: ComputedAnswer) -> String {
 /// A value in words, such as "About 3,000 kWh a year". It is plain text, which a screen has to escape.
 #[must_use]
 pub fn value(lang: Lang, answer: ComputedAnswer, value: &Scalar) -> String {
-    json_value(lang, answer, &allod_formats::json::to_json(&Value::Scalar(value.clone())))
+    json_value(lang, answer, &scalar_to_json(value))
 }
 
 /// Like [`value`], for a value as the API gives it. A stranger may send any value, which is then shown as it is.
@@ -83,7 +84,7 @@ fn sentence(lang: Lang, answer: ComputedAnswer, value: &Json) -> Option<Message>
                 amount => ("answers-monthly", amount),
             };
             let currency = if currency == NO_CURRENCY { "" } else { currency };
-            let [before, after] = crate::currency::around(lang, currency);
+            let [before, after] = around(lang, currency);
             msg!(id, number = amount, currency, before, after)
         }
     })

@@ -8,6 +8,7 @@ use allod_api::{
 };
 use allod_core::finance::days_between;
 use allod_protocol::model::value::Type;
+use itertools::Itertools;
 use jiff::civil::Date;
 use maud::{Markup, html};
 
@@ -15,6 +16,7 @@ use crate::{
     Argument, Lang, Message,
     insights::figures::number,
     locale::{Locale, bdi, late, time},
+    typed,
 };
 
 /// Nobody is about to pay a bill that came, was written and fell due longer ago than this.
@@ -68,9 +70,8 @@ impl<'w> Worded<'w> {
             "amount" | "payable" => self.locale.money(number(value), self.currency.as_deref().unwrap_or_default()),
             "date" | "due" => self.locale.date_text(value.parse().ok()?),
             "iban" => {
-                let grouped =
-                    |one: &str| Vec::from_iter(one.as_bytes().chunks(4).map(String::from_utf8_lossy)).join(" ");
-                Vec::from_iter(value.split(ACCOUNT_SEPARATOR).map(grouped)).join(ACCOUNT_SEPARATOR)
+                let grouped = |one: &str| one.as_bytes().chunks(4).map(String::from_utf8_lossy).join(" ");
+                value.split(ACCOUNT_SEPARATOR).map(grouped).join(ACCOUNT_SEPARATOR)
             }
             "category" if DOCUMENT_CATEGORIES.contains(&value) => {
                 self.locale.text(format!("documents-category-{value}"))
@@ -81,7 +82,7 @@ impl<'w> Worded<'w> {
     }
 
     /// The message that says where it stands, if it is a bill.
-    pub fn state_id(&self) -> Option<&'static str> {
+    fn state_id(&self) -> Option<&'static str> {
         Some(match self.state {
             BillState::None => return None,
             BillState::Paid if self.is_settled() => "documents-paid-on",
@@ -99,8 +100,8 @@ impl<'w> Worded<'w> {
     /// The messages that say where it stands, and which payment may have settled it.
     pub fn standing_ids(&self) -> Vec<&'static str> {
         let is_partly_paid = self.state == BillState::Due && self.payable.is_some() && self.payable != self.amount;
-        let more = [(is_partly_paid, "documents-left"), (self.is_guessed("paid_by"), "documents-maybe-paid")];
-        self.state_id().into_iter().chain(more.into_iter().filter_map(|(is, id)| is.then_some(id))).collect()
+        let maybe_paid = self.is_guessed("paid_by").then_some("documents-maybe-paid");
+        [self.state_id(), is_partly_paid.then_some("documents-left"), maybe_paid].into_iter().flatten().collect()
     }
 
     /// The message that says why a bill with a due day is not called due.
@@ -115,28 +116,28 @@ impl<'w> Worded<'w> {
 
     /// Its warnings in two or three words each.
     pub fn short_warnings(&self) -> String {
-        let ids = self.warnings.iter().map(|warning| match warning {
-            BillWarning::UnconfirmedSender => "documents-short-unconfirmed",
-            BillWarning::NeverPaid => "documents-short-never-paid",
-            BillWarning::UnknownSender => "documents-short-unknown-sender",
-            BillWarning::LookAlike => "documents-short-look-alike",
-            BillWarning::UnknownAccount => "documents-short-unknown-account",
-            BillWarning::AccountChanged if self.iban.is_none() => "documents-short-no-account",
-            BillWarning::AccountChanged => "documents-short-account",
-        });
-        Vec::from_iter(ids.map(|id| self.locale.text(id))).join(", ")
+        self.warning_messages().map(|(short, _)| self.locale.text(short)).join(", ")
     }
 
     pub fn warning_ids(&self) -> impl Iterator<Item = &'static str> {
+        self.warning_messages().map(|(_, sentence)| sentence)
+    }
+
+    /// The ids of each warning's short form and of its sentence.
+    fn warning_messages(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.warnings.iter().map(|warning| match warning {
-            BillWarning::LookAlike => "documents-warning-look-alike",
-            BillWarning::UnknownAccount if self.sender.is_some() => "documents-warning-new-account",
-            BillWarning::UnknownAccount => "documents-warning-unknown-account",
-            BillWarning::AccountChanged if self.iban.is_none() => "documents-warning-no-account",
-            BillWarning::UnconfirmedSender => "documents-warning-unconfirmed",
-            BillWarning::NeverPaid => "documents-warning-never-paid",
-            BillWarning::UnknownSender => "documents-warning-unknown-sender",
-            BillWarning::AccountChanged => "documents-warning-account",
+            BillWarning::UnconfirmedSender => ("documents-short-unconfirmed", "documents-warning-unconfirmed"),
+            BillWarning::NeverPaid => ("documents-short-never-paid", "documents-warning-never-paid"),
+            BillWarning::UnknownSender => ("documents-short-unknown-sender", "documents-warning-unknown-sender"),
+            BillWarning::LookAlike => ("documents-short-look-alike", "documents-warning-look-alike"),
+            BillWarning::UnknownAccount if self.sender.is_some() => {
+                ("documents-short-unknown-account", "documents-warning-new-account")
+            }
+            BillWarning::UnknownAccount => ("documents-short-unknown-account", "documents-warning-unknown-account"),
+            BillWarning::AccountChanged if self.iban.is_none() => {
+                ("documents-short-no-account", "documents-warning-no-account")
+            }
+            BillWarning::AccountChanged => ("documents-short-account", "documents-warning-account"),
         })
     }
 
@@ -210,7 +211,7 @@ pub fn as_taken(name: &str, typed: &str, lang: Lang) -> Option<(String, String)>
     let of = DOCUMENT_FIELDS.into_iter().find(|(known, _)| *known == name).map(|(_, of)| of);
     let written = match of {
         Some(Type::Decimal) if !typed.trim().is_empty() => amount(typed, lang)?,
-        _ => of.and_then(|of| crate::typed::written(of, typed, lang)).unwrap_or_else(|| typed.to_owned()),
+        _ => of.and_then(|of| typed::written(of, typed, lang)).unwrap_or_else(|| typed.to_owned()),
     };
     Some((name.to_owned(), written))
 }
@@ -223,13 +224,13 @@ fn amount(typed: &str, lang: Lang) -> Option<String> {
     let rest = rest.rsplit_once(char::is_whitespace).filter(|(_, last)| is_code(last)).map_or(rest, |(rest, _)| rest);
     let number =
         format!("{sign}{}", rest.trim_matches(|letter: char| letter.is_whitespace() || "€$£".contains(letter)));
-    crate::typed::written(Type::Decimal, &number, lang).or_else(|| {
+    typed::written(Type::Decimal, &number, lang).or_else(|| {
         let french = match number.rsplit_once(['.', ',']) {
             Some((whole, cents)) if cents.len() <= 2 => format!("{},{cents}", whole.replace(['.', ','], " ")),
             Some(_) => return None,
             None => number.clone(),
         };
-        crate::typed::written(Type::Decimal, &french, Lang::French)
+        typed::written(Type::Decimal, &french, Lang::French)
     })
 }
 

@@ -8,7 +8,7 @@ use rust_decimal::Decimal;
 use serde_json::Value;
 
 pub use crate::selling::category;
-use crate::{Lang, Message, answers, locale::Locale, plain};
+use crate::{Lang, Message, Messages, answers, locale::Locale, plain};
 
 /// What an answer is about, and its value in words.
 pub fn answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
@@ -20,7 +20,7 @@ pub fn answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
 
 /// A number with the decimal sign of the reader's language.
 pub fn figure(lang: Lang, number: impl Display) -> String {
-    number.to_string().replace('.', if lang == Lang::French { "," } else { "." })
+    number.to_string().replace('.', lang.pick(".", ","))
 }
 
 /// How an offer compares with what the user pays now.
@@ -44,5 +44,5 @@ pub fn later_changes(values: &[FieldJson]) -> impl Iterator<Item = &'static str>
 /// Adds the zone to hours that are not in the user's time zone.
 pub fn with_zone(lang: Lang, when: String, zone: Option<&str>) -> String {
     let Some(zone) = zone else { return when };
-    format!("{when}, {} {}", crate::Messages::of(lang).text("wishes-price-zone"), plain(zone))
+    format!("{when}, {} {}", Messages::of(lang).text("wishes-price-zone"), plain(zone))
 }

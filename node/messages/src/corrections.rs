@@ -27,7 +27,7 @@ pub fn sentence(locale: &Locale, correction: &CorrectionJson) -> Message {
 pub fn consequences(who: &Who) -> Vec<Message> {
     let name = &who.company;
     let mut all = vec![msg!("companies-merge-counts", name)];
-    match (&who.peer, who.email.as_ref().or(who.address.as_ref()).or(who.web.as_ref())) {
+    match (&who.peer, who.destination()) {
         (Some(peer), _) => all.push(msg!("companies-merge-requests", name, peer)),
         (None, Some(to)) if !who.guessed => {
             all.push(msg!("companies-merge-letters", name, to = to.replace('\n', ", ")))

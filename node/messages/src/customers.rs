@@ -19,8 +19,7 @@ pub fn labels(locale: &Locale, selectors: &[String]) -> Vec<String> {
 }
 
 pub fn purpose_name(locale: &Locale, purpose: &str) -> String {
-    let id = format!("purpose-{purpose}");
-    if locale.has(&id) { locale.text(&id) } else { purpose.to_owned() }
+    locale.find(&format!("purpose-{purpose}")).unwrap_or_else(|| purpose.to_owned())
 }
 
 /// What a customer did, as the rest of a sentence: "took back their address".

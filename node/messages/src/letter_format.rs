@@ -8,6 +8,7 @@ use axum::{
     http::header::{CONTENT_DISPOSITION, CONTENT_TYPE},
     response::{IntoResponse, Response},
 };
+use itertools::Itertools;
 use jiff::civil::Date;
 use mail_builder::{MessageBuilder, headers::raw::Raw};
 use maud::{Markup, html};
@@ -43,11 +44,12 @@ pub fn markup(letter: &Letter) -> Markup {
 
 /// The letter and its enclosures as one file in one of the [`FORMATS`].
 pub fn file(letter: &Letter, format: &str, enclosed: &[Letter]) -> Vec<u8> {
-    let all: Vec<&Letter> = std::iter::once(letter).chain(enclosed).collect();
+    let all = [std::slice::from_ref(letter), enclosed].concat();
     match format {
         "pdf" => pdf::write(&all),
-        "eml" => draft(letter, &all[1..]),
-        _ => all.iter().map(|letter| letter.text()).collect::<Vec<_>>().join("\n----------\n\n").into_bytes(),
+        // `X-Unsent` makes a mail program open the file as a draft.
+        "eml" => message(letter, MessageBuilder::new().header("X-Unsent", Raw::new("1")), enclosed),
+        _ => all.iter().map(Letter::text).join("\n----------\n\n").into_bytes(),
     }
 }
 
@@ -58,21 +60,16 @@ pub fn mailto(letter: &Letter) -> String {
     link.with("subject", &plain(&letter.subject)).with("body", &letter.text().replace('\n', "\r\n")).as_str().to_owned()
 }
 
-/// `X-Unsent` makes a mail program open the file as a draft.
-fn draft(letter: &Letter, enclosed: &[&Letter]) -> Vec<u8> {
-    message(letter, MessageBuilder::new().header("X-Unsent", Raw::new("1")), enclosed)
-}
-
 /// The mail that Allod sends. Its Message-ID is given with its angle brackets.
 pub fn mail(letter: &Letter, enclosed: &[Letter], from: &str, message_id: &str, at: Timestamp) -> Vec<u8> {
     let head = MessageBuilder::new()
         .from((plain(&letter.name), from.to_owned()))
         .message_id(message_id.trim_matches(['<', '>']))
         .date(at.as_millis() / 1_000);
-    message(letter, head, &Vec::from_iter(enclosed))
+    message(letter, head, enclosed)
 }
 
-fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[&Letter]) -> Vec<u8> {
+fn message(letter: &Letter, head: MessageBuilder<'_>, enclosed: &[Letter]) -> Vec<u8> {
     let mut mail = head.subject(plain(&letter.subject)).text_body(letter.text());
     if !letter.email.is_empty() {
         mail = mail.to(plain(&letter.email).replace([' ', ',', ';', '<', '>'], ""));
@@ -108,8 +105,7 @@ pub fn is_email(text: &str) -> bool {
 }
 
 pub fn month_name(date: Date, lang: Lang) -> String {
-    let months = Messages::of(lang).text("page-months");
-    months.split('|').nth(usize::from(date.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
+    Messages::of(lang).listed_name("page-months", date.month())
 }
 
 /// Formats a date as `1 February 2027` or `1er février 2027`.

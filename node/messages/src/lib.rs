@@ -59,6 +59,7 @@ pub use allod_formats::{
 };
 pub use allod_platform::shell::quoted as for_shell;
 use fluent::{FluentArgs, FluentResource, FluentValue, concurrent::FluentBundle};
+use itertools::Itertools;
 use jiff::tz::TimeZone;
 
 pub use self::{
@@ -78,10 +79,8 @@ static FRENCH: Messages = Messages { lang: Lang::French, bundle: LazyLock::new(|
 
 /// All catalogues of a language, as `build.rs` joined them.
 fn source(lang: Lang) -> String {
-    match lang {
-        Lang::English => include_str!(concat!(env!("OUT_DIR"), "/en.ftl")).to_owned(),
-        Lang::French => include_str!(concat!(env!("OUT_DIR"), "/fr.ftl")).to_owned(),
-    }
+    lang.pick(include_str!(concat!(env!("OUT_DIR"), "/en.ftl")), include_str!(concat!(env!("OUT_DIR"), "/fr.ftl")))
+        .to_owned()
 }
 
 /// The names of the events that a node reports. Each has a message `event-NAME` in its feature's catalogue.
@@ -95,10 +94,7 @@ impl Messages {
     /// The catalogue of a language.
     #[must_use]
     pub fn of(lang: Lang) -> &'static Self {
-        match lang {
-            Lang::English => &ENGLISH,
-            Lang::French => &FRENCH,
-        }
+        lang.pick(&ENGLISH, &FRENCH)
     }
 
     fn load(lang: Lang) -> FluentBundle<FluentResource> {
@@ -109,9 +105,9 @@ impl Messages {
         // Isolation marks would show as boxes in some terminals. `plain` already keeps facts from reversing the text.
         bundle.set_use_isolating(false);
         match lang {
-            Lang::English => bundle.set_formatter(Some(|value, _| grouped(value, ','))),
+            Lang::English => bundle.set_formatter(Some(|value, _| grouped_number(value, Lang::English))),
             Lang::French => {
-                bundle.set_formatter(Some(|value, _| grouped(value, '\u{202f}')));
+                bundle.set_formatter(Some(|value, _| grouped_number(value, Lang::French)));
                 bundle.set_transform(Some(french_spaces));
             }
         }
@@ -157,6 +153,11 @@ impl Messages {
         self.format(&id, None, &facts).unwrap_or(id)
     }
 
+    /// One of the names in a message that lists them with `|` between them. The first has the number 1.
+    fn listed_name(&self, list: &str, number: i8) -> String {
+        self.text(list).split('|').nth(usize::from(number.unsigned_abs()) - 1).unwrap_or_default().to_owned()
+    }
+
     /// Formats a message and its `try` line.
     #[must_use]
     pub fn two_lines(&self, message: impl Into<Message>) -> (String, String) {
@@ -199,7 +200,7 @@ impl Messages {
         let listed = |term: &str| purpose(term).map_or_else(|| plain(term), |words| format!("{words} ({term})"));
         let translated = match name {
             "purpose" if attribute.is_none() => purpose(text),
-            "purposes" => Some(text.split(", ").map(listed).collect::<Vec<_>>().join(", ")),
+            "purposes" => Some(text.split(", ").map(listed).join(", ")),
             // The reason for a skip is itself a message, with the same facts.
             "skip" if text.starts_with("import-skip-") => self.format(text, None, &facts.without(name)),
             "why" | "detail" => system_reason(text).map(|id| self.text(id)),
@@ -256,20 +257,27 @@ pub fn skipped(lang: Lang, id: &str, facts: &Facts) -> (String, String) {
     (messages.text(msg!("import-where", ..facts)), messages.text(msg!(id, ..facts)))
 }
 
-fn grouped(value: &FluentValue, separator: char) -> Option<String> {
+fn grouped_number(value: &FluentValue, lang: Lang) -> Option<String> {
     let FluentValue::Number(number) = value else { return None };
-    let digits = number.as_string().into_owned();
-    if digits.len() < 4 || !digits.bytes().all(|b| b.is_ascii_digit()) {
-        return Some(digits);
-    }
-    let mut text = String::with_capacity(digits.len() + digits.len() / 3);
-    for (place, digit) in digits.chars().enumerate() {
+    let digits = number.as_string();
+    Some(if digits.bytes().all(|b| b.is_ascii_digit()) { grouped(&digits, lang) } else { digits.into_owned() })
+}
+
+/// Inserts a language's thousands separators into a whole number.
+fn grouped(digits: &str, lang: Lang) -> String {
+    let mut text = String::new();
+    for (place, digit) in digits.char_indices() {
         if place > 0 && (digits.len() - place).is_multiple_of(3) {
-            text.push(separator);
+            text.push(lang.pick(',', '\u{202f}'));
         }
         text.push(digit);
     }
-    Some(text)
+    text
+}
+
+/// A text of the letters' files, with the typography of its language.
+fn typeset(lang: Lang, text: &str) -> String {
+    if lang == Lang::French { french_spaces(text).into_owned() } else { text.to_owned() }
 }
 
 /// Inserts the no-break spaces of French typography, so that no line begins with a colon.

@@ -6,8 +6,10 @@
 mod current;
 
 use allod_api::MaybeTime;
+use allod_core::failure::Failure;
 use allod_formats::time_text;
-use allod_protocol::model::time::Timestamp;
+use allod_platform::sandbox::Stopped;
+use allod_protocol::model::{id::abridged, time::Timestamp};
 use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
 use maud::{Markup, PreEscaped, Render, html};
 use rust_decimal::Decimal;
@@ -15,6 +17,8 @@ use rust_decimal::Decimal;
 pub use self::current::locale;
 use crate::{
     Argument, Lang, Message, Messages,
+    currency::around,
+    grouped,
     letter_format::{long_date, month_name},
     plain,
 };
@@ -64,6 +68,12 @@ impl Locale {
         self.messages().has(id)
     }
 
+    /// Returns a message as plain text, if the catalogue has it.
+    #[must_use]
+    pub fn find(&self, id: &str) -> Option<String> {
+        self.has(id).then(|| self.text(id))
+    }
+
     /// Renders a message.
     #[must_use]
     pub fn say(&self, message: impl Into<Message>) -> Markup {
@@ -79,7 +89,7 @@ impl Locale {
     fn fill(&self, Message { id, mut facts }: Message, is_html: bool) -> String {
         for (_, argument) in &mut facts.0 {
             *argument = match argument {
-                Argument::Text(text) if is_html => allod_protocol::model::id::abridged(text).render().into(),
+                Argument::Text(text) if is_html => abridged(text).render().into(),
                 Argument::Name(name) if is_html => bdi(name).into(),
                 Argument::Time(time) => self.date(*time).into(),
                 _ => continue,
@@ -100,13 +110,13 @@ impl Locale {
     #[must_use]
     pub fn terminal(&self, message: impl Into<Message>) -> Option<String> {
         let message = message.into();
-        self.has(&message.id).then(|| allod_protocol::model::id::abridged(&self.messages().two_lines(message).0))
+        self.has(&message.id).then(|| abridged(&self.messages().two_lines(message).0))
     }
 
     /// Why a file was given up, as plain text.
     #[must_use]
-    pub fn stopped(&self, file: &str, why: allod_platform::sandbox::Stopped) -> String {
-        let failure = allod_core::failure::Failure::stopped(why, file);
+    pub fn stopped(&self, file: &str, why: Stopped) -> String {
+        let failure = Failure::stopped(why, file);
         self.messages().text(msg!(failure.id, ..failure.facts.into()))
     }
 
@@ -136,16 +146,8 @@ impl Locale {
     #[must_use]
     pub fn amount(&self, written: &str) -> String {
         let (sign, digits) = written.strip_prefix('-').map_or(("", written), |digits| ("\u{2212}", digits));
-        let (thousands, point) = if self.lang == Lang::French { ('\u{202f}', ",") } else { (',', ".") };
         let (whole, fraction) = digits.split_at(digits.find('.').unwrap_or(digits.len()));
-        let mut shown = sign.to_owned();
-        for (place, digit) in whole.char_indices() {
-            if place > 0 && (whole.len() - place).is_multiple_of(3) {
-                shown.push(thousands);
-            }
-            shown.push(digit);
-        }
-        shown + &fraction.replace('.', point)
+        format!("{sign}{}{}", grouped(whole, self.lang), fraction.replace('.', self.lang.pick(".", ",")))
     }
 
     /// Formats an amount of money, such as `−€1,234.50` or `−1 234,50 €`. The currency may be empty.
@@ -157,7 +159,7 @@ impl Locale {
         let digits = amount.abs().normalize().to_string();
         let (whole, fraction) = digits.split_once('.').unwrap_or((&digits, ""));
         let digits = self.amount(format!("{whole}.{fraction:0<places$}").trim_end_matches('.'));
-        let [before, after] = crate::currency::around(self.lang, currency);
+        let [before, after] = around(self.lang, currency);
         format!("{minus}{before}{digits}{after}")
     }
 
@@ -239,9 +241,7 @@ impl Locale {
     }
 
     fn weekday(&self, time: &ZonedDateTime) -> String {
-        let names = self.messages().text("page-weekdays");
-        let place = usize::from(time.weekday().to_monday_zero_offset().unsigned_abs());
-        names.split('|').nth(place).unwrap_or_default().to_owned()
+        self.messages().listed_name("page-weekdays", time.weekday().to_monday_one_offset())
     }
 
     /// Formats today's date, such as `Monday 11 January`.

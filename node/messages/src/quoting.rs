@@ -1,22 +1,23 @@
 //! Makes a stranger's text fit to stand between quotation marks.
 
 use allod_formats::text::plain;
+use itertools::Itertools;
 
 const QUOTATION_MARKS: &str = "\"«»‹›“”„‟\u{2ba}\u{2dd}\u{2ee}\u{2033}\u{275d}\u{275e}\u{301d}\u{301e}\u{301f}\u{ff02}";
 
 /// Like [`plain`], and the text can neither close the quotation marks around it nor push words onto another line.
 #[must_use]
 pub fn quotable(text: &str) -> String {
-    let mut characters = Vec::from_iter(plain(text).chars().map(|character| match character {
+    let text = plain(text);
+    let characters = text.chars().map(|character| match character {
         _ if QUOTATION_MARKS.contains(character) => '\'',
         // These are drawn as blanks, although Unicode does not count them as white space.
         '\u{115f}' | '\u{1160}' | '\u{2800}' | '\u{3164}' | '\u{ffa0}' => ' ',
         other => other,
-    }));
+    });
     // Two apostrophes look like a quotation mark.
-    characters.dedup_by(|one, other| is_apostrophe(*one) && is_apostrophe(*other));
-    let text = String::from_iter(characters);
-    Vec::from_iter(text.split_whitespace().filter(|word| !word.chars().all(has_no_width))).join(" ")
+    let text: String = characters.dedup_by(|one, other| is_apostrophe(*one) && is_apostrophe(*other)).collect();
+    text.split_whitespace().filter(|word| !word.chars().all(has_no_width)).join(" ")
 }
 
 fn is_apostrophe(character: char) -> bool {

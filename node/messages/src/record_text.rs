@@ -1,6 +1,7 @@
 //! Names and summarises a record, from its fields as the search index gives them.
 
 use allod_protocol::operations::customer_list::NUMBER;
+use itertools::Itertools;
 use serde_json::Value;
 
 use crate::{locale::Locale, plain, things};
@@ -14,7 +15,7 @@ pub fn beside(locale: &Locale, fields: &Value) -> String {
         _ => format!("{}\u{a0}{}{}", one("amount"), one("currency"), one("unit")).trim().to_owned(),
     };
     let parts = [amount, one("date"), one("phone"), one("city")];
-    parts.into_iter().filter(|part| !part.is_empty()).take(3).collect::<Vec<_>>().join(", ")
+    parts.into_iter().filter(|part| !part.is_empty()).take(3).join(", ")
 }
 
 /// The text of one field, out of a record's fields as the search index gives them. It is empty if there is none.
@@ -50,5 +51,5 @@ pub fn telling_values(locale: &Locale, fields: &Value) -> String {
         NUMBER | "postcode" | "phone" => plain(&text_in(fields, name)),
         _ => things::value_named(locale, fields, name),
     };
-    things::shortened(&Vec::from_iter(TELLING.into_iter().map(value).filter(|value| !value.is_empty())).join(" · "))
+    things::shortened(&TELLING.into_iter().map(value).filter(|value| !value.is_empty()).join(" · "))
 }

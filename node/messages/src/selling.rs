@@ -2,9 +2,10 @@
 
 use allod_api::{IntentJson, OfferDelivery, OfferEnding, OfferPlaceJson, OptionalWord, OwnOfferJson, Word};
 use allod_protocol::model::market::ComputedAnswer;
+use itertools::Itertools;
 use serde_json::Value;
 
-use crate::{Facts, Lang, Messages, answers, plain};
+use crate::{Facts, Lang, Messages, answers, locale::Locale, plain};
 
 /// The name of a category, such as "Energy".
 #[must_use]
@@ -22,15 +23,14 @@ pub fn tells(lang: Lang, wish: &IntentJson) -> Vec<(String, String)> {
 #[must_use]
 pub fn amount(lang: Lang, written: &str) -> String {
     let (whole, decimals) = written.split_once('.').unwrap_or((written, ""));
-    format!("{whole}{}{decimals:0<2}", if lang == Lang::French { ',' } else { '.' })
+    format!("{whole}{}{decimals:0<2}", lang.pick('.', ','))
 }
 
 /// The price of an offer's file, such as "€15.00 a month, €0.27 a kWh".
 pub fn price(lang: Lang, file: &Value) -> String {
     let price = &file["price"];
     let said = |id: &str, written: &Value, facts: Facts| {
-        let money =
-            crate::locale::Locale::new(lang).money(written.as_str()?.parse().ok()?, price["currency"].as_str()?);
+        let money = Locale::new(lang).money(written.as_str()?.parse().ok()?, price["currency"].as_str()?);
         Some(Messages::of(lang).text(msg!(id, amount = money, ..facts)))
     };
     let is_due = |name: &&str| price[name].as_str().is_some_and(|amount| amount.contains(|digit| digit > '0'));
@@ -60,7 +60,7 @@ pub fn places(lang: Lang, offer: &OwnOfferJson) -> Vec<String> {
         let market = &place.market;
         let said = messages.text(msg!(format!("offers-{what}-{}", place.state), market));
         let why = place.problem.iter().filter(|id| messages.has(id)).map(|id| messages.two_lines(msg!(id, market)).0);
-        Vec::from_iter(std::iter::once(said).chain(why)).join(" ")
+        std::iter::once(said).chain(why).join(" ")
     };
     let is_live = !offer.ended.is(OfferEnding::Expired);
     let mut said = Vec::from_iter(offer.markets.iter().filter(|_| is_live).map(market));

@@ -1,6 +1,7 @@
 //! Puts sets of terms and receipts into words.
 
 use allod_api::Text;
+use itertools::Itertools;
 use serde_json::Value;
 
 use crate::{Lang, Messages, plain};
@@ -24,26 +25,22 @@ pub fn receipt_text(receipt: &Value, lang: Lang) -> String {
     let (messages, process, agreement) = (Messages::of(lang), &receipt["dpv:hasProcess"][0], &receipt["agreement"]);
     let mut lines = vec![messages.text(msg!("receipt-title", id = receipt_id(receipt)))];
     let line = |id: &str, value: &str| (!value.is_empty()).then(|| format!("{} {}", messages.text(id), plain(value)));
-    let data: Vec<&str> =
-        list(&process["dpv:hasPersonalData"]).iter().map(|one| one["dct:identifier"].as_text()).collect();
+    let data = list(&process["dpv:hasPersonalData"]).iter().map(|one| one["dct:identifier"].as_text()).join(", ");
     let purpose = process["dpv:hasPurpose"][0]["@id"].as_text().trim_start_matches("dpv:");
     lines.push(String::new());
     lines.extend(line("receipt-holder", receipt["dpv:hasDataController"]["dpv:hasName"].as_text()));
-    lines.extend(line("receipt-what", &data.join(", ")));
+    lines.extend(line("receipt-what", &data));
     lines.push(messages.text(msg!("receipt-purpose", purpose)));
     lines.extend(line("receipt-mode", &messages.text(format!("mode-{}", process["mode"].as_text()))));
     lines.extend(line("receipt-from", process["from"]["@value"].as_text()));
     lines.extend(line("receipt-until", process["until"]["@value"].as_text()));
     lines.extend([String::new(), messages.text("receipt-terms")]);
     for (clause, number) in list(&agreement["clauses"]).iter().zip(1..) {
-        let mut sentences: Vec<&Value> = list(&clause["sentences"]).iter().collect();
-        sentences.sort_by_key(|one| one["dct:language"] != lang.as_str());
-        let said = sentences
-            .iter()
-            .map(|one| format!("[{}] {}", one["dct:language"].as_text(), one["dct:description"].as_text()));
-        let all: Vec<String> =
-            said.chain(clause["machine"].as_str().map(str::to_owned)).map(|one| plain(&one)).collect();
-        lines.push(format!("{number:>2}. {}", all.join("\n    ")));
+        let sentences = list(&clause["sentences"]).iter().sorted_by_key(|one| one["dct:language"] != lang.as_str());
+        let said =
+            sentences.map(|one| format!("[{}] {}", one["dct:language"].as_text(), one["dct:description"].as_text()));
+        let all = said.chain(clause["machine"].as_str().map(str::to_owned)).map(|one| plain(&one)).join("\n    ");
+        lines.push(format!("{number:>2}. {all}"));
     }
     for note in list(&receipt["dct:description"]).iter().filter(|note| note["@language"] == lang.as_str()) {
         lines.extend([String::new(), plain(note["@value"].as_text())]);

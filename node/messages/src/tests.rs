@@ -147,7 +147,7 @@ fn each_id_that_the_program_names_stands_in_the_catalogues() {
                 && !path.ends_with("messages/src/tests.rs")
             {
                 let text = std::fs::read_to_string(&path).unwrap();
-                named.extend(ids_in(&text, &known));
+                named.extend(ids_in(&text, &known, path.starts_with(root.join("cli"))));
             }
         }
     }
@@ -159,23 +159,23 @@ fn each_id_that_the_program_names_stands_in_the_catalogues() {
 }
 
 /// String literals that begin with the same word as some id of the catalogues, unless they are the stem of one.
-fn ids_in(text: &str, known: &BTreeSet<String>) -> Vec<String> {
+fn ids_in(text: &str, known: &BTreeSet<String>, is_of_commands: bool) -> Vec<String> {
     // These also begin HTTP headers, options and codes.
     const COMMON: [&str; 5] = ["accept", "no", "not", "too", "unknown"];
     const SSL_MODES: [&str; 2] = ["verify-ca", "verify-full"];
+    // The commands' messages for empty listings begin with "no".
+    let is_common = |first: &str| COMMON.contains(&first) && !(is_of_commands && first == "no");
     let is_stem = |word: &str| {
         let stem = format!("{}-", word.trim_end_matches('-'));
         known.range(stem.clone()..).next().is_some_and(|id| id.starts_with(&stem))
     };
     let is_id = |word: &&str| {
         word.bytes().all(|b| b.is_ascii_lowercase() || b == b'-' || b.is_ascii_digit())
-            && word
-                .split_once('-')
-                .is_some_and(|(first, _)| !first.is_empty() && !COMMON.contains(&first) && is_stem(first))
+            && word.split_once('-').is_some_and(|(first, _)| !first.is_empty() && !is_common(first) && is_stem(first))
             && !is_stem(word)
             && !SSL_MODES.contains(word)
     };
-    let text = text.split("#[cfg(test)]").next().unwrap();
+    let text = text.split("#[cfg(test)]\nmod tests {").next().unwrap();
     text.split('"').skip(1).step_by(2).filter(is_id).map(str::to_owned).collect()
 }
 

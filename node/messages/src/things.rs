@@ -4,20 +4,23 @@
 
 use allod_api::{FieldJson, Text};
 use allod_protocol::{
+    exchanges::rights::CONCLUDED,
     model::{
         market::ComputedAnswer,
         path::{FieldName, Kind, Selector},
         schema::Schema,
         value::Type,
     },
+    operations::customer_list::NUMBER,
     sharing::summary::Summary,
 };
+use itertools::Itertools;
 use maud::Markup;
 use serde_json::Value;
 
 use crate::{
     Lang, answers,
-    letter_format::long_date,
+    letter_format::{long_date, month_name},
     locale::{Locale, bdi, time},
     plain,
 };
@@ -67,12 +70,11 @@ pub fn schema(kind: &str) -> Option<&'static Schema> {
 /// Returns a field's label from its schema, or else from its name. `phone_2` is the second phone.
 #[must_use]
 pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
-    if let Some(concluded) = field.strip_suffix(allod_protocol::exchanges::rights::CONCLUDED) {
+    if let Some(concluded) = field.strip_suffix(CONCLUDED) {
         return locale.text(msg!("page-answer-criteria-of", thing = field_label(locale, kind, concluded)));
     }
-    let worded = format!("page-label-{kind}-{field}");
-    if locale.has(&worded) {
-        return locale.text(&worded);
+    if let Some(worded) = locale.find(&format!("page-label-{kind}-{field}")) {
+        return worded;
     }
     let (base, number) = match field.rsplit_once('_') {
         Some((base, number)) if number.bytes().all(|b| b.is_ascii_digit()) && !number.is_empty() => (base, number),
@@ -82,13 +84,13 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
         // A company's own kinds, such as `invoice`, mostly use the English names of a payment's fields.
         let like = || schema("transaction").filter(|_| locale.lang() == Lang::French);
         let field = schema(kind).or_else(like)?.field(&FieldName::parse(name).ok()?)?;
-        Some(if locale.lang() == Lang::French { field.fr.clone() } else { field.en.clone() })
+        Some(locale.lang().pick(&field.en, &field.fr).clone())
     };
     match known(base) {
         Some(label) if number.is_empty() => label,
         Some(label) => format!("{label} {number}"),
         None if field == "their_id" => locale.text("page-answer-their-id"),
-        None if field == allod_protocol::operations::customer_list::NUMBER => locale.text("customer-list-number"),
+        None if field == NUMBER => locale.text("customer-list-number"),
         None => as_words(field),
     }
 }
@@ -96,9 +98,7 @@ pub fn field_label(locale: &Locale, kind: &str, field: &str) -> String {
 /// Sorts fields in the order of their kind's schema. Unknown fields come last.
 #[must_use]
 pub fn in_order(fields: &[FieldJson]) -> Vec<FieldJson> {
-    let mut fields = fields.to_vec();
-    fields.sort_by_key(|field| place(&field.path));
-    fields
+    fields.iter().sorted_by_key(|field| place(&field.path)).cloned().collect()
 }
 
 /// Where a field stands in its kind's schema. Unknown fields come last.
@@ -112,15 +112,8 @@ pub fn place(selector: &str) -> usize {
 /// What a kind of records is called.
 #[must_use]
 pub fn kind_label(locale: &Locale, kind: &str) -> String {
-    let id = format!("page-kind-{kind}");
-    if locale.has(&id) {
-        return locale.text(&id);
-    }
-    match schema(kind) {
-        Some(schema) if locale.lang() == Lang::French => schema.fr.clone(),
-        Some(schema) => schema.en.clone(),
-        None => as_words(kind),
-    }
+    let of_schema = || schema(kind).map(|schema| locale.lang().pick(&schema.en, &schema.fr).clone());
+    locale.find(&format!("page-kind-{kind}")).or_else(of_schema).unwrap_or_else(|| as_words(kind))
 }
 
 /// Turns `chloé-besson` into `Chloé Besson`. A given record's id means nothing, so its kind is used instead.
@@ -128,7 +121,7 @@ fn as_name(locale: &Locale, kind: &str, id: &str) -> String {
     if id.starts_with("given-") {
         return kind_label(locale, kind);
     }
-    id.split('-').map(as_words).collect::<Vec<_>>().join(" ")
+    id.split('-').map(as_words).join(" ")
 }
 
 fn as_words(name: &str) -> String {
@@ -147,7 +140,7 @@ pub fn selector_label(locale: &Locale, selector: &str) -> String {
         Some(Summary::Regular) => return locale.text("agent-label-regular"),
         Some(Summary::Months) => return locale.text("agent-label-months"),
         Some(Summary::Month { year, month }) => {
-            let name = crate::letter_format::month_name(jiff::civil::date(year, month, 1), locale.lang());
+            let name = month_name(jiff::civil::date(year, month, 1), locale.lang());
             return locale.text(msg!("agent-label-month", month = format!("{name} {year}")));
         }
         None => {}
@@ -249,10 +242,8 @@ pub fn read(locale: &Locale, value: &Value) -> String {
         Value::Null => String::new(),
         Value::Bool(yes) => locale.text(if *yes { "page-yes" } else { "page-no" }),
         Value::String(text) => plain(text),
-        Value::Array(items) => items.iter().map(|item| read(locale, item)).collect::<Vec<_>>().join(", "),
-        Value::Object(pairs) => {
-            pairs.iter().map(|(name, item)| format!("{name}: {}", read(locale, item))).collect::<Vec<_>>().join(", ")
-        }
+        Value::Array(items) => items.iter().map(|item| read(locale, item)).join(", "),
+        Value::Object(pairs) => pairs.iter().map(|(name, item)| format!("{name}: {}", read(locale, item))).join(", "),
         Value::Number(number) => number.to_string(),
     }
 }

@@ -3,6 +3,7 @@
 //! Ambiguous input is refused. An English `3/4/2026` is a day in March for some and in April for others.
 
 use allod_protocol::model::value::{Type, Value};
+use itertools::Itertools;
 
 use crate::Lang;
 
@@ -25,10 +26,7 @@ pub fn written(expected: Type, text: &str, lang: Lang) -> Option<String> {
 }
 
 fn boolean(text: &str, lang: Lang) -> Option<&'static str> {
-    let (yes, no) = match lang {
-        Lang::English => (["yes", "y"], ["no", "n"]),
-        Lang::French => (["oui", "vrai"], ["non", "faux"]),
-    };
+    let (yes, no) = (lang.pick(["yes", "y"], ["oui", "vrai"]), lang.pick(["no", "n"], ["non", "faux"]));
     let text = text.to_lowercase();
     let is = |words: [&str; 2]| words.contains(&text.as_str());
     if is(yes) { Some("true") } else { is(no).then_some("false") }
@@ -36,8 +34,7 @@ fn boolean(text: &str, lang: Lang) -> Option<&'static str> {
 
 /// Converts `31/12/2026`, also with points or hyphens.
 fn day_first(text: &str) -> Option<String> {
-    let parts: Vec<&str> = text.split(['/', '.', '-']).collect();
-    let [day, month, year] = parts[..] else { return None };
+    let (day, month, year) = text.split(['/', '.', '-']).collect_tuple()?;
     let is_number =
         |part: &str, most: usize| (1..=most).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_digit());
     (is_number(day, 2) && is_number(month, 2) && is_number(year, 4) && year.len() == 4)

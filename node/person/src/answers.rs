@@ -6,7 +6,8 @@ use allod_app::{
     computed::Computed,
     server::{Api, Reply, Routes},
 };
-use allod_protocol::model::{market::ComputedAnswer, value::Value};
+use allod_formats::json::scalar_to_json;
+use allod_protocol::model::{market::ComputedAnswer, value::Scalar};
 
 pub fn routes() -> Routes {
     routes!("answers", [computed_answers])
@@ -14,24 +15,18 @@ pub fn routes() -> Routes {
 
 async fn computed_answers(api: Api, _: ListComputedAnswers) -> Reply<Items<ComputedAnswerJson>> {
     let as_of = computed::as_of(&api);
-    let lacking = |answer: ComputedAnswer, missing: Option<&str>| ComputedAnswerJson {
+    let described = |answer: ComputedAnswer, value: Result<Scalar, &str>, is_fixed: bool| ComputedAnswerJson {
         path: answer.as_str().to_owned(),
-        value: None,
+        value: value.as_ref().ok().map(scalar_to_json),
         as_of: as_of.first.to_string(),
-        missing: missing.map(str::to_owned),
-        fixed: false,
+        fixed: is_fixed && value.is_ok(),
+        missing: value.err().map(str::to_owned),
         delicate: answer.is_delicate(),
     };
-    let listed = |Computed { answer, value, is_fixed }| match value {
-        Ok(value) => {
-            let value = Some(allod_formats::json::to_json(&Value::Scalar(value)));
-            ComputedAnswerJson { value, fixed: is_fixed, ..lacking(answer, None) }
-        }
-        Err(lack) => lacking(answer, Some(lack.as_str())),
-    };
+    let listed = |one: Computed| described(one.answer, one.value.map_err(|lack| lack.as_str()), one.is_fixed);
     // A company sees the names that it can ask for.
     let items = if api.is_company() {
-        ComputedAnswer::ALL.map(|answer| lacking(answer, Some(ComputedAnswerJson::PERSON))).into()
+        ComputedAnswer::ALL.map(|answer| described(answer, Err(ComputedAnswerJson::PERSON), false)).into()
     } else {
         computed::all(&api, &as_of, &ComputedAnswer::ALL).await?.into_iter().map(listed).collect()
     };

@@ -2,7 +2,16 @@
 
 use allod_app::server::Routes;
 
-use crate::{answers, bills, buying, collect, companies, insights, letters, mail, mailboxes, payments};
+use crate::{
+    answers, bills, buying, collect,
+    companies::{
+        directory_files::{companies_find, companies_lists, companies_update},
+        mail_senders::companies_senders,
+        uncategorized_payees::{unknown_payees, unknown_payees_answer},
+        unsubscribe::{companies_unsubscribe, companies_unsubscribed},
+    },
+    insights, letters, mail, mailboxes, payments,
+};
 
 pub fn routes() -> Routes {
     Routes::from([
@@ -11,15 +20,22 @@ pub fn routes() -> Routes {
         bills::attachments::routes(),
         buying::routes::routes(),
         collect::routes::routes(),
-        companies::directory_files::routes(),
-        companies::mail_senders::routes(),
-        companies::uncategorized_payees::routes(),
-        companies::unsubscribe::routes(),
+        routes!(
+            "companies",
+            [
+                companies_find,
+                companies_update,
+                companies_lists,
+                companies_senders,
+                unknown_payees,
+                unknown_payees_answer,
+                companies_unsubscribe,
+                companies_unsubscribed
+            ]
+        ),
         insights::routes::routes(),
         insights::sql::routes(),
         letters::routes::routes(),
-        letters::replies::routes(),
-        letters::sending::routes(),
         letters::terms::routes(),
         mail::routes::routes(),
         mailboxes::routes::routes(),

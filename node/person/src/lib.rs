@@ -34,8 +34,6 @@ use allod_app::server::{Hooks, Routes};
 pub fn routes() -> Routes {
     Routes::from([
         companies::routes::routes(),
-        companies::edits::routes(),
-        companies::corrections::routes(),
         rules::routes(),
         #[cfg(not(target_arch = "wasm32"))]
         computer::routes(),
@@ -57,4 +55,9 @@ pub fn with_hooks(hooks: Hooks) -> Hooks {
 
 fn non_empty(text: &str) -> Option<String> {
     (!text.is_empty()).then(|| text.to_owned())
+}
+
+/// As much of a caller's text as a refusal quotes.
+fn excerpt(text: &str) -> String {
+    text.chars().take(64).collect()
 }

@@ -63,6 +63,10 @@ pub async fn all(api: &Api) -> Reply<Vec<Mailbox>> {
     Ok(api.row::<Mailboxes>().await?.all)
 }
 
+pub async fn accounts(api: &Api) -> Reply<impl Iterator<Item = Account> + use<>> {
+    Ok(all(api).await?.into_iter().map(|mailbox| mailbox.account))
+}
+
 async fn find(api: &Api, address: &str) -> Reply<Option<Mailbox>> {
     Ok(all(api).await?.into_iter().find(|one| one.account.address.eq_ignore_ascii_case(address.trim())))
 }
@@ -71,17 +75,18 @@ pub async fn get(api: &Api, address: &str) -> Reply<Mailbox> {
     find(api, address).await?.ok_or_else(|| NodeRefusal::NoMailbox { mailbox: address.to_owned() }.into())
 }
 
-pub async fn named_or_all(api: &Api, address: Option<&str>) -> Reply<Vec<Mailbox>> {
-    match address {
-        Some(address) => Ok(vec![get(api, address).await?]),
-        None => all(api).await,
-    }
+/// The account with this address, or else all accounts.
+pub async fn named_or_all(api: &Api, address: Option<&str>) -> Reply<Vec<Account>> {
+    Ok(match address {
+        Some(address) => vec![get(api, address).await?.account],
+        None => accounts(api).await?.collect(),
+    })
 }
 
 /// The account to send through: the one that is named, or else the only one that can send.
 pub async fn sender(api: &Api, from: Option<&str>) -> Reply<Account> {
     let (able, unable): (Vec<_>, Vec<_>) =
-        named_or_all(api, from).await?.into_iter().map(|one| one.account).partition(|account| account.smtp.is_some());
+        named_or_all(api, from).await?.into_iter().partition(|account| account.smtp.is_some());
     match (&able[..], unable.first()) {
         ([only], _) => Ok(only.clone()),
         ([first, ..], _) => Err(NodeRefusal::SeveralMailboxes { first: first.address.clone() }.into()),

@@ -1,6 +1,9 @@
 //! The handler that lists the payments behind a figure.
 
-use std::collections::{BTreeSet, HashSet};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeSet, HashSet},
+};
 
 use allod_api::{ListPayments, NO_CURRENCY, PAYMENT_PREFIX, PaymentJson, PaymentsJson, PaymentsTotalJson};
 use allod_app::{
@@ -19,9 +22,11 @@ use allod_core::{
 use allod_formats::import::mail;
 use allod_messages::insights::written;
 use allod_protocol::model::refusal::Code;
+use itertools::Itertools;
 
 use crate::{
     companies::register::Register,
+    excerpt,
     insights::{contracts::label_of, routes::days},
 };
 
@@ -42,7 +47,7 @@ async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJso
         };
         let next = (lines.len() > limit).then(|| (skip + limit).to_string());
         lines.truncate(limit);
-        totals.sort_by_key(|total| std::cmp::Reverse(total.count));
+        totals.sort_by_key(|total| Reverse(total.count));
         PaymentsJson {
             items: lines.iter().map(|line| payment_json(line, index)).collect(),
             next,
@@ -56,8 +61,7 @@ async fn list_payments(api: Api, mut request: ListPayments) -> Reply<PaymentsJso
 async fn filter(api: &Api, books: &Books, request: ListPayments) -> Reply<Filter> {
     let category = request.category;
     if let Some(name) = category.as_ref().filter(|name| categories().all(|known| known != *name)) {
-        let (name, known) = (name.chars().take(64).collect(), Vec::from_iter(categories()).join(", "));
-        return Err(NodeRefusal::NoPaymentCategory { name, known }.into());
+        return Err(NodeRefusal::NoPaymentCategory { name: excerpt(name), known: categories().join(", ") }.into());
     }
     let currency = request.currency.map(|code| if code == NO_CURRENCY { String::new() } else { code });
     let payees = match (request.company, request.payee) {

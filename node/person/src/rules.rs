@@ -4,20 +4,17 @@ use allod_api::{
     AddRule, DoneJson, Items, KeepRuleLoan, ListRuleCandidates, ListRuleLoans, ListRules, RemoveRule, RuleAction,
     RuleCandidateJson, RuleJson, RuleLoanJson, RuleWaitingJson, Time,
 };
-use allod_app::server::{
-    Api, Reply, Routes,
-    input::{path, read_purpose},
-};
+use allod_app::server::{Api, Reply, Routes, input::read_purpose};
 use allod_protocol::{
     exchanges::{
         rules,
         rules::{Rule, RuleOutcome, View},
     },
     model::{path::Selector, refusal::Refusal},
-    step::command,
 };
+use itertools::Itertools;
 
-use crate::companies::lookup;
+use crate::companies::{lookup, stored_record};
 
 pub fn routes() -> Routes {
     routes!("rules", [add_rule, list_rules, remove_rule, rule_candidates, rule_loans, keep_rule_loan])
@@ -46,14 +43,13 @@ fn shown(View { id, rule, name, lends, waiting }: View, outcomes: &[RuleOutcome]
 
 async fn add_rule(api: Api, new: AddRule) -> Reply<RuleJson> {
     let purposes = new.purposes.iter().map(|word| read_purpose(word).map(|purpose| purpose.to_string()));
-    let purposes = purposes.collect::<Result<_, _>>()?;
+    let purposes = purposes.try_collect()?;
     let peer = match new.who {
         Some(name) => Some(lookup::peer(&api, name).await?),
         None => None,
     };
     let rule = Rule { lends: new.action == RuleAction::Lend, peer, purposes, things: new.what };
-    let view = api.output(rules::Add(rule)).await?;
-    Ok(shown(view, &[]))
+    Ok(shown(api.output(rules::Add(rule)).await?, &[]))
 }
 
 async fn list_rules(api: Api, _: ListRules) -> Reply<Items<RuleJson>> {
@@ -66,8 +62,7 @@ async fn remove_rule(api: Api, RemoveRule { id }: RemoveRule) -> Reply<DoneJson>
     if views.iter().all(|view| view.id != id) {
         return Err(Refusal::NoSuchCase { id, verb: "rules".to_owned() }.into());
     }
-    let record = format!("rule/{id}");
-    api.run(command::Remove { path: path(&record)? }).await?;
+    stored_record::remove(&api, &format!("rule/{id}")).await?;
     Ok(DoneJson::done())
 }
 

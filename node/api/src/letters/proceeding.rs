@@ -1,8 +1,6 @@
 //! One request by letter: what was asked, and each step since. Steps are only ever added.
 
 use allod_formats::import::record_name;
-use serde::{Deserialize, Serialize};
-use utoipa::ToSchema;
 
 use crate::{
     ContractNotice, Day, Law, Letter, LetterMove, LetterReply, Mailing, Medium, MoveRole, RightWord, addressee,
@@ -256,13 +254,14 @@ json_structs! {
     }
 }
 
-/// Why the sandbox stopped reading a file.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
-#[serde(rename_all = "kebab-case")]
-pub enum StopCause {
-    Memory,
-    Time,
-    Output,
-    Crashed,
-    NotStarted,
+json_enums! {
+    /// Why the sandbox stopped reading a file.
+    pub enum StopCause {
+        Memory,
+        Time,
+        Output,
+        Crashed,
+        #[serde(rename = "not-started")]
+        NotStarted,
+    }
 }

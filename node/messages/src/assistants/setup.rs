@@ -1,6 +1,7 @@
 //! The settings and commands that make an assistant's program start `allod mcp`.
 
 use allod_api::AgentJson;
+use itertools::Itertools;
 use serde_json::Value;
 
 use crate::for_shell;
@@ -16,7 +17,7 @@ pub fn snippets(agent: &AgentJson) -> [String; 4] {
         );
         format!("{{\n  \"{top}\": {{\n    \"allod\": {{\n      {server}\n    }}\n  }}\n}}")
     };
-    let words = Vec::from_iter(std::iter::once(&agent.command).chain(&agent.args).map(|word| for_shell(word)));
-    let typed = |program: &str| format!("{program} mcp add allod -- {}", words.join(" "));
+    let words = std::iter::once(&agent.command).chain(&agent.args).map(|word| for_shell(word)).join(" ");
+    let typed = |program: &str| format!("{program} mcp add allod -- {words}");
     [file("mcpServers", ""), file("servers", "\"type\": \"stdio\",\n      "), typed("claude"), typed("codex")]
 }

@@ -5,20 +5,27 @@ use std::{cmp::Reverse, collections::BTreeMap};
 use allod_api::{CancelledJson, ContractJson, IN_BED, MeterJson, PaymentsTotalJson, SumJson, Url};
 use allod_core::finance::{days_between, row};
 use allod_formats::import::health::KIND;
+use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use maud::{Markup, html};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};
 
 use crate::{
+    Messages,
     locale::{Locale, bdi},
     plain,
 };
 
 /// Larger figures are left out, so that no sum can overflow.
-pub const FIGURE_MAX: u32 = 1_000_000;
+const FIGURE_MAX: u32 = 1_000_000;
 
 pub fn number(text: &str) -> Decimal {
     text.parse().unwrap_or_default()
+}
+
+/// Reads a day's figure, unless it is negative or too large.
+pub fn plausible(text: &str) -> Option<Decimal> {
+    text.parse().ok().filter(|value| (Decimal::ZERO..FIGURE_MAX.into()).contains(value))
 }
 
 pub fn day(text: &str) -> Date {
@@ -55,13 +62,12 @@ pub fn label([counterparty, description]: [String; 2]) -> String {
 
 /// The name of a category, or of what a meter counts.
 pub fn group_name(locale: &Locale, group: &str) -> String {
-    let id = format!("insights-group-{}", group.replace('_', "-"));
-    if locale.has(&id) { locale.text(&id) } else { plain(group) }
+    locale.find(&format!("insights-group-{}", group.replace('_', "-"))).unwrap_or_else(|| plain(group))
 }
 
 /// A month's name from one of the catalogue's lists.
 pub fn month_name(locale: &Locale, list: &str, day: Date) -> String {
-    locale.text(list).split('|').nth(usize::from(day.month().unsigned_abs()) - 1).unwrap_or_default().to_owned()
+    Messages::of(locale.lang()).listed_name(list, day.month())
 }
 
 /// Formats a month, such as `December 2026`.
@@ -90,13 +96,9 @@ impl<'s> Series<'s> {
     }
 
     fn split(sums: &'s [SumJson], group: fn(&SumJson) -> &str) -> Vec<Self> {
-        let mut parts: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for sum in sums {
-            parts.entry((sum.unit.as_str(), group(sum))).or_default().push(sum);
-        }
-        let mut all: Vec<Self> = parts.into_iter().map(|((unit, group), sums)| Self { unit, group, sums }).collect();
-        all.sort_by_key(|series| Reverse(series.count()));
-        all
+        let parts = sums.iter().into_group_map_by(|sum| (sum.unit.as_str(), group(sum)));
+        let all = parts.into_iter().map(|((unit, group), sums)| Self { unit, group, sums });
+        all.sorted_by_key(|series| (Reverse(series.count()), series.unit, series.group)).collect()
     }
 
     pub fn count(&self) -> u64 {
@@ -123,13 +125,9 @@ impl<'s> Series<'s> {
 
     /// The total of each group from a day on, the largest first.
     pub fn groups(&self, since: Date) -> Vec<(&'s str, Decimal)> {
-        let mut groups: BTreeMap<&str, Decimal> = BTreeMap::new();
-        for sum in self.sums.iter().filter(|sum| day(&sum.from) >= since) {
-            *groups.entry(&sum.group).or_default() += number(&sum.value);
-        }
-        let mut groups: Vec<_> = groups.into_iter().collect();
-        groups.sort_by_key(|(_, total)| Reverse(*total));
-        groups
+        let later = self.sums.iter().filter(|sum| day(&sum.from) >= since);
+        let totals = later.map(|sum| (sum.group.as_str(), number(&sum.value))).into_grouping_map().sum();
+        totals.into_iter().sorted_by_key(|&(group, total)| (Reverse(total), group)).collect()
     }
 }
 
@@ -240,8 +238,7 @@ pub fn day_title(locale: &Locale, kind: &str, text: impl Fn(&str) -> String) -> 
         (KIND, "pulse") => ("pulse", "mean", "bpm"),
         _ => return None,
     };
-    let is_plausible = |value: &Decimal| (Decimal::ZERO..Decimal::from(FIGURE_MAX)).contains(value);
-    let value = text(field).parse::<Decimal>().ok().filter(is_plausible)?;
+    let value = plausible(&text(field))?;
     if kind == KIND && text("unit") != unit {
         return None;
     }

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 
 use allod_api::ContractJson;
+use itertools::Itertools;
 use rust_decimal::Decimal;
 
 use super::figures::{rise, rose_within};
@@ -33,7 +34,7 @@ impl<'c> Found<'c> {
             let yearly: Decimal = same.iter().map(|contract| contract.yearly(&contract.value)).sum();
             self.locale.money((yearly / Decimal::from(12)).round_dp(2), &same[0].unit)
         };
-        let totals: Vec<String> = self.contracts.chunk_by(|one, other| one.unit == other.unit).map(total).collect();
+        let mut totals = self.contracts.chunk_by(|one, other| one.unit == other.unit).map(total);
         totals.join(&format!(" {} ", self.locale.text("page-and")))
     }
 
@@ -45,10 +46,8 @@ impl<'c> Found<'c> {
     /// Those whose price rose, the latest first, each with the sentence that says so.
     pub fn risen(&self) -> Vec<(&'c ContractJson, String)> {
         let risen = self.contracts.iter().filter(|contract| rose_within(self.locale, contract, RISE_DAYS));
-        let mut risen: Vec<_> = risen.filter_map(|contract| Some((*contract, rise(self.locale, contract)?))).collect();
-        risen.sort_by_key(|(contract, _)| Reverse(&contract.since));
-        risen.truncate(NAMED);
-        risen
+        let latest = risen.sorted_by_key(|contract| Reverse(&contract.since));
+        latest.filter_map(|contract| Some((*contract, rise(self.locale, contract)?))).take(NAMED).collect()
     }
 
     pub fn others(&self) -> Option<String> {

@@ -139,7 +139,7 @@ impl Sheets {
 }
 
 /// Writes letters as one PDF, each beginning on a new page.
-pub fn write(letters: &[&Letter]) -> Vec<u8> {
+pub fn write(letters: &[Letter]) -> Vec<u8> {
     let mut sheets = Sheets::default();
     letters.iter().for_each(|letter| sheets.letter(letter));
     let (mut pdf, mut next) = (Pdf::new(), Ref::new(1));

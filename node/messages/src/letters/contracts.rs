@@ -7,7 +7,7 @@ use allod_core::country;
 use serde::Deserialize;
 
 use super::calendar::Period;
-use crate::{Lang, Messages, french_spaces, letter_format::long_date};
+use crate::{Lang, Messages, letter_format::long_date, typeset};
 
 /// A letter for a German tenancy that arrives by this day of a month is in time, whichever days are working days.
 const IN_TIME_FOR_THE_MONTH: i8 = 3;
@@ -42,15 +42,11 @@ struct Rules {
     rules: Vec<Rule>,
 }
 
-static RULES: LazyLock<Rules> =
-    LazyLock::new(|| toml::from_str(include_str!("../../../letters/contracts.toml")).expect("a test reads it"));
+static RULES: LazyLock<Rules> = data!("contracts.toml");
 
 impl Rule {
     pub fn text(&self, lang: Lang, key: &str) -> Option<String> {
-        match lang {
-            Lang::English => Some(self.en.get(key)?.as_str()?.to_owned()),
-            Lang::French => Some(french_spaces(self.fr.get(key)?.as_str()?).into_owned()),
-        }
+        Some(typeset(lang, lang.pick(&self.en, &self.fr).get(key)?.as_str()?))
     }
 }
 

@@ -3,6 +3,7 @@
 use std::{collections::BTreeMap, sync::LazyLock};
 
 use allod_api::Proceeding;
+use itertools::Itertools;
 use serde::Deserialize;
 
 use super::{standing, wording::label};
@@ -16,17 +17,16 @@ struct Phrases {
     questions: BTreeMap<String, Vec<String>>,
 }
 
-static PHRASES: LazyLock<Phrases> =
-    LazyLock::new(|| toml::from_str(include_str!("../../../letters/answers.toml")).expect("a test reads it"));
+static PHRASES: LazyLock<Phrases> = data!("answers.toml");
 
 /// The questions and paths of a request that a text mentions. This is a guess, and the person can correct it.
 pub fn covered(proceeding: &Proceeding, text: &str) -> Vec<String> {
-    let mut text = text.to_lowercase().replace('_', " ");
+    let text = text.to_lowercase().replace('_', " ");
     // A reply often quotes the request, whose own words prove nothing. Not every mail program marks a quotation.
     let letters = proceeding.steps.iter().filter_map(|step| step.letter.as_ref());
-    let own = letters.map(|letter| letter.body.join(" ").to_lowercase()).collect::<Vec<_>>().join(" ");
+    let own = letters.map(|letter| letter.body.join(" ").to_lowercase()).join(" ");
     let is_quoted = |line: &str| line.starts_with('>') || (line.len() >= QUOTED_MIN_BYTES && own.contains(line));
-    text = text.lines().filter(|line| !is_quoted(line.trim_end())).collect::<Vec<_>>().join(" ");
+    let text = text.lines().filter(|line| !is_quoted(line.trim_end())).join(" ");
     let mut asked = standing::asked(proceeding);
     asked.retain(|asked| match PHRASES.questions.get(asked) {
         Some(phrases) => phrases.iter().any(|phrase| text.contains(phrase)),

@@ -6,7 +6,7 @@ use allod_api::{Day, Law, RightWord};
 use serde::Deserialize;
 
 use super::calendar::{Holidays, Period};
-use crate::{Lang, french_spaces};
+use crate::{Lang, typeset};
 
 /// The content of `laws.toml`, which explains its keys.
 #[derive(Deserialize)]
@@ -71,12 +71,6 @@ struct HolidayFile {
     laws: BTreeMap<Law, Holidays>,
 }
 
-macro_rules! data {
-    ($file:literal) => {
-        LazyLock::new(|| toml::from_str(include_str!(concat!("../../../letters/", $file))).expect("a test reads it"))
-    };
-}
-
 pub static LAWS: LazyLock<Laws> = data!("laws.toml");
 static COUNTRIES: LazyLock<Countries> = data!("countries.toml");
 static HOLIDAYS: LazyLock<HolidayFile> = data!("holidays.toml");
@@ -135,11 +129,11 @@ pub fn authority(law: Law, right: RightWord, country_name: &str) -> &'static Aut
 
 /// A text from the first of these tables that has it. A law's own texts come before those that it shares.
 pub fn text(law: Law, lang: Lang, tables: &[&str], key: &str) -> Option<String> {
-    let file: &toml::Table = if lang == Lang::French { &FRENCH } else { &ENGLISH };
+    let file = lang.pick(&ENGLISH, &FRENCH);
     let laws = [Some(law.word()), rules(law).like.map(Law::word), Some("any")];
     let text = laws.into_iter().flatten().filter_map(|law| file.get(law)).find_map(|law| {
         let tables = tables.iter().filter_map(|table| law.get(*table));
         tables.chain([law]).find_map(|table| table.get(key)?.as_str())
     })?;
-    Some(if lang == Lang::French { french_spaces(text).into_owned() } else { text.to_owned() })
+    Some(typeset(lang, text))
 }

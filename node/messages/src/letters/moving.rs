@@ -6,7 +6,7 @@ use allod_api::{ADDRESS_PATH, CompanyJson, MoveRole, things::answers};
 use allod_core::country;
 use serde::Deserialize;
 
-use crate::{Lang, Messages, french_spaces};
+use crate::{Lang, Messages, typeset};
 
 /// Those of one role.
 pub struct Group {
@@ -22,8 +22,7 @@ struct Body {
     fr: [String; 2],
 }
 
-static BODIES: LazyLock<BTreeMap<String, Vec<Body>>> =
-    LazyLock::new(|| toml::from_str(include_str!("../../../letters/moving.toml")).expect("a test reads it"));
+static BODIES: LazyLock<BTreeMap<String, Vec<Body>>> = data!("moving.toml");
 
 impl Group {
     /// Sorts the companies that have a contract or may have the address. A shop that was paid at a till has neither.
@@ -36,10 +35,7 @@ impl Group {
             }
         }
         let bodies = country::code(lives_in).and_then(|code| BODIES.get(code)).unwrap_or(&BODIES["any"]);
-        let written = |body: &Body| match lang {
-            Lang::English => body.en.clone(),
-            Lang::French => body.fr.each_ref().map(|text| french_spaces(text).into_owned()),
-        };
+        let written = |body: &Body| lang.pick(&body.en, &body.fr).each_ref().map(|text| typeset(lang, text));
         let group = |(role, mut companies): (MoveRole, Vec<CompanyJson>)| {
             companies.sort_by_key(|company| !company.holds.iter().any(|hold| hold.sure));
             Self { role, companies, bodies: bodies.iter().filter(|_| role == MoveRole::Public).map(written).collect() }

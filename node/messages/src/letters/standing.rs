@@ -70,7 +70,8 @@ pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
     let (clock, posted) = (clock(proceeding), proceeding.posted());
     let (start, counted_from) = posted.first().map_or((today, "sent"), |first| arrival(*first));
     let (paused_days, paused_since) = pauses(proceeding, today);
-    let end = |period: Period| period.end(law::holidays(proceeding.law), start, paused_days);
+    let holidays = law::holidays(proceeding.law);
+    let end = |period: Period| period.end(holidays, start, paused_days);
     let is_extended = proceeding.last(StepKind::Extended).is_some();
     let due = end(clock.extended.filter(|_| is_extended).unwrap_or(clock.answer));
     let answered = proceeding.steps.iter().rposition(|step| step.what.is_answer());
@@ -93,17 +94,13 @@ pub fn on(proceeding: &Proceeding, today: Day) -> LetterStanding {
         Some(_) if state == Paused => Some((NextStep::Resume, &proceeding.who, today)),
         Some(_) if state == Waiting || state == Extended => Some((NextStep::Remind, &proceeding.who, due)),
         Some(last) => {
-            let after = |period: Period| period.end(law::holidays(proceeding.law), arrival(*last).0, 0);
+            let after = |period: Period| period.end(holidays, arrival(*last).0, 0);
             match last.written.what {
                 StepKind::Reminder => {
                     if state == Answered {
                         state = Partly;
                     }
-                    Some((
-                        NextStep::Complain,
-                        hears,
-                        LAWS.reminder.end(law::holidays(proceeding.law), last.written.on, 0).max(last.sent.on),
-                    ))
+                    Some((NextStep::Complain, hears, LAWS.reminder.end(holidays, last.written.on, 0).max(last.sent.on)))
                 }
                 StepKind::Escalation => {
                     state = Complained;

@@ -8,6 +8,7 @@ use allod_protocol::model::{
     path::{FieldPath, Path},
     schema::Schema,
 };
+use itertools::Itertools;
 
 use super::{
     contracts,
@@ -61,13 +62,13 @@ pub fn subject(view: &LetterJson, lang: Lang) -> String {
 
 /// When the contract ends, if this is a cancellation that still counts.
 pub fn ending(view: &LetterJson, lang: Lang) -> Option<String> {
-    let (proceeding, state) = (&view.proceeding, view.standing.state.clone());
+    let (proceeding, state) = (&view.proceeding, &view.standing.state);
     if proceeding.right != RightWord::Cancel || state.is_void() {
         return None;
     }
     Some(match standing::last_day(proceeding, view.standing.today) {
         None => Messages::of(lang).text("letter-ends-unknown"),
-        Some(day) if state == RequestState::Draft => say(view, lang, "letter-ends-if-today", day),
+        Some(day) if *state == RequestState::Draft => say(view, lang, "letter-ends-if-today", day),
         Some(day) if proceeding.said_end().is_some() => say(view, lang, "letter-ends-said", day),
         Some(day) => say(view, lang, "letter-ends-likely", day),
     })
@@ -127,12 +128,12 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
         None => format!("letter-warn-{}", proceeding.topic()),
     };
     let ids = [
-        (step.what == StepKind::Request && messages.has(&consequence), consequence.as_str()),
-        (step.what == StepKind::Escalation, "letter-company-first"),
-        (step.foreign, "letter-foreign"),
-        (step.guessed, "letter-guessed"),
-        (is_misplaced, "letter-privacy-mailbox"),
-        (is_unreachable && step.what != StepKind::Complaint, "letter-no-recipient"),
+        (step.what == StepKind::Request && messages.has(&consequence)).then_some(consequence.as_str()),
+        (step.what == StepKind::Escalation).then_some("letter-company-first"),
+        step.foreign.then_some("letter-foreign"),
+        step.guessed.then_some("letter-guessed"),
+        is_misplaced.then_some("letter-privacy-mailbox"),
+        (is_unreachable && step.what != StepKind::Complaint).then_some("letter-no-recipient"),
     ];
     let tables = [proceeding.topic(), proceeding.family()];
     let legal = match step.what {
@@ -141,8 +142,8 @@ pub fn warnings(view: &LetterJson, lang: Lang, step: &LetterStep) -> Vec<String>
         _ => None,
     };
     ids.into_iter()
-        .filter(|(applies, _)| *applies)
-        .map(|(_, id)| say(view, lang, id, step.on))
+        .flatten()
+        .map(|id| say(view, lang, id, step.on))
         .chain(legal)
         .chain(ending(view, lang).filter(|_| step.what == StepKind::Request))
         .collect()
@@ -170,18 +171,18 @@ pub fn reply_title(lang: Lang, reply: &LetterReply) -> String {
 pub fn reply_notes(view: &LetterJson, lang: Lang, reply: &LetterReply) -> Vec<String> {
     let (is_filed, is_unsure) = (view.proceeding.has_filed(reply), !reply.sure && reply.may_answer());
     let notes = [
-        (reply.sure && reply.may_answer(), "letter-reply-sure"),
-        (is_unsure && reply.matched_by == ReplyMatch::Thread, "letter-reply-unsure-thread"),
-        (is_unsure && reply.matched_by == ReplyMatch::Reference, "letter-reply-unsure-reference"),
-        (reply.cut, "letter-reply-cut"),
-        (is_filed, "letter-reply-filed"),
-        (reply.aside && !is_filed, "letter-reply-aside"),
+        (reply.sure && reply.may_answer()).then_some("letter-reply-sure"),
+        is_unsure.then_some(match reply.matched_by {
+            ReplyMatch::Thread => "letter-reply-unsure-thread",
+            ReplyMatch::Reference => "letter-reply-unsure-reference",
+        }),
+        reply.cut.then_some("letter-reply-cut"),
+        if is_filed { Some("letter-reply-filed") } else { reply.aside.then_some("letter-reply-aside") },
     ];
     let resent = view.proceeding.resent(reply).map(|mailing| {
         Messages::of(lang).text(msg!("letter-reply-resent", address = &mailing.to, ..facts(view, lang, mailing.day())))
     });
-    let notes = notes.into_iter().filter(|(applies, _)| *applies);
-    notes.map(|(_, id)| say(view, lang, id, reply.day())).chain(resent).collect()
+    notes.into_iter().flatten().map(|id| say(view, lang, id, reply.day())).chain(resent).collect()
 }
 
 /// Which law the letters follow, and how old Allod's knowledge of it is.
@@ -204,8 +205,8 @@ pub fn ics(view: &LetterJson, lang: Lang) -> Option<Vec<u8>> {
     let compact = |day: Day| String::from(day).replace('-', "");
     let summary = say(view, lang, "letter-event", day).replace('\\', "\\\\").replace(';', "\\;").replace(',', "\\,");
     // Fifteen characters always fit into the 75 bytes of a line.
-    let summary: Vec<String> = summary.chars().collect::<Vec<_>>().chunks(15).map(String::from_iter).collect();
-    let (summary, uid, sequence) = (summary.join("\n "), &view.proceeding.request, view.proceeding.steps.len());
+    let summary = summary.chars().chunks(15).into_iter().map(String::from_iter).join("\n ");
+    let (uid, sequence) = (&view.proceeding.request, view.proceeding.steps.len());
     let (stamp, start, end) = (compact(view.standing.today), compact(day), compact(day.plus(1)));
     let event = format!(
         "BEGIN:VCALENDAR\nVERSION:2.0\nPRODID:-//Allod//Requests//EN\nBEGIN:VEVENT\nUID:{uid}\n\
@@ -232,7 +233,7 @@ pub fn label(path: &str, lang: Lang) -> String {
     if let Ok(Path::Field(FieldPath { record, field })) = path.replace('*', "any").parse()
         && let Some(line) = Schema::of(&record.kind).and_then(|schema| schema.field(&field))
     {
-        return if lang == Lang::French { line.fr.clone() } else { line.en.clone() };
+        return lang.pick(&line.en, &line.fr).clone();
     }
-    path.split(['/', '_']).filter(|part| !["*", "me"].contains(part)).collect::<Vec<_>>().join(" ")
+    path.split(['/', '_']).filter(|part| !["*", "me"].contains(part)).join(" ")
 }

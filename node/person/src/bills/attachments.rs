@@ -16,17 +16,16 @@ use allod_app::{
         routes::{Writing, whole_id, would_leave},
     },
     index::with_index,
+    records::sender,
     server::{
         Api, Reply, Routes,
         input::{read_kind, record_path},
+        internal,
         rows::{Row, fingerprint},
     },
 };
 use allod_core::{computer::blocking, failure::Failure};
-use allod_formats::import::{
-    mail::{Sender, key, label},
-    paper,
-};
+use allod_formats::import::{mail::Sender, paper};
 use allod_protocol::{
     model::{
         codec::Coded,
@@ -34,13 +33,16 @@ use allod_protocol::{
         time::Timestamp,
         value::{Moment, Scalar, Value},
     },
-    step::{command, command::ImportItem},
+    step::{
+        command,
+        command::{FieldView, ImportItem},
+    },
 };
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
 
 use super::{listing, quota::Quota};
-use crate::companies::register::Sources;
+use crate::companies::{mail_senders::is_removed, register::Sources};
 
 /// The source of the values that came by mail.
 const SOURCE: &str = "mail";
@@ -49,16 +51,6 @@ const SEEN_MAX: usize = 20_000;
 
 pub fn routes() -> Routes {
     routes!("documents", [accept_documents])
-}
-
-/// A file that came with a company's mail.
-pub struct Attachment<'a> {
-    pub bytes: Vec<u8>,
-    pub name: &'a str,
-    /// The sender of this mail alone, so that `proven` says whether the provider confirmed this mail.
-    pub sender: &'a Sender,
-    /// When the provider received the mail. The sender can't choose it.
-    pub arrived: Timestamp,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -101,11 +93,19 @@ pub fn last_refused(api: &Api) -> Option<Timestamp> {
 
 /// Imports a file as a document, unless it is known. While documents are lent, it waits for the user's approval.
 ///
+/// `sender` describes this mail alone, so that `proven` says whether the provider confirmed it. `arrived` is when the
+/// provider received it, which the sender can't choose.
+///
 /// # Errors
 /// Nothing can be stored or parsed now. No file causes an error by its content.
-pub async fn import(api: &Api, attachment: Attachment<'_>) -> Reply<ImportOutcome> {
-    let Attachment { bytes, name, sender, arrived } = attachment;
-    let (turn, name) = (api.kept::<ImportLock>(), name.to_owned());
+pub async fn import(
+    api: &Api,
+    name: String,
+    bytes: Vec<u8>,
+    sender: &Sender,
+    arrived: Timestamp,
+) -> Reply<ImportOutcome> {
+    let turn = api.kept::<ImportLock>();
     let mut held = turn.0.lock().await;
     let (last, quota) = &mut *held;
     let (original, bytes) = blocking(move || Ok((paper::fingerprint(&bytes), bytes))).await?;
@@ -140,7 +140,7 @@ pub async fn import(api: &Api, attachment: Attachment<'_>) -> Reply<ImportOutcom
     let mut item = paper.item();
     let mut add = |name, value| item.fields.push((FieldName::parse(name).expect("these names are plain words"), value));
     add("company", Value::text(company));
-    add("received_at", Value::Scalar(Scalar::Instant(received.ok_or_else(|| allod_app::server::internal("clock"))?)));
+    add("received_at", Value::Scalar(Scalar::Instant(received.ok_or_else(|| internal("clock"))?)));
     if sender.proven {
         add("sender", Value::text(&sender.sender));
         if !sender.host.is_empty() {
@@ -169,8 +169,7 @@ async fn accept_documents(api: Api, request: AcceptDocuments) -> Reply<AcceptedD
             continue;
         }
         let fields = api.output(command::Get::new(vec![Path::Record(waiting.clone())], None)).await?;
-        let named =
-            |field: command::FieldView| Some((FieldName::parse(field.path.rsplit('/').next()?).ok()?, field.value));
+        let named = |field: FieldView| Some((FieldName::parse(sender::name(&field)).ok()?, field.value));
         // The person may have imported the same file meanwhile, and corrected it.
         if !exists(&api, &record).await? {
             write(&api, ImportItem::new(record, fields.into_iter().filter_map(named).collect()), None).await?;
@@ -189,8 +188,7 @@ async fn exists(api: &Api, record: &RecordPath) -> Reply<bool> {
 /// The register's name of a sender, or `None` if the person took it off the list.
 async fn company(api: &Api, sender: &Sender) -> Reply<Option<String>> {
     let sources = Sources::without_peers(api).await?;
-    let is_removed = |name: &&str| sources.books.corrections.is_removed(&key(name));
-    if [&sender.name, label(&sender.sender)].iter().any(is_removed) {
+    if is_removed(&sources.books, sender) {
         return Ok(None);
     }
     Ok(Some(sources.join().sender(&sender.sender).map_or(&sender.name, |entry| &entry.name).clone()))

@@ -3,18 +3,11 @@
 use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS};
 use allod_app::{
     index::with_index,
-    server::{
-        Api, Reply, bad_parameter,
-        input::{field_path, record_path},
-    },
+    server::{Api, Reply, bad_parameter, input::record_path},
 };
-use allod_protocol::{
-    model::{
-        path::Path,
-        refusal::Refusal,
-        value::{Scalar, Value},
-    },
-    step::command,
+use allod_protocol::model::{
+    refusal::Refusal,
+    value::{Scalar, Value},
 };
 
 use super::{
@@ -40,9 +33,8 @@ pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument
         }
     }
     // A value that is about to be removed stays a guess until then.
-    let is_settled = |name: &String| match emptied.contains(&name.as_str()) {
-        true => false,
-        false => correction.rest_is_right || correction.values.contains_key(name),
+    let is_settled = |name: &String| {
+        !emptied.contains(&name.as_str()) && (correction.rest_is_right || correction.values.contains_key(name))
     };
     if document.guessed.iter().any(is_settled) {
         let guessed = document.guessed.iter().filter(|name| !is_settled(name));
@@ -53,7 +45,7 @@ pub async fn correct(api: &Api, document: &Document, correction: CorrectDocument
     if is_strangers && values.iter().any(|(name, _)| *name == "due") {
         remove(api, &record, "due").await?;
     }
-    stored_record::set(api, &record_path(&record)?, values).await?;
+    stored_record::set(api, &record, values).await?;
     for name in emptied {
         remove(api, &record, name).await?;
     }
@@ -67,11 +59,12 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, by: Option<String>) -> 
             let record = format!("transaction/{}", by.strip_prefix("transaction/").unwrap_or(&by));
             let wanted = record_path(&record)?.to_string();
             let found = with_index(api, move |index| index.text(&wanted, "amount")).await?;
-            found.map(|_| record.clone()).ok_or(Refusal::NoRecord { record })?
+            found.ok_or(Refusal::NoRecord { record: record.clone() })?;
+            record
         }
         None => BY_HAND.to_owned(),
     };
-    stored_record::set(api, &record_path(&bill.document.record())?, vec![("paid_by", Value::text(by))]).await
+    stored_record::set(api, &bill.document.record(), vec![("paid_by", Value::text(by))]).await
 }
 
 /// Takes back the person's mark, and rules out the payment that is shown.
@@ -101,9 +94,9 @@ pub async fn confirm(api: &Api, document: &Document, undo: bool) -> Reply<()> {
 
 /// Removes a field, if the record has it.
 async fn remove(api: &Api, record: &str, name: &'static str) -> Reply<()> {
-    let (path, record) = (Path::Field(field_path(&format!("{record}/{name}"))?), record.to_owned());
+    let (field, record) = (format!("{record}/{name}"), record.to_owned());
     if with_index(api, move |index| index.text(&record, name)).await?.is_some() {
-        api.run(command::Remove { path }).await?;
+        stored_record::remove(api, &field).await?;
     }
     Ok(())
 }

@@ -7,6 +7,7 @@ use allod_app::server::rows::Row;
 use allod_core::finance::row::{Row as Record, compact, label};
 use allod_formats::import::mail::key;
 use allod_protocol::model::codec::Coded;
+use itertools::Itertools;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
@@ -50,6 +51,8 @@ pub struct Document {
     pub is_company_typed: bool,
     /// The register's id of the company. Names alone join a company, so this proves nothing about a sender.
     pub company_id: String,
+    /// Whether the register lists that company.
+    pub is_company_listed: bool,
     pub author: String,
     pub date: Option<Date>,
     pub due: Option<Date>,
@@ -97,7 +100,6 @@ impl Document {
             category: or("category", OTHER),
             company: text("company"),
             is_company_typed: record.is_typed("company"),
-            company_id: String::new(),
             author: text("author"),
             date: record.parse("date"),
             due: record.parse("due"),
@@ -106,13 +108,19 @@ impl Document {
             payable: record.parse("payable"),
             currency: text("currency"),
             reference: text("reference"),
-            account: Vec::from_iter(accounts.filter(|account| !account.is_empty())).join(ACCOUNT_SEPARATOR),
+            account: accounts.filter(|account| !account.is_empty()).join(ACCOUNT_SEPARATOR),
             is_debited: record.text("direct_debit") == "true",
             guessed,
             paid_by: own("paid_by"),
             bytes: record.parse("bytes").unwrap_or(0),
             original,
+            ..Self::default()
         }
+    }
+
+    /// The sender that the provider confirmed.
+    pub fn sender(&self) -> Option<&str> {
+        if let Origin::Mail(sender) = &self.origin { Some(sender) } else { None }
     }
 
     pub fn record(&self) -> String {
@@ -125,9 +133,8 @@ impl Document {
 
     /// The ids that the companies would have with whose name its company, its seller or its sender begins.
     pub fn namesakes(&self) -> Vec<String> {
-        let sender = if let Origin::Mail(sender) = &self.origin { sender.as_str() } else { "" };
         let mut ids = vec![self.company_id.clone()];
-        for name in [self.company.as_str(), self.author.as_str(), sender] {
+        for name in [&self.company, &self.author, self.sender().unwrap_or_default()] {
             let mut id = ID_PREFIX.to_owned();
             let words = name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
             for word in words.take(NAME_WORDS_MAX) {

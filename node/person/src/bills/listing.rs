@@ -27,6 +27,7 @@ use allod_formats::{
     time_text,
 };
 use allod_protocol::model::refusal::Refusal;
+use itertools::{Itertools, izip};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -38,7 +39,7 @@ use super::{
 };
 use crate::{
     companies::register::{Register, Sources},
-    non_empty,
+    excerpt, non_empty,
 };
 
 /// A bill whose due day is longer ago is no longer called due. Most were paid from a statement that Allod never saw.
@@ -75,28 +76,22 @@ pub async fn read(api: &Api, words: &str) -> Reply<Vec<ListedDocument>> {
         (Sources::without_peers(api).await?, api.row::<Confirmations>().await?, Day::of(api.now()).date());
     let judged = with_index(api, move |index| {
         let register = sources.join();
-        let listed: Vec<bool> = documents.iter_mut().map(|document| name_company(document, &register)).collect();
-        // A bill that is paid by direct debit prints the person's own account.
+        // A bill that is paid by direct debit prints the user's own account.
         let mine = own_accounts(&sources.books, index);
         for document in &mut documents {
-            document.account =
-                Vec::from_iter(document.accounts().filter(|one| !mine.contains(*one))).join(ACCOUNT_SEPARATOR);
+            name_company(document, &register);
+            let others = document.accounts().filter(|one| !mine.contains(*one)).join(ACCOUNT_SEPARATOR);
+            document.account = others;
         }
         let paid = paid(&documents, &sources.books, &register, index);
         let verdicts = fraud_warnings::judge(&documents, &paid, &confirmations);
-        let listed_document = |((document, verdict), is_listed): ((Document, Verdict<'_>), bool)| {
-            let is_trusted = verdict.is_trusted;
-            let json = describe(&document, verdict, is_listed, &confirmations, today);
-            ListedDocument { document, json, is_trusted }
-        };
-        let all = documents.into_iter().zip(verdicts).zip(listed).map(listed_document);
-        let mut all: Vec<ListedDocument> =
-            all.zip(found).filter_map(|(one, is_found)| is_found.then_some(one)).collect();
+        let all = izip!(documents, verdicts, found).filter(|(.., is_found)| *is_found);
+        let all = all.map(|(document, verdict, _)| describe(document, verdict, &confirmations, today));
         // A date in the future must not keep a stranger's bill at the top.
-        all.sort_by_cached_key(|ListedDocument { document, .. }| {
+        let all = all.sorted_by_cached_key(|ListedDocument { document, .. }| {
             Reverse((document.day().map(|day| day.min(document.received_on().unwrap_or(day))), document.received))
         });
-        all
+        all.collect()
     });
     judged.await
 }
@@ -106,9 +101,10 @@ pub async fn one(api: &Api, id: &str) -> Reply<ListedDocument> {
     let mut all = read(api, "").await?;
     let is_whole = all.iter().any(|one| one.document.id == id);
     all.retain(|one| one.document.id == id || !is_whole && id.len() >= ID_MIN && one.document.id.starts_with(id));
-    let none =
-        || Refusal::NoRecord { record: format!("{DOCUMENT_KIND}/{}", id.chars().take(64).collect::<String>()) }.into();
-    if is_whole || all.len() == 1 { Ok(all.swap_remove(0)) } else { Err(none()) }
+    if !is_whole && all.len() != 1 {
+        return Err(Refusal::NoRecord { record: format!("{DOCUMENT_KIND}/{}", excerpt(id)) }.into());
+    }
+    Ok(all.swap_remove(0))
 }
 
 fn has_words(row: &Row, words: &[String]) -> bool {
@@ -117,27 +113,24 @@ fn has_words(row: &Row, words: &[String]) -> bool {
     words.iter().all(|word| text.contains(word))
 }
 
-/// Gives a document the name and the id that its company has in the register. Returns whether it is listed there.
-fn name_company(document: &mut Document, register: &Register) -> bool {
+/// Gives a document the name and the id that its company has in the register.
+fn name_company(document: &mut Document, register: &Register) {
     let name = if document.company.is_empty() { &document.author } else { &document.company };
-    let sender = match &document.origin {
-        Origin::Mail(sender) if !document.is_company_typed => register.sender(sender),
-        _ => None,
-    };
+    let sender = document.sender().filter(|_| !document.is_company_typed).and_then(|sender| register.sender(sender));
+    let has_name = !key(name).is_empty();
     // The key leaves no sign in a name, so a stranger's name is never taken for an id.
-    let named = || register.payee(&key(name)).or_else(|| register.payee(&short_key(name)));
-    match sender.or_else(|| (!key(name).is_empty()).then(named)?) {
-        Some(entry) => {
-            (document.company, document.company_id) = (entry.name.clone(), entry.id());
-            entry.is_listed
-        }
-        None => {
-            if !key(name).is_empty() {
-                document.company_id = format!("{ID_PREFIX}{}", short_key(name));
-            }
-            false
-        }
+    let named = || register.payee(&key(name)).or_else(|| register.payee(&short_key(name))).filter(|_| has_name);
+    if let Some(entry) = sender.or_else(named) {
+        (document.company, document.company_id) = (entry.name.clone(), entry.id());
+        document.is_company_listed = entry.is_listed;
+    } else if has_name {
+        document.company_id = format!("{ID_PREFIX}{}", short_key(name));
     }
+}
+
+/// A text of a payment's record, made [`compact`]. It is empty if the record has none.
+fn compact_text(index: &Index, record: &str, field: &str) -> String {
+    compact(&index.text(record, field).unwrap_or_default())
 }
 
 /// Each payee's name with the accounts at which it was paid, and the first day of each. It is cached with the books.
@@ -152,8 +145,8 @@ impl Payees {
         let mut payees: HashMap<String, HashMap<String, Date>> = HashMap::new();
         for payment in own(books) {
             let accounts = payees.entry(payment.payee_name().to_owned()).or_default();
-            let account = index.text(&payment.path(), "counterparty_account");
-            if let Some(account) = account.map(|account| compact(&account)).filter(|account| !account.is_empty()) {
+            let account = compact_text(index, &payment.path(), "counterparty_account");
+            if !account.is_empty() {
                 accounts.entry(account).or_insert(payment.day);
             }
         }
@@ -176,7 +169,7 @@ fn paid(documents: &[Document], books: &Books, register: &Register, index: &Inde
     for (name, accounts) in &books.derived(|books| Payees::of(books, index)).0 {
         if let Some(id) = company(name) {
             // A number that is not an IBAN can't be compared with the one on a bill.
-            let ibans = accounts.keys().filter(|account| account.starts_with(|letter: char| letter.is_alphabetic()));
+            let ibans = accounts.keys().filter(|account| account.starts_with(char::is_alphabetic));
             paid.companies.entry(id).or_default().extend(ibans.cloned());
         }
         for (account, day) in accounts {
@@ -197,12 +190,12 @@ fn paid(documents: &[Document], books: &Books, register: &Register, index: &Inde
     let debit = |payment: &Payment| {
         let record = payment.path();
         let texts = ["counterparty", "counterparty_account", "description", "reference"];
-        let account = compact(&index.text(&record, "counterparty_account").unwrap_or_default());
+        let account = compact_text(index, &record, "counterparty_account");
         let is_comparable = account.starts_with(char::is_alphabetic) && payment.means != Some(Means::DirectDebit);
         Debit {
             account: if is_comparable { account } else { String::new() },
             is_at_till: payment.means == Some(Means::Card),
-            label: texts.map(|name| compact(&index.text(&record, name).unwrap_or_default())).join(" "),
+            label: texts.map(|name| compact_text(index, &record, name)).join(" "),
             record,
             is_transfer: payment.means == Some(Means::Transfer),
             day: payment.day,
@@ -217,17 +210,11 @@ fn paid(documents: &[Document], books: &Books, register: &Register, index: &Inde
     paid
 }
 
-fn describe(
-    document: &Document,
-    verdict: Verdict<'_>,
-    is_listed: bool,
-    confirmations: &Confirmations,
-    today: Date,
-) -> DocumentJson {
-    let Verdict { settlement, warnings, .. } = verdict;
+fn describe(document: Document, verdict: Verdict<'_>, confirmations: &Confirmations, today: Date) -> ListedDocument {
+    let Verdict { settlement, warnings, is_trusted } = verdict;
+    let confirmed = confirmations.knows(&document.issuer());
     let is_settled = settlement.is_some_and(|settlement| !settlement.is_guess);
-    let is_vouched =
-        document.origin != Origin::Unconfirmed || document.is_due_typed || confirmations.knows(&document.issuer());
+    let is_vouched = document.origin != Origin::Unconfirmed || document.is_due_typed || confirmed;
     let due = document.due.filter(|_| is_vouched);
     let late_days_max = if document.is_debited { 0 } else { DUE_FOR_DAYS };
     let state = match document.owed() {
@@ -240,15 +227,15 @@ fn describe(
     guessed.retain(|name| !(name == "amount" && is_settled && settlement.map(|by| by.debit.amount) == document.amount));
     guessed.extend(settlement.filter(|settlement| settlement.is_guess).map(|_| "paid_by".to_owned()));
 
-    DocumentJson {
+    let json = DocumentJson {
         document: document.record(),
         title: document.title.clone(),
         category: document.category.clone(),
         company: non_empty(&document.company),
-        company_id: non_empty(&document.company_id).filter(|_| is_listed),
+        company_id: non_empty(&document.company_id).filter(|_| document.is_company_listed),
         author: non_empty(&document.author),
         sender_host: non_empty(&document.host),
-        sender: if let Origin::Mail(sender) = &document.origin { Some(sender.clone()) } else { None },
+        sender: document.sender().map(str::to_owned),
         received: document.received.and_then(time_text::from_jiff).map(time_text::rfc3339),
         date: document.date.map(|date| date.to_string()),
         due: due.map(|due| due.to_string()),
@@ -266,11 +253,12 @@ fn describe(
         payment: settlement
             .map(|by| SettlingPaymentJson { date: by.debit.day.to_string(), payee: by.debit.payee.clone() }),
         marked_paid: !document.paid_by.is_empty(),
-        confirmed: confirmations.knows(&document.issuer()),
+        confirmed,
         waiting: document.is_waiting,
         bytes: document.bytes,
         original: non_empty(&document.original),
-    }
+    };
+    ListedDocument { document, json, is_trusted }
 }
 
 /// An amount with at least two decimals. It is never rounded.

@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 
 use allod_core::finance::{days_between, row::compact};
+use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -17,7 +18,7 @@ const LATE_GUESS_DAYS: i64 = 15;
 /// A shorter reference stands in many labels by chance.
 const REFERENCE_MIN: usize = 6;
 
-/// A payment from the person's own statements.
+/// A payment from the user's own statements. It has no `Debug`, so that it can't reach a log.
 #[derive(Clone, Default)]
 pub struct Debit {
     pub record: String,
@@ -55,18 +56,11 @@ pub enum Evidence {
     Nothing,
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub struct Settlement<'d> {
     pub debit: &'d Debit,
     pub evidence: Evidence,
     pub is_guess: bool,
-}
-
-/// Prints nothing of the payment, so that it can't reach a log.
-impl std::fmt::Debug for Debit {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Debit(..)")
-    }
 }
 
 /// How a bill's claim to a payment ranks, the best first.
@@ -85,13 +79,9 @@ pub fn match_payments<'d>(
     debits: &'d [Debit],
     confirmations: &Confirmations,
 ) -> Vec<Option<Settlement<'d>>> {
-    let mut by_amount: HashMap<Decimal, Vec<&Debit>> = HashMap::new();
-    debits.iter().for_each(|debit| by_amount.entry(debit.amount).or_default().push(debit));
-    let by_record: HashMap<&str, &Debit> = debits.iter().map(|debit| (debit.record.as_str(), debit)).collect();
-    let mut met = HashMap::new();
-    for (bill, at) in documents.iter().filter_map(|bill| Some((bill, bill.received?))) {
-        met.entry(bill.issuer()).and_modify(|first| *first = at.min(*first)).or_insert(at);
-    }
+    let by_amount = debits.iter().into_group_map_by(|debit| debit.amount);
+    let by_record: HashMap<_, _> = debits.iter().map(|debit| (&debit.record, debit)).collect();
+    let met = documents.iter().filter_map(|bill| Some((bill.issuer(), bill.received?))).into_grouping_map().min();
     let mut claims = Vec::new();
     for (place, (bill, standing)) in documents.iter().zip(standings).enumerate() {
         let mut claim = |settlement: Settlement<'d>, distance| {
@@ -106,7 +96,7 @@ pub fn match_payments<'d>(
             let rank = (is_found, is_guess, *standing, evidence, arrival, distance, bill.received, debit.day);
             claims.push((rank, place, settlement));
         };
-        if let Some(debit) = by_record.get(bill.paid_by.as_str()) {
+        if let Some(debit) = by_record.get(&bill.paid_by) {
             claim(Settlement { debit, evidence: Evidence::Person, is_guess: false }, 0);
             continue;
         }

@@ -39,15 +39,11 @@ pub struct Quota {
 impl Quota {
     /// Counts these documents, each with whether it is trusted.
     pub fn of(documents: &[(Document, bool)]) -> Self {
-        let mut quota = Self::default();
-        for (document, is_trusted) in documents {
-            if let (Origin::Mail(sender), true) = (&document.origin, *is_trusted) {
-                quota.trusted.insert(sender.clone());
-            }
-        }
+        let trusted = documents.iter().filter(|(_, is_trusted)| *is_trusted).filter_map(|(one, _)| one.sender());
+        let mut quota = Self { trusted: trusted.map(str::to_owned).collect(), ..Self::default() };
         for (document, _) in documents {
             match &document.origin {
-                Origin::Mail(sender) => quota.add(Some(sender.as_str()), document.bytes),
+                Origin::Mail(sender) => quota.add(Some(sender), document.bytes),
                 Origin::Unconfirmed => quota.add(None, document.bytes),
                 Origin::Typed | Origin::File => {}
             }

@@ -2,7 +2,9 @@
 
 use std::{collections::BTreeSet, time::Duration};
 
-use allod_api::{ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time, to_texts};
+use allod_api::{
+    ChoiceJson, ChoicePreviewJson, ChoiceRequest, ChoiceState, FieldJson, MarketUseJson, Time, convert_all, to_texts,
+};
 use allod_app::{
     computed,
     markets::ours::WAIT_MAX,
@@ -27,6 +29,7 @@ use allod_protocol::{
     wire::post::SignedOffer,
 };
 use futures::future::try_join_all;
+use itertools::Itertools;
 use tokio::time::{Instant, sleep};
 
 use super::{
@@ -35,6 +38,7 @@ use super::{
     ranking::{Ranker, is_metered},
     views,
 };
+use crate::excerpt;
 
 /// How often a choice is looked at while its caller waits for the loan.
 const LOOK_EVERY: Duration = Duration::from_millis(50);
@@ -56,7 +60,7 @@ fn can_choose(wish: &WishView) -> bool {
 
 /// The offer whose id begins like this, and its wish. Markets are asked only if it is not here, as after a restart.
 async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishView, FoundOffer)> {
-    let missing = || Refusal::NoSuchOffer { id: beginning.chars().take(64).collect() };
+    let missing = || Refusal::NoSuchOffer { id: excerpt(beginning) };
     OfferId::beginning(beginning).ok_or_else(missing)?;
     let wishes = match wish {
         Some(id) => vec![api.output(Show(id)).await?],
@@ -72,8 +76,10 @@ async fn find(api: &Api, beginning: &str, wish: Option<String>) -> Reply<(WishVi
     }
     if fitting.is_empty() {
         // Reading a board tells the market its category, so a mistyped id must not reveal all the user's wishes.
-        let open = Vec::from_iter(wishes.iter().filter(|wish| can_choose(wish)));
-        let asked = Vec::from_iter(open.iter().copied().filter(|wish| open.len() == 1 || wish.published.is_some()));
+        let mut asked = wishes.iter().filter(|wish| can_choose(wish)).collect_vec();
+        if asked.len() > 1 {
+            asked.retain(|wish| wish.published.is_some());
+        }
         let fetched = try_join_all(asked.iter().map(|wish| fetch_offers(api, wish, Contact::Markets))).await?;
         for (wish, fetched) in asked.into_iter().zip(fetched) {
             fitting.extend(fetched.offers.into_iter().filter(fits).map(|found| (wish.clone(), found)));
@@ -106,8 +112,8 @@ fn to_choose(
 ) -> Reply<ChooseOffer> {
     let board = |signed: &SignedOffer| Picked::Board(Box::new(signed.clone()));
     let offer = found.signed.as_deref().map_or(Picked::Held(found.view.id), board);
-    let paths = |only: &Vec<String>| only.iter().map(|path| field_path(path)).collect::<Result<Vec<_>, _>>();
-    let mut only = request.only.as_ref().map(paths).transpose()?;
+    let paths = request.only.as_ref().map(|only| only.iter().map(|path| field_path(path)).try_collect());
+    let mut only: Option<Vec<FieldPath>> = paths.transpose()?;
     if let Some(only) = &mut only {
         // The user names a sensitive criterion to allow it, and the engine takes only what the offer asks for.
         let (asks, requires) = (&found.view.offer.asks, &found.view.offer.requires);
@@ -125,7 +131,7 @@ async fn values(api: &Api, lends: &[FieldPath]) -> Reply<Vec<FieldJson>> {
     let preview = view::Preview { peer: None, selectors: selectors.clone(), missing: Missing::Skipped };
     let mut views = api.output(preview).await?;
     computed::preview(api, &selectors, Missing::Skipped, &mut views).await?;
-    Ok(views.into_iter().map(Into::into).collect())
+    Ok(convert_all(views))
 }
 
 /// The claim that has to be confirmed. A connected company's offer has none, unless its own web site has denied it.
@@ -192,9 +198,7 @@ pub async fn preview(api: &Api, id: &str, request: &ChoiceRequest) -> Reply<Choi
 
 /// Refuses unless the user has seen and allowed everything that would be sent.
 fn check_consent(preview: &ChoicePreviewJson, request: &ChoiceRequest) -> Reply<()> {
-    if request.digest.as_ref().is_some_and(|seen| *seen != preview.digest) {
-        return Err(NodeRefusal::PreviewChanged {}.into());
-    }
+    views::check_digest(request.digest.as_deref(), &preview.digest)?;
     if let Some(path) = preview.missing.first() {
         let how = if path.starts_with("answer/") { "computed" } else { "typed" }.to_owned();
         return Err(NodeRefusal::OfferAsksMissing { path: path.clone(), how }.into());

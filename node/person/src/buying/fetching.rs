@@ -25,7 +25,7 @@ use tokio::time::Instant;
 use super::{
     boards::{Boards, Extent},
     market_sync,
-    market_sync::{Schedule, problem},
+    market_sync::{Schedule, Work, problem},
     views,
 };
 
@@ -114,7 +114,7 @@ fn can_be_called(market: &MarketUrl, ours: &[String]) -> bool {
 async fn choosable(api: &Api, mut offers: Vec<FoundOffer>) -> Reply<Vec<FoundOffer>> {
     let ours = Vec::from_iter(views::markets(api).await?.into_iter().map(|(usage, _)| usage.market));
     let peers = api.output(command::Peers {}).await?;
-    let connected = Vec::from_iter(peers.into_iter().filter_map(|peer| peer.domain).map(|domain| domain.key));
+    let connected = Vec::from_iter(peers.into_iter().filter_map(|peer| Some(peer.domain?.key)));
     offers.retain(|one| {
         let is_lendable = one.view.offer.asks.iter().all(can_be_asked);
         match &one.view.origin {
@@ -137,7 +137,7 @@ async fn ask(api: &Api, wish: &WishView, board: &Board, ours: &mut [(MarketUseJs
     let (reads, slow) = tokio::join!(reads, market_sync::run_now(api, wish.id, end));
     let (slow, schedule) = (slow?, api.kept::<Schedule>());
     for ((usage, client), read) in asked.iter_mut().zip(reads) {
-        let lacks_quotes = slow.contains(client.url()) || schedule.reading_error(wish.id, client.url()).is_some();
+        let lacks_quotes = slow.contains(client.url()) || schedule.error(wish.id, client.url(), Work::Read).is_some();
         let problem = match read {
             Err(error) => Some(problem(&error)),
             Ok(extent) => (extent == Extent::Part || lacks_quotes).then_some("partly"),
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_market_on_this_machine_is_called_only_if_it_is_hers() {
+    fn a_market_on_this_machine_is_called_only_if_it_is_the_users() {
         let url = |text: &str| MarketUrl::parse(text).unwrap();
         let ours = ["http://127.0.0.1:8080".to_owned()];
         assert!(can_be_called(&url("market.example"), &ours));

@@ -13,13 +13,17 @@ use crate::letters::terms::addressed;
 pub async fn write(api: &Api, company: Who, wish: &WishPreviewJson, lang: Lang) -> Reply<Letter> {
     let messages = Messages::of(lang);
     let day = wish.last_day.parse::<Date>().map(|day| long_date(day, lang)).unwrap_or_default();
-    let facts = facts!(category = buying::category(lang, &wish.category), day);
+    let category = buying::category(lang, &wish.category);
+    let facts = facts!(category = &category, day);
     let word = |part: &str| messages.text(msg!(format!("wishes-letter-{part}"), ..facts));
     let item = |(name, value): (String, String)| format!("– {name}{}{value}", messages.text("label-colon"));
 
-    let mut body = vec![messages.text("terms-letter-greeting"), word("opening")];
-    body.push(item((messages.text("wishes-column-category"), buying::category(lang, &wish.category))));
-    body.push(item((word("area"), wish.area.clone())));
+    let mut body = vec![
+        messages.text("terms-letter-greeting"),
+        word("opening"),
+        item((messages.text("wishes-column-category"), category)),
+        item((word("area"), wish.area.clone())),
+    ];
     body.extend(wish.tells.iter().map(|(path, value)| item(buying::answer(lang, path, value))));
     body.extend(wish.says.clone());
     body.push(word("wanted"));

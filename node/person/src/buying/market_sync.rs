@@ -62,7 +62,7 @@ enum Job {
 
 /// What a job does. A renewed choice is another job.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Work {
+pub enum Work {
     Post,
     Read,
     Close,
@@ -109,14 +109,9 @@ pub struct Schedule {
 }
 
 impl Schedule {
-    /// Why a market does not have a wish, if it was tried.
-    pub fn posting_error(&self, wish: IntentId, market: &MarketUrl) -> Option<MarketError> {
-        locked(&self.tried).get(&(wish, market.clone(), Work::Post))?.error.clone()
-    }
-
-    /// Why the box of a wish was not read when that was last tried.
-    pub fn reading_error(&self, wish: IntentId, market: &MarketUrl) -> Option<MarketError> {
-        locked(&self.tried).get(&(wish, market.clone(), Work::Read))?.error.clone()
+    /// Why a job failed when it was last tried.
+    pub fn error(&self, wish: IntentId, market: &MarketUrl, work: Work) -> Option<MarketError> {
+        locked(&self.tried).get(&(wish, market.clone(), work))?.error.clone()
     }
 
     /// The time until a job is due. One that seems to have been tried in the future is due now.
@@ -219,27 +214,28 @@ async fn run_due(api: &Api) -> Reply<Duration> {
 
 /// Runs the jobs of one wish now, and waits for them until `end`. Returns the markets that took longer.
 pub async fn run_now(api: &Api, wish: IntentId, end: Instant) -> Reply<Vec<MarketUrl>> {
-    let (schedule, keys) = (api.kept::<Schedule>(), Job::all(api).await?.into_iter().map(|job| job.key()));
+    let keys = Job::all(api).await?.into_iter().map(|job| job.key());
     let markets: BTreeSet<MarketUrl> = keys.filter(|key| key.0 == wish).map(|key| key.1).collect();
-    let visit_one = |market: MarketUrl| {
-        let (api, schedule) = (api.clone(), Arc::clone(&schedule));
+    let visits = markets.into_iter().map(|market| async move {
         // It has a task of its own, so that it ends in order after its caller has stopped waiting.
-        let task = |market: MarketUrl| async move {
-            let mut changes = markets::ours::changes(&api);
-            let visited = match timeout_at(end, schedule.turn(&market)).await {
-                Ok(turn) => tokio::select! {
-                    visited = visit(&api, &market, Some(wish), turn) => visited.is_ok(),
-                    _ = changes.changed() => false,
-                },
-                Err(_) => false,
-            };
-            schedule.wake.notify_one();
-            visited
-        };
-        let visited = timeout_at(end, tokio::spawn(task(market.clone())));
-        async move { (!matches!(visited.await, Ok(Ok(true)))).then_some(market) }
+        let task = tokio::spawn(visit_now(api.clone(), market.clone(), wish, end));
+        (!matches!(timeout_at(end, task).await, Ok(Ok(true)))).then_some(market)
+    });
+    Ok(join_all(visits).await.into_iter().flatten().collect())
+}
+
+/// Runs the jobs of one wish at a market, if its turn comes before `end`. Returns whether they ran to their end.
+async fn visit_now(api: Api, market: MarketUrl, wish: IntentId, end: Instant) -> bool {
+    let (schedule, mut changes) = (api.kept::<Schedule>(), markets::ours::changes(&api));
+    let visited = match timeout_at(end, schedule.turn(&market)).await {
+        Ok(turn) => tokio::select! {
+            visited = visit(&api, &market, Some(wish), turn) => visited.is_ok(),
+            _ = changes.changed() => false,
+        },
+        Err(_) => false,
     };
-    Ok(join_all(markets.into_iter().map(visit_one)).await.into_iter().flatten().collect())
+    schedule.wake.notify_one();
+    visited
 }
 
 /// Takes back a wish that every market refused, so that it is not posted after its failure was reported.

@@ -1,13 +1,17 @@
 //! Sends a wish to markets, to a connected company, or as a letter. Each way begins with its preview.
 
-use allod_api::{MarketUseJson, TellRequest, WishChannel, WishJson, WishPreviewJson, WishSentJson, needs_letter, told};
+use std::time::Duration;
+
+use allod_api::{
+    MarketUseJson, SendWish, TellRequest, WishChannel, WishJson, WishPreviewJson, WishSentJson, needs_letter, told,
+};
 use allod_app::{
     computed,
     markets::ours::WAIT_MAX,
     server::{Api, Reply, bad_parameter},
 };
 use allod_core::failure::NodeRefusal;
-use allod_formats::time_text::known_time;
+use allod_formats::{json::scalar_to_json, time_text::known_time};
 use allod_messages::Lang;
 use allod_protocol::{
     exchanges::wishes::{Draft, Publish, SendTo, Show, TermsFor, WishView},
@@ -27,11 +31,10 @@ use tokio::time::Instant;
 
 use super::{
     letter, market_sync,
-    market_sync::{Schedule, is_refusal},
-    ranking::scalar,
+    market_sync::{Schedule, Work, is_refusal},
     views,
 };
-use crate::{companies::lookup, non_empty};
+use crate::{companies::lookup, excerpt, non_empty};
 
 /// What would be sent, as the engine takes it and as the user sees it.
 pub struct WishPreview {
@@ -48,7 +51,7 @@ async fn tells(api: &Api, paths: &[String]) -> Reply<MonthlyAnswers> {
     let mut selectors = Vec::new();
     for path in paths {
         match ComputedAnswer::parse(path) {
-            None => return Err(Refusal::NoSuchAnswer { path: path.chars().take(64).collect() }.into()),
+            None => return Err(Refusal::NoSuchAnswer { path: excerpt(path) }.into()),
             Some(answer) if answer.is_delicate() => {
                 return Err(Refusal::BadTells { most: WISH_ANSWERS_MAX as u64 }.into());
             }
@@ -64,7 +67,7 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
     let (answers, says) = (tells(api, &request.tell).await?, request.say.clone().unwrap_or_default());
     let draft = |peer| Draft { wish: wish.id.long(), peer, tells: answers.values.clone(), says: says.clone() };
     let company = match &request.who {
-        Some(name) => Some(lookup::resolve(api, name).await?),
+        Some(name) => Some(lookup::one(api, name).await?.who),
         None => None,
     };
     let mut peer = company.as_ref().and_then(|company| company.peer.clone());
@@ -75,16 +78,16 @@ pub async fn preview(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
         }
         drafted => drafted,
     };
-    let need = match drafted {
-        Err(failure) if failure.id == "text-too-long" => return Err(views::misuse("text-too-long", failure)),
-        drafted => drafted?,
-    };
+    let need = drafted.map_err(|failure| match failure.id {
+        "text-too-long" => views::misuse(failure.id, failure),
+        _ => failure,
+    })?;
     let mut json = WishPreviewJson {
         via: WishChannel::Market.into(),
         category: need.category.as_str().to_owned(),
         area: need.area.to_string(),
-        last_day: known_time(need.until().before(std::time::Duration::from_secs(1))).chars().take(10).collect(),
-        tells: need.tells.iter().map(|(answer, value)| (answer.as_str().to_owned(), scalar(value))).collect(),
+        last_day: known_time(need.until().before(Duration::from_secs(1))).chars().take(10).collect(),
+        tells: need.tells.iter().map(|(answer, value)| (answer.as_str().to_owned(), scalar_to_json(value))).collect(),
         says: non_empty(&need.says),
         ..WishPreviewJson::default()
     };
@@ -125,9 +128,7 @@ async fn markets_for(api: &Api, wish: &WishView) -> Reply<Vec<MarketUseJson>> {
 /// The preview, if it is the one that the user saw.
 async fn as_seen(api: &Api, id: String, request: &TellRequest) -> Reply<WishPreview> {
     let previewed = preview(api, id, request).await?;
-    if request.digest.as_ref().is_some_and(|seen| *seen != previewed.json.digest) {
-        return Err(NodeRefusal::PreviewChanged {}.into());
-    }
+    views::check_digest(request.digest.as_deref(), &previewed.json.digest)?;
     Ok(previewed)
 }
 
@@ -145,7 +146,7 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
     market_sync::run_now(api, wish.id, end).await?;
     let (wish, schedule) = (api.output(Show(wish.id.long())).await?, api.kept::<Schedule>());
     let refusal = |(market, has): &(MarketUrl, bool)| {
-        let error = schedule.posting_error(wish.id, market).filter(|error| !has && is_refusal(error))?;
+        let error = schedule.error(wish.id, market, Work::Post).filter(|error| !has && is_refusal(error))?;
         Some(NodeRefusal::WishRefused { market: market.to_string(), problem: market_sync::problem(&error).to_owned() })
     };
     let refusals: Option<Vec<_>> = wish.markets.iter().map(refusal).collect();
@@ -157,11 +158,11 @@ pub async fn publish(api: &Api, id: String, request: &TellRequest) -> Reply<Wish
 }
 
 /// Asks one company in the user's name. A letter is only written, and they send it themselves.
-pub async fn send(api: &Api, id: String, request: &TellRequest) -> Reply<WishSentJson> {
+pub async fn send_wish(api: Api, SendWish { id, body: request }: SendWish) -> Reply<WishSentJson> {
     if request.who.is_none() {
         return Err(bad_parameter("who", "is missing"));
     }
-    let WishPreview { wish, need: Need { tells, says, .. }, answers, peer, json } = as_seen(api, id, request).await?;
+    let WishPreview { wish, need: Need { tells, says, .. }, answers, peer, json } = as_seen(&api, id, &request).await?;
     let peers = match peer {
         Some(peer) => api.run(WithAnswers(answers, SendTo { wish: wish.id.long(), peer, tells, says })).await?.1,
         None => api.run(Fix(answers)).await?.1,

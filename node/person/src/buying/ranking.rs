@@ -1,6 +1,6 @@
 //! Prices and ranks offers locally, from the user's own readings and answers.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
 use allod_api::{
     CheckedBy, ComparedJson, MonthCostJson, OfferNumber, OfferSource, RequirementJson, TariffJson, TariffRateJson,
@@ -15,18 +15,19 @@ use allod_core::finance::{
     Books, tariff,
     tariff::{Cost, Verdict},
 };
-use allod_formats::{json::to_json, offer, offer::Amount};
+use allod_formats::{json::scalar_to_json, offer, offer::Amount};
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::wishes::{OfferView, Origin, WishView},
     model::{
         market::{Category, ComputedAnswer},
-        value::{Scalar, Value},
+        value::Scalar,
     },
     peer::domain::Standing,
     step::command,
     wire::offer::{Criterion, Hours, Offer, Price, Rate},
 };
+use itertools::Itertools;
 
 use super::{views, views::is_proven};
 
@@ -61,25 +62,25 @@ impl Ranker {
 
     /// Ranks offers against each other. A thousand tariffs take most of a second, so call it where blocking is allowed.
     pub fn rank(&self, offers: &[OfferView]) -> Ranking {
-        let current = offers.iter().find(|view| matches!(view.origin, Origin::Typed { is_current: true, .. }));
+        let current = offers.iter().find(|view| is_current(view));
         let currency = current.map(|view| &view.offer.price.currency);
         let currency = currency.or(self.highest.as_ref().map(|most| &most.currency)).or_else(|| commonest(offers));
         let present = current.and_then(|view| self.books.cost(&view.offer.price).ok()).map(|cost| cost.total);
         let is_metered = is_metered(offers);
-        let mut judged = Vec::from_iter(offers.iter().zip(twins(offers)).map(|(view, twin)| {
+        let judged = offers.iter().zip(twins(offers)).map(|(view, twin)| {
             let (mut json, total) = self.judge(view, is_metered);
             json.same_as = twin.map(|twin| twin.id.long());
             json.other_currency = currency != Some(&view.offer.price.currency);
             let saves = present.as_ref().zip(total.as_ref()).and_then(|(present, total)| present.minus(total));
             json.saves = saves.filter(|_| !json.current && !json.omits_kwh).map(Into::into);
             (json, total)
-        }));
-        judged.sort_by_cached_key(|(json, total)| {
+        });
+        let ranked = judged.sorted_by_cached_key(|(json, total)| {
             let price = total.as_ref().map(|total| (total.currency.clone(), total.cents));
             (!json.eligible, total.is_none(), json.other_currency, price, json.from.clone(), json.offer.clone())
         });
         let usage = self.usage().filter(|_| is_metered);
-        Ranking { items: judged.into_iter().map(|(json, _)| json).collect(), currency: currency.cloned(), usage }
+        Ranking { items: ranked.map(|(json, _)| json).collect(), currency: currency.cloned(), usage }
     }
 
     fn usage(&self) -> Option<UsageJson> {
@@ -104,13 +105,12 @@ impl Ranker {
             }
         };
         let requires = Vec::from_iter(offer.requires.iter().map(|one| self.requirement(one, &offer.price.currency)));
-        let reasons = [
-            ("few_days", cost.as_ref().is_some_and(|cost| cost.scaled_from_days.is_some())),
-            ("coarse_readings", cost.as_ref().is_some_and(|cost| cost.is_spread)),
-        ];
+        let reasons = cost
+            .iter()
+            .flat_map(|cost| [cost.scaled_from_days.map(|_| "few_days"), cost.is_spread.then_some("coarse_readings")]);
         let room = self.highest.as_ref().zip(total.as_ref()).and_then(|(most, total)| most.minus(total));
-        let (is_typed, current) =
-            (via == OfferSource::Typed, matches!(view.origin, Origin::Typed { is_current: true, .. }));
+        let is_typed = via == OfferSource::Typed;
+        let current = is_current(view);
         let mut json = ComparedJson {
             offer: view.id.long(),
             name: offer.name.clone(),
@@ -124,7 +124,7 @@ impl Ranker {
             unpriced_because: unpriced,
             saves: None,
             estimated: cost.as_ref().is_some_and(Cost::is_estimated),
-            estimated_because: reasons.iter().filter(|(_, is)| *is).map(|(word, _)| (*word).to_owned()).collect(),
+            estimated_because: to_texts(reasons.flatten()),
             tariff: stated(&offer.price, tariff::other_zone(&offer.price, self.books.year())),
             months: cost.iter().filter(|_| offer.price.kwh.is_some()).flat_map(|cost| self.months(cost)).collect(),
             other_currency: false,
@@ -134,7 +134,7 @@ impl Ranker {
             over_max: room.is_some_and(|room| room.cents < 0),
             eligible: requires.iter().all(|one| one.met),
             requires,
-            facts: offer.facts.iter().map(|(name, value)| (name.clone(), scalar(value))).collect(),
+            facts: offer.facts.iter().map(|(name, value)| (name.clone(), scalar_to_json(value))).collect(),
             asks: to_texts(&offer.asks),
             purpose: offer.purpose.as_str().to_owned(),
             keeps: offer::write(offer)["keeps"].as_str().unwrap_or_default().to_owned(),
@@ -164,8 +164,8 @@ impl Ranker {
             met: verdict == Verdict::Met,
             min: criterion.min.map(Into::into),
             max: criterion.max.map(Into::into),
-            is: criterion.is.as_ref().map(scalar),
-            value: own.and_then(|(_, value)| value.as_ref()).map(scalar),
+            is: criterion.is.as_ref().map(scalar_to_json),
+            value: own.and_then(|(_, value)| value.as_ref()).map(scalar_to_json),
             because: (verdict != Verdict::Met).then(|| verdict.as_str().to_owned()),
         }
     }
@@ -185,6 +185,11 @@ fn clean(json: &mut ComparedJson) {
         one.answer = quotable(&one.answer);
         one.is = one.is.as_ref().map(cleaned);
     }
+}
+
+/// Whether this is what the user has now.
+fn is_current(view: &OfferView) -> bool {
+    matches!(view.origin, Origin::Typed { is_current: true, .. })
 }
 
 /// Whether any of these offers has a price per kWh.
@@ -212,18 +217,13 @@ fn twins(offers: &[OfferView]) -> Vec<Option<&OfferView>> {
     }))
 }
 
-pub fn scalar(value: &Scalar) -> serde_json::Value {
-    to_json(&Value::Scalar(value.clone()))
-}
-
 fn month(month: &tariff::Month) -> String {
     month.first_day.strftime("%Y-%m").to_string()
 }
 
 fn commonest(offers: &[OfferView]) -> Option<&String> {
-    let mut counts = BTreeMap::<&String, usize>::new();
-    offers.iter().for_each(|view| *counts.entry(&view.offer.price.currency).or_default() += 1);
-    counts.into_iter().rev().max_by_key(|(_, count)| *count).map(|(currency, _)| currency)
+    let counts = offers.iter().counts_by(|view| &view.offer.price.currency);
+    counts.into_iter().max_by_key(|&(currency, count)| (count, Reverse(currency))).map(|(currency, _)| currency)
 }
 
 fn stated(price: &Price, zone: Option<&str>) -> TariffJson {

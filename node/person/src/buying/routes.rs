@@ -3,8 +3,8 @@
 use allod_api::{
     AddWish, BlockDomain, BlockedJson, CancelChoice, ChoiceJson, ChoicePreviewJson, ChooseOffer, CloseWish,
     CompareOffers, ComparisonJson, FollowOffers, FollowedJson, Items, ListBlocked, ListFollowed, ListWishes,
-    OfferIdJson, PreviewChoice, PreviewWish, PublishWish, RemoveTypedOffer, SendWish, ShowWish, TypeOffer,
-    UnblockDomain, UnfollowOffers, WishJson, WishPreviewJson, WishSentJson, told,
+    OfferIdJson, PreviewChoice, PreviewWish, PublishWish, RemoveTypedOffer, ShowWish, TypeOffer, UnblockDomain,
+    UnfollowOffers, WishJson, WishPreviewJson, told,
 };
 use allod_app::{
     markets::ours::WAIT_MAX,
@@ -30,16 +30,18 @@ use allod_protocol::{
     },
     step::command,
 };
+use itertools::Itertools;
 use tokio::time::Instant;
 
 use super::{
     choosing,
     fetching::{Contact, fetch_offers},
     market_sync, publishing,
+    publishing::send_wish,
     ranking::{Ranker, Ranking},
     views,
 };
-use crate::companies::lookup;
+use crate::{companies::lookup, excerpt};
 
 pub fn routes() -> Routes {
     routes!(
@@ -87,7 +89,7 @@ fn category(word: &str) -> Result<Category, NodeRefusal> {
 }
 
 fn amount(text: &str) -> Result<Amount, NodeRefusal> {
-    Amount::parse(text).ok_or_else(|| NodeRefusal::BadAmount { text: text.chars().take(64).collect() })
+    Amount::parse(text).ok_or_else(|| NodeRefusal::BadAmount { text: excerpt(text) })
 }
 
 async fn list_wishes(api: Api, _: ListWishes) -> Reply<Items<WishJson>> {
@@ -132,18 +134,18 @@ async fn publish_wish(api: Api, request: PublishWish) -> Reply<WishJson> {
     api.to_its_end(|api| async move { publishing::publish(&api, request.id, &request.body).await }).await
 }
 
-async fn send_wish(api: Api, request: SendWish) -> Reply<WishSentJson> {
-    publishing::send(&api, request.id, &request.body).await
-}
-
 async fn compare_offers(api: Api, CompareOffers { id, offline }: CompareOffers) -> Reply<ComparisonJson> {
     let contact = if offline { Contact::Nobody } else { Contact::Markets };
     let wish = api.output(Show(id)).await?;
     let (fetched, ranker) = tokio::try_join!(fetch_offers(&api, &wish, contact), Ranker::of(&api, &wish))?;
     let mut offers = Vec::from_iter(fetched.offers.into_iter().filter(|one| !one.has_ended()).map(|one| one.view));
     // The chosen offer stays listed after its seller withdraws it.
-    let chosen = wish.deal.iter().filter(|deal| !matches!(deal.state, DealState::Failed(_))).map(|deal| &deal.offer);
-    offers.extend(Vec::from_iter(chosen.filter(|chosen| offers.iter().all(|one| one.id != chosen.id)).cloned()));
+    if let Some(deal) = wish.deal
+        && !matches!(deal.state, DealState::Failed(_))
+        && offers.iter().all(|one| one.id != deal.offer.id)
+    {
+        offers.push(deal.offer);
+    }
     let ranking = tokio::task::spawn_blocking(move || ranker.rank(&offers)).await;
     let Ranking { items, currency, usage } = ranking.map_err(|_| internal("comparison"))?;
     let wish = views::wish(&api, api.output(Show(wish.id.long())).await?).await?;
@@ -219,7 +221,7 @@ async fn follow(api: &Api, name: String, categories: Vec<Category>) -> Reply<Fol
 }
 
 async fn follow_offers(api: Api, new: FollowOffers) -> Reply<FollowedJson> {
-    let named: Vec<Category> = new.categories.iter().map(|word| category(word)).collect::<Result<_, _>>()?;
+    let named: Vec<Category> = new.categories.iter().map(|word| category(word)).try_collect()?;
     follow(&api, new.name, if named.is_empty() { Category::ALL.to_vec() } else { named }).await
 }
 

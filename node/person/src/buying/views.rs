@@ -5,13 +5,16 @@ use allod_app::{
     markets,
     server::{Api, Reply, rows::fingerprint},
 };
-use allod_core::{failure::Failure, market::client::Client};
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    market::client::Client,
+};
 use allod_formats::{offer::Amount, text::registered_domain};
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::{
         wishes,
-        wishes::{BoxState, ChoicePost, DealState, DealView, Errands, Origin, WishView},
+        wishes::{BoxState, DealState, DealView, Errands, Origin, WishView},
     },
     model::{market::MarketUrl, refusal::Code},
     peer::domain::{Standing, State},
@@ -19,7 +22,7 @@ use allod_protocol::{
 };
 use serde::Serialize;
 
-use super::market_sync::{Schedule, problem};
+use super::market_sync::{Schedule, Work, problem};
 
 /// Whether a market is under a peer's registered domain. A mere claim does not count, or any peer could shut one out.
 fn runs(domain: &Standing, market: &MarketUrl) -> bool {
@@ -54,6 +57,11 @@ pub fn digest(shown: &impl Serialize) -> String {
     format!("{:016x}", fingerprint(&serde_json::to_vec(shown).expect("it is plain data")))
 }
 
+/// Refuses if the user saw another preview than this one.
+pub fn check_digest(seen: Option<&str>, digest: &str) -> Reply<()> {
+    if seen.is_some_and(|seen| seen != digest) { Err(NodeRefusal::PreviewChanged {}.into()) } else { Ok(()) }
+}
+
 /// Whether our own node has seen the domain name this key, and has heard nothing else since.
 pub fn is_proven(domain: &Standing) -> bool {
     matches!(domain.state, State::Proven | State::Stale)
@@ -81,9 +89,10 @@ pub async fn wish(api: &Api, wish: WishView) -> Reply<WishJson> {
 pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
     let (schedule, (boxes, choices)) = (api.kept::<Schedule>(), api.output(Errands).await?);
     let one = |wish: WishView| {
-        let waits = |market| MarketUseJson::new(market, schedule.posting_error(wish.id, market).as_ref().map(problem));
+        let waits =
+            |market| MarketUseJson::new(market, schedule.error(wish.id, market, Work::Post).as_ref().map(problem));
         let having = boxes.iter().filter(|one| one.wish == wish.id && one.state != BoxState::ToPost);
-        let unposted = Vec::from_iter(choices.iter().filter(|choice| choice.wish == wish.id));
+        let unposted = choices.iter().filter(|choice| choice.wish == wish.id).count();
         WishJson {
             intent: wish.id.long(),
             category: wish.category.into(),
@@ -94,18 +103,19 @@ pub async fn wishes(api: &Api, wishes: Vec<WishView>) -> Reply<Vec<WishJson>> {
             markets: having.map(|one| one.market.url.to_string()).collect(),
             waits_for: wish.markets.iter().filter(|(_, has)| !has).map(|(market, _)| waits(market)).collect(),
             sent_to: wish.sent.iter().map(|sent| sent.peer.clone()).collect(),
-            choice: wish.deal.as_ref().map(|deal| choice(deal, &unposted)),
-            terms: wish.terms.clone(),
-            text: wish.text.clone(),
+            choice: wish.deal.as_ref().map(|deal| choice(deal, unposted)),
+            terms: wish.terms,
+            text: wish.text,
         }
     };
     Ok(wishes.into_iter().map(one).collect())
 }
 
-fn choice(deal: &DealView, unposted: &[&ChoicePost]) -> ChoiceJson {
+/// Describes a choice that has yet to be posted at this many markets.
+fn choice(deal: &DealView, unposted: usize) -> ChoiceJson {
     let (state, because) = match &deal.state {
         DealState::Lent(_) => (ChoiceState::Lent, None),
-        DealState::AwaitsSeller if !unposted.is_empty() && unposted.len() == deal.route.theirs.len() => {
+        DealState::AwaitsSeller if unposted > 0 && unposted == deal.route.theirs.len() => {
             (ChoiceState::Queued, Some("unposted"))
         }
         DealState::AwaitsSeller => (ChoiceState::Queued, Some("seller")),

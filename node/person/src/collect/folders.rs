@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use allod_api::CollectWhy;
 use allod_app::server::rows::Row;
+use allod_core::failure::Failure;
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use serde::{Deserialize, Serialize};
@@ -63,13 +64,13 @@ pub struct Waiting {
     pub at: Timestamp,
 }
 
-/// `None` if the file is not to blame.
-pub const fn why_given_up(stopped: Stopped) -> Option<CollectWhy> {
-    match stopped {
-        Stopped::Memory => Some(CollectWhy::Memory),
-        Stopped::Time => Some(CollectWhy::Time),
-        Stopped::Output => Some(CollectWhy::Output),
-        Stopped::Crashed => Some(CollectWhy::Crashed),
-        Stopped::NotStarted => None,
-    }
+/// Why a file is given up after its reader was stopped. It fails if the file is not to blame.
+pub fn why_given_up(stopped: Stopped, file: &str) -> Result<CollectWhy, Failure> {
+    Ok(match stopped {
+        Stopped::Memory => CollectWhy::Memory,
+        Stopped::Time => CollectWhy::Time,
+        Stopped::Output => CollectWhy::Output,
+        Stopped::Crashed => CollectWhy::Crashed,
+        Stopped::NotStarted => return Err(Failure::stopped(stopped, file)),
+    })
 }

@@ -24,11 +24,13 @@ use allod_app::{
     server::{Api, Reply, rows::fingerprint},
 };
 use allod_client::imports::files::{Content, InputFile, Inspected, Opened, last_part};
-use allod_core::{computer::blocking, failure::Failure, limits::IMPORT_MAX_BYTES};
+use allod_core::{computer::blocking, limits::IMPORT_MAX_BYTES};
 use allod_formats::{
+    export::is_original,
     import,
     import::{Budget, Format, Hints, ImportError, Imported, TableMaps, mail::Survey, opening::Opener},
 };
+use allod_platform::file::being_written;
 use allod_protocol::{
     model::{path::Kind, refusal::Code},
     step::command::Consent,
@@ -41,7 +43,7 @@ use super::{
     scan,
     scan::ScannedFile,
 };
-use crate::companies::mail_senders;
+use crate::companies::mail_senders::companies_senders;
 
 /// The records that one folder brings by itself: thirty years of meter readings. Further files wait for the person.
 const FOLDER_RECORDS_MAX: u64 = 1_000_000;
@@ -135,7 +137,7 @@ impl<'v> FolderScan<'v> {
             stamps.pause = began.elapsed().min(before.scan_took.unwrap_or_default()) * PAUSE_FACTOR;
             stamps.scan_took = Some(began.elapsed());
             if !ready.is_empty() {
-                let open = allod_platform::file::being_written(ready.iter().map(|seen| &*seen.file.path));
+                let open = being_written(ready.iter().map(|seen| &*seen.file.path));
                 ready.retain(|seen| !open.contains(&seen.file.path));
             }
             Ok((stamps, ready, gone))
@@ -210,7 +212,7 @@ impl<'v> FolderScan<'v> {
         while let (Some(InputFile { name, content, .. }), rest) = blocking(move || Ok((files.next(), files))).await? {
             files = rest;
             // These belong to an export, which is never collected.
-            if allod_formats::export::is_original(&name) {
+            if is_original(&name) {
                 continue;
             }
             let is_whole_file = name == seen.file.name;
@@ -220,8 +222,7 @@ impl<'v> FolderScan<'v> {
                     continue;
                 }
                 Content::Stopped(why) => {
-                    given_up =
-                        Some(self.waiting(file, &name, why_given_up(why).ok_or_else(|| Failure::stopped(why, &name))?));
+                    given_up = Some(self.waiting(file, &name, why_given_up(why, &name)?));
                     continue;
                 }
                 Content::Unpacked(bytes) => bytes,
@@ -293,9 +294,7 @@ impl<'v> FolderScan<'v> {
         let (original, mut read) = match read.await {
             Ok(Ok(read)) => read,
             Ok(Err(ImportError::Unsure(_))) => return Ok(Some(CollectWhy::Question)),
-            Ok(Err(ImportError::Stopped { file, why })) => {
-                return why_given_up(why).map(Some).ok_or_else(|| Failure::stopped(why, &file));
-            }
+            Ok(Err(ImportError::Stopped { file, why })) => return why_given_up(why, &file).map(Some),
             Ok(Err(ImportError::TooManyRecords)) => return Ok(Some(CollectWhy::Output)),
             _ => return Ok(None),
         };
@@ -337,7 +336,7 @@ impl<'v> FolderScan<'v> {
         if !survey.senders.is_empty() {
             let (name, senders) = (last_part(Path::new(&self.path)), survey.senders.into_values().collect());
             let request = ImportSenders { name, senders, import: self.folder.mail_import.clone(), dry_run: false };
-            let imported = mail_senders::import(self.api, request).await?;
+            let imported = companies_senders(self.api.clone(), request).await?;
             self.count(&imported);
             self.folder.mail_import = imported.import;
         }

@@ -8,7 +8,7 @@ use allod_api::{
 };
 use allod_app::{
     books::books,
-    server::{Api, Reply, Routes, input::record_path},
+    server::{Api, Reply},
 };
 use allod_core::{
     failure::NodeRefusal,
@@ -29,10 +29,6 @@ use super::{
     stored_record::{lock, set},
 };
 
-pub fn routes() -> Routes {
-    routes!("companies", [corrections_list, corrections_undo, payment_guess, payment_category])
-}
-
 pub fn correction_json(correction: &Correction) -> CorrectionJson {
     let mut company = &correction.called;
     let (what, value) = match &correction.change {
@@ -50,10 +46,9 @@ pub fn correction_json(correction: &Correction) -> CorrectionJson {
         Change::NoCompany => (CorrectionKind::NoCompany, None),
         Change::Leave => (CorrectionKind::Leave, None),
     };
-    let at = correction.at.map(Time);
     CorrectionJson {
         correction: correction.id.clone(),
-        at,
+        at: correction.at.map(Time),
         company: company.clone(),
         what: what.into(),
         value,
@@ -104,18 +99,18 @@ pub async fn store(api: &Api, before: &Corrections, new: Vec<Correction>) -> Rep
     for (correction, millis) in new.into_iter().zip(first..) {
         let id = format!("{}_{millis}", record_name(&correction.called));
         let correction = Correction { id, at: Some(Timestamp::from_millis(millis)), ..correction };
-        set(api, &record_path(&format!("company/{}", correction.id))?, correction.written()).await?;
+        set(api, &format!("company/{}", correction.id), correction.written()).await?;
         stored.push(correction_json(&correction));
     }
     Ok(stored)
 }
 
-async fn corrections_list(api: Api, _: ListCorrections) -> Reply<Items<CorrectionJson>> {
+pub async fn corrections_list(api: Api, _: ListCorrections) -> Reply<Items<CorrectionJson>> {
     let books = books(&api).await?;
     Ok(books.corrections.all().iter().rev().map(|one| with_currency(one, &books)).collect())
 }
 
-async fn corrections_undo(api: Api, UndoCorrection { id }: UndoCorrection) -> Reply<CorrectionJson> {
+pub async fn corrections_undo(api: Api, UndoCorrection { id }: UndoCorrection) -> Reply<CorrectionJson> {
     let _lock = lock(&api).await;
     let books = books(&api).await?;
     let correction = books.corrections.all().iter().find(|correction| correction.id == id);
@@ -125,22 +120,27 @@ async fn corrections_undo(api: Api, UndoCorrection { id }: UndoCorrection) -> Re
 }
 
 fn guess_of(books: &Books, id: &str) -> Reply<PaymentGuessJson> {
-    let lists = [(&books.payments, false), (&books.left_out, false), (&books.refunds, true), (&books.income, true)];
-    let guess = |list: &[Payment], credit| {
+    let find = |list: &[Payment], credit, category: Option<&str>| {
         let payment = list.iter().find(|payment| &*payment.record == id)?;
-        let category = if std::ptr::eq(list, &*books.income) { INCOME } else { payment.category };
-        let payee = payment.payee.as_ref().map(|payee| payee.name.clone());
-        Some(PaymentGuessJson { payee, category: category.to_owned(), guessed: payment.is_guessed, credit })
+        Some(PaymentGuessJson {
+            payee: payment.payee.as_ref().map(|payee| payee.name.clone()),
+            category: category.unwrap_or(payment.category).to_owned(),
+            guessed: payment.is_guessed,
+            credit,
+        })
     };
-    let found = lists.into_iter().find_map(|(list, credit)| guess(list, credit));
-    found.ok_or_else(|| NodeRefusal::NoPayment { id: id.to_owned() }.into())
+    let found = find(&books.payments, false, None)
+        .or_else(|| find(&books.left_out, false, None))
+        .or_else(|| find(&books.refunds, true, None))
+        .or_else(|| find(&books.income, true, Some(INCOME)));
+    Ok(found.ok_or(NodeRefusal::NoPayment { id: id.to_owned() })?)
 }
 
-async fn payment_guess(api: Api, ShowPaymentCategory { id }: ShowPaymentCategory) -> Reply<PaymentGuessJson> {
+pub async fn payment_guess(api: Api, ShowPaymentCategory { id }: ShowPaymentCategory) -> Reply<PaymentGuessJson> {
     guess_of(&*books(&api).await?, &id)
 }
 
-async fn payment_category(api: Api, request: SetPaymentCategory) -> Reply<CorrectionJson> {
+pub async fn payment_category(api: Api, request: SetPaymentCategory) -> Reply<CorrectionJson> {
     let _lock = lock(&api).await;
     let sources = Sources::without_peers(&api).await?;
     let (guess, register, nobody) = (guess_of(&sources.books, &request.id)?, sources.join(), Entry::default());

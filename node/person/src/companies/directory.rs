@@ -9,6 +9,7 @@ use allod_api::ListedCompanyJson;
 use allod_core::country;
 use allod_formats::import::mail::key;
 use axum::http::Uri;
+use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use super::register::{Entry, short_key};
@@ -48,12 +49,11 @@ impl Directory {
     pub fn find(&self, text: &str) -> Vec<&ListedCompanyJson> {
         let words: Vec<String> = text.split_whitespace().map(key).filter(|word| !word.is_empty()).collect();
         let fits = |name: &String| !words.is_empty() && words.iter().all(|word| name.contains(word));
-        let mut found: Vec<_> = self.companies.iter().filter(|(_, keys)| keys.iter().any(fits)).collect();
         let whole = words.concat();
-        found.sort_by_key(|(_, keys)| {
+        let found = self.companies.iter().filter(|(_, keys)| keys.iter().any(fits)).sorted_by_key(|(_, keys)| {
             (!keys.contains(&whole), !keys[0].starts_with(&whole), !fits(&keys[0]), keys[0].len())
         });
-        found.into_iter().map(|(listed, _)| listed).collect()
+        found.map(|(listed, _)| listed).collect()
     }
 
     /// Finds for each entry the listed company that has its domain or else its name, and that serves `country`. If
@@ -65,9 +65,8 @@ impl Directory {
         }
         let home = country::code(country);
         let only = |key: &str, wrote: bool| {
-            let mut found = by_key.get(key)?.iter().copied().filter(|listed| serves(listed, home, wrote));
-            let first = found.next()?;
-            found.all(|other| (&other.company, &other.email) == (&first.company, &first.email)).then_some(first)
+            let found = by_key.get(key)?.iter().copied().filter(|listed| serves(listed, home, wrote));
+            found.unique_by(|listed| (&listed.company, &listed.email)).exactly_one().ok()
         };
         let of = |entry: &Entry| {
             let mut keys = Vec::from_iter(entry.senders.first().map(|best| (key(&best.sender), true)));

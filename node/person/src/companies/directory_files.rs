@@ -15,16 +15,18 @@ use allod_api::{
 };
 use allod_app::{
     records::sender::sender,
-    server::{Api, Reply, Routes, rows::Row},
+    server::{Api, Reply, rows::Row},
 };
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
-    http_client,
-    http_client::Reach,
+    http_client::{Reach, WebError},
     system::locked,
 };
-use allod_formats::import::mail::key;
+use allod_formats::{
+    import::mail::{key, label},
+    text::registered_domain,
+};
 use allod_messages::{letter_format::is_email, plain_lines};
 use allod_platform::{
     home::replace_file,
@@ -32,13 +34,14 @@ use allod_platform::{
 };
 use allod_protocol::model::codec::Coded;
 use axum::http::Uri;
+use itertools::chain;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use super::{
     directory::{Directory, web_address},
     register::{Register, short_key},
-    stored_record::now,
+    stored_record::{bad_detail, now},
 };
 use crate::non_empty;
 
@@ -66,11 +69,7 @@ const LIMITS: Limits = Limits {
 
 pub static LIST: Job = Job::new("list", LIMITS, send_list);
 
-pub fn routes() -> Routes {
-    routes!("companies", [companies_find, companies_update, companies_lists])
-}
-
-async fn companies_find(api: Api, request: SearchDirectory) -> Reply<DirectoryJson> {
+pub async fn companies_find(api: Api, request: SearchDirectory) -> Reply<DirectoryJson> {
     let text = request.q.unwrap_or_default();
     let (entries, directory) = (Register::read(&api).await?.listed(), load(&api).await?);
     let (matches, found) = (directory.matches(&entries, &sender(&api).await?.country), directory.find(&text));
@@ -82,14 +81,12 @@ async fn companies_find(api: Api, request: SearchDirectory) -> Reply<DirectoryJs
     Ok(DirectoryJson { companies: directory.companies.len(), date: directory.date.clone(), found, items })
 }
 
-async fn companies_update(api: Api, request: UpdateDirectory) -> Reply<DirectoryJson> {
+pub async fn companies_update(api: Api, request: UpdateDirectory) -> Reply<DirectoryJson> {
     update(&api, request.from.unwrap_or_else(|| SOURCE.to_owned())).await?;
+    // This notes that the home has had the list.
+    companies_lists(api.clone(), ShowDirectoryLists::new()).await?;
     let Directory { date, companies } = &*load(&api).await?;
     Ok(DirectoryJson { companies: companies.len(), date: date.clone(), found: 0, items: Vec::new() })
-}
-
-async fn companies_lists(api: Api, _: ShowDirectoryLists) -> Reply<DirectoryListsJson> {
-    lists(&api).await
 }
 
 /// Which of the lists this home has ever had. Unlike their files, it is in a backup.
@@ -103,7 +100,7 @@ impl Row for FetchedLists {
 }
 
 /// Looks for the files, and notes those that are there.
-async fn lists(api: &Api) -> Reply<DirectoryListsJson> {
+pub async fn companies_lists(api: Api, _: ShowDirectoryLists) -> Reply<DirectoryListsJson> {
     let here = FILES.map(|name| api.home().join(name).is_file());
     let noted = move |row: &mut FetchedLists| row.0 = [0, 1].map(|list| row.0[list] || here[list]);
     let FetchedLists(before) = api.change_row(noted).await?;
@@ -126,10 +123,12 @@ pub async fn load(api: &Api) -> Reply<Arc<Directory>> {
             return Ok(Arc::clone(all));
         }
         let read = |name: &&str| serde_json::from_slice::<Directory>(&fs::read(home.join(name)).ok()?).ok();
-        let all = Arc::new(FILES.iter().filter_map(read).fold(Directory::default(), |mut all, list| {
+        let mut all = Directory::default();
+        for list in FILES.iter().filter_map(read) {
+            all.date = all.date.or(list.date);
             all.companies.extend(list.companies);
-            Directory { date: all.date.or(list.date), ..all }
-        }));
+        }
+        let all = Arc::new(all);
         *parsed = Some((stamps, Arc::clone(&all)));
         Ok(all)
     })
@@ -139,16 +138,14 @@ pub async fn load(api: &Api) -> Reply<Arc<Directory>> {
 /// Replaces a list with the one at this URL or absolute path. If that is not a valid list, the old one stays.
 async fn update(api: &Api, from: String) -> Reply<()> {
     let (from, via) = if from == CNIL { (CNIL_SOURCE.to_owned(), &[CNIL_FILES][..]) } else { (from, &[][..]) };
-    let fetched =
-        match Path::new(&from).is_absolute() {
-            true => None,
-            false => Some(api.system().fetch(&from, via, LIST_MAX_BYTES, FETCH_WITHIN, Reach::Any).await.map_err(
-                |error| match error {
-                    http_client::WebError::NotAllowed => NodeRefusal::BadCompanyDetail { what: "web".to_owned() },
-                    _ => NodeRefusal::ListNotFetched { from: from.clone(), fault: error.as_str().to_owned() },
-                },
-            )?),
-        };
+    let refusal = |error: WebError| match error {
+        WebError::NotAllowed => bad_detail("web"),
+        _ => NodeRefusal::ListNotFetched { from: from.clone(), fault: error.as_str().to_owned() }.into(),
+    };
+    let fetched = match Path::new(&from).is_absolute() {
+        true => None,
+        false => Some(api.system().fetch(&from, via, LIST_MAX_BYTES, FETCH_WITHIN, Reach::Any).await.map_err(refusal)?),
+    };
     let (home, now) = (api.home().to_owned(), now(api));
     blocking(move || {
         let bytes = fetched.or_else(|| read_file(Path::new(&from))).unwrap_or_default();
@@ -159,8 +156,7 @@ async fn update(api: &Api, from: String) -> Reply<()> {
         replace_file(&home.join(file), &serde_json::to_vec(&list).unwrap_or_default())
             .map_err(|error| Failure::io(&home, &error))
     })
-    .await?;
-    lists(api).await.map(drop)
+    .await
 }
 
 /// The date of a list, which only that of datenanfragen.de has, and its companies.
@@ -188,10 +184,8 @@ fn send_list(parent: &Parent) -> io::Result<()> {
 /// Validates a company that the child process sent, because its addresses become links and recipients.
 fn checked(listed: ListedCompanyJson) -> Option<ListedCompanyJson> {
     let ListedCompanyJson { company, email, address, web, domain, runs, countries, known_as } = &listed;
-    let optional = [email, address, web, domain].map(Option::as_ref);
-    let is_plain = |text: &String| plain_lines(text) == *text;
-    let is_sound = optional.iter().flatten().copied().chain(runs).chain(countries).all(is_plain)
-        && is_plain(company)
+    let is_sound = chain!([company], email, address, web, domain, runs, countries)
+        .all(|text| plain_lines(text) == *text)
         && email.iter().all(|email| is_email(email))
         && web.iter().all(|web| web_address(web).as_ref() == Some(web))
         && known_as.is_none();
@@ -202,7 +196,7 @@ fn with_keys(listed: ListedCompanyJson) -> (ListedCompanyJson, Vec<String>) {
     let mut keys = vec![key(&listed.company), short_key(&listed.company)];
     keys.extend(listed.domain.iter().chain(&listed.runs).map(|name| key(name)));
     // A bank statement shows "Netflix" for Netflix International B.V., whose site is netflix.com.
-    let brand = listed.domain.as_deref().map(|domain| key(allod_formats::import::mail::label(domain)));
+    let brand = listed.domain.as_deref().map(|domain| key(label(domain)));
     keys.extend(brand.filter(|brand| key(&listed.company).starts_with(brand)));
     keys.dedup();
     (listed, keys)
@@ -222,9 +216,7 @@ fn filled(text: &str) -> Option<String> {
 /// Returns the domain of a site, unless the site is a subdomain: aws.amazon.com does not speak for amazon.com.
 fn domain_of(site: &str) -> Option<String> {
     let host = web_address(site)?.parse::<Uri>().ok()?.host()?.to_ascii_lowercase();
-    allod_formats::text::registered_domain(&host)
-        .filter(|domain| *domain == host.trim_start_matches("www."))
-        .map(str::to_owned)
+    registered_domain(&host).filter(|domain| *domain == host.trim_start_matches("www.")).map(str::to_owned)
 }
 
 fn datenanfragen(bytes: &[u8]) -> Option<(String, Vec<ListedCompanyJson>)> {

@@ -1,7 +1,7 @@
 //! Routes that correct a company or any other payee: rename, merge, set, remove, and reset.
 
 use allod_api::{CompanyJson, CorrectCompany, MergeCompany, RemoveCompany, RenameCompany, ResetCompany, ShowPayee};
-use allod_app::server::{Api, Reply, Routes, bad_parameter};
+use allod_app::server::{Api, Reply, bad_parameter};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     finance::corrections::{Change, Correction, Corrections},
@@ -21,16 +21,8 @@ use super::{
     lookup,
     lookup::shown,
     register::{Register, Sources, undo},
-    routes::words,
-    stored_record::lock,
+    stored_record::{lock, words},
 };
-
-pub fn routes() -> Routes {
-    routes!(
-        "companies",
-        [companies_payee, companies_rename, companies_merge, companies_set, companies_remove, companies_reset]
-    )
-}
 
 /// Stores corrections, and answers with the company that has this id afterwards.
 async fn correct(api: &Api, sources: &Sources, corrections: Vec<Correction>, id: &str) -> Reply<CompanyJson> {
@@ -42,15 +34,15 @@ fn no_payee(who: &str) -> Failure {
     NodeRefusal::NoCompany { name: who.to_owned() }.into()
 }
 
-async fn companies_payee(api: Api, ShowPayee { who }: ShowPayee) -> Reply<CompanyJson> {
+pub async fn companies_payee(api: Api, ShowPayee { who }: ShowPayee) -> Reply<CompanyJson> {
     shown(&api, Register::read(&api).await?.payee(&who).ok_or_else(|| no_payee(&who))?).await
 }
 
-async fn companies_rename(api: Api, RenameCompany { who, name }: RenameCompany) -> Reply<CompanyJson> {
+pub async fn companies_rename(api: Api, RenameCompany { who, name }: RenameCompany) -> Reply<CompanyJson> {
     let name = words(&name, "name")?;
     let _lock = lock(&api).await;
     let sources = Sources::read(&api).await?;
-    let (entry, register) = (sources.join().with_all().take(&who)?, sources.join());
+    let (entry, register) = (sources.join().take_any(&who)?, sources.join());
     if let Some(peer) = entry.peer().filter(|_| entry.keys.is_empty()) {
         api.run(command::Rename { old: peer.peer.clone(), new: name }).await?;
         return correct(&api, &sources, Vec::new(), &entry.id()).await;
@@ -64,10 +56,10 @@ async fn companies_rename(api: Api, RenameCompany { who, name }: RenameCompany) 
     correct(&api, &sources, vec![correction], &entry.id()).await
 }
 
-async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJson> {
+pub async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
     let sources = Sources::read(&api).await?;
-    let (who, into) = (sources.join().with_all().take(&request.who)?, sources.join().with_all().take(&request.into)?);
+    let (who, into) = (sources.join().take_any(&request.who)?, sources.join().take_any(&request.into)?);
     if who.id() == into.id() {
         return Err(NodeRefusal::SameCompany { name: into.name }.into());
     }
@@ -85,10 +77,10 @@ async fn companies_merge(api: Api, request: MergeCompany) -> Reply<CompanyJson> 
     }
     let mut all = sources.books.corrections.all().to_vec();
     all.push(Correction { at: Some(next_time(&api, &sources.books.corrections)), ..into.merge(&who) });
-    shown(&api, &Register::join(&sources, &Corrections::of(all)).with_all().take(&id)?).await
+    shown(&api, &Register::join(&sources, &Corrections::of(all)).take_any(&id)?).await
 }
 
-async fn companies_set(api: Api, request: CorrectCompany) -> Reply<CompanyJson> {
+pub async fn companies_set(api: Api, request: CorrectCompany) -> Reply<CompanyJson> {
     let category = request.category.as_deref().map(category).transpose()?;
     let price =
         |text: &str| text.replace(',', ".").parse::<Decimal>().map_err(|_| bad_parameter("amount", "is no number"));
@@ -108,7 +100,7 @@ async fn companies_set(api: Api, request: CorrectCompany) -> Reply<CompanyJson> 
     correct(&api, &sources, changes.map(|change| entry.correction(change)).collect(), &entry.id()).await
 }
 
-async fn companies_remove(api: Api, RemoveCompany { who }: RemoveCompany) -> Reply<CompanyJson> {
+pub async fn companies_remove(api: Api, RemoveCompany { who }: RemoveCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
     let sources = Sources::read(&api).await?;
     let entry = sources.join().take(&who)?;
@@ -125,7 +117,7 @@ async fn companies_remove(api: Api, RemoveCompany { who }: RemoveCompany) -> Rep
     Ok(CompanyJson { unlisted: true, corrections: made, ..lookup::company_json(&entry, &[], Match::default()) })
 }
 
-async fn companies_reset(api: Api, ResetCompany { who }: ResetCompany) -> Reply<CompanyJson> {
+pub async fn companies_reset(api: Api, ResetCompany { who }: ResetCompany) -> Reply<CompanyJson> {
     let _lock = lock(&api).await;
     let mut entry = Register::find_any(&api, &who).await?;
     if entry.corrections.is_empty() {
@@ -134,5 +126,5 @@ async fn companies_reset(api: Api, ResetCompany { who }: ResetCompany) -> Reply<
     for correction in std::mem::take(&mut entry.corrections) {
         undo(&api, &correction).await?;
     }
-    shown(&api, &Register::read(&api).await?.with_all().take(&entry.id()).unwrap_or(entry)).await
+    shown(&api, &Register::read(&api).await?.take_any(&entry.id()).unwrap_or(entry)).await
 }

@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_api::{CompanyJson, HoldJson, KnownBy, PaidJson, Who, things};
+use allod_api::{CompanyJson, HoldJson, KnownBy, PaidJson, things};
 use allod_app::{
     books::books,
     peers::loans,
@@ -18,6 +18,7 @@ use allod_protocol::{
     },
     step::command::{GrantState, GrantView, NodeKind, PeerState},
 };
+use itertools::Itertools;
 use tokio::sync::Mutex;
 
 use super::{
@@ -30,18 +31,13 @@ use super::{
 };
 use crate::non_empty;
 
-/// The company of the register, or the peer, that `who` names.
-pub async fn resolve(api: &Api, who: &str) -> Reply<Who> {
-    Ok(one(api, who).await?.who)
-}
-
 /// The present name of the company that `who` names, and every id that names it.
 pub async fn names(api: &Api, who: &str) -> Reply<(String, Vec<String>)> {
     let entry = Register::find(api, who).await?;
     Ok((entry.name.clone(), entry.ids().collect()))
 }
 
-/// As [`resolve`], with all that is known about it.
+/// The company of the register, or the peer, that `who` names.
 pub async fn one(api: &Api, who: &str) -> Reply<CompanyJson> {
     shown(api, &Register::find(api, who).await?).await
 }
@@ -65,22 +61,19 @@ pub async fn peer(api: &Api, who: String) -> Reply<String> {
     peer.ok_or_else(|| Refusal::NoPeer { name: who, nearest: String::new() }.into())
 }
 
-/// All companies, those with a contract first and shops last.
-pub async fn all(api: &Api) -> Reply<Vec<CompanyJson>> {
-    described(api, &Register::read(api).await?.listed()).await
-}
-
 /// The last answer of [`brief`], with all else that it depends on. It is cached with the books.
 type Brief = Mutex<Option<(Basis, Arc<[CompanyJson]>)>>;
 /// The revision of the `company` records, and the relationships.
 type Basis = (u64, Vec<(RelationshipId, String, PeerState, Option<NodeKind>)>);
 
-/// The companies that are not connected, in the order of [`all`]. Of their requests only letters are counted, and the
+/// The companies that are not connected, contracts first. Of their requests only letters are counted, and the
 /// public list is not read.
 pub async fn without_allod(api: &Api) -> Reply<Vec<CompanyJson>> {
     let mut all = brief(api).await?.to_vec();
-    let letters = if all.is_empty() { HashMap::new() } else { letters(api).await? };
-    all.iter_mut().for_each(|one| one.requests = one.ids.iter().filter_map(|id| letters.get(id)).sum());
+    let letters = if all.is_empty() { HashMap::new() } else { letter_addressees(api).await?.counts() };
+    for one in &mut all {
+        one.requests = one.ids.iter().filter_map(|id| letters.get(id)).sum::<usize>() as u64;
+    }
     Ok(all)
 }
 
@@ -99,9 +92,8 @@ async fn brief(api: &Api) -> Reply<Arc<[CompanyJson]>> {
     }
     let mut entries = sources.join().listed();
     entries.retain(|entry| !entry.is_connected() && (!entry.keys.is_empty() || !entry.typed.is_empty()));
-    let mut all: Vec<_> = entries.iter().map(|entry| company_json(entry, &[], Match::default())).collect();
-    all.sort_by_cached_key(CompanyJson::rank);
-    Ok(Arc::clone(&cached.insert((basis, all.into())).1))
+    let all = entries.iter().map(|entry| company_json(entry, &[], Match::default()));
+    Ok(Arc::clone(&cached.insert((basis, all.sorted_by_cached_key(CompanyJson::rank).collect())).1))
 }
 
 /// The companies that have a thing, and then those that may have it. Their `holds` name that thing alone.
@@ -116,33 +108,26 @@ pub async fn having(api: &Api, what: &str) -> Reply<Vec<CompanyJson>> {
     Ok(companies)
 }
 
-/// How many requests went by letter to each id.
-async fn letters(api: &Api) -> Reply<HashMap<String, u64>> {
-    let mut counts = HashMap::new();
-    for letter in StoredRecord::all(api, "request").await? {
-        *counts.entry(letter.addressee()).or_default() += 1;
-    }
-    Ok(counts)
+/// The company's id for each request that went by letter.
+async fn letter_addressees(api: &Api) -> Reply<impl Iterator<Item = String> + use<>> {
+    Ok(StoredRecord::all(api, "request").await?.into_iter().map(|letter| letter.addressee()))
 }
 
-/// The same, and how many went over Allod to each petname.
-async fn requests(api: &Api) -> Reply<HashMap<String, u64>> {
-    let mut counts = letters(api).await?;
-    for request in api.list_all(|page| rights::List { ours: Some(true), page }).await? {
-        *counts.entry(request.peer).or_default() += 1;
-    }
-    Ok(counts)
+/// How many requests went by letter to each id, and over Allod to each petname.
+async fn requests(api: &Api) -> Reply<HashMap<String, usize>> {
+    let by_letter = letter_addressees(api).await?;
+    let over_allod = api.list_all(|page| rights::List { ours: Some(true), page }).await?;
+    Ok(over_allod.into_iter().map(|request| request.peer).chain(by_letter).counts())
 }
 
+/// Describes these entries, those with a contract first and shops last.
 pub async fn described(api: &Api, entries: &[Entry]) -> Reply<Vec<CompanyJson>> {
-    let mut peers = entries.iter().flat_map(|entry| &entry.peers);
-    let loans = match (peers.next(), peers.next()) {
-        (None, _) => Vec::new(),
-        (Some(peer), None) => loans(api, Some(peer.peer.clone())).await?,
+    let loans = match entries.iter().flat_map(|entry| &entry.peers).collect_vec()[..] {
+        [] => Vec::new(),
+        [peer] => loans(api, Some(peer.peer.clone())).await?,
         _ => peer_cache::loans(api, &*books(api).await?).await?,
     };
-    let mut by_peer: HashMap<&str, Vec<&GrantView>> = HashMap::new();
-    loans.iter().for_each(|loan| by_peer.entry(&loan.peer).or_default().push(loan));
+    let by_peer = loans.iter().into_group_map_by(|loan| &loan.peer);
     let requests = requests(api).await?;
     #[cfg(not(target_arch = "wasm32"))]
     let directory = super::directory_files::load(api).await?;
@@ -150,22 +135,21 @@ pub async fn described(api: &Api, entries: &[Entry]) -> Reply<Vec<CompanyJson>> 
     let directory = super::directory::Directory::default();
     let country = sender(api).await?.country;
     let describe = |(entry, found): (&Entry, _)| {
-        let loans = entry.peers.iter().filter_map(|peer| by_peer.get(peer.peer.as_str())).flatten();
-        let company = company_json(entry, &loans.copied().collect::<Vec<_>>(), found);
-        let requests = company.ids.iter().chain(&company.peers).filter_map(|name| requests.get(name)).sum();
-        CompanyJson { requests, ..company }
+        let loans = entry.peers.iter().filter_map(|peer| by_peer.get(&peer.peer)).flatten();
+        let company = company_json(entry, &loans.copied().collect_vec(), found);
+        let requests: usize = company.ids.iter().chain(&company.peers).filter_map(|name| requests.get(name)).sum();
+        CompanyJson { requests: requests as u64, ..company }
     };
-    let mut companies: Vec<_> = entries.iter().zip(directory.matches(entries, &country)).map(describe).collect();
-    companies.sort_by_cached_key(CompanyJson::rank);
-    Ok(companies)
+    let companies = entries.iter().zip(directory.matches(entries, &country)).map(describe);
+    Ok(companies.sorted_by_cached_key(CompanyJson::rank).collect())
 }
 
 pub fn company_json(entry: &Entry, loans: &[&GrantView], found: Match<'_>) -> CompanyJson {
     let Entry { peers, typed, senders, paid, .. } = entry;
-    let mut times: Vec<String> = senders.iter().flat_map(|sender| [&sender.first, &sender.last]).cloned().collect();
-    times.extend(paid.iter().flat_map(|paid| [&paid.first, &paid.last]).cloned());
+    let of_mail = senders.iter().flat_map(|sender| [&sender.first, &sender.last]);
+    let of_payments = paid.iter().flat_map(|paid| [&paid.first, &paid.last]);
+    let mut times = of_mail.chain(of_payments).filter(|time| !time.is_empty()).cloned().collect_vec();
     times.extend(peers.iter().flat_map(|peer| [Some(peer.since), peer.last_seen]).flatten().map(known_time));
-    times.retain(|time| !time.is_empty());
     if times.is_empty() {
         times.extend(typed.iter().filter_map(|typed| typed.text("added")));
     }
@@ -239,8 +223,5 @@ fn holds(entry: &Entry, loans: &[&GrantView]) -> Vec<HoldJson> {
         }
     }
     found.retain(|hold| hold.sure || !denied.iter().any(|what| things::answers(&hold.what, what)));
-    found.sort_by_key(|hold| !hold.sure);
-    let mut seen = std::collections::HashSet::new();
-    found.retain(|hold| seen.insert(hold.what.clone()));
-    found
+    found.into_iter().sorted_by_key(|hold| !hold.sure).unique_by(|hold| hold.what.clone()).collect()
 }

@@ -9,38 +9,42 @@ use allod_app::{
     books::books,
     imports::routes::{Writing, whole_id},
     server::{
-        Api, Reply, Routes, bad_parameter,
+        Api, Reply, bad_parameter,
         input::{path, read_kind},
     },
 };
-use allod_formats::import::mail::{Sender, key, label};
+use allod_core::finance::Books;
+use allod_formats::{
+    import::mail::{Sender, key, label},
+    json::untyped_scalar,
+};
 use allod_messages::letter_format::is_email;
 use allod_protocol::{
     model::{
         path::{FieldName, RecordId, RecordPath},
-        value::{Scalar, Value},
+        value::Value,
     },
     step::{command, command::ImportItem},
 };
+use serde_json::json;
 
 use super::stored_record::{StoredRecord, lock};
 
 /// The most senders that mail adds to the register, all of which are held in memory. Further ones are left out.
 const SENDERS_MAX: usize = 40_000;
+/// The members of a [`Sender`] that its record has, in the order in which they are written. Empty texts are left out.
+const FIELDS: [&str; 12] =
+    ["name", "sender", "first", "last", "to", "reply", "unsubscribe", "last_ad", "mails", "purchases", "ads", "proven"];
 
-pub fn routes() -> Routes {
-    routes!("companies", [companies_senders])
+/// Whether the user took this sender off the list.
+pub fn is_removed(books: &Books, sender: &Sender) -> bool {
+    [&sender.name, label(&sender.sender)].iter().any(|name| books.corrections.is_removed(&key(name)))
 }
 
 pub async fn companies_senders(api: Api, request: ImportSenders) -> Reply<ImportedJson> {
-    import(&api, request).await
-}
-
-pub async fn import(api: &Api, request: ImportSenders) -> Reply<ImportedJson> {
-    let _lock = lock(api).await;
-    let stored = StoredRecord::all(api, "company").await?;
-    let books = books(api).await?;
-    let is_removed = |name: &&str| books.corrections.is_removed(&key(name));
+    let _lock = lock(&api).await;
+    let stored = StoredRecord::all(&api, "company").await?;
+    let books = books(&api).await?;
     let known: HashMap<_, _> =
         stored.iter().filter_map(StoredRecord::sender).map(|known| (known.sender.clone(), known)).collect();
     let own = match api.output(command::Get::new(vec![path("contact/me/email")?], None)).await {
@@ -51,7 +55,7 @@ pub async fn import(api: &Api, request: ImportSenders) -> Reply<ImportedJson> {
     for mut sender in request.senders {
         // Copies of sent mail are not authenticated, unlike mail from the provider of that domain.
         let is_own = !sender.proven && own.as_ref().is_some_and(|own| own.ends_with(&format!("@{}", sender.sender)));
-        if is_own || [&sender.name, label(&sender.sender)].iter().any(is_removed) {
+        if is_own || is_removed(&books, &sender) {
             continue;
         }
         sender.host.clear();
@@ -74,33 +78,20 @@ pub async fn import(api: &Api, request: ImportSenders) -> Reply<ImportedJson> {
     }
     let import = request.import.map(whole_id).transpose()?;
     let writing = Writing { name: request.name, import, dry_run: request.dry_run, yes: false };
-    let mut imported = writing.write(api, "mail", None, items.into_iter().collect()).await?;
+    let mut imported = writing.write(&api, "mail", None, items.into_iter().collect()).await?;
     imported.records += unchanged;
     imported.unchanged += unchanged;
     Ok(imported)
 }
 
 fn item(sender: Sender) -> Reply<ImportItem> {
-    let Sender { sender, host: _, name, proven, mails, purchases, ads, first, last, to, reply, unsubscribe, last_ad } =
-        sender;
-    let id = RecordId::escape(&sender).ok().filter(|_| sender.contains('.'));
+    let id = RecordId::escape(&sender.sender).ok().filter(|_| sender.sender.contains('.'));
     let record =
         RecordPath { kind: read_kind("company")?, id: id.ok_or_else(|| bad_parameter("sender", "is no domain"))? };
-    let texts = [
-        ("name", name),
-        ("sender", sender),
-        ("first", first),
-        ("last", last),
-        ("to", to),
-        ("reply", reply),
-        ("unsubscribe", unsubscribe),
-        ("last_ad", last_ad),
-    ];
-    let counts = [("mails", mails), ("purchases", purchases), ("ads", ads)];
-    let fields =
-        (texts.into_iter().filter(|(_, text)| !text.is_empty()).map(|(name, text)| (name, Scalar::Text(text))))
-            .chain(counts.map(|(name, count)| (name, Scalar::Integer(count.into()))))
-            .chain([("proven", Scalar::Boolean(proven))])
-            .map(|(name, value)| (FieldName::parse(name).expect("these names are plain words"), Value::Scalar(value)));
+    let members = json!(sender);
+    let fields = FIELDS
+        .into_iter()
+        .filter(|name| members[name] != "")
+        .filter_map(|name| Some((FieldName::parse(name).ok()?, Value::Scalar(untyped_scalar(&members[name])?))));
     Ok(ImportItem::new(record, fields.collect()))
 }

@@ -12,6 +12,7 @@ use allod_formats::{
     payee,
     payee::{Payee, means::Means},
 };
+use itertools::Itertools;
 use jiff::civil::Date;
 
 /// A payment in one of these categories was made at a till, unless its label says otherwise.
@@ -43,8 +44,13 @@ impl PayeeSummary {
     /// register when "Orange Mobile" is looked up.
     pub fn all(books: &Books) -> Vec<Self> {
         let mut all: HashMap<&str, PayeeCounts<'_>> = HashMap::new();
-        let lists = [(&books.payments, true, true), (&books.left_out, false, true), (&books.income, false, false)];
-        for (list, is_spent, is_debit) in lists.into_iter().chain([(&books.refunds, false, false)]) {
+        let lists = [
+            (&books.payments, true, true),
+            (&books.left_out, false, true),
+            (&books.income, false, false),
+            (&books.refunds, false, false),
+        ];
+        for (list, is_spent, is_debit) in lists {
             for Payment { payee, day, category, is_guessed, currency, .. } in list {
                 let Some(payee) = payee else { continue };
                 let one = all.entry(&payee.key).or_insert(PayeeCounts {
@@ -62,17 +68,15 @@ impl PayeeSummary {
                 }
             }
         }
-        let mut prices: HashMap<String, Vec<ContractPriceJson>> = HashMap::new();
-        for one in &books.contracts {
-            let price = ContractPriceJson { amount: one.price.to_string(), currency: one.currency.clone() };
-            prices.entry(payee::key(&one.name)).or_default().push(price);
-        }
-        let tally = |(key, one): (&str, _)| Self::of(books, &one, prices.remove(key).unwrap_or_default());
-        let mut all: Vec<Self> = all.into_iter().map(tally).collect();
-        all.sort_by_cached_key(|one| {
-            (one.paid.is_none(), !one.is_company, one.payee.name.len(), one.payee.key.clone())
+        let prices = books.contracts.iter().map(|one| {
+            (payee::key(&one.name), ContractPriceJson { amount: one.price.to_string(), currency: one.currency.clone() })
         });
-        all
+        let mut prices = prices.into_group_map();
+        let all = all.into_iter().map(|(key, one)| Self::of(books, &one, prices.remove(key).unwrap_or_default()));
+        all.sorted_by_cached_key(|one| {
+            (one.paid.is_none(), !one.is_company, one.payee.name.len(), one.payee.key.clone())
+        })
+        .collect()
     }
 
     fn of(books: &Books, counted: &PayeeCounts<'_>, contracts: Vec<ContractPriceJson>) -> Self {
@@ -105,7 +109,7 @@ impl PayeeSummary {
         }
         let commonest = counted.categories.iter().max_by_key(|(_, count)| **count).map(|(category, _)| *category);
         let category = commonest.map(|(category, _)| category.to_owned());
-        let currencies = counted.currencies.iter().map(|currency| (*currency).to_owned()).collect();
+        let currencies = counted.currencies.iter().map(ToString::to_string).collect();
         let guess =
             PayeeGuessJson { category, category_guessed: commonest.is_some_and(|one| one.1), contracts, currencies };
         let keys = [key(&payee.name), short_key(&payee.name)];

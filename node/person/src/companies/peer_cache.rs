@@ -17,6 +17,7 @@ use allod_protocol::{
         command::{GrantView, PeerView},
     },
 };
+use itertools::Itertools;
 use tokio::sync::Mutex;
 
 #[derive(Default)]
@@ -33,9 +34,7 @@ pub async fn peers(api: &Api, books: &Books) -> Reply<Vec<PeerView>> {
     let shared = books.derived(|_| Mutex::<Cache>::default());
     let mut cache = shared.lock().await;
     cache.refresh(api).await?;
-    let mut peers: Vec<&PeerView> = cache.peers.values().collect();
-    peers.sort_by_key(|peer| &peer.peer);
-    Ok(peers.into_iter().cloned().collect())
+    Ok(cache.peers.values().sorted_by_key(|peer| &peer.peer).cloned().collect())
 }
 
 /// All grants that the person gave, in any state.
@@ -45,14 +44,9 @@ pub async fn loans(api: &Api, books: &Books) -> Reply<Vec<GrantView>> {
     cache.refresh(api).await?;
     if cache.loans.is_none() {
         // A peer that is renamed just now is missed here, and read again next time.
-        let ids: HashMap<&str, RelationshipId> = cache.peers.values().map(|peer| (&*peer.peer, peer.id)).collect();
-        let mut loans: HashMap<_, Vec<_>> = HashMap::new();
-        for loan in peers::loans(api, None).await? {
-            if let Some(id) = ids.get(&*loan.peer) {
-                loans.entry(*id).or_default().push(loan);
-            }
-        }
-        cache.loans = Some(loans);
+        let ids: HashMap<_, _> = cache.peers.values().map(|peer| (&peer.peer, peer.id)).collect();
+        let loans = peers::loans(api, None).await?.into_iter().filter_map(|loan| Some((*ids.get(&loan.peer)?, loan)));
+        cache.loans = Some(loans.into_group_map());
     }
     Ok(cache.loans.iter().flat_map(HashMap::values).flatten().cloned().collect())
 }

@@ -1,6 +1,7 @@
 //! The recipient of letters to a company, as the person confirmed it or else as Allod guesses it.
 
 use allod_api::{SenderClaimJson, Who};
+use itertools::Itertools;
 
 use super::{directory::Match, register::Entry};
 use crate::non_empty;
@@ -28,12 +29,11 @@ pub fn recipient(entry: &Entry, found: Match<'_>) -> Who {
         // A guess is never mixed with what the person typed.
         _ if who.is_reachable() => {}
         ([_, _, ..], _) => {
-            let claims = entry.senders.iter();
+            // The order must not depend on who sends most.
+            let claims = entry.senders.iter().sorted_by_key(|one| &one.sender);
             who.claims = claims
                 .map(|one| SenderClaimJson { sender: one.sender.clone(), email: non_empty(&one.reply) })
                 .collect();
-            // The order must not depend on who sends most.
-            who.claims.sort_by(|one, other| one.sender.cmp(&other.sender));
         }
         (_, Some(listed)) => (who.email, who.address, who.web) = (listed.email, listed.address, listed.web),
         (senders, None) => {

@@ -30,6 +30,7 @@ use allod_protocol::step::{
     command,
     command::{NodeKind, PeerState, PeerView},
 };
+use itertools::Itertools;
 use tokio::sync::Mutex;
 
 pub use self::entry::{Entry, undo};
@@ -53,13 +54,9 @@ struct CachedSources {
 
 impl CachedSources {
     async fn read(api: &Api, books: &Books, revision: u64) -> Reply<Arc<Self>> {
-        let (mut typed, mut senders) = (Vec::new(), Vec::new());
-        for record in StoredRecord::all(api, "company").await?.into_iter().filter(|record| !record.is_correction()) {
-            match record.sender() {
-                Some(sender) => senders.push(sender),
-                None => typed.push(record),
-            }
-        }
+        let records = StoredRecord::all(api, "company").await?.into_iter().filter(|record| !record.is_correction());
+        let (mut senders, typed): (Vec<Sender>, _) =
+            records.map(|record| record.sender().ok_or(record)).partition_result();
         senders.sort_by_key(|sender| (sender.sender.contains('@'), !sender.proven, Reverse(sender.mails)));
         Ok(Arc::new(Self { revision, typed, senders, payees: books.derived(PayeeSummary::all) }))
     }
@@ -138,7 +135,7 @@ impl Register {
 
     /// Also finds the entries that are set aside.
     pub async fn find_any(api: &Api, who: &str) -> Reply<Entry> {
-        Self::read(api).await?.with_all().take(who)
+        Self::read(api).await?.take_any(who)
     }
 
     /// Joins the sources under these corrections, which differ from those of the books for a preview.
@@ -214,7 +211,7 @@ impl Register {
             // An export may come from a home with other relationships.
             Some(id) => self.relationships.get(&id).copied(),
             None => {
-                let name = record.text("name").unwrap_or_else(|| record.path.id.to_string());
+                let name = record.text("name").unwrap_or_else(|| record.path.trim_start_matches("company/").to_owned());
                 let keys = [key(&name)];
                 Some(self.entry(self.place(&keys), &name, &keys))
             }
@@ -279,17 +276,16 @@ impl Register {
         self.entries
     }
 
-    /// Lets lookups find every payee, and the companies that were taken off the list.
-    pub fn with_all(self) -> Self {
-        Self { finds_all: true, ..self }
+    /// Works like [`Register::take`], but also finds every payee, and the companies that were taken off the list.
+    pub fn take_any(self, who: &str) -> Reply<Entry> {
+        Self { finds_all: true, ..self }.take(who)
     }
 
     /// The entry that has this id or else this name, whatever peers call themselves. It is for what is said about
     /// payments, which never reaches a peer.
     pub fn payee(&self, who: &str) -> Option<&Entry> {
-        let id = who.strip_prefix(ID_PREFIX);
-        let place = self.place(&[key(id.unwrap_or(who))]).or_else(|| self.domains.get(&who.to_lowercase()).copied());
-        place.map(|place| &self.entries[place])
+        let place = self.place(&[key(who.strip_prefix(ID_PREFIX).unwrap_or(who))]);
+        place.map(|place| &self.entries[place]).or_else(|| self.sender(&who.to_lowercase()))
     }
 
     /// The entry under which this sender's mail is counted.
@@ -328,7 +324,7 @@ impl Register {
                 name: who.to_owned(),
                 peer: typed(last),
                 other: typed(first),
-                fits: fits.iter().map(typed).collect::<Vec<_>>().join(", "),
+                fits: fits.iter().map(typed).join(", "),
                 sort: if first.1.is_some() { "peers" } else { "both" }.to_owned(),
             }
             .into()),
@@ -342,7 +338,7 @@ impl Register {
         }
         let is_meant = |(_, id): &&(usize, String)| who.len() > "c-".len() && id.starts_with(who);
         let peers = self.petnames.values().flatten().filter(is_meant);
-        Some(peers.map(|(place, id)| (*place, Some(id.clone()))).collect::<Vec<_>>()).filter(|fits| !fits.is_empty())
+        Some(peers.map(|(place, id)| (*place, Some(id.clone()))).collect_vec()).filter(|fits| !fits.is_empty())
     }
 
     fn named(&self, name: &str) -> Option<usize> {
@@ -388,8 +384,7 @@ impl Register {
 
     /// The ids of the other entries that go by the name of this one.
     fn namesakes(&self, place: usize) -> Vec<String> {
-        let name = &self.entries[place].name;
-        let fits = self.by_name(name).into_iter().map(|(other, _)| other);
-        fits.filter(|other| *other != place).map(|other| self.entries[other].id()).collect()
+        let others = self.by_name(&self.entries[place].name).into_iter().filter(|(other, _)| *other != place);
+        others.map(|(other, _)| self.entries[other].id()).collect()
     }
 }

@@ -7,9 +7,8 @@ use allod_app::server::{
     Api, Reply, Routes, read_optional_time,
     rows::{Row, fingerprint},
 };
-use allod_core::failure::{Failure, NodeRefusal};
 use allod_formats::{import::mail::key, time_text::known_time};
-use allod_messages::{letter_format::is_email, plain, plain_lines};
+use allod_messages::{letter_format::is_email, plain_lines};
 use allod_protocol::model::{
     codec::Coded,
     value::{Scalar, Value},
@@ -17,45 +16,52 @@ use allod_protocol::model::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    directory, lookup,
+    corrections::{corrections_list, corrections_undo, payment_category, payment_guess},
+    directory,
+    edits::{companies_merge, companies_payee, companies_remove, companies_rename, companies_reset, companies_set},
+    lookup,
     register::Register,
-    stored_record::{StoredRecord, lock, now},
+    stored_record::{StoredRecord, bad_detail, lock, now, words},
 };
 
-/// The longest name or note, in characters.
-const WORDS_MAX: usize = 200;
 /// The longest email, postal or web address.
 const DETAIL_MAX_BYTES: usize = 1_000;
 /// How many companies `discover` remembers having listed. This many fit in one row.
 const DISCOVERED_MAX: usize = 25_000;
 
 pub fn routes() -> Routes {
-    routes!("companies", [companies_list, companies_add, companies_show, companies_note, companies_discover])
+    routes!(
+        "companies",
+        [
+            companies_list,
+            companies_add,
+            companies_show,
+            companies_note,
+            companies_discover,
+            companies_payee,
+            companies_rename,
+            companies_merge,
+            companies_set,
+            companies_remove,
+            companies_reset,
+            corrections_list,
+            corrections_undo,
+            payment_guess,
+            payment_category
+        ]
+    )
 }
 
 async fn companies_list(api: Api, request: ListCompanies) -> Reply<Items<CompanyJson>> {
     Ok(Items::all(match request.has {
         Some(what) => lookup::having(&api, &what).await?,
         None if request.brief => lookup::without_allod(&api).await?,
-        None => lookup::all(&api).await?,
+        None => lookup::described(&api, &Register::read(&api).await?.listed()).await?,
     }))
 }
 
-async fn companies_show(api: Api, request: ShowCompany) -> Reply<CompanyJson> {
-    if request.all {
-        let entry = Register::find_any(&api, &request.who).await?;
-        return lookup::shown(&api, &entry).await;
-    }
-    lookup::one(&api, &request.who).await
-}
-
-fn bad(what: &str) -> Failure {
-    NodeRefusal::BadCompanyDetail { what: what.to_owned() }.into()
-}
-
-pub fn words(text: &str, what: &str) -> Reply<String> {
-    let text = plain(text).trim().to_owned();
-    if key(&text).is_empty() || text.chars().count() > WORDS_MAX { Err(bad(what)) } else { Ok(text) }
+async fn companies_show(api: Api, ShowCompany { who, all }: ShowCompany) -> Reply<CompanyJson> {
+    if all { lookup::shown(&api, &Register::find_any(&api, &who).await?).await } else { lookup::one(&api, &who).await }
 }
 
 async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
@@ -76,7 +82,7 @@ async fn companies_add(api: Api, request: AddCompany) -> Reply<CompanyJson> {
             "web" if !text.is_empty() => directory::web_address(&text),
             _ => Some(text),
         };
-        fields.push((what, Value::text(checked.ok_or_else(|| bad(what.trim_start_matches("contract_")))?)));
+        fields.push((what, Value::text(checked.ok_or_else(|| bad_detail(what.trim_start_matches("contract_")))?)));
     }
     let _lock = lock(&api).await;
     let entry = Register::read(&api).await?.take_or_add(&name)?;

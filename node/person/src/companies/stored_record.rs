@@ -13,27 +13,35 @@ use std::{collections::BTreeMap, sync::Arc};
 use allod_api::addressee;
 use allod_app::server::{
     Api, Reply,
-    input::{field_path, read_kind},
+    input::{field_path, path, read_kind},
 };
-use allod_core::finance::corrections::MARKS;
-use allod_formats::{import::mail::Sender, json};
+use allod_core::{
+    failure::{Failure, NodeRefusal},
+    finance::corrections::MARKS,
+};
+use allod_formats::{
+    import::mail::{Sender, key},
+    json,
+    text::plain,
+};
 use allod_protocol::{
-    model::{
-        path::{Path, RecordPath},
-        value::Value,
-    },
+    model::value::Value,
     operations::view,
     step::command::{self, Input, SetItem},
 };
+use itertools::Itertools;
 use serde_json::{Map, Value as Json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
 use crate::non_empty;
 
+/// The longest name or note, in characters.
+const WORDS_MAX: usize = 200;
+
 /// One record with its values.
 #[derive(Clone)]
 pub struct StoredRecord {
-    pub path: RecordPath,
+    pub path: String,
     fields: Map<String, Json>,
 }
 
@@ -41,12 +49,11 @@ impl StoredRecord {
     pub async fn all(api: &Api, kind: &str) -> Reply<Vec<Self>> {
         let kind = read_kind(kind)?;
         let records = api.list_all(|page| view::Export { kind: Some(kind.clone()), page }).await?;
-        let mut all = Vec::from_iter(records.into_iter().map(|record| Self {
+        let all = records.into_iter().map(|record| Self {
+            path: record.record.to_string(),
             fields: record.fields.iter().map(|(name, field)| (name.to_string(), json::to_json(&field.value))).collect(),
-            path: record.record,
-        }));
-        all.sort_by_cached_key(|record| record.path.to_string());
-        Ok(all)
+        });
+        Ok(all.sorted_by(|one, other| one.path.cmp(&other.path)).collect())
     }
 
     pub fn text(&self, name: &str) -> Option<String> {
@@ -90,11 +97,23 @@ impl StoredRecord {
     }
 }
 
+/// The refusal of a detail that the user typed.
+pub fn bad_detail(what: &str) -> Failure {
+    NodeRefusal::BadCompanyDetail { what: what.to_owned() }.into()
+}
+
+/// Validates a name or a note.
+pub fn words(text: &str, what: &str) -> Reply<String> {
+    let text = plain(text).trim().to_owned();
+    if key(&text).is_empty() || text.chars().count() > WORDS_MAX { Err(bad_detail(what)) } else { Ok(text) }
+}
+
 pub fn now(api: &Api) -> String {
     allod_formats::time_text::known_time(api.now())
 }
 
-pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> Reply<()> {
+/// Writes these fields of a record in one step.
+pub async fn set(api: &Api, record: &str, fields: Vec<(&str, Value)>) -> Reply<()> {
     let mut items = Vec::new();
     for (name, value) in fields {
         let path = field_path(&format!("{record}/{name}"))?;
@@ -106,8 +125,9 @@ pub async fn set(api: &Api, record: &RecordPath, fields: Vec<(&str, Value)>) -> 
     Ok(())
 }
 
-pub async fn remove(api: &Api, record: RecordPath) -> Reply<()> {
-    api.run(command::Remove { path: Path::Record(record) }).await.map(drop)
+/// Removes a record or a field.
+pub async fn remove(api: &Api, at: &str) -> Reply<()> {
+    api.run(command::Remove { path: path(at)? }).await.map(drop)
 }
 
 #[derive(Default)]

@@ -8,7 +8,7 @@ use allod_api::{
 };
 use allod_app::{
     books::books,
-    server::{Api, Reply, Routes},
+    server::{Api, Reply},
 };
 use allod_core::{
     failure::NodeRefusal,
@@ -18,6 +18,7 @@ use allod_formats::payee::{
     Payee,
     category::{OTHER, TRANSFERS},
 };
+use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::{Decimal, prelude::ToPrimitive};
 
@@ -29,10 +30,6 @@ use super::{
 
 /// How many payees Allod asks about at a time.
 const ASKED_MAX: usize = 10;
-
-pub fn routes() -> Routes {
-    routes!("companies", [unknown_payees, unknown_payees_answer])
-}
 
 /// The payments to one payee in one currency that have no category.
 struct UncategorizedPayee<'b> {
@@ -60,35 +57,35 @@ fn largest(books: &Books) -> UnknownPayeesJson {
     let Some((main, (_, total))) = spent.into_iter().max_by_key(|(currency, (count, _))| (*count, *currency)) else {
         return UnknownPayeesJson::default();
     };
-    let mut all: Vec<_> = unknown.into_iter().filter(|(_, one)| one.amount > Decimal::ZERO).collect();
-    all.sort_by_key(|((key, currency), one)| (*currency != main, Reverse(one.amount), *key));
-    let (mut items, mut asked) = (Vec::<UnknownPayeeJson>::new(), Decimal::ZERO);
-    for ((_, currency), UncategorizedPayee { payee, payments, amount, last }) in all {
-        if items.len() == ASKED_MAX {
-            break;
+    let is_left = |payee| books.corrections.about_payee(payee).is_some_and(|said| said.is_left);
+    let asked = unknown
+        .into_iter()
+        .filter(|(_, one)| one.amount > Decimal::ZERO && !is_left(one.payee))
+        .sorted_by_key(|((key, currency), one)| (*currency != main, Reverse(one.amount), *key))
+        .unique_by(|(_, one)| &one.payee.name)
+        .take(ASKED_MAX);
+    let (mut items, mut sum) = (Vec::new(), Decimal::ZERO);
+    for ((_, currency), one) in asked {
+        if currency == main {
+            sum += one.amount;
         }
-        let is_left = books.corrections.about_payee(payee).is_some_and(|said| said.is_left);
-        if !is_left && items.iter().all(|item| item.payee != payee.name) {
-            asked += if currency == main { amount } else { Decimal::ZERO };
-            let (payee, currency) = (payee.name.clone(), currency.to_owned());
-            items.push(UnknownPayeeJson {
-                payee,
-                payments,
-                amount: amount.to_string(),
-                currency,
-                last: last.to_string(),
-            });
-        }
+        items.push(UnknownPayeeJson {
+            payee: one.payee.name.clone(),
+            payments: one.payments,
+            amount: one.amount.to_string(),
+            currency: currency.to_owned(),
+            last: one.last.to_string(),
+        });
     }
-    let share = (asked * Decimal::ONE_HUNDRED).checked_div(total).and_then(|share| share.round().to_u64());
+    let share = (sum * Decimal::ONE_HUNDRED).checked_div(total).and_then(|share| share.round().to_u64());
     UnknownPayeesJson { items, share: share.unwrap_or(0).min(100) }
 }
 
-async fn unknown_payees(api: Api, _: ListUnknownPayees) -> Reply<UnknownPayeesJson> {
+pub async fn unknown_payees(api: Api, _: ListUnknownPayees) -> Reply<UnknownPayeesJson> {
     Ok(UnknownPayeesJson::clone(&books(&api).await?.derived(largest)))
 }
 
-async fn unknown_payees_answer(api: Api, request: AnswerUnknownPayees) -> Reply<Items<CorrectionJson>> {
+pub async fn unknown_payees_answer(api: Api, request: AnswerUnknownPayees) -> Reply<Items<CorrectionJson>> {
     let _lock = lock(&api).await;
     let sources = Sources::without_peers(&api).await?;
     let register = sources.join();

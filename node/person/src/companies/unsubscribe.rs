@@ -7,7 +7,7 @@ use allod_api::{
     UnsubscribedJson,
 };
 use allod_app::server::{
-    Api, Reply, Routes,
+    Api, Reply,
     rows::{Row, fingerprint},
 };
 use allod_core::{computer::web::post_one_click, failure::NodeRefusal, http_client::WebError};
@@ -28,10 +28,6 @@ const GRACE: Duration = Duration::from_secs(2 * 86_400);
 /// How many senders are remembered. The oldest makes room.
 const SENDERS_MAX: usize = 5_000;
 
-pub fn routes() -> Routes {
-    routes!("companies", [companies_unsubscribe, companies_unsubscribed])
-}
-
 /// When the person last unsubscribed from each sender's newsletters, by the fingerprint of the sender.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 struct Unsubscribed(BTreeMap<u64, Timestamp>);
@@ -45,29 +41,27 @@ impl Row for Unsubscribed {
 impl Unsubscribed {
     fn add(&mut self, sender: u64, at: Timestamp) {
         self.0.insert(sender, at);
-        if self.0.len() > SENDERS_MAX {
-            let oldest = self.0.iter().min_by_key(|(_, at)| **at).map(|(sender, _)| *sender);
-            self.0.retain(|sender, _| Some(*sender) != oldest);
+        if self.0.len() > SENDERS_MAX
+            && let Some((&oldest, _)) = self.0.iter().min_by_key(|(_, at)| **at)
+        {
+            self.0.remove(&oldest);
         }
     }
 }
 
-async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<UnsubscribeJson> {
+pub async fn companies_unsubscribe(api: Api, request: Unsubscribe) -> Reply<UnsubscribeJson> {
     let entry = Register::find(&api, &request.who).await?;
     let mut offers: Vec<_> = entry.senders.iter().filter_map(|one| Some((one, offered_by(one)?))).collect();
     let is_agreed = |list: &MailingListJson| !request.dry_run && request.hosts.contains(&list.host);
-    let state = match offers.iter().any(|(_, list)| is_agreed(list)) {
-        _ if offers.is_empty() => UnsubscribeState::NotOffered,
-        false => UnsubscribeState::Offered,
-        true => UnsubscribeState::Unsubscribed,
-    };
-    if state == UnsubscribeState::Unsubscribed {
+    let mut state = if offers.is_empty() { UnsubscribeState::NotOffered } else { UnsubscribeState::Offered };
+    if offers.iter().any(|(_, list)| is_agreed(list)) {
         offers.retain(|(_, list)| is_agreed(list));
         let mut outcome = Ok(());
         for (sender, list) in &offers {
             outcome = outcome.and(leave(&api, &entry, sender, &list.host).await);
         }
         outcome?;
+        state = UnsubscribeState::Unsubscribed;
     }
     let lists = offers.into_iter().map(|(_, list)| list).collect();
     Ok(UnsubscribeJson { id: entry.id(), company: entry.name.clone(), state, lists })
@@ -84,7 +78,7 @@ async fn leave(api: &Api, entry: &Entry, sender: &Sender, host: &str) -> Reply<(
     api.change_row(move |row: &mut Unsubscribed| row.add(sender, now)).await.map(drop)
 }
 
-async fn companies_unsubscribed(api: Api, _: ListUnsubscribed) -> Reply<Items<UnsubscribedJson>> {
+pub async fn companies_unsubscribed(api: Api, _: ListUnsubscribed) -> Reply<Items<UnsubscribedJson>> {
     let (Unsubscribed(left), mut all) = (api.row().await?, Vec::new());
     if left.is_empty() {
         return Ok(Items::all(all));

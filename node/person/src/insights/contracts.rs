@@ -11,7 +11,8 @@ use allod_core::{
     finance::{Books, contracts::Contract},
     index::Index,
 };
-use allod_messages::insights::{contract_json, figures::label};
+use allod_messages::insights::{contract_json, figures::label, written};
+use itertools::Itertools;
 
 use crate::letters::cancellations::Cancellation;
 
@@ -27,7 +28,7 @@ pub async fn read(api: &Api, books: &Books) -> Reply<(Vec<ContractJson>, Vec<Can
         sure: one.is_sure,
         debit: one.debit(books).map(|paid| LateDebitJson {
             date: paid.day.to_string(),
-            amount: paid.amount.normalize().to_string(),
+            amount: written(paid.amount),
             currency: paid.currency.to_string(),
         }),
     };
@@ -47,16 +48,13 @@ fn last_record<'b>(books: &'b Books, contract: &Contract) -> &'b str {
 
 /// The bank's texts of the contracts whose payee has several, by the id of their last payment.
 async fn labels(api: &Api, books: &Books) -> Reply<HashMap<String, String>> {
-    let mut counts: HashMap<&str, usize> = HashMap::new();
-    for contract in &books.contracts {
-        *counts.entry(contract.key.as_str()).or_default() += 1;
-    }
-    let ambiguous = books.contracts.iter().filter(|contract| counts[contract.key.as_str()] > 1);
+    let counts = books.contracts.iter().counts_by(|contract| &contract.key);
+    let ambiguous = books.contracts.iter().filter(|contract| counts[&contract.key] > 1);
     let ids: Vec<_> = ambiguous.map(|contract| last_record(books, contract).to_owned()).collect();
     if ids.is_empty() {
         return Ok(HashMap::new());
     }
-    with_index(api, move |index: &mut Index| {
+    with_index(api, move |index| {
         ids.iter().map(|id| (id.clone(), label_of(index, &format!("{PAYMENT_PREFIX}{id}")))).collect()
     })
     .await

@@ -12,7 +12,7 @@ use allod_core::finance::{
     sums::{Step, Total, Totals},
 };
 use allod_formats::import::health::{Device, KIND};
-use allod_messages::insights::figures::FIGURE_MAX;
+use allod_messages::insights::figures::plausible;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -49,10 +49,7 @@ pub async fn means(api: &Api, of: &str, days: RangeInclusive<Date>, step: Step) 
 
 /// A record's figure for a measure, with its group.
 fn figure(row: &Row, measure: &'static str, unit: &str) -> Option<(&'static str, Decimal)> {
-    let of = |group, field| {
-        let value = row.parse::<Decimal>(field)?;
-        (Decimal::ZERO..FIGURE_MAX.into()).contains(&value).then_some((group, value))
-    };
+    let of = |group, field| Some((group, plausible(row.label(field))?));
     match measure {
         "sleep" => of(measure, "hours_asleep").or_else(|| of(IN_BED, "hours_in_bed")),
         _ => of(measure, "mean").filter(|_| row.text("measure") == measure && row.text("unit") == unit),

@@ -1,41 +1,41 @@
 //! Joins cancellations with the payments: which contract one ends, and whether a debit follows.
 
-use std::collections::HashMap;
+use std::{cmp::Reverse, collections::HashMap};
 
 use allod_api::{
-    CancellingJson, CompanyJson, ContractKind, ContractNotice, Day, Items, NoticeRequest, RequestJson, RightWord,
-    RunningJson, ShowCancelling, StepKind, addressee,
+    CancellingJson, CompanyJson, ContractKind, ContractNotice, Day, NoticeRequest, RightWord, RunningJson,
+    ShowCancelling, StepKind, addressee,
 };
 use allod_app::{
     books::books,
     records::sender::sender,
-    server::{Api, Reply, Routes},
+    server::{Api, Reply},
 };
 use allod_core::{
     country,
     finance::{Books, Payment, contracts::Contract, days_between},
 };
-use allod_messages::letters::{contracts, refusal::LetterRefusal, standing};
-use allod_protocol::{
-    exchanges::rights,
-    step::{command, command::Page},
+use allod_messages::{
+    insights::written,
+    letters::{contracts, refusal::LetterRefusal, standing},
 };
+use allod_protocol::step::command;
+use itertools::Itertools;
 use rust_decimal::Decimal;
 
-use super::{listing::today, store};
+use super::{
+    listing::{over_allod, today},
+    store,
+};
 use crate::companies::lookup;
 
 /// A contract whose payments are at least this many days apart is paid once a year.
 const YEARLY_DAYS: i64 = 350;
 
-pub fn routes() -> Routes {
-    routes!("rights", [letter_contracts])
-}
-
-async fn letter_contracts(api: Api, ShowCancelling { who }: ShowCancelling) -> Reply<CancellingJson> {
+pub async fn letter_contracts(api: Api, ShowCancelling { who }: ShowCancelling) -> Reply<CancellingJson> {
     let (company, books) = (lookup::one(&api, &who).await?, books(&api).await?);
     let running = |contract: &Contract| RunningJson {
-        price: contract.price.normalize().to_string(),
+        price: written(contract.price),
         currency: contract.currency.clone(),
         renews: renews(contract),
     };
@@ -68,9 +68,8 @@ pub async fn notice(asked: &NoticeRequest, api: &Api, company: &CompanyJson, cou
         (None, []) => None,
         (Some(contract), _) | (None, [contract]) => Some(*contract),
         (None, _) => {
-            let prices: Vec<String> = all.iter().map(|contract| contract.price.normalize().to_string()).collect();
-            let (peer, prices) = (company.who.company.clone(), prices.join(", "));
-            return Err(LetterRefusal::WhichContract { peer, prices }.into());
+            let prices = all.iter().map(|contract| written(contract.price)).join(", ");
+            return Err(LetterRefusal::WhichContract { peer: company.who.company.clone(), prices }.into());
         }
     };
     let mut notice = ContractNotice { kind: asked.kind, country, ..ContractNotice::default() };
@@ -125,9 +124,7 @@ impl Cancellation {
                 all.push(Self { request: letter.request, who, sent, last_day, is_sure, ids, price });
             }
         }
-        let direct =
-            api.output(rights::List { ours: Some(true), page: Page { limit: usize::MAX, after: None } }).await?;
-        for one in Items::<RequestJson>::of(direct).items {
+        for one in over_allod(api, Some(true)).await? {
             if one.right != RightWord::Cancel || one.state.is_void() {
                 continue;
             }
@@ -143,7 +140,7 @@ impl Cancellation {
             };
             all.push(Self { request: one.request, who, sent, last_day: None, is_sure: false, ids, price });
         }
-        all.sort_by_key(|one| std::cmp::Reverse(one.sent));
+        all.sort_by_key(|one| Reverse(one.sent));
         Ok(all)
     }
 
@@ -159,12 +156,11 @@ impl Cancellation {
     /// The newest payment after the last day. If that day is not known, the newest after the cancellation.
     pub fn debit<'b>(&self, books: &'b Books) -> Option<&'b Payment> {
         let after = self.last_day.unwrap_or(self.sent).date();
-        let (mut later, mut is_its) = (books.payments.iter().rev().take_while(|paid| paid.day > after), HashMap::new());
-        later.find(|paid| {
-            let Some(payee) = paid.payee.as_ref().filter(|_| self.price.is_none_or(|price| price == paid.amount))
-            else {
-                return false;
-            };
+        let later = books.payments.iter().rev().take_while(|paid| paid.day > after);
+        let mut priced = later.filter(|paid| self.price.is_none_or(|price| price == paid.amount));
+        let mut is_its = HashMap::new();
+        priced.find(|paid| {
+            let Some(payee) = &paid.payee else { return false };
             *is_its.entry(&payee.key).or_insert_with(|| self.is_of(&payee.name, paid.amount))
         })
     }

@@ -9,6 +9,7 @@ use allod_messages::{
     letter_format::long_date,
     letters::{contracts, law, law::LAWS, standing, wording::label},
 };
+use itertools::{Itertools, chain};
 
 /// What a rectification tells the company.
 pub enum Correction {
@@ -63,7 +64,7 @@ impl<'c> Composer<'c> {
             self.add_with(if notice.kind.is_tenancy() { "home" } else { "number" }, notice.number.clone());
         }
         if corrections.len() < paths.len() {
-            self.add_with("paths", paths.iter().map(|path| label(path, self.lang)).collect::<Vec<_>>().join(", "));
+            self.add_with("paths", paths.iter().map(|path| label(path, self.lang)).join(", "));
         }
         for correction in corrections {
             match correction {
@@ -96,14 +97,11 @@ impl<'c> Composer<'c> {
     pub fn follow_up(mut self, what: StepKind, text: &str, is_named: bool, has_address: bool) -> LetterStep {
         let (proceeding, lang) = (self.proceeding, self.lang);
         let (standing, is_complaint) = (standing::on(proceeding, self.today), what == StepKind::Complaint);
-        self.tables.splice(
-            ..0,
-            match what {
-                StepKind::Complaint => vec!["complaint"],
-                StepKind::Escalation => vec!["escalation", "reminder"],
-                _ => vec!["reminder"],
-            },
-        );
+        if what == StepKind::Escalation {
+            self.tables.splice(..0, ["escalation", "reminder"]);
+        } else {
+            self.tables.insert(0, if is_complaint { "complaint" } else { "reminder" });
+        }
         let sent = |what| proceeding.last_posted(what).map(|posted| posted.sent);
         let days = [
             ("sent", sent(StepKind::Request).map(|step| step.on)),
@@ -118,8 +116,8 @@ impl<'c> Composer<'c> {
         self.facts.extend(days.into_iter().filter_map(|(name, day)| Some((name, long_date(day?.0, lang)))));
         if is_complaint {
             let Who { address, email, .. } = self.company;
-            let lines = [Some(&self.facts["company"]), address.as_ref(), email.as_ref()].into_iter().flatten();
-            self.facts.insert("company_address", lines.flat_map(|text| text.lines()).collect::<Vec<_>>().join(", "));
+            let lines = chain!([&self.facts["company"]], address, email).flat_map(|text| text.lines()).join(", ");
+            self.facts.insert("company_address", lines);
             self.add("complaint");
         }
         let trouble = match proceeding.answer().map(|answer| answer.what) {
@@ -130,13 +128,13 @@ impl<'c> Composer<'c> {
         };
         let story = ["asked", "received", "extended", trouble, "reminded", "escalated"].into_iter();
         let story = story.filter(|key| ["asked", trouble].contains(key) || self.facts.contains_key(key));
-        let story: Vec<String> = story.map(|key| self.text(key)).filter(|text| !text.is_empty()).collect();
-        self.body.push(story.join(" "));
+        let story = story.map(|key| self.text(key)).filter(|text| !text.is_empty()).join(" ");
+        self.body.push(story);
         self.add_with("ground", proceeding.answer().map(|answer| answer.ground.clone()).unwrap_or_default());
         if trouble == "partly" && text.is_empty() {
             let named =
                 |asked: &String| law::text(proceeding.law, lang, &["question"], asked).unwrap_or(label(asked, lang));
-            self.add_with("missing", standing.missing.iter().map(named).collect::<Vec<_>>().join(", "));
+            self.add_with("missing", standing.missing.iter().map(named).join(", "));
         }
         self.body.extend(paragraphs(text));
         self.add(if is_complaint && !self.text("advice").is_empty() { "advice" } else { "demand" });
@@ -164,9 +162,8 @@ impl<'c> Composer<'c> {
     /// recipient, who may be a stranger.
     fn for_company(self, what: StepKind, has_address: bool) -> LetterStep {
         let Who { email, address, web, guessed, .. } = self.company.clone();
-        let is_confirmed = self.company.is_confirmed();
-        let is_by_post = is_confirmed && email.is_none() && address.is_some() && !self.sender.address.is_empty();
-        let shows = (is_by_post || (has_address && is_confirmed), !is_by_post);
+        let is_by_post = self.company.answers_by_post() && !self.sender.address.is_empty();
+        let shows = (is_by_post || (has_address && self.company.is_confirmed()), !is_by_post);
         let (address, web) = (address.unwrap_or_default(), web.unwrap_or_default());
         let is_tenancy = self.proceeding.notice.as_ref().is_some_and(|notice| notice.kind.is_tenancy());
         let role = self.proceeding.move_notice().map(|moving| moving.role);
@@ -208,8 +205,7 @@ impl<'c> Composer<'c> {
     }
 
     fn add(&mut self, key: &str) {
-        let text = self.text(key);
-        self.body.extend(paragraphs(&text));
+        self.body.extend(paragraphs(&self.text(key)));
     }
 
     /// Adds a text with the fact of the same name, unless that is empty.
@@ -234,6 +230,15 @@ impl<'c> Composer<'c> {
             None => piece.to_owned(),
         });
         filled.collect()
+    }
+}
+
+/// The company with the addresses that serve for the letter at this index.
+pub fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
+    match standing::paper_ways(proceeding, place) {
+        _ if !proceeding.is_about_contract() => company,
+        None => company.for_a_contract(),
+        Some(_) => Who { email: None, web: None, claims: Vec::new(), ..company.for_a_contract() },
     }
 }
 

@@ -65,14 +65,19 @@ fn unaddress_draft(proceeding: &mut Proceeding) {
     }
 }
 
+/// All requests that went over Allod: ours, theirs, or both.
+pub(super) async fn over_allod(api: &Api, ours: Option<bool>) -> Reply<Vec<RequestJson>> {
+    let page = Page { limit: usize::MAX, after: None };
+    Ok(Items::of(api.output(rights::List { ours, page }).await?).items)
+}
+
 /// One page of all requests, by letter and over Allod, oldest first.
 pub async fn list(api: &Api, rights::List { ours, page }: rights::List) -> Reply<Items<RequestJson>> {
     let letters = if ours == Some(false) { Vec::new() } else { store::all(api, "").await? };
     if letters.is_empty() {
         return Ok(Items::of(api.output(rights::List { ours, page }).await?));
     }
-    let others = api.output(rights::List { ours, page: Page { limit: usize::MAX, after: None } }).await?;
-    let mut all = Items::<RequestJson>::of(others).items;
+    let mut all = over_allod(api, ours).await?;
     for mut proceeding in letters {
         proceeding.steps.iter_mut().for_each(|step| step.letter = None);
         proceeding.replies.iter_mut().for_each(|reply| reply.text.clear());
@@ -84,7 +89,7 @@ pub async fn list(api: &Api, rights::List { ours, page }: rights::List) -> Reply
 
 /// The request whose id begins like this, by letter or over Allod.
 pub async fn find(api: &Api, beginning: &str) -> Reply<RequestJson> {
-    let other = api.run(rights::Show(beginning.to_owned())).await.map(|(view, _)| RequestJson::from(view));
+    let other = api.output(rights::Show(beginning.to_owned())).await.map(RequestJson::from);
     match (store::named(api, beginning).await?, other) {
         (Some(letter), Ok(other)) => {
             let fits = format!("{}, {}", letter.request, other.request);

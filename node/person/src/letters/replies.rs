@@ -12,7 +12,7 @@ use allod_api::{
 use allod_app::{
     files,
     records::sender::sender,
-    server::{Api, Reply, Routes},
+    server::{Api, Reply},
 };
 use allod_core::failure::Failure;
 pub use allod_formats::reply::MAIL_MAX_BYTES;
@@ -44,10 +44,6 @@ const DOUBTFUL_MAX_BYTES: usize = 4 * 1024 * 1024;
 const AUTOMATIC: [&str; 6] =
     ["automatic reply", "auto reply", "autoreply", "out of office", "réponse automatique", "automatische antwort"];
 
-pub fn routes() -> Routes {
-    routes!("rights", [set_reply_aside])
-}
-
 /// The requests that may get a reply.
 pub struct OpenRequests {
     requests: Vec<Proceeding>,
@@ -71,7 +67,7 @@ pub async fn awaited(api: &Api) -> Reply<OpenRequests> {
     let (mut requests, mut own) = (store::all(api, "").await?, Vec::new());
     requests.retain(|request| request.last(StepKind::Withdrawn).is_none());
     if !requests.is_empty() {
-        own.extend(mailboxes::all(api).await?.into_iter().map(|mailbox| mailbox.account.address));
+        own.extend(mailboxes::accounts(api).await?.map(|account| account.address));
         own.push(sender(api).await?.email.to_lowercase());
         own.retain(|address| !address.is_empty());
     }
@@ -158,11 +154,9 @@ pub(super) fn is_recipient(request: &Proceeding, from: &str, own: &[String]) -> 
         .mailings
         .iter()
         .filter(|mailing| matches!(mailing.outcome, MailingOutcome::Sent | MailingOutcome::Unknown));
-    let mut addresses: Vec<String> = mailed.map(|mailing| mailing.to.to_lowercase()).collect();
-    if request.mailings.is_empty() {
-        addresses.extend(written.map(|email| email.to_lowercase()));
-    }
-    addresses.iter().any(|to| to == from || (domain_of(to) == Some(domain) && !is_shared && is_nested(to)))
+    let addresses = mailed.map(|mailing| &mailing.to).chain(written.filter(|_| request.mailings.is_empty()));
+    let mut addresses = addresses.map(|to| to.to_lowercase());
+    addresses.any(|to| to == from || (domain_of(&to) == Some(domain) && !is_shared && is_nested(&to)))
 }
 
 /// Keeps a mail with the request that it answers. This is durable, and a second call with the same mail adds nothing.
@@ -235,7 +229,7 @@ pub async fn file(api: &Api, head: &Head, arrived: Timestamp, mail: Vec<u8>, is_
     Ok(FilingOutcome::New)
 }
 
-async fn set_reply_aside(api: Api, SetReplyAside { id, reply }: SetReplyAside) -> Reply<RequestJson> {
+pub async fn set_reply_aside(api: Api, SetReplyAside { id, reply }: SetReplyAside) -> Reply<RequestJson> {
     let _turn = store::lock(&api).await;
     let mut request = find(&api, &id).await?.letter.ok_or(LetterRefusal::OverAllod { id })?.proceeding;
     let place = request.replies.iter().position(|one| one.reply == reply);

@@ -4,8 +4,8 @@
 
 use allod_api::{
     ADDRESS_PATH, AddLetterStep, AnswerContents, CompanyJson, ContractNotice, Day, ExplanationJson, LetterMove,
-    LetterReply, LetterStep, Medium, MoveRole, NoticeRequest, Proceeding, RequestJson, RightWord, SentRequestJson,
-    StepKind, Time, Who, WriteLetter,
+    LetterReply, LetterStep, Medium, MoveRole, Proceeding, RequestJson, RightWord, SentRequestJson, StepKind, Time,
+    Who, WriteLetter,
 };
 use allod_app::{
     records::{sender, sender::Sender},
@@ -17,21 +17,24 @@ use allod_messages::{
     letters::{contracts::country_of, coverage::covered, law, refusal::LetterRefusal, standing},
     typed,
 };
-use allod_protocol::{exchanges::rights::RequestId, step::command};
+use allod_protocol::{exchanges::rights::RequestId, model::value::Type, step::command};
 
 use super::{
     cancellations,
-    composer::{Composer, Correction},
+    cancellations::letter_contracts,
+    composer::{Composer, Correction, recipient},
     listing::{described, find, today},
+    replies::set_reply_aside,
+    sending::send_letter,
     store,
 };
-use crate::{companies::lookup, mailboxes};
+use crate::{companies::lookup, excerpt, mailboxes};
 
 /// The limit for the person's own text in one step, in characters. This is about two pages.
 const TEXT_MAX: usize = 8_000;
 
 pub fn routes() -> Routes {
-    routes!("rights", [write_letter, add_letter_step]).merge(cancellations::routes())
+    routes!("rights", [write_letter, add_letter_step, send_letter, set_reply_aside, letter_contracts])
 }
 
 fn reply(request: RequestJson) -> Reply<SentRequestJson> {
@@ -61,24 +64,15 @@ async fn parties(api: &Api, name: &str) -> Reply<(Sender, CompanyJson, bool)> {
 /// The address of the connected mailbox to which a company writes, or else of the first that can send, or of any.
 async fn mailbox_for(api: &Api, company: &CompanyJson) -> Reply<String> {
     let is_known = |address: &str| company.mail.iter().any(|mail| mail.proven && mail.to.eq_ignore_ascii_case(address));
-    let accounts = mailboxes::all(api).await?.into_iter().map(|mailbox| mailbox.account);
+    let accounts = mailboxes::accounts(api).await?;
     let best = accounts.min_by_key(|account| (!is_known(&account.address), account.smtp.is_none()));
     Ok(best.map(|account| account.address).unwrap_or_default())
-}
-
-/// The company with the addresses that serve for the letter at this index.
-pub(super) fn recipient(company: Who, proceeding: &Proceeding, place: usize) -> Who {
-    match standing::paper_ways(proceeding, place) {
-        _ if !proceeding.is_about_contract() => company,
-        None => company.for_a_contract(),
-        Some(_) => Who { email: None, web: None, claims: Vec::new(), ..company.for_a_contract() },
-    }
 }
 
 /// Checks that the person confirmed the recipient, as a letter with values requires. Approving the letter does not
 /// confirm a guess.
 fn confirmed(company: &Who, about: &str) -> Result<(), LetterRefusal> {
-    let (sort, found) = match company.email.as_ref().or(company.address.as_ref()).or(company.web.as_ref()) {
+    let (sort, found) = match company.destination() {
         Some(_) if !company.guessed => return Ok(()),
         Some(guess) => ("guess", guess.replace('\n', ", ")),
         None if company.claims.is_empty() => ("none", String::new()),
@@ -145,9 +139,8 @@ fn number_at(new: &WriteLetter, company: &CompanyJson) -> String {
 }
 
 async fn notice(new: &WriteLetter, api: &Api, sender: &Sender, company: &CompanyJson) -> Reply<Option<ContractNotice>> {
-    let other = NoticeRequest::default();
-    let asked = match (new.right, &new.contract) {
-        (RightWord::Cancel, asked) => asked.as_ref().unwrap_or(&other),
+    let asked = match (new.right, new.contract.clone()) {
+        (RightWord::Cancel, asked) => asked.unwrap_or_default(),
         (_, None) => return Ok(None),
         (_, Some(_)) => return Err(bad_parameter("contract", "is only for cancel")),
     };
@@ -159,7 +152,7 @@ async fn notice(new: &WriteLetter, api: &Api, sender: &Sender, company: &Company
     }
     Ok(Some(ContractNotice {
         number,
-        ..cancellations::notice(asked, api, company, country_of(&sender.country, new.law)).await?
+        ..cancellations::notice(&asked, api, company, country_of(&sender.country, new.law)).await?
     }))
 }
 
@@ -214,13 +207,13 @@ async fn corrections(api: &Api, sender: &Sender, paths: &[String]) -> Reply<Vec<
 }
 
 async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson> {
-    let AddLetterStep { id, what, by, ground, text, told, mut found, reply: filed, .. } = new;
+    let AddLetterStep { id, what, mut by, ground, text, told, mut found, reply: filed, .. } = new;
     within_limits(told.iter().chain([&ground, &text]))?;
     if matches!(what, StepKind::Request | StepKind::Escalation | StepKind::Bounced) {
         return Err(bad_parameter("what", "is not a step that can be added"));
     }
     let (lang, today) = (Lang::of_locale(&new.lang), today(&api));
-    let (mut on, mut received, mut by) = (typed_day(&new.on, lang)?, typed_day(&new.received, lang)?, by);
+    let (mut on, mut received) = (typed_day(&new.on, lang)?, typed_day(&new.received, lang)?);
     let _turn = store::lock(&api).await;
     let (mut proceeding, over_allod) = match find(&api, &id).await? {
         RequestJson { letter: Some(letter), .. } => (letter.proceeding, false),
@@ -228,10 +221,10 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
         _ => return Err(LetterRefusal::OverAllod { id }.into()),
     };
     // A proof of delivery arrives days later, and is merged with the details noted before.
-    if let Some(LetterStep { on: sent_on, received: came, by: way, .. }) =
-        proceeding.sent(proceeding.newest()).filter(|_| what == StepKind::Sent)
+    if what == StepKind::Sent
+        && let Some(noted) = proceeding.sent(proceeding.newest())
     {
-        (on, received, by) = (on.or(Some(*sent_on)), received.or(*came), by.or(*way));
+        (on, received, by) = (on.or(Some(noted.on)), received.or(noted.received), by.or(noted.by));
     }
     if !filed.is_empty() {
         let reply = reply_to_file(&proceeding, &filed, what)?;
@@ -272,7 +265,7 @@ async fn add_letter_step(api: Api, new: AddLetterStep) -> Reply<SentRequestJson>
     }
     proceeding.steps.push(step);
     if !new.dry_run && !over_allod {
-        store::append(&api, &proceeding).await?;
+        store::write(&api, &proceeding, &[("steps", proceeding.steps.len() - 1)]).await?;
     }
     reply(described(proceeding, today, over_allod))
 }
@@ -296,9 +289,9 @@ fn reply_to_file<'p>(
 }
 
 fn typed_day(text: &str, lang: Lang) -> Result<Option<Day>, LetterRefusal> {
-    let written = typed::written(allod_protocol::model::value::Type::Date, text, lang);
+    let written = typed::written(Type::Date, text, lang);
     match Day::parse(written.as_deref().unwrap_or(text)) {
-        None if !text.is_empty() => Err(LetterRefusal::BadDay { text: text.chars().take(64).collect() }),
+        None if !text.is_empty() => Err(LetterRefusal::BadDay { text: excerpt(text) }),
         day => Ok(day),
     }
 }
@@ -321,15 +314,14 @@ async fn adopted(api: &Api, request: RequestJson, lang: Lang) -> Reply<Proceedin
             AnswerContents { covers: [law::questions(law, right), &paths].concat(), ..AnswerContents::default() };
         steps.push(LetterStep { ground, found, ..step(what.unwrap_or(StepKind::Partly), at) });
     }
-    let (lang, authority) = (lang.as_str().to_owned(), String::new());
     let mut proceeding = Proceeding {
         request,
         who,
         company: peer.id.long(),
         right,
         law,
-        lang,
-        authority,
+        lang: lang.as_str().to_owned(),
+        authority: String::new(),
         written: asked.to_string(),
         paths,
         text,

@@ -7,7 +7,7 @@ use allod_api::{
     LetterJson, LetterStep, MAILINGS_MAX, MailedRequestJson, Mailing, MailingOutcome, Medium, OutgoingMail, Proceeding,
     RequestJson, SendLetter, StepKind,
 };
-use allod_app::server::{Api, Reply, Routes, internal};
+use allod_app::server::{Api, Reply, internal};
 use allod_formats::time_text::known_time;
 use allod_mail::{Account, Imap, Smtp};
 use allod_messages::{
@@ -18,15 +18,11 @@ use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 
 use super::{
+    composer::recipient,
     listing::{described, find, today},
-    routes::recipient,
     store,
 };
 use crate::{companies::lookup, mailboxes, mailboxes::Service};
-
-pub fn routes() -> Routes {
-    routes!("rights", [send_letter])
-}
 
 /// Finds a request, and adds the mail that Allod would send if it has an unsent letter that can go by email.
 pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
@@ -49,14 +45,14 @@ pub async fn with_outgoing(api: &Api, id: &str) -> Reply<RequestJson> {
     if allod_mail::is_address(&letter.email) {
         let shown = (&proceeding.request, &*letter, enclosed, &proceeding.mailings);
         let fingerprint = HEXLOWER.encode(&Sha256::digest(serde_json::to_vec(&shown).expect("it is plain data")));
-        let accounts = mailboxes::all(api).await?.into_iter().map(|mailbox| mailbox.account);
+        let accounts = mailboxes::accounts(api).await?;
         let from = accounts.filter(|account| account.smtp.is_some()).map(|account| account.address).collect();
         *outgoing = Some(OutgoingMail { from, to: letter.email.clone(), fingerprint });
     }
     Ok(request)
 }
 
-async fn send_letter(api: Api, asked: SendLetter) -> Reply<MailedRequestJson> {
+pub async fn send_letter(api: Api, asked: SendLetter) -> Reply<MailedRequestJson> {
     // A caller that hangs up must not leave the outcome unknown.
     api.to_its_end(|api| async move { send(&api, asked).await }).await
 }
@@ -127,7 +123,7 @@ async fn submit(api: &Api, proceeding: &mut Proceeding, account: &Account, to: &
             store::write(api, proceeding, &[("mailings", place), ("steps", proceeding.steps.len() - 1)]).await?;
             Ok((message_id, mail))
         }
-        Err(allod_mail::Error::OutcomeUnknown) => Err(failure(allod_mail::Error::OutcomeUnknown)),
+        Err(error @ allod_mail::Error::OutcomeUnknown) => Err(failure(error)),
         Err(error) => {
             proceeding.mailings[place].outcome = MailingOutcome::Refused;
             store::write(api, proceeding, &[("mailings", place)]).await?;

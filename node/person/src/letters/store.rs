@@ -23,7 +23,8 @@ use allod_protocol::{
     operations::view,
     step::command::{self, FieldView, Input, Page, SetItem},
 };
-use serde_json::{Map, Value as Json};
+use itertools::Itertools;
+use serde_json::{Value as Json, json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
 /// Lock held from reading a request to storing what is new, so that two steps or replies can't get the same index.
@@ -74,7 +75,7 @@ pub async fn all(api: &Api, beginning: &str) -> Reply<Vec<Proceeding>> {
 pub async fn named(api: &Api, beginning: &str) -> Reply<Option<Proceeding>> {
     let mut found = all(api, beginning).await?;
     if found.len() > 1 {
-        let fits = found.iter().map(|one| one.request.as_str()).collect::<Vec<_>>().join(", ");
+        let fits = found.iter().map(|one| &one.request).join(", ");
         return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
     }
     Ok(found.pop())
@@ -83,18 +84,13 @@ pub async fn named(api: &Api, beginning: &str) -> Reply<Option<Proceeding>> {
 /// Stores a new request durably.
 pub async fn add(api: &Api, proceeding: &Proceeding) -> Reply<()> {
     let mut leaves = Vec::new();
-    flatten("", &serde_json::to_value(proceeding).expect("it is plain data"), &mut leaves);
+    flatten("", &json!(proceeding), &mut leaves);
     set(api, proceeding, leaves).await
-}
-
-/// Stores the newest step durably.
-pub async fn append(api: &Api, proceeding: &Proceeding) -> Reply<()> {
-    write(api, proceeding, &[("steps", proceeding.steps.len() - 1)]).await
 }
 
 /// Stores items of a request's lists durably, all or none. Each is named by its list and its index.
 pub async fn write(api: &Api, proceeding: &Proceeding, items: &[(&str, usize)]) -> Reply<()> {
-    let (whole, mut leaves) = (serde_json::to_value(proceeding).expect("it is plain data"), Vec::new());
+    let (whole, mut leaves) = (json!(proceeding), Vec::new());
     for (list, place) in items {
         flatten(&format!("{list}.{place}."), &whole[list][place], &mut leaves);
     }
@@ -136,7 +132,7 @@ fn read(fields: &[FieldView]) -> Option<Proceeding> {
         for part in name(field).split('.') {
             let place = part.parse::<u8>().ok().map(usize::from);
             if slot.is_null() {
-                *slot = if place.is_some() { Json::Array(Vec::new()) } else { Json::Object(Map::new()) };
+                *slot = if place.is_some() { json!([]) } else { json!({}) };
             }
             slot = match place {
                 Some(place) => {

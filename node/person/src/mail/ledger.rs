@@ -172,7 +172,9 @@ pub async fn known(api: &Api, digests: Vec<u64>) -> Reply<BTreeSet<u64>> {
     api.step(move |tx| {
         let (mut buckets, mut known) = (Buckets::default(), BTreeSet::new());
         for digest in digests {
-            known.extend(buckets.of(tx, digest)?.digests.contains(&digest).then_some(digest));
+            if buckets.of(tx, digest)?.digests.contains(&digest) {
+                known.insert(digest);
+            }
         }
         Ok(known)
     })
@@ -187,8 +189,10 @@ pub async fn commit(api: &Api, address: String, folder: u64, cursor: Cursor, bat
         for (digest, company) in batch.mails {
             if buckets.note(tx, digest)? {
                 mails += 1;
-                ledger.has_waiting |= company.is_some();
-                company.map_or(Ok(()), |company| buckets.count(tx, company))?;
+                if let Some(company) = company {
+                    ledger.has_waiting = true;
+                    buckets.count(tx, company)?;
+                }
             }
         }
         for (number, bucket) in buckets.0.iter().filter(|_| mails > 0) {

@@ -16,22 +16,24 @@ use allod_app::{
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::{
     import::mail::{Head, Heads, Provider, Sender},
+    text::plain,
     time_text::known_time,
 };
 use allod_mail::{Account, BATCH_MAX, Error, Examined, Folder, Imap, Part, Role};
 use allod_protocol::model::{refusal::Code, time::Timestamp};
+use itertools::Itertools;
 
 use super::{
     ledger,
     ledger::{Batch, Cursor, Ledger},
 };
 use crate::{
-    bills::{
-        attachments,
-        attachments::{Attachment, ImportOutcome},
+    bills::{attachments, attachments::ImportOutcome},
+    companies::mail_senders::companies_senders,
+    letters::{
+        replies,
+        replies::{FilingOutcome, OpenRequests},
     },
-    companies,
-    letters::{replies, replies::FilingOutcome},
     mailboxes,
     mailboxes::{Mailbox, Service},
 };
@@ -90,9 +92,10 @@ impl Connection<'_> {
         Ok(examined)
     }
 
-    fn failed(&mut self, error: Error) -> Stop {
-        self.imap.take_if(|_| !matches!(error, Error::Rejected(_)));
-        Stop::Fetch(error)
+    /// Passes on the outcome of a fetch. A failure closes the connection, unless the server only refused.
+    fn fetched<T>(&mut self, outcome: Result<T, Error>) -> Result<T, Stop> {
+        self.imap.take_if(|_| !matches!(outcome, Ok(_) | Err(Error::Rejected(_))));
+        outcome.map_err(Stop::Fetch)
     }
 }
 
@@ -176,7 +179,7 @@ fn chosen(mut folders: Vec<Folder>) -> Vec<Folder> {
     };
     let is_gmail = folders.iter().any(is_gmails);
     let is_aside = |role| matches!(role, Role::Junk | Role::Trash | Role::Sent | Role::Drafts);
-    let aside: Vec<String> = folders.iter().filter(|one| is_aside(one.role)).map(|one| one.name.clone()).collect();
+    let aside = folders.iter().filter(|one| is_aside(one.role)).map(|one| one.name.clone()).collect_vec();
     let is_below_aside = |name: &str| {
         aside.iter().any(|top| name.strip_prefix(top.as_str()).is_some_and(|rest| rest.starts_with(['/', '.'])))
     };
@@ -208,7 +211,7 @@ impl Reading<'_> {
         let forget_others = move |ledger: &mut Ledger| ledger.of(&address).cursors.retain(|id, _| ids.contains(id));
         let mut cursors = std::mem::take(&mut self.api.change_row(forget_others).await?.of(&account.address).cursors);
         for folder in folders {
-            let name = allod_formats::text::plain(&folder.shown()).chars().take(100).collect();
+            let name = plain(&folder.shown()).chars().take(100).collect();
             let (id, is_junk) = (id(&folder), folder.role == Role::Junk);
             let cursor = cursors.remove(&id).unwrap_or_default();
             let mut place = OpenFolder { id, name, is_junk, cursor, batch: Batch::default() };
@@ -237,27 +240,24 @@ impl Reading<'_> {
         if newest.is_none() || newest != Some(place.cursor.last) && is_of_use {
             uids = self.line.imap().await?.uids_after(place.cursor.last).await.map_err(Stop::Server)?;
         }
-        let again: Vec<u32> = place.cursor.again.keys().copied().collect();
-        let mut rest: Vec<&[u32]> = again.chunks(1).chain(uids.chunks(BATCH_MAX)).rev().collect();
+        let again = place.cursor.again.keys().copied().collect_vec();
+        let mut rest = again.chunks(1).chain(uids.chunks(BATCH_MAX)).rev().collect_vec();
         let mut stored = before;
         while let Some(some) = rest.pop() {
             if some[0] > place.cursor.last && place.cursor.again.len() >= AGAIN_MAX {
                 return Err(Stop::Server(Error::Unreachable));
             }
-            match self.line.imap().await?.heads(some).await {
-                Ok(mails) => {
+            let heads = self.line.imap().await?.heads(some).await;
+            match (self.line.fetched(heads), some) {
+                (Ok(mails), _) => {
                     let done = self.mails(some, mails, place).await?;
                     rest.extend(Some(&some[done..]).filter(|later| !later.is_empty()));
                 }
-                Err(error) => {
-                    self.line.failed(error.clone());
-                    if let [uid] = some {
-                        place.postpone(*uid, &error);
-                    } else {
-                        let (earlier, later) = some.split_at(some.len() / 2);
-                        rest.extend([later, earlier]);
-                        continue;
-                    }
+                (Err(Stop::Fetch(error)), [uid]) => place.postpone(*uid, &error),
+                (Err(_), _) => {
+                    let (earlier, later) = some.split_at(some.len() / 2);
+                    rest.extend([later, earlier]);
+                    continue;
                 }
             }
             let mails = self.commit(place).await?;
@@ -297,14 +297,7 @@ impl Reading<'_> {
         let mut mails: BTreeMap<_, _> = mails.into_iter().zip(heads).map(|one| (one.0.uid, one)).collect();
         for (done, uid) in uids.iter().enumerate() {
             let outcome = match mails.remove(uid) {
-                Some((mail, Some(head))) => {
-                    let now = self.api.now();
-                    let at = mail.arrived.and_then(|seconds| u64::try_from(seconds).ok()?.checked_mul(1_000));
-                    let arrived = at.map_or(now, Timestamp::from_millis).min(now);
-                    let is_reply = awaited.wants(&head, arrived);
-                    let is_known = known.contains(&head.digest);
-                    self.mail(Mail { mail, head, arrived, is_reply, is_known }, place).await
-                }
+                Some((mail, Some(head))) => self.mail(mail, head, &awaited, &known, place).await,
                 Some((_, None)) => Err(Stop::Fetch(Error::Misbehaved)),
                 None => Err(Stop::Moved),
             };
@@ -325,20 +318,30 @@ impl Reading<'_> {
     async fn parse(&self, headers: Vec<Vec<u8>>) -> Reply<Vec<Option<Head>>> {
         let (heads, address) = (self.heads.clone(), self.mailbox.account.address.clone());
         blocking(move || {
-            let read = heads.read(&headers.iter().map(Vec::as_slice).collect::<Vec<_>>());
+            let read = heads.read(&headers.iter().map(Vec::as_slice).collect_vec());
             Ok(read.map_err(|why| Failure::stopped(why, &address))?.into_iter().map(Result::ok).collect())
         })
         .await
     }
 
-    async fn mail(&mut self, mail: Mail, place: &mut OpenFolder) -> Result<(), Stop> {
-        let Mail { mail, mut head, arrived, is_reply, is_known } = mail;
+    /// Files one mail as a reply, or else imports its documents unless its digest is `known`.
+    async fn mail(
+        &mut self,
+        mail: allod_mail::Head,
+        mut head: Head,
+        awaited: &OpenRequests,
+        known: &BTreeSet<u64>,
+        place: &mut OpenFolder,
+    ) -> Result<(), Stop> {
+        let now = self.api.now();
+        let millis = mail.arrived.and_then(|seconds| u64::try_from(seconds).ok()?.checked_mul(1_000));
+        let arrived = millis.map_or(now, Timestamp::from_millis).min(now);
         let at = known_time(arrived);
         let day = at.split('T').next().unwrap_or_default();
         let mut filed = FilingOutcome::NoReply;
-        if is_reply {
+        if awaited.wants(&head, arrived) {
             let whole = self.line.imap().await?.mail(mail.uid, replies::MAIL_MAX_BYTES).await;
-            let whole = whole.map_err(|error| self.line.failed(error))?.ok_or(Stop::Moved)?;
+            let whole = self.line.fetched(whole)?.ok_or(Stop::Moved)?;
             let is_whole = whole.len() < replies::MAIL_MAX_BYTES;
             filed = replies::file(self.api, &head, arrived, whole, is_whole).await?;
         }
@@ -359,7 +362,10 @@ impl Reading<'_> {
             company.first.clone_from(&company.last);
             company.last_ad = if company.ads > 0 { at.clone() } else { String::new() };
         }
-        if let Some(company) = head.company.as_ref().filter(|_| !is_known && matches!(filed, FilingOutcome::NoReply)) {
+        if let Some(company) = &head.company
+            && filed == FilingOutcome::NoReply
+            && !known.contains(&head.digest)
+        {
             let mut parts = mail.parts.iter().filter(|part| may_be_document(part));
             for part in parts.by_ref().take(FILES_MAX) {
                 match self.document(mail.uid, part, company, arrived).await? {
@@ -383,24 +389,21 @@ impl Reading<'_> {
         arrived: Timestamp,
     ) -> Result<Result<ImportOutcome, MailWhy>, Stop> {
         let bytes = self.line.imap().await?.part(uid, part, STORED_FILE_MAX_BYTES).await;
-        let Some(bytes) = bytes.map_err(|error| self.line.failed(error))? else {
+        let Some(bytes) = self.line.fetched(bytes)? else {
             let still_there = self.line.imap().await?.heads(&[uid]).await;
-            if still_there.map_err(|error| self.line.failed(error))?.is_empty() {
+            if self.line.fetched(still_there)?.is_empty() {
                 return Err(Stop::Moved);
             }
-            return Ok(Err(if part.size as usize > STORED_FILE_MAX_BYTES {
-                MailWhy::TooLarge
-            } else {
-                MailWhy::Unreadable
-            }));
+            let is_too_large = part.size as usize > STORED_FILE_MAX_BYTES;
+            return Ok(Err(if is_too_large { MailWhy::TooLarge } else { MailWhy::Unreadable }));
         };
         let mut name = part.name.clone().unwrap_or_default();
         if name.contains("=?") {
             // A name is encoded like a subject (RFC 2047), so the child decodes it as one.
-            let header = format!("Subject: {}\n\n", allod_formats::text::plain(&name)).into_bytes();
+            let header = format!("Subject: {}\n\n", plain(&name)).into_bytes();
             name = self.parse(vec![header]).await?.pop().flatten().map(|head| head.subject).unwrap_or_default();
         }
-        match attachments::import(self.api, Attachment { bytes, name: &name, sender, arrived }).await {
+        match attachments::import(self.api, name, bytes, sender, arrived).await {
             // One file that the engine refuses must not keep the others waiting.
             Err(failure) if !matches!(failure.code, Code::Locked | Code::Failed) => Ok(Err(MailWhy::Unreadable)),
             Ok(ImportOutcome::NoRoom) => Ok(Err(MailWhy::NoRoom)),
@@ -427,7 +430,7 @@ impl Reading<'_> {
                 import: import.clone(),
                 dry_run: false,
             };
-            let imported = companies::mail_senders::import(api, request).await?;
+            let imported = companies_senders(api.clone(), request).await?;
             mailed::note(api, imported.import.clone(), mailed::COMPANIES).await?;
             ledger::written(api, first, last).await?;
             import = imported.import.or(import);
@@ -440,17 +443,6 @@ impl Reading<'_> {
         }
         Ok(())
     }
-}
-
-/// One mail, as the server and the child describe it.
-struct Mail {
-    mail: allod_mail::Head,
-    head: Head,
-    arrived: Timestamp,
-    /// Whether it may answer a letter.
-    is_reply: bool,
-    /// Whether its files were taken before.
-    is_known: bool,
 }
 
 #[cfg(test)]

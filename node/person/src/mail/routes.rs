@@ -2,6 +2,7 @@
 
 use allod_api::{Items, MailSyncedJson, SyncMail};
 use allod_app::server::{Api, Reply, Routes};
+use itertools::Itertools;
 
 use super::{ledger::Ledger, polling, polling::Cause};
 use crate::mailboxes;
@@ -12,12 +13,12 @@ pub fn routes() -> Routes {
 
 async fn mail_sync(api: Api, request: SyncMail) -> Reply<Items<MailSyncedJson>> {
     let asked = mailboxes::named_or_all(&api, request.mailbox.as_deref()).await?;
-    let addresses: Vec<String> = asked.into_iter().map(|mailbox| mailbox.account.address).collect();
+    let addresses: Vec<String> = asked.into_iter().map(|account| account.address).collect();
     let mut outcomes = Vec::new();
     for address in &addresses {
         outcomes.push(polling::read(&api, address, Cause::Person).await);
     }
-    let left = outcomes.into_iter().collect::<Result<Vec<_>, _>>()?;
+    let left: Vec<_> = outcomes.into_iter().try_collect()?;
     let told = addresses.clone();
     let forget = move |ledger: &mut Ledger| {
         for address in &told {

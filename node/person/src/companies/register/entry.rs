@@ -3,16 +3,17 @@
 use std::collections::BTreeMap;
 
 use allod_api::{ID_PREFIX, PaidJson, PayeeGuessJson};
-use allod_app::server::{Api, Reply, input::record_path, rows::fingerprint};
+use allod_app::server::{Api, Reply, rows::fingerprint};
 use allod_core::finance::corrections::{Change, Correction, Corrections, Said};
 use allod_formats::import::{
     mail::{Sender, key},
     record_name,
 };
 use allod_protocol::{
-    model::{path::RecordPath, value::Value},
+    model::value::Value,
     step::command::{PeerState, PeerView},
 };
+use itertools::Itertools;
 
 use crate::companies::{
     payee_summary::PayeeSummary,
@@ -71,7 +72,7 @@ impl Entry {
         self.guess.currencies.extend(more.guess.currencies.iter().cloned());
         match (&mut self.paid, more.paid.clone()) {
             (Some(known), Some(more)) => known.add(more),
-            (known @ None, more) => *known = more,
+            (None, more) => self.paid = more,
             (_, None) => {}
         }
     }
@@ -81,9 +82,9 @@ impl Entry {
         if corrections.all().is_empty() {
             return;
         }
-        let peers: Vec<String> = self.peers.iter().map(|peer| peer.id.long()).collect();
-        self.corrections = corrections.made_about(self.keys.iter().chain(&peers).map(String::as_str));
-        let all = || self.keys.iter().chain(&peers).filter_map(|id| corrections.about(id));
+        let ids = self.keys.iter().cloned().chain(self.peer_ids()).collect_vec();
+        self.corrections = corrections.made_about(ids.iter().map(String::as_str));
+        let all = || ids.iter().filter_map(|id| corrections.about(id));
         self.is_aside |= !self.is_connected() && all().any(|said| said.is_removed);
         self.is_listed &= !self.is_aside;
         if let Some(category) = all().find_map(|said| said.category) {
@@ -107,9 +108,11 @@ impl Entry {
     pub fn correction(&self, change: Change) -> Correction {
         let is_joined =
             |key: &String| self.joined.as_ref().is_some_and(|said| said.keys.iter().skip(1).any(|one| one == key));
-        let keys: Vec<String> = self.keys.iter().filter(|key| !is_joined(key)).cloned().collect();
-        let peers = self.peers.first().filter(|_| keys.is_empty()).map(|peer| peer.id.long()).into_iter().collect();
-        let name = if keys.is_empty() { String::new() } else { self.first_name.clone() };
+        let keys = self.keys.iter().filter(|key| !is_joined(key)).cloned().collect_vec();
+        let (name, peers) = match keys.is_empty() {
+            true => (String::new(), self.peer_ids().take(1).collect()),
+            false => (self.first_name.clone(), Vec::new()),
+        };
         Correction { id: String::new(), at: None, name, called: self.name.clone(), keys, peers, change }
     }
 
@@ -127,8 +130,11 @@ impl Entry {
 
     /// Every id that names it, its own first.
     pub fn ids(&self) -> impl Iterator<Item = String> {
-        let named = self.keys.iter().map(|key| format!("{ID_PREFIX}{key}"));
-        named.chain(self.peers.iter().map(|peer| peer.id.long()))
+        self.keys.iter().map(|key| format!("{ID_PREFIX}{key}")).chain(self.peer_ids())
+    }
+
+    fn peer_ids(&self) -> impl Iterator<Item = String> {
+        self.peers.iter().map(|peer| peer.id.long())
     }
 
     pub fn id(&self) -> String {
@@ -196,7 +202,7 @@ impl Entry {
             false => ("name", self.first_name.clone(), ""),
         };
         fields.extend([(field, Value::text(&name)), ("added", Value::text(now(api)))]);
-        set(api, &record(&name, ending)?, fields).await
+        set(api, &record(&name, ending), fields).await
     }
 
     /// Whether only what the person typed shows it, so that nothing would bring it back.
@@ -207,7 +213,7 @@ impl Entry {
     /// Removes what the person typed about it, and its corrections.
     pub async fn forget(&self, api: &Api) -> Reply<()> {
         for typed in &self.typed {
-            remove(api, typed.path.clone()).await?;
+            remove(api, &typed.path).await?;
         }
         for correction in &self.corrections {
             undo(api, correction).await?;
@@ -218,14 +224,14 @@ impl Entry {
 
 /// Undoes a correction by removing its record.
 pub async fn undo(api: &Api, correction: &Correction) -> Reply<()> {
-    remove(api, record_path(&format!("company/{}", correction.id))?).await
+    remove(api, &format!("company/{}", correction.id)).await
 }
 
-fn record(name: &str, ending: &str) -> Reply<RecordPath> {
+fn record(name: &str, ending: &str) -> String {
     let (mut id, key) = (record_name(name), key(name));
     // A long name is cut short in an id, and another one may begin the same way.
     if self::key(&id) != key {
         id = format!("{id}-{:x}", fingerprint(key.as_bytes()));
     }
-    record_path(&format!("company/{id}{ending}"))
+    format!("company/{id}{ending}")
 }
