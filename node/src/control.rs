@@ -7,13 +7,12 @@ use allod_app::{
     books, domain, files, markets,
     server::{Api, Reply, Routes, document, shown},
 };
-use allod_company::{customers, mirror, selling, shards::Shards};
-use allod_core::{computer::blocking, failure::NodeRefusal};
-use allod_daemon::{
-    HasNode, Node, assistants,
-    assistants::{preferences, preferences::Preferences},
-    daily_backups,
+use allod_company::{
+    customers, mirror, selling,
+    shards::{self, Shards, router::Port},
 };
+use allod_core::{computer::blocking, failure::NodeRefusal};
+use allod_daemon::{HasNode, Node, assistants, assistants::preferences::Preferences, daily_backups};
 use allod_messages::locale::Locale;
 use allod_page::framework::Page;
 use allod_person::{buying, collect, mail};
@@ -57,10 +56,11 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
         page.belongs_to(WeakShards(Arc::downgrade(&shards)));
         extensions.insert(shards);
     }
+    extensions.insert::<Arc<dyn Preferences>>(Arc::new(PagePreferences(page.clone())));
     let hooks = allod_person::with_hooks(allod_daemon::hooks::HOOKS);
-    let (Routes { router, entries }, api) = (all_routes(), allod_daemon::api(node, hooks, extensions));
-    let router = allod_app::server::input::enforced(selling::shards::around(router, &api), &entries);
-    preferences::supply(&api, Arc::new(PagePreferences(page.clone())));
+    let api = allod_daemon::api(node, hooks, extensions);
+    let Routes { router, entries } = shards::router::around(all_routes(), &api, Port::Control);
+    let router = allod_app::server::input::enforced(router, &entries);
     api.kept::<OnceLock<Page>>().get_or_init(|| page);
     tokio::spawn(api.company().keep_agreeing(Arc::clone(api.node())));
     tokio::spawn(domain::check::keep_checking(api.clone()));
@@ -70,7 +70,7 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     tokio::spawn(mail::polling::keep_reading(api.clone()));
     tokio::spawn(books::prepare(api.clone()));
     tokio::spawn(buying::market_sync::keep_running(api.clone()));
-    tokio::spawn(mirror::routes::start(api.clone()));
+    tokio::spawn(mirror::start(api.clone()));
     tokio::spawn(customers::roster::follow(api.clone()));
     tokio::spawn(selling::background::keep_selling(api.clone()));
     tokio::spawn(markets::ours::keep_up(api.clone()));
@@ -79,7 +79,6 @@ pub fn router(node: Arc<Node>, page: Page) -> (Router, Api) {
     assistants::sockets::start(api.clone());
     let node = Arc::clone(api.node());
     let router = router.fallback(no_route).method_not_allowed_fallback(no_method).with_state(api.clone());
-    let router = allod_company::shards::router::around(router, &api);
     let lease = node.lease.clone();
     (allod_daemon::server::lease::around(allod_daemon::server::gate::around(router, node), lease), api)
 }

@@ -7,7 +7,8 @@ use utoipa::ToSchema;
 
 use crate::{
     AskedJson, ConfirmRequest, GivenJson, IntentsJson, InvitedJson, Items, OpenRightJson, OwnOfferJson, PairingJson,
-    PairingState, QuoteRequest, Raw, RightPartRequest, Time, WaitingForJson, Word, to_texts,
+    PairingState, QuoteRequest, Raw, RightPartRequest, Routing::*, SellingSubject::*, Time, WaitingForJson, Word,
+    to_texts,
 };
 
 operations! {
@@ -26,22 +27,22 @@ operations! {
         expires_s: Option<u64>,
         /// Whether the answer has the QR code.
         svg: bool,
-    } -> CustomerInvitedJson;
+    } -> CustomerInvitedJson, routing = Emptiest;
 
     /// How far a pairing is. With `seen` it waits until the pairing has gone past that stage, or for 25 seconds.
     GET "/v1/pairings/{id}" GatewayPairing[id] {
         /// The `stage` of the last answer
         #[schema(value_type = Option<crate::word::PairingStageSchema>)]
         seen: Option<PairingState>,
-    } -> PairingJson;
+    } -> PairingJson, routing = Pairing;
 
     /// Says whether the words are the same on both screens. Before there are words, `false` cancels the invitation.
     #[serde(transparent)]
-    POST "/v1/pairings/{id}/confirm" GatewayConfirm[id](body: ConfirmRequest) -> PairingJson;
+    POST "/v1/pairings/{id}/confirm" GatewayConfirm[id](body: ConfirmRequest) -> PairingJson, routing = Pairing;
 
     /// Asks a customer to lend.
     #[serde(transparent)]
-    POST "/v1/people/{person}/asks" GatewayAsk[person](body: PlannedAskJson) -> AskedJson;
+    POST "/v1/people/{person}/asks" GatewayAsk[person](body: PlannedAskJson) -> AskedJson, routing = Customer;
 
     /// The customers in the order of their ids, also those who left. A search for a number that finds nobody while a
     /// shard is down gets 503.
@@ -50,7 +51,7 @@ operations! {
         customer: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-    } -> MergedItems<ListedPersonJson>;
+    } -> MergedItems<ListedPersonJson>, routing = People;
 
     /// Who changed after the cursor, never what. Without a cursor it lists everybody. Read on until `items` is empty.
     GET "/v1/feed" GatewayReadFeed {
@@ -61,21 +62,21 @@ operations! {
         /// Seconds to wait if nobody changed
         #[schema(maximum = 60)]
         wait: Option<u64>,
-    } -> FeedJson;
+    } -> FeedJson, routing = Feed;
 
     /// Confirms that the key's system has made its copies equal, for everybody up to the cursor. Those who took
     /// something back are told that it was dropped once all systems have said so.
-    POST "/v1/feed/done" GatewayDone(cursor: String) -> FeedConfirmedJson;
+    POST "/v1/feed/done" GatewayDone(cursor: String) -> FeedConfirmedJson, routing = FeedDone;
 
     /// Counts in the format of OpenMetrics. They name no person, field or system.
-    GET "/metrics" GatewayMetrics -> Raw, media_type = "application/openmetrics-text";
+    GET "/metrics" GatewayMetrics -> Raw, media_type = "application/openmetrics-text", routing = Node;
 
     /// All that a person lends for the key's purposes. Each field counts as used, unless the key belongs to a system.
     /// The person then reads that the company keeps it in its own database.
     GET "/v1/people/{person}" GatewayReadPerson[person] {
         /// A few words that the person reads with the use
         reason: Option<String>,
-    } -> PersonJson;
+    } -> PersonJson, routing = Customer;
 
     /// Gives a person the company's own customer number. They never see it.
     PUT "/v1/people/{person}" GatewaySetCustomer[person](
@@ -83,7 +84,7 @@ operations! {
         #[serde(deserialize_with = "Option::deserialize")]
         #[schema(required = true)]
         customer: Option<String>,
-    ) -> ChangedPersonJson;
+    ) -> ChangedPersonJson, routing = Customer;
 
     /// Tells a person that a copy of these fields was used once. All must be lent for this purpose, which must be one
     /// of the key's.
@@ -94,7 +95,7 @@ operations! {
     ) {
         /// A few words that the person reads.
         reason: String,
-    } -> GivenJson;
+    } -> GivenJson, routing = Customer;
 
     /// Writes a record about a person, and gives it for good. Repeating it changes nothing, and tells nobody. With
     /// `everybody` as the person it writes a record such as a price list. That makes no new gift, but each
@@ -103,16 +104,17 @@ operations! {
         /// Values by field name. A field that is left out stays as it is.
         #[schema(value_type = Object)]
         fields: Map<String, Value>,
-    ) -> GivenJson;
+    ) -> GivenJson, routing = Customer;
 
     /// The open requests by due date, each with the systems whose part it waits for. One whose asker is in doubt is
     /// left out.
-    GET "/v1/rights" GatewayListRights { limit: Option<usize>, after: Option<String> } -> MergedItems<OpenRightJson>;
+    GET "/v1/rights" GatewayListRights { limit: Option<usize>, after: Option<String> }
+        -> MergedItems<OpenRightJson>, routing = Rights;
 
     /// Gives the part of the answer that the key's system owes. It replaces the earlier one.
     #[serde(transparent)]
     PUT "/v1/people/{person}/rights/{request}" GatewayPutPart[person, request](body: RightPartRequest)
-        -> WaitingForJson;
+        -> WaitingForJson, routing = Customer;
 
     /// The open wishes of customers and markets, in the order in which they came. Markets are read in the background.
     GET "/v1/intents" GatewayListIntents {
@@ -126,24 +128,26 @@ operations! {
         /// Seconds to wait if no wish fits
         #[schema(maximum = 60)]
         wait: Option<u64>,
-    } -> IntentsJson;
+    } -> IntentsJson, routing = Selling(Wishes);
 
     /// Answers a wish with a quote, of which a company may make three. Each call that succeeds makes another.
     #[serde(transparent)]
-    POST "/v1/intents/{id}/offers" GatewayMakeQuote[id](body: QuoteRequest) -> OwnOfferJson;
+    POST "/v1/intents/{id}/offers" GatewayMakeQuote[id](body: QuoteRequest) -> OwnOfferJson, routing = Selling(Wish);
 
     /// The company's standing offers and quotes, newest first.
-    GET "/v1/offers" GatewayListOffers { limit: Option<usize>, after: Option<String> } -> Items<OwnOfferJson>;
+    GET "/v1/offers" GatewayListOffers { limit: Option<usize>, after: Option<String> }
+        -> Items<OwnOfferJson>, routing = Selling(Offers);
 
     /// Publishes a standing offer, which replaces the one with the same name. The body is the offer's file.
     #[serde(transparent)]
-    POST "/v1/offers" GatewayPublishOffer(#[schema(value_type = Object)] body: Value) -> OwnOfferJson;
+    POST "/v1/offers" GatewayPublishOffer(#[schema(value_type = Object)] body: Value)
+        -> OwnOfferJson, routing = Selling(NewOffer);
 
     /// One offer or quote.
-    GET "/v1/offers/{id}" GatewayShowOffer[id] -> OwnOfferJson;
+    GET "/v1/offers/{id}" GatewayShowOffer[id] -> OwnOfferJson, routing = Selling(Offer);
 
     /// Withdraws an offer or a quote. Repeating it changes nothing.
-    DELETE "/v1/offers/{id}" GatewayWithdrawOffer[id] -> OwnOfferJson;
+    DELETE "/v1/offers/{id}" GatewayWithdrawOffer[id] -> OwnOfferJson, routing = Selling(Offer);
 }
 
 json_structs! {

@@ -1,4 +1,4 @@
-//! The method, path and headers of an operation.
+//! The method, path and headers of an operation, and the shards that answer it.
 
 /// How an operation is reached over HTTP.
 #[derive(Clone, Copy)]
@@ -18,12 +18,53 @@ pub struct Route {
     pub answer: &'static str,
     /// The answer's headers, each with its JSON type and what it means.
     pub answer_headers: &'static [(&'static str, &'static str, &'static str)],
+    pub routing: Routing,
+}
+
+/// Which of a company's shards answer an operation. From `Customer` to `FeedDone`, the cases are for the gateway alone.
+#[derive(Clone, Copy)]
+pub enum Routing {
+    /// This node's shard, whose handler may ask the others. A gateway without a lease passes the call to any writer.
+    Own,
+    /// This node itself, with or without a lease.
+    Node,
+    /// The shard of the customer whose id stands first in the path.
+    Customer,
+    /// The shard of the pairing whose id stands first in the path.
+    Pairing,
+    /// The running shard that has the fewest customers.
+    Emptiest,
+    /// All shards, with their customers in the order of their ids.
+    People,
+    /// All shards, with their rights requests in the order of their due dates.
+    Rights,
+    /// All shards, each from its own position in the feed's cursor.
+    Feed,
+    /// Each shard that the feed's cursor names, for its own position.
+    FeedDone,
+    /// The shards that have a part in this.
+    Selling(SellingSubject),
+}
+
+/// What an operation about selling concerns.
+#[derive(Clone, Copy)]
+pub enum SellingSubject {
+    Wishes,
+    /// One wish, which one shard has.
+    Wish,
+    Offers,
+    /// A standing offer that this node's shard publishes for all.
+    NewOffer,
+    /// A quote, which one shard has, or a standing offer, which all have.
+    Offer,
+    /// How selling stands.
+    Overview,
 }
 
 impl Route {
     pub(crate) const fn new(method: &'static str, path: &'static str, parts: &'static [&'static str]) -> Self {
-        let (media_type, answer) = ("application/json", "Done");
-        Self { method, path, parts, is_upload: false, headers: &[], media_type, answer, answer_headers: &[] }
+        let (media_type, answer, routing) = ("application/json", "Done", Routing::Own);
+        Self { method, path, parts, is_upload: false, headers: &[], media_type, answer, answer_headers: &[], routing }
     }
 
     /// Whether a request has this method, and this path as it is declared.

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use allod_protocol::exchanges::offers::Ending;
 use serde_json::Value;
 
-use crate::{ClauseJson, CustomerNameJson, Items, Listing, Time, Word};
+use crate::{ClauseJson, CustomerNameJson, Items, Listing, Routing::Selling, SellingSubject::*, Time, Word};
 
 operations! {
     /// The open wishes of customers and markets, oldest first. The first page asks the markets, for at most five
@@ -21,30 +22,32 @@ operations! {
         newest: bool,
         /// Asks no market, and lists what was read before
         offline: bool,
-    } -> IntentsJson;
+    } -> IntentsJson, routing = Selling(Wishes);
 
     /// One open wish.
-    GET "/v1/intents/{id}" ShowIntent[id] -> IntentJson;
+    GET "/v1/intents/{id}" ShowIntent[id] -> IntentJson, routing = Selling(Wish);
 
     /// Answers a wish with a quote, of which a company may make three. It waits for markets for at most five seconds.
     #[serde(transparent)]
-    POST "/v1/intents/{id}/offers" MakeQuote[id](body: QuoteRequest) -> OwnOfferJson;
+    POST "/v1/intents/{id}/offers" MakeQuote[id](body: QuoteRequest) -> OwnOfferJson, routing = Selling(Wish);
 
     /// Our standing offers and quotes, newest first. One that has ended stays for a week, or a year if it was chosen.
-    GET "/v1/offers" ListOwnOffers { limit: Option<usize>, after: Option<String> } -> Items<OwnOfferJson>;
+    GET "/v1/offers" ListOwnOffers { limit: Option<usize>, after: Option<String> }
+        -> Items<OwnOfferJson>, routing = Selling(Offers);
 
     /// Publishes a standing offer, which replaces the one with the same name. The body is the offer's file.
     #[serde(transparent)]
-    POST "/v1/offers" PublishOffer(#[schema(value_type = Object)] body: Value) -> OwnOfferJson;
+    POST "/v1/offers" PublishOffer(#[schema(value_type = Object)] body: Value)
+        -> OwnOfferJson, routing = Selling(NewOffer);
 
     /// One offer or quote.
-    GET "/v1/offers/{id}" ShowOwnOffer[id] -> OwnOfferJson;
+    GET "/v1/offers/{id}" ShowOwnOffer[id] -> OwnOfferJson, routing = Selling(Offer);
 
     /// Withdraws an offer or a quote. Those who chose it stay customers.
-    POST "/v1/offers/{id}/withdraw" WithdrawOffer[id] -> OwnOfferJson;
+    POST "/v1/offers/{id}/withdraw" WithdrawOffer[id] -> OwnOfferJson, routing = Selling(Offer);
 
     /// The standing offers, whom they can reach, and how many wishes are open. No market is asked.
-    GET "/v1/selling" ShowSelling -> SellingJson;
+    GET "/v1/selling" ShowSelling -> SellingJson, routing = Selling(Overview);
 }
 
 states! {
@@ -62,6 +65,8 @@ states! {
         Replaced = "replaced",
     }
 }
+
+same_cases!(Ending => OfferEnding: Expired, Withdrawn, Replaced);
 
 json_structs! {
     /// An open wish. A stranger's has only what they posted.

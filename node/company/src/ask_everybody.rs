@@ -6,7 +6,6 @@ use allod_app::{
     server::{Api, Reply, Routes},
     shards::Others,
 };
-use allod_core::failure::Failure;
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::ask_everybody::{Begin, Count, Last, Recipients},
@@ -28,7 +27,7 @@ async fn ask_everybody(api: Api, others: Others, request: AskEverybody) -> Reply
     Ok(RoundJson::of_all(rounds))
 }
 
-async fn own_round(api: &Api, request: AskEverybody) -> Result<RoundJson, Failure> {
+async fn own_round(api: &Api, request: AskEverybody) -> Reply<RoundJson> {
     let AskEverybody { selectors, optional, purpose, reason, benefit, until, mode, terms, dry_run } = request;
     let planned = PlannedAskJson { selectors, optional, purpose, reason, benefit, until, mode, terms, lasts_s: None };
     let question = *read_planned_ask(planned)?;

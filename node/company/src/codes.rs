@@ -7,7 +7,6 @@ use allod_app::{
     pairing::routes::read_planned_ask,
     server::{Api, Reply, Routes},
 };
-use allod_core::failure::Failure;
 use allod_daemon::{HasNode, ways};
 use allod_home::config::announced;
 use allod_network::{any_public, only_here};
@@ -67,7 +66,7 @@ pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
     Ok(described(api.output(command::AddCode { ask, at }).await?, &members))
 }
 
-fn code_at(front: &[String], mut members: Vec<Member>) -> Result<CodeAt, Failure> {
+fn code_at(front: &[String], mut members: Vec<Member>) -> Reply<CodeAt> {
     // A code holds few addresses, and a scanner of an earlier release takes the first that answers.
     members.sort_by_key(|member| (!member.is_up, member.row.notice.customers));
     Ok(match (front, members.len()) {

@@ -5,5 +5,4 @@ mod merge;
 pub mod roster;
 pub(crate) mod routes;
 mod rows;
-mod shards;
 mod sheet;

@@ -1,13 +1,13 @@
 //! A company's gateway, through which its own programs reach the node with API keys that have scopes.
 //!
-//! A call passes [`listener`], [`server`], `api_key_check`, `router` and `shards` before it reaches its handler.
+//! A call passes [`listener`], [`server`], `api_key_check`, `router` and the router of shards before it
+//! reaches its handler.
 
 pub(crate) mod admin_routes;
 mod api_key_check;
 mod caller;
 mod connect;
 mod connection_limits;
-mod errors;
 mod feed;
 pub mod listener;
 mod metrics;
@@ -18,5 +18,4 @@ mod router;
 mod selling;
 pub mod server;
 mod shard_control;
-mod shards;
 mod webhook;

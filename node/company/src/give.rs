@@ -8,7 +8,6 @@ use allod_app::{
         input::{field_path, read_purpose, record_path},
     },
 };
-use allod_core::failure::Failure;
 use allod_formats::json;
 use allod_messages::Lang;
 use allod_protocol::{
@@ -37,7 +36,7 @@ pub async fn give(
     record: &str,
     fields: Map<String, Value>,
     lang: Lang,
-) -> Result<Vec<DeliveryStatus>, Failure> {
+) -> Reply<Vec<DeliveryStatus>> {
     let (record, mut items) = (record_path(record)?, Vec::new());
     for (name, value) in fields {
         let path = field_path(&format!("{record}/{name}"))?;

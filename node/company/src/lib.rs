@@ -7,7 +7,9 @@ mod ask_everybody;
 mod codes;
 mod customer_list;
 pub mod customers;
+mod feed_query;
 pub mod gateway;
+mod gateway_errors;
 mod give;
 pub mod mirror;
 mod own_domain;
@@ -25,6 +27,7 @@ pub fn routes() -> Routes {
         codes::routes(),
         customer_list::routes(),
         customers::routes::routes(),
+        shards::routes::routes(),
         gateway::admin_routes::routes(),
         give::routes(),
         mirror::routes::routes(),

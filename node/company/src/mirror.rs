@@ -1,8 +1,8 @@
 //! The mirror, which keeps what customers lend in a company's own PostgreSQL database.
 //!
 //! It is a system like any other: it follows the feed, makes each person's rows equal to what they lend, and confirms
-//! that after the database has committed. Until then nobody is told that their copies were dropped. [`Mirror`] starts
-//! and stops the worker, and changes its settings while it stands still.
+//! that after the database has committed. Until then nobody is told that their copies were dropped. This module
+//! starts and stops the worker, and changes its settings while it stands still.
 //!
 //! Each shard of a company writes and removes only its own customers' rows. The others learn of a new setting as of
 //! any shared item, and their workers follow it.
@@ -18,11 +18,8 @@ use std::{sync::Arc, time::Duration};
 
 use allod_api::{MirrorJson, MirrorState};
 use allod_app::server::Api;
-use allod_core::{
-    failure::{Failure, NodeRefusal},
-    kind::KindWord,
-};
-use allod_daemon::{HasNode, Node};
+use allod_core::failure::{Failure, NodeRefusal};
+use allod_daemon::HasNode;
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::{
@@ -30,8 +27,7 @@ use allod_protocol::{
         systems::{ListSystems, MIRROR},
     },
 };
-pub use allod_store::postgres::Fault;
-use allod_store::postgres::{BadUrl, Target};
+use allod_store::postgres::{BadUrl, Fault, Target};
 use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
 
 use self::{
@@ -39,154 +35,148 @@ use self::{
     worker::Health,
 };
 
-/// How long [`Mirror::check`] waits for the database.
+/// How long [`check`] waits for the database.
 const CHECK_WITHIN: Duration = Duration::from_secs(5);
 
-/// One node's mirror, whether it is set or not.
+/// The worker's task. Whoever changes the settings holds the lock.
 #[derive(Default)]
-pub struct Mirror {
-    /// The worker. Whoever changes the settings holds the lock.
-    worker: Mutex<Option<JoinHandle<()>>>,
-    health: Arc<Health>,
-}
+struct Worker(Mutex<Option<JoinHandle<()>>>);
 
-impl Mirror {
-    /// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror is set and
-    /// no other shard could set one.
-    pub async fn start(&self, node: &Arc<Node>) {
-        if node.settings.kind == KindWord::Vendor {
-            self.worker.lock().await.get_or_insert_with(|| self.spawn(node));
-        }
-    }
-
-    /// Creates the schema in this database, and fills it from now on. Another database is emptied first.
-    ///
-    /// Returns whether copies may be left in that other one. The caller must let this run to its end.
-    ///
-    /// # Errors
-    /// If the URL is wrong or its database can't be written to, or if the other one can't be emptied and `are_gone`
-    /// does not declare its copies gone. Nothing has changed then.
-    pub async fn set(&self, api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
-        let node = api.node();
-        let mut worker = self.worker.lock().await;
-        let before = api.output(ReadMirror).await?;
-        let target =
-            Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() })?;
-        let mut database = Database::connect(&target, &before.node, node).await?;
-        database.try_out().await?;
-        let other = before.url.filter(|old| !is_same(old, &url));
-        let setting = async {
-            let may_be_left = match &other {
-                Some(old) => leave(old, &before.node, node, are_gone).await.map_err(|fault| not_emptied(&fault))?,
-                None => false,
-            };
-            database.create().await?;
-            api.run(SetMirror { url, are_gone }).await?;
-            Ok(may_be_left)
-        };
-        self.paused(node, &mut worker, setting).await
-    }
-
-    /// Empties the database of this node's rows, and removes the mirror.
-    ///
-    /// Returns whether copies may be left there. The caller must let this run to its end.
-    ///
-    /// # Errors
-    /// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies gone.
-    pub async fn remove(&self, api: &Api, are_gone: bool) -> Result<bool, Failure> {
-        let node = api.node();
-        let mut worker = self.worker.lock().await;
-        let before = api.output(ReadMirror).await?;
-        let url = before.url.ok_or(Refusal::NoMirror {})?;
-        let removing = async {
-            let may_be_left = leave(&url, &before.node, node, are_gone).await.map_err(|fault| not_emptied(&fault))?;
-            api.run(RemoveMirror { are_gone }).await?;
-            Ok(may_be_left)
-        };
-        self.paused(node, &mut worker, removing).await
-    }
-
-    /// The state as the worker last saw it, or `None` if there is no mirror. It does not call the database.
-    ///
-    /// # Errors
-    /// If the node is locked or belongs to a person.
-    pub async fn status(&self, node: &Node) -> Result<Option<MirrorJson>, Failure> {
-        let (mirror, _) = node.engine.run(ReadMirror).await?;
-        let Some(url) = &mirror.url else { return Ok(None) };
-        let (systems, _) = node.engine.run(ListSystems).await?;
-        let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else { return Ok(None) };
-        let (due, locked) = (system.behind, system.system.except.len() as u64);
-        let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
-        let state = if !is_filled || node.shard.is_some() && mirror.next.is_some() {
-            MirrorState::Filling
-        } else if due + locked > 0 {
-            MirrorState::Behind
-        } else {
-            MirrorState::Current
-        };
-        let lag = system.oldest.map_or(Duration::ZERO, |oldest| node.clock.now().wall.since(oldest));
-        let database = Target::parse(url).map(|target| target.place()).unwrap_or_default();
-        let mut status = MirrorJson {
-            state: state.into(),
-            due: due.max(locked),
-            locked,
-            lag_s: lag.as_secs(),
-            database,
-            fault: None,
-            sqlstate: None,
-            left_copies: None,
-        };
-        if let Some(fault) = &*self.health.fault.borrow() {
-            mark_down(&mut status, fault);
-        }
-        Ok(Some(status))
-    }
-
-    /// Like [`Mirror::status`], but has the worker look at the database first, and waits up to five seconds for that.
-    ///
-    /// # Errors
-    /// If the node is locked or belongs to a person.
-    pub async fn check(&self, node: &Node) -> Result<Option<MirrorJson>, Failure> {
-        let Some(before) = self.status(node).await? else { return Ok(None) };
-        let mut looked = self.health.fault.subscribe();
-        self.health.asked.notify_one();
-        let is_silent = timeout(CHECK_WITHIN, looked.changed()).await.is_err();
-        let mut status = self.status(node).await?;
-        // A worker that has work may only be busy with it.
-        if is_silent
-            && before.state == MirrorState::Current
-            && let Some(status) = &mut status
-        {
-            mark_down(status, &Fault::Silent);
-        }
-        Ok(status)
-    }
-
-    /// Does work that the worker must not race with, and starts the worker anew whatever comes of it.
-    async fn paused<T>(
-        &self,
-        node: &Arc<Node>,
-        worker: &mut Option<JoinHandle<()>>,
-        work: impl Future<Output = Result<T, Failure>>,
-    ) -> Result<T, Failure> {
-        if let Some(running) = worker.take() {
-            running.abort();
-            let _ = running.await;
-        }
-        let outcome = work.await;
-        if outcome.is_ok() {
-            self.health.forget();
-        }
-        *worker = Some(self.spawn(node));
-        outcome
-    }
-
-    fn spawn(&self, node: &Arc<Node>) -> JoinHandle<()> {
-        tokio::spawn(worker::run(Arc::clone(node), Arc::clone(&self.health)))
+/// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror is set and no other
+/// shard could set one.
+pub async fn start(api: Api) {
+    if api.is_company() {
+        api.kept::<Worker>().0.lock().await.get_or_insert_with(|| spawn(&api));
     }
 }
 
-fn not_emptied(fault: &Fault) -> Failure {
+/// Creates the schema in this database, and fills it from now on. Another database is emptied first.
+///
+/// Returns whether copies may be left in that other one. The caller must let this run to its end.
+///
+/// # Errors
+/// If the URL is wrong or its database can't be written to, or if the other one can't be emptied and `are_gone`
+/// does not declare its copies gone. Nothing has changed then.
+async fn set(api: &Api, url: DatabaseUrl, are_gone: bool) -> Result<bool, Failure> {
+    let (node, worker) = (api.node(), api.kept::<Worker>());
+    let mut task = worker.0.lock().await;
+    let before = api.output(ReadMirror).await?;
+    let target = Target::parse(&url).map_err(|BadUrl(fault)| NodeRefusal::MirrorBadUrl { fault: fault.to_owned() })?;
+    let mut database = Database::connect(&target, &before.node, node).await?;
+    database.try_out().await?;
+    let other = before.url.filter(|old| !is_same(old, &url));
+    let setting = async {
+        let may_be_left = match &other {
+            Some(old) => leave(old, &before.node, node, are_gone).await.map_err(not_emptied)?,
+            None => false,
+        };
+        database.create().await?;
+        api.run(SetMirror { url, are_gone }).await?;
+        Ok(may_be_left)
+    };
+    paused(api, &mut task, setting).await
+}
+
+/// Empties the database of this node's rows, and removes the mirror.
+///
+/// Returns whether copies may be left there. The caller must let this run to its end.
+///
+/// # Errors
+/// If there is no mirror, or if it can't be emptied and `are_gone` does not declare its copies gone.
+async fn remove(api: &Api, are_gone: bool) -> Result<bool, Failure> {
+    let (node, worker) = (api.node(), api.kept::<Worker>());
+    let mut task = worker.0.lock().await;
+    let before = api.output(ReadMirror).await?;
+    let url = before.url.ok_or(Refusal::NoMirror {})?;
+    let removing = async {
+        let may_be_left = leave(&url, &before.node, node, are_gone).await.map_err(not_emptied)?;
+        api.run(RemoveMirror { are_gone }).await?;
+        Ok(may_be_left)
+    };
+    paused(api, &mut task, removing).await
+}
+
+/// The state as the worker last saw it, or `None` if there is no mirror. It does not call the database.
+///
+/// # Errors
+/// If the node is locked or belongs to a person.
+pub(crate) async fn status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
+    let node = api.node();
+    let mirror = node.engine.output(ReadMirror).await?;
+    let Some(url) = &mirror.url else { return Ok(None) };
+    let systems = node.engine.output(ListSystems).await?;
+    let Some(system) = systems.iter().find(|view| view.system.name == MIRROR) else { return Ok(None) };
+    let (due, locked) = (system.behind, system.system.except.len() as u64);
+    let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
+    let state = if !is_filled || node.shard.is_some() && mirror.next.is_some() {
+        MirrorState::Filling
+    } else if due + locked > 0 {
+        MirrorState::Behind
+    } else {
+        MirrorState::Current
+    };
+    let lag = system.oldest.map_or(Duration::ZERO, |oldest| api.now().since(oldest));
+    let database = Target::parse(url).map(|target| target.place()).unwrap_or_default();
+    let mut status = MirrorJson {
+        state: state.into(),
+        due: due.max(locked),
+        locked,
+        lag_s: lag.as_secs(),
+        database,
+        fault: None,
+        sqlstate: None,
+        left_copies: None,
+    };
+    if let Some(fault) = &*api.kept::<Health>().fault.borrow() {
+        mark_down(&mut status, fault);
+    }
+    Ok(Some(status))
+}
+
+/// Like [`status`], but has the worker look at the database first, and waits up to five seconds for that.
+///
+/// # Errors
+/// If the node is locked or belongs to a person.
+async fn check(api: &Api) -> Result<Option<MirrorJson>, Failure> {
+    let Some(before) = status(api).await? else { return Ok(None) };
+    let health = api.kept::<Health>();
+    let mut looked = health.fault.subscribe();
+    health.asked.notify_one();
+    let is_silent = timeout(CHECK_WITHIN, looked.changed()).await.is_err();
+    let mut status = status(api).await?;
+    // A worker that has work may only be busy with it.
+    if is_silent
+        && before.state == MirrorState::Current
+        && let Some(status) = &mut status
+    {
+        mark_down(status, &Fault::Silent);
+    }
+    Ok(status)
+}
+
+/// Does work that the worker must not race with, and starts the worker anew whatever comes of it.
+async fn paused(
+    api: &Api,
+    task: &mut Option<JoinHandle<()>>,
+    work: impl Future<Output = Result<bool, Failure>>,
+) -> Result<bool, Failure> {
+    if let Some(running) = task.take() {
+        running.abort();
+        let _ = running.await;
+    }
+    let outcome = work.await;
+    if outcome.is_ok() {
+        api.kept::<Health>().forget();
+    }
+    *task = Some(spawn(api));
+    outcome
+}
+
+fn spawn(api: &Api) -> JoinHandle<()> {
+    tokio::spawn(worker::run(Arc::clone(api.node()), api.kept()))
+}
+
+fn not_emptied(fault: Fault) -> Failure {
     NodeRefusal::MirrorNotEmptied { fault: fault.word().to_owned(), sqlstate: fault.sqlstate().to_owned() }.into()
 }
 

@@ -2,7 +2,7 @@
 
 use allod_api::{DomainState, DoneJson, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
 use allod_app::server::{Api, Reply, Routes};
-use allod_core::{computer::COMPUTER, domain_file, domain_file::key_text, failure::Failure};
+use allod_core::{computer::COMPUTER, domain_file, domain_file::key_text};
 use allod_daemon::{HasNode, ways};
 use allod_protocol::{
     model::refusal::Refusal,
@@ -31,7 +31,7 @@ async fn own(api: &Api, task: Ours, fetches: bool) -> Reply<OwnDomainJson> {
 }
 
 /// What the file is to list: this node's addresses, or those of each shard if there are several.
-fn to_list(api: &Api, own: &[String]) -> Result<Listed, Failure> {
+fn to_list(api: &Api, own: &[String]) -> Reply<Listed> {
     let members = api.node().shards_with_addresses()?;
     let [_, .., last] = &members[..] else { return Ok(Listed { addresses: usable(own), shards: Vec::new() }) };
     let mut shards = vec![Vec::new(); usize::from(last.row.shard) + 1];

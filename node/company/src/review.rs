@@ -31,5 +31,5 @@ async fn review_approve(api: Api, others: Others, ApproveReview { id }: ApproveR
 
 pub async fn examine(api: &Api) -> Option<Check> {
     let waiting = ReviewJson::from(api.output(List).await.ok()?);
-    (!waiting.is_empty()).then(|| Check { name: "review", ok: false, id: "review-waits", facts: Vec::new() })
+    (!waiting.is_empty()).then(|| Check::bad("review", "review-waits"))
 }

@@ -8,4 +8,3 @@ pub(crate) mod intents;
 pub(crate) mod offers;
 mod outbox;
 pub(crate) mod routes;
-pub mod shards;

@@ -1,11 +1,22 @@
-//! The client by which a node calls the writer of a shard, at that writer's gateway.
+//! A company's shards, and the client by which a node calls the writer of one, at that writer's gateway.
+//!
+//! The [`router`] decides which shards a request is put to.
 //!
 //! The address and the certificate come from the writer's sealed notice, so nobody without the company's secret can
 //! redirect a call. Each call shows a credential that is good for that one process alone. A node that receives such a
 //! call answers it itself or refuses it, so no call goes in a circle.
 
+pub(crate) mod balancing;
+mod call;
 mod connection;
+mod feed;
+mod holder;
+mod listing;
+mod offers;
+pub(crate) mod remote_key_lookup;
 pub mod router;
+pub(crate) mod routes;
+mod selling;
 
 use std::{
     collections::BTreeMap,
@@ -13,7 +24,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_app::server::{Api, input::Whole};
+use allod_app::server::Api;
 use allod_core::{
     computer::blocking,
     failure::{Failure, NodeRefusal},
@@ -22,11 +33,12 @@ use allod_core::{
 use allod_crypto::{SecretKey, ct_eq, hmac32};
 use allod_store::postgres::{Member, Notice, Shard, State};
 use axum::{
-    body::{Body, Bytes},
-    http::{HeaderMap, HeaderValue, Request, Response, header, request::Parts},
+    body::Body,
+    extract::Request,
+    http::{HeaderMap, HeaderValue, header},
+    response::Response,
 };
 use data_encoding::HEXLOWER;
-use hyper::body::Incoming;
 use rand_core::Rng;
 
 pub use self::connection::Stream;
@@ -36,49 +48,48 @@ use self::connection::{Endpoint, Sender};
 pub const CREDENTIAL: &str = "allod-credential";
 /// The header of a response which says that the credential was taken. Without it, somebody else has answered.
 pub const RECOGNISED: &str = "allod-recognised";
-/// What stands before the paths of the control API at a gateway.
+/// The prefix of the control API's paths at a gateway.
 pub const CONTROL: &str = "/control";
 
-/// How long the last list of shards stands in for one that could not be read: as long as a lease.
+/// How long the last list of shards is used while a new one can't be read. It is as long as a lease.
 const LIST_KEPT: Duration = Duration::from_secs(5);
 /// How long an idle connection is used again. The other side closes it after twice as long.
 const IDLE_KEPT: Duration = Duration::from_secs(5);
 /// Idle connections to each shard.
 const IDLE_MAX: usize = 32;
-/// How often an open connection looks whether its shard is still up.
+/// How often an open connection checks whether its shard is still up.
 const WATCH_PAUSE: Duration = Duration::from_millis(500);
 
-/// Why a shard gave no answer.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Away {
-    /// It has no writer.
-    Down,
-    /// Its writer runs without a gateway.
-    NoGateway,
-    /// The call did not arrive.
-    NoAnswer,
-    /// Who answers at its address has another certificate, or would be spoken to without TLS.
-    Certificate,
-    /// The call was sent, and may have been carried out.
-    InDoubt,
-    /// The list of shards can't be read.
-    Unknown,
+allod_protocol::words! {
+    /// Why a shard gave no answer.
+    #[derive(Clone, Copy)]
+    pub enum Away {
+        /// It has no writer.
+        Down = "down",
+        /// Its writer runs without a gateway.
+        NoGateway = "no-gateway",
+        /// The call did not arrive.
+        NoAnswer = "no-answer",
+        /// The server at its address has another certificate, or would be called without TLS.
+        Certificate = "certificate",
+        /// The call was sent, and may have been carried out.
+        InDoubt = "in-doubt",
+        /// The list of shards can't be read.
+        Unknown = "unknown",
+    }
 }
 
 impl Away {
     /// The refusal for a call that needed this shard.
     #[must_use]
     pub fn at(self, shard: u8) -> Failure {
-        let cause = match self {
-            Self::Down => "down",
-            Self::NoGateway => "no-gateway",
-            Self::NoAnswer => "no-answer",
-            Self::Certificate => "certificate",
-            Self::InDoubt => "in-doubt",
-            Self::Unknown => "unknown",
-        };
-        NodeRefusal::ShardAway { shard: shard.into(), cause: cause.to_owned() }.into()
+        NodeRefusal::ShardAway { shard: shard.into(), cause: self.as_str().to_owned() }.into()
     }
+}
+
+/// The failure of a request that can't do without this shard.
+pub(crate) fn away(shard: u8) -> Failure {
+    Away::NoAnswer.at(shard)
 }
 
 /// The shards that may hold a relationship or an invitation, in the order in which to ask them. An id from before the
@@ -207,11 +218,7 @@ impl Shards {
     ///
     /// # Errors
     /// As [`Self::send`].
-    pub async fn control(
-        self: &Arc<Self>,
-        shard: u8,
-        mut request: Request<Body>,
-    ) -> Result<Response<Incoming>, Failure> {
+    pub async fn control(self: &Arc<Self>, shard: u8, mut request: Request) -> Result<Response, Failure> {
         let path = request.uri().path_and_query().map_or("/", |path| path.as_str());
         let longer = format!("{CONTROL}{path}").parse();
         *request.uri_mut() = longer.map_err(|_| NodeRefusal::NoRoute { path: path.chars().take(128).collect() })?;
@@ -223,7 +230,7 @@ impl Shards {
     ///
     /// # Errors
     /// [`NodeRefusal::ShardAway`].
-    pub async fn send(self: &Arc<Self>, shard: u8, mut request: Request<Body>) -> Result<Response<Incoming>, Failure> {
+    pub async fn send(self: &Arc<Self>, shard: u8, mut request: Request) -> Result<Response, Failure> {
         let endpoint = self.endpoint(shard).map_err(|away| away.at(shard))?;
         let headers = request.headers_mut();
         end_to_end(headers);
@@ -243,7 +250,7 @@ impl Shards {
                     response.headers_mut().remove(RECOGNISED).ok_or_else(|| Away::NoAnswer.at(shard))?;
                     end_to_end(response.headers_mut());
                     tokio::spawn(Arc::clone(self).keep_idle(shard, endpoint, sender));
-                    return Ok(response);
+                    return Ok(response.map(Body::new));
                 }
                 Err(mut error) => match error.take_message() {
                     Some(unsent) if !is_new => request = unsent,
@@ -305,14 +312,6 @@ impl HasShards for Api {
     fn shards(&self) -> Option<&Arc<Shards>> {
         self.extension()
     }
-}
-
-/// A request for another shard with the method, address and body of this one, and none of its headers.
-pub(crate) fn passed_on(head: &Parts) -> Request<Body> {
-    let body = head.extensions.get::<Whole>().cloned().map(Bytes::from_owner).unwrap_or_default();
-    let mut request = Request::new(Body::from(body));
-    (*request.method_mut(), *request.uri_mut()) = (head.method.clone(), head.uri.clone());
-    request
 }
 
 /// Removes the headers that concern only one connection.

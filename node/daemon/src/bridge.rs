@@ -273,45 +273,34 @@ impl Bridge {
         (outbound_id.0 >> OUTBOUND_BITS == self.engine).then_some(OutboundId(outbound_id.0 & OUTBOUND_MASK))
     }
 
-    /// Sends a command, and tags its outbound id for the current engine. It may block while the swarm is behind, which
-    /// is safe because the swarm never waits for us. Errors are ignored, since the event channel closes too when the
-    /// swarm ends.
-    pub fn send(&mut self, mut command: NetworkCommand) {
-        let is_direct = !is_through_market(&command);
-        if is_direct
-            && let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command
-        {
+    /// Sends a command to the carrier of its link.
+    pub fn send(&mut self, command: NetworkCommand) {
+        let command = match command {
+            NetworkCommand::Request { outbound_id, link, channel, bytes } if link.is_through_market() => {
+                self.requests.insert(outbound_id, link);
+                LinkCommand::Request { outbound_id, link, channel, bytes }
+            }
+            NetworkCommand::Answer { exchange, bytes } if exchange.0 & THROUGH_MARKET != 0 => {
+                LinkCommand::Answer { exchange, bytes }
+            }
+            NetworkCommand::Refuse { exchange } if exchange.0 & THROUGH_MARKET != 0 => LinkCommand::Refuse { exchange },
+            NetworkCommand::Close { link } if link.is_through_market() => LinkCommand::Close { link },
+            NetworkCommand::Protect { link } if link.is_through_market() => LinkCommand::Protect { link },
+            direct => return self.send_direct(direct),
+        };
+        self.tell_courier(Order::Command(command));
+    }
+
+    /// Tags the outbound id for the current engine. It may block while the swarm is behind, which is safe because the
+    /// swarm never waits for us. Errors are ignored, since the event channel closes too when the swarm ends.
+    fn send_direct(&mut self, mut command: NetworkCommand) {
+        if let NetworkCommand::Dial { outbound_id, .. } | NetworkCommand::Request { outbound_id, .. } = &mut command {
             *outbound_id = OutboundId(self.engine << OUTBOUND_BITS | outbound_id.0 & OUTBOUND_MASK);
         }
         if let NetworkCommand::Request { outbound_id, link, .. } = &command {
             self.requests.insert(*outbound_id, *link);
         }
-        let command = match command {
-            NetworkCommand::Request { outbound_id, link, channel, bytes } if !is_direct => {
-                LinkCommand::Request { outbound_id, link, channel, bytes }
-            }
-            NetworkCommand::Answer { exchange, bytes } if !is_direct => LinkCommand::Answer { exchange, bytes },
-            NetworkCommand::Refuse { exchange } if !is_direct => LinkCommand::Refuse { exchange },
-            NetworkCommand::Close { link } if !is_direct => LinkCommand::Close { link },
-            NetworkCommand::Protect { link } if !is_direct => LinkCommand::Protect { link },
-            direct => {
-                let _ = self.network.blocking_send(direct);
-                return;
-            }
-        };
-        self.tell_courier(Order::Command(command));
-    }
-}
-
-fn is_through_market(command: &NetworkCommand) -> bool {
-    match command {
-        NetworkCommand::Request { link, .. } | NetworkCommand::Close { link } | NetworkCommand::Protect { link } => {
-            link.is_through_market()
-        }
-        NetworkCommand::Answer { exchange, .. } | NetworkCommand::Refuse { exchange } => {
-            exchange.0 & THROUGH_MARKET != 0
-        }
-        _ => false,
+        let _ = self.network.blocking_send(command);
     }
 }
 

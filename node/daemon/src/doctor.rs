@@ -21,6 +21,7 @@ use allod_protocol::{
         store::StoreFault,
     },
 };
+use itertools::Itertools;
 
 use super::node::Node;
 
@@ -34,12 +35,12 @@ pub async fn examine(node: &Node) -> Vec<Check> {
         let disk = disk(Space::under(&node.home), Reserve::of(&node.home).held_bytes());
         return examine_serving(node, vec![vault(&node.vault_file), store(node).await, disk], None).await;
     }
-    let (dir, settings) = (node.home.to_owned(), node.settings.clone());
+    let (dir, settings) = (node.home.clone(), node.settings.clone());
     let kept = blocking(move || Ok(shard::examine(&dir, &settings))).await.unwrap_or_default();
     // A standby has no engine, and a writer's engine waits while the database is away.
     let serving = async {
-        let sample = node.engine.run(command::SomePeers { after: None, limit: SAMPLE + 1 }).await;
-        let sample = sample.ok().map(|(peers, _)| peers).filter(|peers| peers.len() > SAMPLE);
+        let sample = node.engine.output(command::SomePeers { after: None, limit: SAMPLE + 1 }).await;
+        let sample = sample.ok().filter(|peers| peers.len() > SAMPLE);
         let store = match sample {
             Some(_) => Check::ok("store", "doctor-shard-sampled").number("count", SAMPLE as u64),
             None => store(node).await,
@@ -63,7 +64,7 @@ pub async fn examine(node: &Node) -> Vec<Check> {
 async fn examine_serving(node: &Node, kept: Vec<Check>, sample: Option<&[PeerView]>) -> Vec<Check> {
     let peers = match sample {
         Some(sample) => Some(sample.to_vec()),
-        None => node.engine.run(command::Peers {}).await.ok().map(|(peers, _)| peers),
+        None => node.engine.output(command::Peers {}).await.ok(),
     };
     let known = peers.as_deref().unwrap_or_default();
     let (bound, kind) = (node.listening(), node.settings.kind);
@@ -139,8 +140,8 @@ async fn logs(node: &Node, sample: Option<&[PeerView]>) -> Check {
     const NAME: &str = "logs";
     let (mut entries, mut gaps) = (0, 0);
     for peer in sample.map_or(vec![None], |sample| sample.iter().map(|peer| Some(peer.id.long())).collect()) {
-        match node.engine.run(view::Verify { peer }).await {
-            Ok((verified, _)) => (entries, gaps) = (entries + verified.entries, gaps + verified.gaps.len() as u64),
+        match node.engine.output(view::Verify { peer }).await {
+            Ok(verified) => (entries, gaps) = (entries + verified.entries, gaps + verified.gaps.len() as u64),
             Err(failure) if failure.code == Code::Locked => return Check::bad(NAME, "doctor-logs-locked"),
             Err(failure) => return Check::bad(NAME, "doctor-logs-failed").text("detail", failure.id),
         }
@@ -209,12 +210,14 @@ fn markets(silent: &[MarketUrl], peers: &[PeerView], reach: NodeReach) -> Vec<Ch
 fn reached(peers: Option<&[PeerView]>) -> Check {
     const NAME: &str = "peers";
     let Some(peers) = peers else { return Check::bad(NAME, "doctor-peers-locked") };
-    let first_and_all = |id, wanted: &dyn Fn(&PeerView) -> bool| {
-        let names: Vec<_> = peers.iter().filter(|peer| wanted(peer)).map(|peer| peer.peer.as_str()).collect();
-        Some((*names.first()?, Check::bad(NAME, id).text("peers", names.join(", "))))
+    let all = |id, wanted: &dyn Fn(&PeerView) -> bool| {
+        let names = peers.iter().filter(|peer| wanted(peer)).map(|peer| &peer.peer).join(", ");
+        (!names.is_empty()).then(|| Check::bad(NAME, id).text("peers", names))
     };
-    let all = |id, wanted: &dyn Fn(&PeerView) -> bool| Some(first_and_all(id, wanted)?.1);
-    let restored = first_and_all("doctor-peers-restored", &|peer| peer.state == PeerState::Restored);
+    let restored = || {
+        let first = peers.iter().find(|peer| peer.state == PeerState::Restored)?;
+        Some(all("doctor-peers-restored", &|peer| peer.state == first.state)?.text("peer", &first.peer))
+    };
     let problem = |peer: &PeerView| peer.last_problem.filter(|_| peer.state == PeerState::Paired && !peer.online);
     let online = peers.iter().filter(|peer| peer.online).count() as u64;
     let paired = peers.iter().filter(|peer| peer.state == PeerState::Paired).count() as u64;
@@ -222,7 +225,7 @@ fn reached(peers: Option<&[PeerView]>) -> Check {
     doubted(peers, |id| !id.ends_with("paused") && id != "doubt-we-are-older")
         .or_else(|| all("doctor-peers-older", &|peer| peer.state == PeerState::Frozen && peer.knows_newer))
         .or_else(|| all("doctor-peers-frozen", &|peer| peer.state == PeerState::Frozen))
-        .or_else(|| restored.map(|(first, check)| check.text("peer", first)))
+        .or_else(restored)
         .or_else(|| all("doctor-peers-suspended", &|peer| peer.suspended))
         .or_else(|| doubted(peers, |_| true))
         .or_else(|| all("doctor-peers-refused", &|peer| matches!(problem(peer), Some(("peer-refused", _)))))

@@ -70,6 +70,11 @@ impl EngineHandle {
         typed(self.run_erased(command.erase()).await?)
     }
 
+    /// Runs a command, and returns only its output.
+    pub async fn output<C: Command>(&self, command: C) -> Result<C::Output, Failure> {
+        Ok(self.run(command).await?.0)
+    }
+
     pub(super) async fn run_erased(&self, command: AnyCommand) -> Result<Answer<AnyOutput>, Failure> {
         self.leased().await?;
         let (told, answer) = oneshot::channel();

@@ -10,11 +10,12 @@ use allod_protocol::{
     },
     peer::markets::{Market, Markets},
 };
+use itertools::Itertools;
 use tokio::task::JoinSet;
 
 use super::node::Node;
 
-/// A market that answered or failed this lately is not asked again. A waiting read ends within this time.
+/// A market that answered or failed within this time is not asked again. A waiting read ends within this time.
 const KNOWN_FOR: Duration = Duration::from_secs(30);
 /// How long `status` waits for a market.
 const ASKED_FOR: Duration = Duration::from_secs(3);
@@ -25,7 +26,7 @@ const LIMIT_KNOWN_FOR: Duration = Duration::from_secs(3_600);
 impl Node {
     /// How this node can be reached, and which of its markets do not answer. A locked node can't be reached.
     pub async fn reach(&self) -> (NodeReach, Vec<MarketUrl>) {
-        let Ok((ours, _)) = self.engine.run(Markets::List).await else { return (NodeReach::None, Vec::new()) };
+        let Ok(ours) = self.engine.output(Markets::List).await else { return (NodeReach::None, Vec::new()) };
         let mut asked = JoinSet::new();
         for client in ours.iter().map(|market| self.markets.get(&market.access())) {
             asked.spawn(async move {
@@ -36,8 +37,7 @@ impl Node {
                 (!answers).then(|| client.url().clone())
             });
         }
-        let mut silent: Vec<_> = asked.join_all().await.into_iter().flatten().collect();
-        silent.sort();
+        let silent = asked.join_all().await.into_iter().flatten().sorted().collect_vec();
         let limited = self.limited_markets().await;
         let works = |url: &MarketUrl| !silent.contains(url) && !limited.contains(url);
         (reach_of(&self.listening.told(), ours.iter().any(|market| works(&market.url))), silent)
@@ -45,7 +45,7 @@ impl Node {
 
     /// Our markets that have refused us lately, for one of their limits.
     pub async fn limited_markets(&self) -> Vec<MarketUrl> {
-        let ours = self.engine.run(Markets::List).await.map(|(ours, _)| ours).unwrap_or_default();
+        let ours = self.engine.output(Markets::List).await.unwrap_or_default();
         let is_limited = |market: &Market| self.markets.get(&market.access()).was_limited_within(LIMIT_KNOWN_FOR);
         ours.into_iter().filter(is_limited).map(|market| market.url).collect()
     }

@@ -12,6 +12,7 @@ use allod_protocol::model::{
     limits::ADDRESSES_MAX,
 };
 use allod_store::postgres::{Member, State};
+use itertools::Itertools;
 
 use super::Node;
 
@@ -68,11 +69,6 @@ pub fn one_for_each_place(addresses: &[String]) -> Vec<String> {
 #[must_use]
 pub fn across(shards: &[Member]) -> Vec<String> {
     let each = Vec::from_iter(shards.iter().map(|member| one_for_each_place(&member.row.notice.addresses)));
-    let mut all = Vec::new();
-    for address in (0..ADDRESSES_MAX).flat_map(|rank| each.iter().filter_map(move |places| places.get(rank))) {
-        if all.len() < ADDRESSES_MAX && !all.contains(address) {
-            all.push(address.clone());
-        }
-    }
-    all
+    let in_turn = (0..ADDRESSES_MAX).flat_map(|rank| each.iter().filter_map(move |places| places.get(rank)));
+    in_turn.unique().take(ADDRESSES_MAX).cloned().collect()
 }

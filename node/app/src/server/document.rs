@@ -82,7 +82,7 @@ impl QueryField {
 
 /// What the document and the reader of requests know about one operation.
 pub struct Entry {
-    pub(super) route: Route,
+    pub route: Route,
     pub(super) query: Vec<QueryField>,
     pub(super) has_body: bool,
     tag: &'static str,

@@ -9,7 +9,6 @@ use allod_app::{
     shards::Others,
 };
 use allod_client::ClientError;
-use allod_core::failure::Failure;
 use allod_messages::{Lang, locale::Locale};
 use allod_protocol::{
     model::{
@@ -19,6 +18,7 @@ use allod_protocol::{
     sharing::downloads::{self, BeginDownload, DOWNLOADS_MAX, DownloadId, DownloadView},
     step::command::Usage,
 };
+use itertools::Itertools;
 use serde::de::IgnoredAny;
 
 use super::{
@@ -28,7 +28,7 @@ use super::{
 };
 use crate::{
     customers::{merge, sheet::Sheet},
-    shards::router::away,
+    shards::away,
 };
 
 /// Values of one column in a row of a file.
@@ -79,9 +79,8 @@ async fn download_customers(
 
 async fn download_rows(api: Api, DownloadRows { id, body: request }: DownloadRows) -> Reply<Items<ListedCustomerJson>> {
     let wanted = wanted(request.search.as_deref(), request.purpose.as_deref())?;
-    let is_new = |id: &DownloadId, known: &[DownloadView]| known.iter().all(|view| view.download.id != *id);
     let known = api.output(downloads::ListDownloads).await?;
-    let id = DownloadId::whole(&id).filter(|id| is_new(id, &known));
+    let id = DownloadId::whole(&id).filter(|id| known.iter().all(|view| view.download.id != *id));
     let id = id.ok_or_else(|| bad_parameter("id", "is not the whole id of a new download"))?;
     let (found, mut rows) = (roster::current(&api).await?.find(&wanted, api.now()), Vec::new());
     record(&api, id, &request.file.unwrap_or_default(), &wanted, &found, |row| rows.push(row)).await?;
@@ -96,7 +95,7 @@ async fn record(
     wanted: &CustomerFilter,
     found: &[RelationshipId],
     mut add: impl FnMut(ListedCustomerJson),
-) -> Result<(), Failure> {
+) -> Reply<()> {
     if !found.is_empty() {
         api.run(BeginDownload { id, file: file.to_owned(), purpose: wanted.purpose.clone() }).await?;
     }
@@ -118,7 +117,7 @@ async fn list_downloads(api: Api, others: Others, _: ListDownloads) -> Reply<Ite
 }
 
 /// What each shard has recorded, with its number.
-async fn parts(api: &Api, others: &Others) -> Result<Vec<(u8, DownloadJson)>, Failure> {
+async fn parts(api: &Api, others: &Others) -> Reply<Vec<(u8, DownloadJson)>> {
     let theirs = others.get(|_| Some(ListDownloads::new())).await;
     let theirs = theirs.into_iter().flat_map(|(shard, page)| page.items.into_iter().map(move |part| (shard, part)));
     let views = api.output(downloads::ListDownloads).await?;
@@ -140,9 +139,9 @@ async fn forget_download(api: Api, mut others: Others, ForgetDownload { id }: Fo
         let mut parts = parts(&api, &others).await?;
         parts.retain(|(_, part)| id.len() > DownloadId::PREFIX.len() && part.download.starts_with(&id));
         let has_part = |shard| parts.iter().any(|(known, _)| *known == shard);
-        if parts.iter().any(|(_, part)| part.download != parts[0].1.download) {
-            let fits = some_of(parts.iter().map(|(_, part)| part.download.clone()));
-            return Err(Refusal::Ambiguous { beginning: id, fits }.into());
+        let ids = parts.iter().map(|(_, part)| part.download.clone());
+        if !ids.clone().all_equal() {
+            return Err(Refusal::Ambiguous { beginning: id, fits: some_of(ids) }.into());
         }
         others.retain(has_part);
         let is_forgotten = !others.repeat::<IgnoredAny>().await.is_empty();

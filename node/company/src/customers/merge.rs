@@ -1,8 +1,9 @@
-//! Joins what several shards say of their customers into what the company sees.
+//! Merges the shards' answers about their customers into one for the company.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use allod_api::{CustomerNewsJson, CustomerOrderJson, DownloadJson, HeldPurgesJson};
+use itertools::Itertools;
 
 /// Requests, asks and doubts that the news names.
 pub const NAMED: usize = 3;
@@ -14,10 +15,8 @@ const DUE_NAMED: usize = 20;
 /// How many rows of each shard lie before a page of the table, and how many on it.
 pub fn shares(orders: &[(u8, CustomerOrderJson)], skipped: usize, limit: usize) -> BTreeMap<u8, (usize, usize)> {
     let rows = orders.iter().flat_map(|(shard, order)| order.changed.iter().map(|at| (Reverse(*at), *shard)));
-    let mut rows = Vec::from_iter(rows);
-    rows.sort_unstable();
     let mut shares = BTreeMap::<u8, (usize, usize)>::new();
-    for (place, (_, shard)) in rows.into_iter().take(skipped + limit).enumerate() {
+    for (place, (_, shard)) in rows.sorted_unstable().take(skipped + limit).enumerate() {
         let (before, on_it) = shares.entry(shard).or_default();
         *if place < skipped { before } else { on_it } += 1;
     }
@@ -44,9 +43,7 @@ pub fn news(mut all: CustomerNewsJson, (shard, mut more): (u8, CustomerNewsJson)
         named.truncate(NAMED);
     }
     all.purges = all.purges.into_iter().chain(more.purges).reduce(|one, other| {
-        let mut systems = [one.systems, other.systems].concat();
-        systems.sort_unstable();
-        systems.dedup();
+        let systems = one.systems.into_iter().chain(other.systems).sorted_unstable().dedup().collect();
         HeldPurgesJson { people: one.people + other.people, since: one.since.min(other.since), systems }
     });
     all

@@ -39,6 +39,7 @@ use allod_protocol::{
         tx::{StepError, Tx},
     },
 };
+use itertools::Itertools;
 use tokio::sync::{Mutex, OwnedMutexGuard};
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
@@ -80,7 +81,6 @@ pub struct Customer {
 }
 
 /// What is known of a customer besides the loans.
-#[derive(Debug)]
 pub struct Standing {
     is_named: bool,
     pub is_doubted: bool,
@@ -192,9 +192,7 @@ impl Roster {
                 })
         };
         let found = self.people.iter().filter(|(_, one)| fits(one));
-        let mut found = Vec::from_iter(found.map(|(id, one)| (Reverse(one.changed), *id)));
-        found.sort_unstable();
-        found.into_iter().map(|(_, id)| id).collect()
+        found.map(|(id, one)| (Reverse(one.changed), *id)).sorted_unstable().map(|(_, id)| id).collect()
     }
 
     fn hash(&self, purpose: &Purpose, word: &str) -> u64 {
@@ -302,18 +300,14 @@ fn trimmed(mut view: PersonView) -> PersonView {
 /// # Errors
 /// The node is locked, or a person's.
 pub async fn current(api: &Api) -> Result<OwnedMutexGuard<Roster>, Failure> {
-    let mut roster = kept(api).lock_owned().await;
+    let mut roster = api.kept::<Mutex<Roster>>().lock_owned().await;
     roster.catch_up(api).await?;
     Ok(roster)
 }
 
-fn kept(api: &Api) -> Arc<Mutex<Roster>> {
-    api.kept()
-}
-
 /// Drops the roster. The engine must be locked already, or it could be filled again.
 pub async fn forget(api: &Api) {
-    *kept(api).lock().await = Roster::default();
+    *api.kept::<Mutex<Roster>>().lock().await = Roster::default();
 }
 
 /// Brings a company's roster up to date, as after unlocking.

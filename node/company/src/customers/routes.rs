@@ -1,6 +1,6 @@
 //! Routes under `/v1/customers`. They are for a company, cover all its shards, and none reads all relationships.
 
-use std::{cmp::Reverse, collections::BTreeSet};
+use std::{cmp::Reverse, collections::HashSet};
 
 use allod_api::{
     CustomerDeedJson, CustomerNewsJson, CustomerOrderJson, CustomerTableJson, DueRequestJson, HeldPurgesJson,
@@ -10,7 +10,6 @@ use allod_app::{
     server::{Api, Reply, Routes, input::rows_to_skip, page},
     shards::{Others, Positions},
 };
-use allod_core::failure::Failure;
 use allod_protocol::{
     model::{id::RelationshipId, purpose::Purpose},
     sharing::{
@@ -36,9 +35,7 @@ use crate::customers::{merge, merge::NAMED};
 const COLUMN_LISTED: usize = 5;
 
 pub fn routes() -> Routes {
-    routes!("customers", [customer_table, customer_order, customer_news])
-        .merge(super::downloads::routes())
-        .merge(super::shards::routes())
+    routes!("customers", [customer_table, customer_order, customer_news]).merge(super::downloads::routes())
 }
 
 async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Reply<CustomerTableJson> {
@@ -49,16 +46,11 @@ async fn customer_table(api: Api, others: Others, request: ListCustomers) -> Rep
     if others.is_empty() {
         own_table(&api, &wanted, skipped, limit).await
     } else {
-        whole_table(&api, &others, &request, &wanted, at, (skipped, limit)).await
+        whole_table(&api, &others, &request, &wanted, at, skipped, limit).await
     }
 }
 
-async fn own_table(
-    api: &Api,
-    wanted: &CustomerFilter,
-    skipped: usize,
-    limit: usize,
-) -> Result<CustomerTableJson, Failure> {
+async fn own_table(api: &Api, wanted: &CustomerFilter, skipped: usize, limit: usize) -> Reply<CustomerTableJson> {
     let (roster, now) = (roster::current(api).await?, api.now());
     let found = roster.find(wanted, now);
     let people = Vec::from_iter(found.iter().skip(skipped).take(limit).copied());
@@ -83,8 +75,9 @@ async fn whole_table(
     request: &ListCustomers,
     wanted: &CustomerFilter,
     mut at: Positions,
-    (skipped, limit): (usize, usize),
-) -> Result<CustomerTableJson, Failure> {
+    skipped: usize,
+    limit: usize,
+) -> Reply<CustomerTableJson> {
     let start = |shard: u8| at.0.get(&shard).and_then(|at| at.parse::<u32>().ok()).unwrap_or(0) as usize;
     let (own, first) = (others.own(), skipped + limit);
     let (search, purpose) = (request.search.as_deref(), request.purpose.as_deref());
@@ -124,10 +117,7 @@ async fn whole_table(
 
 /// Each of these purposes once. A customer can make one up, and nothing can be read for such a one.
 fn purposes<'p>(lent_for: impl Iterator<Item = &'p str>) -> Vec<String> {
-    let lent_for = lent_for.fold(BTreeSet::new(), |mut all, purpose| {
-        all.insert(purpose);
-        all
-    });
+    let lent_for: HashSet<_> = lent_for.collect();
     Purpose::all().filter(|purpose| lent_for.contains(purpose)).map(str::to_owned).collect()
 }
 
@@ -136,12 +126,7 @@ async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerO
     own_order(&api, &wanted, request.after.unwrap_or(0), request.first.unwrap_or(0)).await
 }
 
-async fn own_order(
-    api: &Api,
-    wanted: &CustomerFilter,
-    skipped: usize,
-    first: usize,
-) -> Result<CustomerOrderJson, Failure> {
+async fn own_order(api: &Api, wanted: &CustomerFilter, skipped: usize, first: usize) -> Reply<CustomerOrderJson> {
     let (roster, now) = (roster::current(api).await?, api.now());
     let found = roster.find(wanted, now);
     Ok(CustomerOrderJson {
@@ -173,7 +158,7 @@ async fn customer_news(api: Api, others: Others, _: ShowCustomerNews) -> Reply<C
     Ok(theirs.into_iter().fold(own?, merge::news))
 }
 
-async fn own_news(api: &Api) -> Result<CustomerNewsJson, Failure> {
+async fn own_news(api: &Api) -> Reply<CustomerNewsJson> {
     let activity = api.output(RecentActivity).await?;
     let purges = api.step(held_purges).await?;
     let (roster, now) = (roster::current(api).await?, api.now());

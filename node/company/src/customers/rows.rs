@@ -1,4 +1,4 @@
-//! What the table of customers and its downloads share: who is looked for, and the row of one customer.
+//! The filter and the rows that the table of customers and its downloads share.
 
 use allod_api::{ListedCustomerJson, ListedLoanJson, Time};
 use allod_app::server::{bad_parameter, input::read_purpose};

@@ -11,6 +11,7 @@ use allod_messages::{
     plain, things,
 };
 use allod_protocol::{model::value::Type, step::command::PeerState};
+use itertools::Itertools;
 
 /// Most columns of values. Customers choose what they lend, and the rarest things share one more column.
 const COLUMNS_MAX: usize = 100;
@@ -47,7 +48,7 @@ impl Sheet {
     pub fn add(&mut self, one: &ListedCustomerJson) {
         let locale = &self.locale;
         let word = |yes: bool| locale.text(if yes { "page-yes" } else { "page-no" });
-        let lends = one.lent.iter().map(|loan| {
+        let mut lends = one.lent.iter().map(|loan| {
             let mut purpose = purpose_name(locale, &loan.purpose);
             if let Some(day) = time(&loan.as_of).and_then(|at| locale.local_date(at)) {
                 purpose = format!("{purpose}, {} {day}", locale.text("customers-as-of"));
@@ -61,7 +62,7 @@ impl Sheet {
             one.who.person.clone(),
             time(&one.since).and_then(|since| locale.local_date(since)).map(|day| day.to_string()).unwrap_or_default(),
             word(one.state != PeerState::Closed),
-            Vec::from_iter(lends).join(" | "),
+            lends.join(" | "),
         ];
         let mut values = BTreeMap::<&str, Vec<String>>::new();
         for lent in one.lent.iter().flat_map(|loan| &loan.values) {
@@ -87,12 +88,9 @@ impl Sheet {
     /// The whole file.
     pub fn written(&self) -> String {
         let locale = &self.locale;
-        let mut counts = BTreeMap::<&str, usize>::new();
-        for (selector, _) in self.rows.iter().flat_map(|(_, values)| values) {
-            *counts.entry(selector).or_default() += 1;
-        }
-        let mut columns = Vec::from_iter(counts.keys().copied());
-        columns.sort_by_key(|selector| Reverse(counts[selector]));
+        let counts = self.rows.iter().flat_map(|(_, values)| values).counts_by(|(selector, _)| selector.as_str());
+        let mut columns =
+            counts.keys().copied().sorted_by_key(|selector| (Reverse(counts[selector]), *selector)).collect_vec();
         let has_rest = columns.len() > COLUMNS_MAX;
         columns.truncate(COLUMNS_MAX);
         columns.sort_by_cached_key(|selector| (!things::is_mine(selector), things::place(selector), *selector));
@@ -111,8 +109,8 @@ impl Sheet {
             let value = |column: &&str| values.iter().find(|(selector, _)| selector == column);
             let own = columns.iter().map(|column| value(column).map(|(_, text)| text.clone()).unwrap_or_default());
             let rest = values.iter().filter(|(selector, _)| !columns.contains(&selector.as_str()));
-            let rest = rest.map(|(selector, text)| format!("{}: {text}", label(selector)));
-            let rest = has_rest.then(|| Vec::from_iter(rest).join(" | "));
+            let mut rest = rest.map(|(selector, text)| format!("{}: {text}", label(selector)));
+            let rest = has_rest.then(|| rest.join(" | "));
             write(cells.iter().cloned().chain(own).chain(rest).collect());
         }
         String::from_utf8(csv.into_inner().unwrap_or_default()).unwrap_or_default()

@@ -15,8 +15,11 @@ use axum::{
 };
 use tokio::sync::Semaphore;
 
-use super::{caller::Caller, connection_limits::Slot, shards::remote_key_lookup};
-use crate::shards::HasShards;
+use super::{
+    caller::Caller,
+    connection_limits::{Pool, Slot},
+};
+use crate::shards::{HasShards, remote_key_lookup};
 
 /// Lookups for anonymous connections that may wait for the engine at once. Its queue stays free for everybody else.
 const GUESSES_AT_ONCE: usize = 8;
@@ -45,10 +48,14 @@ impl ApiKeyCheck {
             _ => tokio::select! {
                 biased;
                 failure = lease.lapsed() => return Err(failure),
-                used = self.api.run(UseKey(hash)) => used?.0,
+                used = self.api.output(UseKey(hash)) => used?,
             },
         };
-        if slot.is_none_or(Slot::promote) { Ok(Caller { key, hash }) } else { Err(Refusal::Busy {}.into()) }
+        if slot.is_none_or(|slot| slot.promote(Pool::Programs)) {
+            Ok(Caller { key, hash })
+        } else {
+            Err(Refusal::Busy {}.into())
+        }
     }
 }
 

@@ -8,7 +8,7 @@ use allod_app::{
     pairing::routes::{invite as invite_customer, pairing_json, read_planned_ask},
     server::{Api, Reply, bad_parameter, internal},
 };
-use allod_core::{failure::Failure, limits::LONG_POLL};
+use allod_core::limits::LONG_POLL;
 use allod_formats::qr;
 use allod_protocol::{
     model::{id::InvitationId, refusal::Refusal},
@@ -29,14 +29,14 @@ pub async fn invite(api: Api, request: GatewayInvite) -> Reply<CustomerInvitedJs
 }
 
 /// The QR code of a text, without the XML declaration, so that it can stand inside a web page.
-fn picture(text: &str) -> Result<String, Failure> {
+fn picture(text: &str) -> Reply<String> {
     let svg = qr::Code::of(text).map_err(|_| internal("qr"))?.svg();
     Ok(svg[svg.find("<svg").unwrap_or(0)..].to_owned())
 }
 
 /// Looks at the pairing of an invitation for a customer. Those that the company's people began themselves, by
 /// accepting or inviting, are not found.
-async fn look(api: &Api, id: &str) -> Result<PairingView, Failure> {
+async fn look(api: &Api, id: &str) -> Reply<PairingView> {
     let id = InvitationId::whole(id).ok_or(Refusal::NoSuchPairing {})?;
     let view = api.output(command::Pairing { id }).await?;
     if view.customer.is_some() { Ok(view) } else { Err(Refusal::NoSuchPairing {}.into()) }

@@ -5,20 +5,28 @@
 //! connections keep nobody out. The company's other nodes have a third pool of slots.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashMap},
+    collections::{BTreeMap, BTreeSet},
     net::{IpAddr, Ipv6Addr},
     sync::{Arc, Mutex, MutexGuard},
 };
 
 use allod_core::system::locked;
+use itertools::Itertools;
 use tokio::sync::Notify;
 
 /// Connections that have shown no key. Each may hold the 64 KiB of a request's head.
 const ANONYMOUS_MAX: usize = 128;
-/// Connections that have shown one. Each may wait for the engine, which lets 1,024 commands wait.
+/// Connections in each [`Pool`]. A program's may wait for the engine, which lets 1,024 commands wait. Another node may
+/// pass on the calls of all its own callers.
 const AUTHENTICATED_MAX: usize = 512;
-/// Connections of the company's other nodes. One of them may pass on the calls of all its own callers.
-const NODES_MAX: usize = AUTHENTICATED_MAX;
+
+/// The slots for one kind of authenticated connections.
+#[derive(Clone, Copy)]
+pub enum Pool {
+    Programs,
+    /// The company's other nodes.
+    Nodes,
+}
 
 /// All slots of one gateway.
 #[derive(Clone, Default)]
@@ -29,8 +37,8 @@ struct Pools {
     last: u64,
     /// By their numbers, so the oldest is first.
     anonymous: BTreeMap<u64, (IpAddr, Arc<Notify>)>,
-    authenticated: BTreeSet<u64>,
-    nodes: BTreeSet<u64>,
+    /// By their [`Pool`].
+    authenticated: [BTreeSet<u64>; 2],
 }
 
 /// One connection's slot, which is free again when this is dropped.
@@ -46,8 +54,7 @@ impl ConnectionLimits {
     pub fn take(&self, from: IpAddr) -> Slot {
         let (mut pools, evicted) = (self.pools(), Arc::<Notify>::default());
         if pools.anonymous.len() >= ANONYMOUS_MAX {
-            let mut counts = HashMap::<IpAddr, usize>::new();
-            pools.anonymous.values().for_each(|(from, _)| *counts.entry(*from).or_default() += 1);
+            let counts = pools.anonymous.values().counts_by(|(from, _)| *from);
             let oldest_of_most = pools.anonymous.iter().rev().max_by_key(|(_, (from, _))| counts[from]);
             let number = oldest_of_most.map(|(number, _)| *number);
             if let Some((_, evicted)) = number.and_then(|number| pools.anonymous.remove(&number)) {
@@ -66,30 +73,21 @@ impl ConnectionLimits {
 }
 
 impl Slot {
-    /// Moves it among the authenticated connections. Returns `false` if their slots are full.
+    /// Moves it into a pool, if it is still anonymous. Returns whether it is in that pool, which may be full.
     #[must_use]
-    pub fn promote(&self) -> bool {
-        let mut pools = self.limits.pools();
-        if pools.authenticated.len() < AUTHENTICATED_MAX && pools.anonymous.remove(&self.number).is_some() {
-            pools.authenticated.insert(self.number);
+    pub fn promote(&self, pool: Pool) -> bool {
+        let Pools { anonymous, authenticated, .. } = &mut *self.limits.pools();
+        let pool = &mut authenticated[pool as usize];
+        if pool.len() < AUTHENTICATED_MAX && anonymous.remove(&self.number).is_some() {
+            pool.insert(self.number);
         }
-        pools.authenticated.contains(&self.number)
-    }
-
-    /// Moves it among the company's other nodes. Returns `false` if their slots are full.
-    #[must_use]
-    pub fn promote_to_node(&self) -> bool {
-        let mut pools = self.limits.pools();
-        if pools.nodes.len() < NODES_MAX && pools.anonymous.remove(&self.number).is_some() {
-            pools.nodes.insert(self.number);
-        }
-        pools.nodes.contains(&self.number)
+        pool.contains(&self.number)
     }
 
     /// Whether it has shown a key.
     #[must_use]
     pub fn is_authenticated(&self) -> bool {
-        self.limits.pools().authenticated.contains(&self.number)
+        self.limits.pools().authenticated[Pool::Programs as usize].contains(&self.number)
     }
 
     /// Returns when a new connection got this slot. The connection must then be closed.
@@ -102,8 +100,9 @@ impl Drop for Slot {
     fn drop(&mut self) {
         let mut pools = self.limits.pools();
         pools.anonymous.remove(&self.number);
-        pools.authenticated.remove(&self.number);
-        pools.nodes.remove(&self.number);
+        for pool in &mut pools.authenticated {
+            pool.remove(&self.number);
+        }
     }
 }
 

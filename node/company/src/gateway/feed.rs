@@ -1,42 +1,23 @@
 //! The gateway's calls that list people, read the feed and confirm it.
 
-use std::time::Duration;
-
 use allod_api::{
     ChangedPersonJson, FeedConfirmedJson, FeedJson, GatewayDone, GatewayListPeople, GatewayReadFeed, Items,
     ListedPersonJson,
 };
 use allod_app::server::{Api, Parameters, Reply, bad_parameter, page};
-use allod_core::{failure::Failure, system::reached};
+use allod_core::system::reached;
 use allod_protocol::{
     model::{id::RelationshipId, refusal::Refusal},
     sharing::{
         api_keys::UseKey,
-        feed::{self, ListPeople, ReadFeed, positions::Positions},
+        feed::{ListPeople, ReadFeed, positions::Positions},
         systems::Done,
     },
 };
 use tokio::time::{Instant, sleep_until};
 
 use super::caller::Caller;
-
-/// The longest wait for the feed to move. Proxies rarely allow more.
-pub const WAIT_MAX_S: u64 = 60;
-
-/// The parameters of `GET /v1/feed`.
-pub struct FeedQuery {
-    pub after: Option<Positions>,
-    pub limit: usize,
-    pub wait: Duration,
-}
-
-impl FeedQuery {
-    pub fn read(request: GatewayReadFeed) -> Result<Self, Failure> {
-        let after = request.after.map(|text| text.parse()).transpose()?;
-        let limit = if request.limit.is_none() { feed::PAGE_MAX } else { page(request.limit, None)?.limit };
-        Ok(Self { after, limit, wait: waiting_time(request.wait)? })
-    }
-}
+use crate::feed_query::FeedQuery;
 
 pub async fn list_people(api: Api, query: Parameters, request: GatewayListPeople) -> Reply<Items<ListedPersonJson>> {
     // The operation takes an empty number for none, but a caller whose variable is empty must not get everybody.
@@ -79,14 +60,6 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
         }
         // The key may have ended while the call waited.
         api.run(UseKey(caller.hash)).await?;
-    }
-}
-
-/// How long a call wants to wait for news.
-pub fn waiting_time(seconds: Option<u64>) -> Result<Duration, Failure> {
-    match seconds.unwrap_or(0) {
-        seconds @ ..=WAIT_MAX_S => Ok(Duration::from_secs(seconds)),
-        _ => Err(bad_parameter("wait", &format!("is more than {WAIT_MAX_S} seconds"))),
     }
 }
 

@@ -1,4 +1,4 @@
-//! Opens the gateway's port. Keys and lent values cross it, so beyond this machine it speaks only TLS.
+//! Opens the gateway's port. Keys and lent values cross it, so it needs TLS beyond this machine.
 
 use std::{
     io,
@@ -26,7 +26,8 @@ pub struct Listener {
     tls: Option<TlsAcceptor>,
     url: String,
     announced: Option<String>,
-    certificate: Option<[u8; 32]>,
+    /// The SHA-256 of its certificate.
+    pub certificate: Option<[u8; 32]>,
 }
 
 /// A connection before its TLS handshake.
@@ -77,12 +78,6 @@ impl Listener {
         });
         let address = self.announced.clone().or(bound.ok().map(|bound| bound.to_string())).unwrap_or_default();
         format!("{}://{address}", if self.tls.is_some() { "https" } else { "http" })
-    }
-
-    /// The SHA-256 of its certificate.
-    #[must_use]
-    pub fn certificate(&self) -> Option<[u8; 32]> {
-        self.certificate
     }
 
     /// Waits for the next connection.

@@ -11,10 +11,7 @@ use std::{
 
 use allod_api::GatewayMetrics;
 use allod_app::server::{Api, Reply};
-use allod_core::{
-    failure::{Failure, NodeRefusal},
-    system::locked,
-};
+use allod_core::{failure::NodeRefusal, system::locked};
 use allod_daemon::HasNode;
 use allod_protocol::{
     exchanges::rights::{Request, Right},
@@ -37,7 +34,7 @@ use crate::{
         open_metrics::{CONTENT_TYPE, Metrics},
         webhook::Attempts,
     },
-    mirror::Mirror,
+    mirror,
 };
 
 /// Counting reads all that waits. An answer is reused for this many times as long as it took, so that a scraper can
@@ -119,7 +116,7 @@ fn of_shard(api: &Api) -> Metrics {
     all
 }
 
-async fn recent_counts(api: &Api) -> Result<String, Failure> {
+async fn recent_counts(api: &Api) -> Reply<String> {
     let last = api.kept::<CachedMetrics>();
     let mut last = last.0.lock().await;
     let began = Instant::now();
@@ -134,7 +131,7 @@ async fn recent_counts(api: &Api) -> Result<String, Failure> {
     Ok(text)
 }
 
-async fn count(api: &Api) -> Result<Metrics, Failure> {
+async fn count(api: &Api) -> Reply<Metrics> {
     let (mut all, now) = (Metrics::default(), api.now());
     let age_s = |since: Option<Timestamp>| since.map_or(0, |since| now.since(since).as_secs());
 
@@ -157,7 +154,7 @@ async fn count(api: &Api) -> Result<Metrics, Failure> {
     all.gauge("systems_due", "People whom the slowest system has not confirmed", behind);
     let oldest = age_s(others.iter().filter_map(|view| view.oldest).min());
     all.gauge("systems_lag_seconds", "The age of the oldest change that a system has not confirmed", oldest);
-    if let Some(mirror) = api.kept::<Mirror>().status(api.node()).await? {
+    if let Some(mirror) = mirror::status(api).await? {
         all.gauge("mirror_up", "0 if its database does not work", u64::from(mirror.fault.is_none()));
         all.gauge("mirror_due", "People whom the mirror has not written", mirror.due);
         all.gauge("mirror_lag_seconds", "The age of the oldest change that it lacks", mirror.lag_s);

@@ -15,7 +15,11 @@
 
 use prometheus_client::{
     encoding::text,
-    metrics::{counter::Counter, family::Family, gauge::Gauge},
+    metrics::{
+        counter::{ConstCounter, Counter},
+        family::Family,
+        gauge::{ConstGauge, Gauge},
+    },
     registry::Registry,
 };
 
@@ -25,7 +29,6 @@ pub const CONTENT_TYPE: &str = "application/openmetrics-text; version=1.0.0; cha
 type Labels = [(&'static str, &'static str); 1];
 
 /// The counts of one answer. Each name gets the prefix `allod_`.
-#[derive(Debug)]
 pub struct Metrics(Registry);
 
 impl Default for Metrics {
@@ -37,9 +40,7 @@ impl Default for Metrics {
 impl Metrics {
     /// Adds a number that may rise and fall. `help` has no full stop.
     pub fn gauge(&mut self, name: &'static str, help: &'static str, value: u64) {
-        let gauge = <Gauge>::default();
-        gauge.set(signed(value));
-        self.0.register(name, help, gauge);
+        self.0.register(name, help, ConstGauge::new(signed(value)));
     }
 
     /// Adds such a number for each word of a label.
@@ -62,9 +63,7 @@ impl Metrics {
 
     /// Adds a count since the start. Its name gets the suffix `_total`.
     pub fn total(&mut self, name: &'static str, help: &'static str, value: u64) {
-        let counter = <Counter>::default();
-        counter.inc_by(value);
-        self.0.register(name, help, counter);
+        self.0.register(name, help, ConstCounter::new(value));
     }
 
     /// Adds a count since the start for each word of a label. Its name gets the suffix `_total`.

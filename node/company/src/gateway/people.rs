@@ -9,7 +9,7 @@ use allod_app::server::{
     input::{field_path, read_purpose},
     internal,
 };
-use allod_core::failure::{Failure, NodeRefusal};
+use allod_core::failure::NodeRefusal;
 use allod_formats::json;
 use allod_messages::Lang;
 use allod_protocol::{
@@ -21,7 +21,7 @@ use allod_protocol::{
 use super::caller::{Caller, person, told_to};
 use crate::give;
 
-async fn read(api: &Api, command: command::ReadPeople) -> Result<PersonView, Failure> {
+async fn read(api: &Api, command: command::ReadPeople) -> Reply<PersonView> {
     api.output(command).await?.pop().ok_or_else(|| internal("people"))
 }
 

@@ -2,11 +2,14 @@
 
 use allod_app::server::{Api, ApiError, Routes, document, input::enforced, shown};
 use allod_core::failure::NodeRefusal;
-use axum::{Extension, Router, http::Uri, middleware, routing::get};
+use axum::{Router, http::Uri, middleware, routing::get};
 use serde_json::json;
 
-use super::{api_key_check::require_scope, connect, feed, metrics, people, rights, shards};
-use crate::{codes, selling};
+use super::{api_key_check::require_scope, connect, feed, metrics, people, rights, selling};
+use crate::{
+    codes,
+    shards::router::{Port, around},
+};
 
 /// The one path that needs no key.
 pub const DOCUMENT: &str = "/v1/openapi.json";
@@ -19,23 +22,15 @@ const REFUSED: &str = "Why it was not done. 400 wrong usage, 401 no valid key, 4
                        is lent, 404 not found, 409 conflict, 413 too large, 500 failed, 503 try again after \
                        `Retry-After`, also if the customer's shard is down";
 
-/// Puts handlers behind a scope, which is also their tag in the document.
+/// A scope with its handlers. It is also their tag in the document.
 macro_rules! scope {
     ($word:literal, $handlers:tt) => {
-        behind($word, routes!($word, $handlers))
+        ($word, routes!($word, $handlers))
     };
 }
 
-fn behind(scope: &'static str, Routes { router, entries }: Routes) -> Routes {
-    let router = router
-        .route_layer(middleware::from_fn(selling::shards::at_gateway))
-        .route_layer(middleware::from_fn(shards::dispatch))
-        .route_layer(middleware::map_request_with_state(scope, require_scope));
-    Routes { router, entries }
-}
-
-fn routes() -> Routes {
-    Routes::from([
+fn scopes() -> [(&'static str, Routes); 10] {
+    [
         scope!("connect", [connect::invite, connect::pairing, connect::confirm, people::set_customer]),
         scope!("connect", [codes::add_code, codes::codes, codes::remove_code]),
         scope!("ask", [connect::ask]),
@@ -43,23 +38,19 @@ fn routes() -> Routes {
         scope!("read", [people::read_person, people::used]),
         scope!("give", [people::give_record]),
         scope!("rights", [rights::list_rights, rights::put_part]),
-        scope!("offers", [super::selling::list_intents, super::selling::make_quote]),
-        scope!(
-            "offers",
-            [
-                super::selling::list_offers,
-                super::selling::publish_offer,
-                super::selling::show_offer,
-                super::selling::withdraw_offer
-            ]
-        ),
+        scope!("offers", [selling::list_intents, selling::make_quote]),
+        scope!("offers", [selling::list_offers, selling::publish_offer, selling::show_offer, selling::withdraw_offer]),
         scope!("metrics", [metrics::metrics]),
-    ])
+    ]
 }
 
 /// All that the gateway answers.
 pub fn router(api: Api) -> Router {
-    let Routes { router, entries } = routes();
+    let Routes { router, entries } = Routes::from(scopes().map(|(scope, routes)| {
+        // The layer that is added last comes first, so no shard is asked before the scope is checked.
+        let Routes { router, entries } = around(routes, &api, Port::Gateway);
+        Routes { router: router.route_layer(middleware::map_request_with_state(scope, require_scope)), entries }
+    }));
     let mut described = document::document(&entries, "Allod's gateway", ABOUT, REFUSED);
     described["components"]["securitySchemes"] = json!({ "key": { "type": "http", "scheme": "bearer" } });
     described["security"] = json!([{ "key": [] }]);
@@ -68,7 +59,6 @@ pub fn router(api: Api) -> Router {
         .route(DOCUMENT, get(move || async move { ([("content-type", "application/json")], text) }))
         .fallback(no_route)
         .method_not_allowed_fallback(no_method)
-        .layer(Extension(api.clone()))
         .with_state(api)
 }
 
@@ -78,4 +68,25 @@ async fn no_route(uri: Uri) -> ApiError {
 
 async fn no_method(uri: Uri) -> ApiError {
     NodeRefusal::NoMethod { path: shown(&uri) }.into()
+}
+
+#[cfg(test)]
+mod tests {
+    use allod_api::Routing;
+
+    use super::*;
+
+    #[test]
+    fn each_operation_about_a_customer_a_pairing_or_selling_names_its_shards() {
+        let routes = scopes().into_iter().map(|(_, routes)| routes).chain([crate::selling::routes::routes()]);
+        for route in routes.flat_map(|routes| routes.entries).map(|entry| entry.route) {
+            let is_named = match Vec::from_iter(route.path.split('/').skip(2))[..] {
+                ["people", "{person}", ..] => matches!(route.routing, Routing::Customer),
+                ["pairings", ..] => matches!(route.routing, Routing::Pairing),
+                ["intents" | "offers" | "selling", ..] => matches!(route.routing, Routing::Selling(_)),
+                _ => true,
+            };
+            assert!(is_named, "{} {}", route.method, route.path);
+        }
+    }
 }

@@ -7,16 +7,20 @@ use allod_api::{
 use allod_app::server::{Api, Reply, page};
 use allod_core::failure::Failure;
 use allod_protocol::{
-    model::{
-        market::{IntentId, OfferId},
-        refusal::Refusal,
-    },
+    model::market::{IntentId, OfferId},
     sharing::api_keys::UseKey,
 };
 use tokio::time::Instant;
 
-use super::{caller::Caller, errors::replace_peer, feed::waiting_time};
-use crate::selling::{intents, intents::IntentFilter, offers, offers::Reader};
+use super::caller::Caller;
+use crate::{
+    feed_query::waiting_time,
+    gateway_errors::replace_peer,
+    selling::{
+        intents::{self, IntentFilter, no_such_case},
+        offers::{self, Reader},
+    },
+};
 
 pub async fn list_intents(api: Api, caller: Caller, request: GatewayListIntents) -> Reply<IntentsJson> {
     let GatewayListIntents { category, area, from, limit, after, wait } = request;
@@ -30,7 +34,7 @@ pub async fn list_intents(api: Api, caller: Caller, request: GatewayListIntents)
 }
 
 pub async fn make_quote(api: Api, GatewayMakeQuote { id, body: request }: GatewayMakeQuote) -> Reply<OwnOfferJson> {
-    IntentId::whole(&id).ok_or_else(|| unknown(&id, "intents"))?;
+    IntentId::whole(&id).ok_or_else(|| no_such_case(&id, "intents"))?;
     offers::quote(&api, &id, request, Reader::Program).await.map_err(nameless)
 }
 
@@ -43,17 +47,13 @@ pub async fn publish_offer(api: Api, GatewayPublishOffer { body: file }: Gateway
 }
 
 pub async fn show_offer(api: Api, GatewayShowOffer { id }: GatewayShowOffer) -> Reply<OwnOfferJson> {
-    OfferId::whole(&id).ok_or_else(|| unknown(&id, "offers"))?;
+    OfferId::whole(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
     offers::show(&api, &id, Reader::Program).await
 }
 
 pub async fn withdraw_offer(api: Api, GatewayWithdrawOffer { id }: GatewayWithdrawOffer) -> Reply<OwnOfferJson> {
-    OfferId::whole(&id).ok_or_else(|| unknown(&id, "offers"))?;
+    OfferId::whole(&id).ok_or_else(|| no_such_case(&id, "offers"))?;
     offers::withdraw(&api, id, Reader::Program).await.map_err(nameless)
-}
-
-fn unknown(id: &str, verb: &str) -> Refusal {
-    Refusal::NoSuchCase { id: id.chars().take(64).collect(), verb: verb.to_owned() }
 }
 
 /// These paths name no customer, so the server can't put the id in the place of the name.

@@ -3,7 +3,7 @@
 //! The key is checked before a body is read, so an anonymous caller costs one connection and one lookup. The
 //! company's other nodes authenticate with a credential of their own.
 
-use std::{convert::Infallible, sync::Arc};
+use std::sync::Arc;
 
 use allod_api::{GatewayMetrics, KeyJson, Operation};
 use allod_app::server::{Api, FromShard};
@@ -30,14 +30,12 @@ use tokio::{
 use super::api_key_check::ApiKeyCheck;
 use crate::{
     gateway::{
-        connection_limits::{ConnectionLimits, Slot},
-        errors::{refusal, rewritten},
+        connection_limits::{ConnectionLimits, Pool, Slot},
         listener::{Accepted, Listener},
-        router, shard_control,
-        shards::{balancing, remote_key_lookup},
-        webhook,
+        router, shard_control, webhook,
     },
-    shards::{CONTROL, CREDENTIAL, HasShards, RECOGNISED},
+    gateway_errors::{refusal, rewritten},
+    shards::{CONTROL, CREDENTIAL, HasShards, RECOGNISED, balancing, remote_key_lookup},
 };
 
 struct Server {
@@ -50,7 +48,7 @@ struct Server {
 
 /// Answers calls and delivers webhooks until the node stops, then gives open calls a moment to finish.
 pub async fn serve(listener: Listener, api: Api, control: Router) {
-    api.shards().inspect(|shards| shards.announce(listener.announced(), listener.certificate()));
+    api.shards().inspect(|shards| shards.announce(listener.announced(), listener.certificate));
     let counting = api.shards().map(|_| tokio::spawn(balancing::keep_counting(api.clone())));
     let webhooks = tokio::spawn(webhook::keep_delivering(Arc::clone(api.node()), api.kept()));
     let (router, pace) = (router::router(api.clone()), Pace { file_max_bytes: 0, ..Pace::default() });
@@ -97,16 +95,16 @@ impl Server {
         }
     }
 
-    async fn answer(self: Arc<Self>, mut request: Request<Incoming>, slot: Arc<Slot>) -> Result<Response, Infallible> {
+    async fn answer(self: Arc<Self>, mut request: Request<Incoming>, slot: Arc<Slot>) -> Response {
         let Some((shards, credential)) = self.api.shards().zip(request.headers().get(CREDENTIAL)) else {
-            return Ok(self.answer_program(request, Some(&slot)).await);
+            return self.answer_program(request, Some(&slot)).await;
         };
         // A call that was meant for another process must not be passed on, or it might come back.
         if !shards.recognises(credential) {
-            return Ok(closing(refusal(Refusal::Unauthorized {})));
+            return closing(refusal(Refusal::Unauthorized {}));
         }
         request.extensions_mut().insert(FromShard);
-        let mut response = if !slot.promote_to_node() {
+        let mut response = if !slot.promote(Pool::Nodes) {
             closing(refusal(Refusal::Busy {}))
         } else if request.uri().path().starts_with(CONTROL) {
             shard_control::answer(request, self.control.clone(), self.pace).await
@@ -117,7 +115,7 @@ impl Server {
             self.answer_program(request, None).await
         };
         response.headers_mut().insert(RECOGNISED, HeaderValue::from_static("true"));
-        Ok(response)
+        response
     }
 
     /// `slot` is the program's own, or `None` if another node has passed its call on.
@@ -134,8 +132,7 @@ impl Server {
                 }
             };
         }
-        let Ok(response) = socket::answer(request, self.router.clone(), self.pace).await;
-        let mut response = rewritten(response, &uri);
+        let mut response = rewritten(socket::answer(request, self.router.clone(), self.pace).await, &uri);
         response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
         response
     }

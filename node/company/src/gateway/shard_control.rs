@@ -69,8 +69,7 @@ pub async fn answer(mut request: Request<Incoming>, control: Router, pace: Pace)
         return ApiError::from(NodeRefusal::GatewayNoRoute { path: shown(request.uri()) }).into_response();
     };
     *request.uri_mut() = uri;
-    let Ok(response) = socket::answer(request, control, pace).await;
-    response
+    socket::answer(request, control, pace).await
 }
 
 /// The address as the control socket has it, if it is open.

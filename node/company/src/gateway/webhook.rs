@@ -68,7 +68,7 @@ pub async fn new(url: String, allows_private: bool) -> Result<Webhook, NodeRefus
 }
 
 /// How many attempts ended in each way since the start.
-#[derive(Debug, Default)]
+#[derive(Default)]
 pub struct Attempts([AtomicU64; 4]);
 
 impl Attempts {
@@ -81,7 +81,7 @@ impl Attempts {
 }
 
 /// How an attempt ended, in the order of [`Attempts::counts`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum AttemptOutcome {
     Delivered,
     Failed,
@@ -200,8 +200,8 @@ pub async fn keep_delivering(node: Arc<Node>, attempts: Arc<Attempts>) {
 
 /// The webhooks that have news, whether or not they were notified of it already.
 async fn due(node: &Node, last_wish: u64) -> Result<Vec<(Webhook, News)>, Failure> {
-    let ((end, behind), _) = node.engine.run(Bells).await?;
-    let selling = if last_wish == 0 { Vec::new() } else { node.engine.run(WishBells).await?.0 };
+    let (end, behind) = node.engine.output(Bells).await?;
+    let selling = if last_wish == 0 { Vec::new() } else { node.engine.output(WishBells).await? };
     let behind = behind.into_iter().map(|webhook| (webhook, News::Feed(end)));
     Ok(behind.chain(selling.into_iter().map(|webhook| (webhook, News::Wishes(last_wish)))).collect())
 }

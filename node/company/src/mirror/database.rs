@@ -12,10 +12,11 @@ use std::{sync::Arc, time::Duration};
 use allod_daemon::Node;
 use allod_protocol::sharing::mirror::DatabaseUrl;
 use allod_store::postgres::{Connection, Fault, Shard, Target, Warnings};
+use itertools::Itertools;
 use tokio::time::timeout;
 use tokio_postgres::{
-    Client, IsolationLevel, Transaction,
-    types::{ToSql, Type},
+    IsolationLevel, Transaction,
+    types::{FromSqlOwned, ToSql, Type},
 };
 
 use super::{rows::Person, schema};
@@ -70,6 +71,9 @@ const PEOPLE: &str = "SELECT DISTINCT person FROM allod.held WHERE node = $1 AND
 const PARTS: &str = "
     SELECT relname::text FROM pg_namespace n LEFT JOIN pg_class c ON c.relnamespace = n.oid WHERE nspname = 'allod'";
 
+/// A value of a statement, with its type.
+type Parameter<'a> = (&'a (dyn ToSql + Sync), Type);
+
 /// What came of writing some people's rows.
 pub(super) enum Written {
     Committed,
@@ -102,73 +106,66 @@ impl Database {
 
     /// Creates the schema and runs every kind of statement, and then takes all of that back.
     pub(super) async fn try_out(&mut self) -> Result<(), Fault> {
-        let tx = begin(&mut self.connection.client).await?;
-        create(&tx).await?;
-        execute(&tx, TAKE_OVER, &[(&"", Type::TEXT), (&0_i64, Type::INT8)]).await?;
-        make_equal(&tx, &self.node, &[]).await?;
-        answer(tx.rollback()).await
+        let tx = self.begin().await?;
+        tx.create().await?;
+        tx.execute(TAKE_OVER, &[(&"", Type::TEXT), (&0_i64, Type::INT8)]).await?;
+        tx.make_equal(&[]).await?;
+        tx.rollback().await
     }
 
     /// Creates what is missing of the schema. What is there stays as it is, with the rights that were granted on it.
     pub(super) async fn create(&mut self) -> Result<(), Fault> {
-        let tx = begin(&mut self.connection.client).await?;
-        create(&tx).await?;
-        commit(tx, &self.connection.warnings, self.shard.as_deref()).await
+        let tx = self.begin().await?;
+        tx.create().await?;
+        tx.commit().await
     }
 
     /// The fence. It is `None` if this node has no row, or if one of the tables is gone.
     pub(super) async fn position(&mut self) -> Result<Option<i64>, Fault> {
-        let tx = begin(&mut self.connection.client).await?;
-        let found = parts(&tx).await?.unwrap_or_default();
+        let tx = self.begin().await?;
+        let found = tx.parts().await?.unwrap_or_default();
         let mut position = None;
         if ["writer", "held", "lent"].iter().all(|table| found.iter().any(|name| name == table)) {
-            let query = "SELECT position FROM allod.writer WHERE node = $1";
-            let rows = answer(tx.query_typed(query, &[(&self.node, Type::TEXT)])).await?;
-            position = rows.first().map(|row| row.try_get(0)).transpose()?;
+            position = tx.query("SELECT position FROM allod.writer WHERE node = $1", &[tx.node()]).await?.pop();
         }
-        answer(tx.rollback()).await?;
+        tx.rollback().await?;
         Ok(position)
     }
 
     /// Moves the fence forward to this position, which shuts out every earlier writer of this node's rows.
     pub(super) async fn take_over(&mut self, position: i64) -> Result<(), Fault> {
-        let tx = begin(&mut self.connection.client).await?;
-        create(&tx).await?;
-        if execute(&tx, TAKE_OVER, &[(&self.node, Type::TEXT), (&position, Type::INT8)]).await? == 0 {
-            return Err(Fault::Fenced);
-        }
-        commit(tx, &self.connection.warnings, self.shard.as_deref()).await
+        let tx = self.begin().await?;
+        tx.create().await?;
+        tx.move_fence(TAKE_OVER, position).await?;
+        tx.commit().await
     }
 
     /// Shuts out a shard's former writer, wherever its last commit has left the fence. Returns the new position.
     pub(super) async fn advance(&mut self) -> Result<i64, Fault> {
-        let tx = begin(&mut self.connection.client).await?;
-        let rows = answer(tx.query_typed(ADVANCE, &[(&self.node, Type::TEXT)])).await?;
-        let position = rows.first().ok_or(Fault::Fenced)?.try_get(0)?;
-        commit(tx, &self.connection.warnings, self.shard.as_deref()).await.map(|()| position)
+        let tx = self.begin().await?;
+        let position = tx.query(ADVANCE, &[tx.node()]).await?.pop().ok_or(Fault::Fenced)?;
+        tx.commit().await.map(|()| position)
     }
 
     /// The people of this node who have rows, in the database's order.
     pub(super) async fn people_after(&mut self, after: &str, limit: i64) -> Result<Vec<String>, Fault> {
-        let tx = begin(&mut self.connection.client).await?;
-        let people = people_after(&tx, &self.node, after, limit).await?;
-        answer(tx.rollback()).await?;
+        let tx = self.begin().await?;
+        let people = tx.people_after(after, limit).await?;
+        tx.rollback().await?;
         Ok(people)
     }
 
     /// Moves the fence on by one from `position`, and makes these people's rows equal to what they lend.
     pub(super) async fn write(&mut self, position: i64, people: &[Person]) -> Result<Written, Fault> {
-        let tx = begin(&mut self.connection.client).await?;
-        if execute(&tx, FENCE, &[(&self.node, Type::TEXT), (&position, Type::INT8)]).await? == 0 {
-            return Err(Fault::Fenced);
-        }
-        answer(tx.batch_execute(BEFORE_ROWS)).await?;
-        let written = if people.is_empty() { Ok(()) } else { make_equal(&tx, &self.node, people).await };
+        let tx = self.begin().await?;
+        tx.move_fence(FENCE, position).await?;
+        answer(tx.inner.batch_execute(BEFORE_ROWS)).await?;
+        let written = if people.is_empty() { Ok(()) } else { tx.make_equal(people).await };
         // A company's own constraint may be deferred, and then fails the commit.
         let outcome = match written {
-            Ok(()) => commit(tx, &self.connection.warnings, self.shard.as_deref()).await,
+            Ok(()) => tx.commit().await,
             Err(Fault::Silent) => Err(Fault::Silent),
-            Err(fault) => answer(tx.rollback()).await.and(Err(fault)),
+            Err(fault) => tx.rollback().await.and(Err(fault)),
         };
         match outcome {
             Ok(()) => Ok(Written::Committed),
@@ -181,26 +178,127 @@ impl Database {
 
     /// Removes all rows of this node, or none. The schema stays, since other nodes may share it.
     pub(super) async fn empty(&mut self) -> Result<(), Fault> {
-        let tx = begin(&mut self.connection.client).await?;
-        let found = parts(&tx).await?.unwrap_or_default();
+        let tx = self.begin().await?;
+        let found = tx.parts().await?.unwrap_or_default();
         let has = |table: &str| found.iter().any(|name| name == table);
         if has("writer") {
             // This waits for a write that is still on its way, and shuts out later ones.
-            execute(&tx, "DELETE FROM allod.writer WHERE node = $1", &[(&self.node, Type::TEXT)]).await?;
+            tx.execute("DELETE FROM allod.writer WHERE node = $1", &[tx.node()]).await?;
         }
         if has("held") || has("lent") {
             let mut after = String::new();
             loop {
-                let people = people_after(&tx, &self.node, &after, EMPTIED_AT_ONCE).await?;
+                let people = tx.people_after(&after, EMPTIED_AT_ONCE).await?;
                 let Some(last) = people.last() else { break };
                 for table in ["lent", "held"] {
-                    let statement = format!("DELETE FROM allod.{table} WHERE person = ANY($1)");
-                    execute(&tx, &statement, &[(&people, Type::TEXT_ARRAY)]).await?;
+                    tx.execute(&format!("DELETE FROM allod.{table} WHERE person = ANY($1)"), &[texts(&people)]).await?;
                 }
                 after.clone_from(last);
             }
         }
-        commit(tx, &self.connection.warnings, self.shard.as_deref()).await
+        tx.commit().await
+    }
+
+    async fn begin(&mut self) -> Result<Tx<'_>, Fault> {
+        let Connection { client, warnings, .. } = &mut self.connection;
+        let inner = answer(client.build_transaction().isolation_level(IsolationLevel::ReadCommitted).start()).await?;
+        answer(inner.batch_execute(SETTINGS)).await?;
+        Ok(Tx { inner, warnings, node: &self.node, shard: self.shard.as_deref() })
+    }
+}
+
+/// A transaction on behalf of one node.
+struct Tx<'a> {
+    inner: Transaction<'a>,
+    warnings: &'a Warnings,
+    node: &'a str,
+    shard: Option<&'a Shard>,
+}
+
+impl Tx<'_> {
+    async fn commit(self) -> Result<(), Fault> {
+        if self.shard.is_some_and(|shard| !shard.holds_lease()) {
+            return self.rollback().await.and(Err(Fault::Fenced));
+        }
+        answer(self.inner.commit()).await?;
+        self.warnings.confirm_none()
+    }
+
+    async fn rollback(self) -> Result<(), Fault> {
+        answer(self.inner.rollback()).await
+    }
+
+    fn node(&self) -> Parameter<'_> {
+        (&self.node, Type::TEXT)
+    }
+
+    async fn execute(&self, statement: &str, values: &[Parameter<'_>]) -> Result<u64, Fault> {
+        answer(self.inner.execute_typed(statement, values)).await
+    }
+
+    /// The first column of each row.
+    async fn query<T: FromSqlOwned>(&self, statement: &str, values: &[Parameter<'_>]) -> Result<Vec<T>, Fault> {
+        let rows = answer(self.inner.query_typed(statement, values)).await?;
+        Ok(rows.iter().map(|row| row.try_get(0)).try_collect()?)
+    }
+
+    /// Runs a statement that changes this node's position, unless another writer has moved that.
+    async fn move_fence(&self, statement: &str, position: i64) -> Result<(), Fault> {
+        let moved = self.execute(statement, &[self.node(), (&position, Type::INT8)]).await?;
+        if moved == 0 { Err(Fault::Fenced) } else { Ok(()) }
+    }
+
+    /// The names of the tables, indexes and views in the schema, or `None` if there is no schema.
+    async fn parts(&self) -> Result<Option<Vec<String>>, Fault> {
+        let names = self.query::<Option<String>>(PARTS, &[]).await?;
+        Ok((!names.is_empty()).then(|| names.into_iter().flatten().collect()))
+    }
+
+    async fn create(&self) -> Result<(), Fault> {
+        let found = self.parts().await?;
+        let mut statements = Vec::from_iter(found.is_none().then(|| "CREATE SCHEMA allod".to_owned()));
+        let found = found.unwrap_or_default();
+        statements.extend(schema::parts().into_iter().filter(|(name, _)| !found.contains(name)).map(|(_, sql)| sql));
+        if statements.is_empty() { Ok(()) } else { answer(self.inner.batch_execute(&statements.join(";\n"))).await }
+    }
+
+    async fn people_after(&self, after: &str, limit: i64) -> Result<Vec<String>, Fault> {
+        self.query(PEOPLE, &[self.node(), (&after, Type::TEXT), (&limit, Type::INT8)]).await
+    }
+
+    /// Removes the rows that these people no longer lend, and writes those that are new or have changed.
+    async fn make_equal(&self, people: &[Person]) -> Result<(), Fault> {
+        let ids = column(people, |person| person.id.long());
+        let (mut loans, mut records) = (Vec::new(), Vec::new());
+        for (id, person) in ids.iter().zip(people) {
+            for loan in &person.loans {
+                loans.push((id, person, loan));
+                records.extend(loan.records.iter().map(|record| (id, &loan.grant, record)));
+            }
+        }
+        let (lenders, grants) = (column(&loans, |row| row.0), column(&loans, |row| &row.2.grant));
+        let (owners, under) = (column(&records, |row| row.0), column(&records, |row| row.1));
+        let (kinds, names) = (column(&records, |row| &row.2.kind), column(&records, |row| &row.2.id));
+        let record_keys = [texts(&owners), texts(&under), texts(&kinds), texts(&names)];
+        self.execute(DROP_RECORDS, &[&[texts(&ids)], &record_keys[..]].concat()).await?;
+        self.execute(DROP_LOANS, &[texts(&ids), texts(&lenders), texts(&grants)]).await?;
+        let (customers, purposes) = (column(&loans, |row| &row.1.customer), column(&loans, |row| &row.2.purpose));
+        let (ends, untils) = (column(&loans, |row| row.2.ends), column(&loans, |row| row.2.readable_until));
+        let are_cut = column(&loans, |row| row.1.is_cut);
+        let held = [
+            self.node(),
+            texts(&lenders),
+            texts(&grants),
+            texts(&customers),
+            texts(&purposes),
+            (&ends, Type::TIMESTAMPTZ_ARRAY),
+            (&untils, Type::TIMESTAMPTZ_ARRAY),
+            (&are_cut, Type::BOOL_ARRAY),
+        ];
+        self.execute(PUT_LOANS, &held).await?;
+        let (fields, dates) = (column(&records, |row| &row.2.fields), column(&records, |row| row.2.as_of));
+        let record_values = [texts(&fields), (&dates, Type::TIMESTAMPTZ_ARRAY)];
+        self.execute(PUT_RECORDS, &[&record_keys[..], &record_values].concat()).await.map(drop)
     }
 }
 
@@ -232,88 +330,10 @@ async fn answer<T>(call: impl Future<Output = Result<T, tokio_postgres::Error>>)
     Ok(timeout(ANSWER_WITHIN, call).await.map_err(|_| Fault::Silent)??)
 }
 
-async fn begin(client: &mut Client) -> Result<Transaction<'_>, Fault> {
-    let tx = answer(client.build_transaction().isolation_level(IsolationLevel::ReadCommitted).start()).await?;
-    answer(tx.batch_execute(SETTINGS)).await?;
-    Ok(tx)
+fn column<'a, Row, T>(rows: &'a [Row], cell: impl Fn(&'a Row) -> T) -> Vec<T> {
+    rows.iter().map(cell).collect()
 }
 
-async fn commit(tx: Transaction<'_>, warnings: &Warnings, shard: Option<&Shard>) -> Result<(), Fault> {
-    if shard.is_some_and(|shard| !shard.holds_lease()) {
-        return answer(tx.rollback()).await.and(Err(Fault::Fenced));
-    }
-    answer(tx.commit()).await?;
-    warnings.confirm_none()
-}
-
-async fn execute(tx: &Transaction<'_>, statement: &str, values: &[(&(dyn ToSql + Sync), Type)]) -> Result<u64, Fault> {
-    answer(tx.execute_typed(statement, values)).await
-}
-
-/// The names of the tables, indexes and views in the schema, or `None` if there is no schema.
-async fn parts(tx: &Transaction<'_>) -> Result<Option<Vec<String>>, Fault> {
-    let rows = answer(tx.query_typed(PARTS, &[])).await?;
-    Ok((!rows.is_empty()).then(|| rows.iter().filter_map(|row| row.try_get(0).ok()).collect()))
-}
-
-async fn create(tx: &Transaction<'_>) -> Result<(), Fault> {
-    let found = parts(tx).await?;
-    let mut statements = Vec::from_iter(found.is_none().then(|| "CREATE SCHEMA allod".to_owned()));
-    let found = found.unwrap_or_default();
-    statements.extend(schema::parts().into_iter().filter(|(name, _)| !found.contains(name)).map(|(_, sql)| sql));
-    if statements.is_empty() { Ok(()) } else { answer(tx.batch_execute(&statements.join(";\n"))).await }
-}
-
-async fn people_after(tx: &Transaction<'_>, node: &str, after: &str, limit: i64) -> Result<Vec<String>, Fault> {
-    let rows =
-        answer(tx.query_typed(PEOPLE, &[(&node, Type::TEXT), (&after, Type::TEXT), (&limit, Type::INT8)])).await?;
-    Ok(rows.iter().map(|row| row.try_get(0)).collect::<Result<_, _>>()?)
-}
-
-/// Removes the rows that these people no longer lend, and writes those that are new or have changed.
-async fn make_equal(tx: &Transaction<'_>, node: &str, people: &[Person]) -> Result<(), Fault> {
-    fn column<'a, Row, T>(rows: &'a [Row], cell: impl Fn(&'a Row) -> T) -> Vec<T> {
-        rows.iter().map(cell).collect()
-    }
-    fn texts(column: &(dyn ToSql + Sync)) -> (&(dyn ToSql + Sync), Type) {
-        (column, Type::TEXT_ARRAY)
-    }
-    let ids = column(people, |person| person.id.long());
-    let (mut loans, mut records) = (Vec::new(), Vec::new());
-    for (id, person) in ids.iter().zip(people) {
-        for loan in &person.loans {
-            loans.push((id, person, loan));
-            records.extend(loan.records.iter().map(|record| (id, &loan.grant, record)));
-        }
-    }
-    let (lenders, grants) = (column(&loans, |row| row.0), column(&loans, |row| &row.2.grant));
-    let (owners, under) = (column(&records, |row| row.0), column(&records, |row| row.1));
-    let (kinds, names) = (column(&records, |row| &row.2.kind), column(&records, |row| &row.2.id));
-    execute(tx, DROP_RECORDS, &[texts(&ids), texts(&owners), texts(&under), texts(&kinds), texts(&names)]).await?;
-    execute(tx, DROP_LOANS, &[texts(&ids), texts(&lenders), texts(&grants)]).await?;
-    let (customers, purposes) = (column(&loans, |row| &row.1.customer), column(&loans, |row| &row.2.purpose));
-    let (ends, untils) = (column(&loans, |row| row.2.ends), column(&loans, |row| row.2.readable_until));
-    let (are_cut, fields) = (column(&loans, |row| row.1.is_cut), column(&records, |row| &row.2.fields));
-    let held: [(&(dyn ToSql + Sync), Type); 8] = [
-        (&node, Type::TEXT),
-        texts(&lenders),
-        texts(&grants),
-        texts(&customers),
-        texts(&purposes),
-        (&ends, Type::TIMESTAMPTZ_ARRAY),
-        (&untils, Type::TIMESTAMPTZ_ARRAY),
-        (&are_cut, Type::BOOL_ARRAY),
-    ];
-    execute(tx, PUT_LOANS, &held).await?;
-    let dates = column(&records, |row| row.2.as_of);
-    let lent: [(&(dyn ToSql + Sync), Type); 6] = [
-        texts(&owners),
-        texts(&under),
-        texts(&kinds),
-        texts(&names),
-        texts(&fields),
-        (&dates, Type::TIMESTAMPTZ_ARRAY),
-    ];
-    execute(tx, PUT_RECORDS, &lent).await?;
-    Ok(())
+fn texts(column: &(dyn ToSql + Sync)) -> Parameter<'_> {
+    (column, Type::TEXT_ARRAY)
 }

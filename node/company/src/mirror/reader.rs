@@ -42,7 +42,7 @@ impl<'a> Reader<'a> {
     /// The next people who changed, each with what they lend now. At the end of the feed the batch is empty.
     pub(super) async fn next(&mut self) -> Result<Batch, Failure> {
         if self.unread.is_empty() {
-            let (page, _) = self.node.engine.run(ReadFeed { after: Some(self.cursor), limit: PAGE_MAX }).await?;
+            let page = self.node.engine.output(ReadFeed { after: Some(self.cursor), limit: PAGE_MAX }).await?;
             (self.cursor, self.is_last) = (page.cursor, page.people.len() < PAGE_MAX);
             self.unread.extend(page.people.into_iter().map(|(person, _)| person));
         }
@@ -60,6 +60,6 @@ impl<'a> Reader<'a> {
 
 /// What the first of these people lend now: at least one of them, and as many as one short step of the engine reads.
 pub(super) async fn read(node: &Node, people: Vec<RelationshipId>) -> Result<Vec<Person>, Failure> {
-    let (views, _) = node.engine.run(ReadPeople { people, purposes: None, usage: Usage::Kept }).await?;
+    let views = node.engine.output(ReadPeople { people, purposes: None, usage: Usage::Kept }).await?;
     Ok(views.into_iter().map(Person::from).collect())
 }

@@ -51,14 +51,9 @@ impl Person {
 
     /// The same loans, without any value.
     pub fn without_values(&self) -> Self {
-        let bare =
-            |loan: &Loan| Loan { grant: loan.grant.clone(), purpose: loan.purpose.clone(), records: vec![], ..*loan };
-        Self {
-            id: self.id,
-            customer: self.customer.clone(),
-            is_cut: true,
-            loans: self.loans.iter().map(bare).collect(),
-        }
+        let mut bare = Self { is_cut: true, ..self.clone() };
+        bare.loans.iter_mut().for_each(|loan| loan.records.clear());
+        bare
     }
 
     /// Roughly what the rows weigh.

@@ -4,6 +4,7 @@
 //! customer's value of another type would then break the view for everybody.
 
 use allod_protocol::model::{purpose::Purpose, schema::Schema, value::Type};
+use itertools::Itertools;
 
 const WARNING: &str =
     "Lent, not owned: each row for its purpose only, until it ends or is taken back. Read it, do not copy it.";
@@ -40,11 +41,11 @@ pub(super) fn parts() -> Vec<(String, String)> {
     parts.push(view("readable", "", READABLE));
     let is_newest = |schema: &&Schema| Schema::of(&schema.kind).is_some_and(|one| one.version == schema.version);
     for schema in Schema::all().iter().filter(is_newest) {
-        let columns = schema.fields.iter().map(|field| {
+        let mut columns = schema.fields.iter().map(|field| {
             let arrow = if matches!(field.value_type, Type::List | Type::Map) { "->" } else { "->>" };
             format!("fields{arrow}'{0}' AS \"{0}\"", field.name)
         });
-        let (columns, kind) = (Vec::from_iter(columns).join(", "), schema.kind.as_str());
+        let (columns, kind) = (columns.join(", "), schema.kind.as_str());
         let query = format!(
             "SELECT customer, purpose, ends, {columns}, changed_at, person, grant_id, record
             FROM allod.readable WHERE kind = '{kind}'"

@@ -143,7 +143,7 @@ async fn follow_company(node: &Node, health: &Health, feed: watch::Receiver<()>)
     };
     let changed = async {
         while shared.changed().await.is_ok() {
-            let (now, _) = node.engine.run(ReadMirror).await?;
+            let now = node.engine.output(ReadMirror).await?;
             if now.next.is_some() || now.url.is_some() != before.url.is_some() {
                 break;
             }
@@ -160,7 +160,7 @@ async fn follow_company(node: &Node, health: &Health, feed: watch::Receiver<()>)
 /// left a former database.
 async fn settle(node: &Node, health: &Health) -> Result<MirrorView, Stop> {
     loop {
-        let (mirror, _) = node.engine.run(ReadMirror).await?;
+        let mirror = node.engine.output(ReadMirror).await?;
         let (Some(old), Some(next)) = (&mirror.url, &mirror.next) else { return Ok(mirror) };
         if !next.url.as_ref().is_some_and(|new| is_same(old, new)) {
             leave(old, &mirror.node, node, next.are_gone).await?;
@@ -218,7 +218,7 @@ struct Writer<'a> {
 impl<'a> Writer<'a> {
     /// Connects, and finds out where to go on. Returns `None` if there is no mirror.
     async fn connect(node: &'a Node, health: &'a Health) -> Result<Option<Self>, Stop> {
-        let (mirror, _) = node.engine.run(ReadMirror).await?;
+        let mirror = node.engine.output(ReadMirror).await?;
         let Some(url) = &mirror.url else { return Ok(None) };
         let mut database = Database::connect(&Target::parse(url).map_err(|_| Fault::Lost)?, &mirror.node, node).await?;
         let (mut found, mut sent) = (database.position().await?.unwrap_or(0), health.sent.load(Ordering::Relaxed));
@@ -241,7 +241,7 @@ impl<'a> Writer<'a> {
         if mirror.progress.is_some() {
             tracing::warn!("the mirror's database is not as it was last confirmed, and is filled again");
         }
-        let (cursor, _) = node.engine.run(RefillMirror).await?;
+        let cursor = node.engine.output(RefillMirror).await?;
         // The fence jumps to the clock in microseconds, so that no backup from before can hold a later one.
         let clock = i64::try_from(node.clock.now().wall.as_millis().saturating_mul(1_000)).unwrap_or(0);
         let fence = found.max(sent).max(clock).saturating_add(1);
@@ -262,7 +262,7 @@ impl<'a> Writer<'a> {
             let ids = found.iter().filter_map(|text| <[u8; 16]>::try_from(RelationshipId::beginning(text)?).ok());
             let ids = Vec::from_iter(ids.map(RelationshipId::from_bytes));
             let Some(last) = found.pop() else { return Ok(()) };
-            let (unlisted, _) = self.node.engine.run(Unlisted(ids)).await?;
+            let unlisted = self.node.engine.output(Unlisted(ids)).await?;
             if !unlisted.is_empty() {
                 self.put(&Vec::from_iter(unlisted.into_iter().map(Person::absent))).await?;
             }

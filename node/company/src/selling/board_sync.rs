@@ -181,10 +181,11 @@ pub async fn whole(api: &Api, id: IntentId) -> Result<Option<Wish>, Failure> {
     let mut failure = None;
     for (market, after) in pages {
         match markets::ours::client(api, &market).await?.board(&board, Some(&after)).await {
-            Ok(page) => match wishes_of(&page).find(|(listed, _)| *listed == id) {
-                Some((_, wish)) => return Ok(Some(wish)),
-                None => continue,
-            },
+            Ok(page) => {
+                if let Some((_, wish)) = wishes_of(&page).find(|(listed, _)| *listed == id) {
+                    return Ok(Some(wish));
+                }
+            }
             Err(error) => failure = Some(error.at(&market)),
         }
     }

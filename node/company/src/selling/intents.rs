@@ -127,15 +127,12 @@ impl IntentFilter {
     }
 }
 
-/// The cursor of the same run at which a listing from the newest on has nothing left.
-pub fn before_all(cursor: &str) -> String {
-    format!("{}.0", cursor.split_once('.').unwrap_or_default().0)
-}
-
 /// An open wish, of either kind.
-pub enum Open {
-    OfCustomer(Box<PeerWishView>),
-    OnBoard(IntentId, Need),
+pub struct OpenWish {
+    pub id: IntentId,
+    pub need: Need,
+    /// It is `None` for a wish on a board.
+    pub of_customer: Option<PeerWishView>,
 }
 
 /// Refuses on a person's node.
@@ -169,7 +166,7 @@ async fn sent(api: &Api) -> Result<OwnedMutexGuard<CustomerWishes>, Failure> {
         }
     }
     open.sort_by_key(|(arrived, _)| *arrived);
-    let numbers: HashMap<IntentId, u64> = sent.wishes.iter().map(|(number, brief)| (brief.id, *number)).collect();
+    let numbers: HashMap<_, _> = sent.wishes.iter().map(|(number, brief)| (brief.id, *number)).collect();
     let following = api.kept::<BoardSync>();
     let number = |id| numbers.get(&id).copied().unwrap_or_else(|| following.boards().next_number());
     sent.wishes = open.into_iter().map(|(_, brief)| (number(brief.id), brief)).collect();
@@ -192,7 +189,7 @@ pub async fn list(api: &Api, wanted: &IntentFilter) -> Result<IntentsJson, Failu
     let mut open = Vec::new();
     for (id, need) in shown {
         open.extend(match need {
-            Some(need) => Some(Open::OnBoard(id, need)),
+            Some(need) => Some(OpenWish { id, need, of_customer: None }),
             None => of_customer(api, &id.long()).await?,
         });
     }
@@ -257,13 +254,17 @@ pub async fn await_list(api: &Api, wanted: &IntentFilter, until: Instant) -> Res
 }
 
 /// The open wish whose id begins like this. The markets are asked if it is not known.
-pub async fn named(api: &Api, beginning: &str) -> Result<Open, Failure> {
+pub async fn named(api: &Api, beginning: &str) -> Result<OpenWish, Failure> {
     only_companies(api)?;
     let known = async || {
         let sent = of_customer(api, beginning).await?;
         let following = api.kept::<BoardSync>();
         let boards = following.boards();
-        let heard = boards.named(beginning).take(8).map(|heard| Open::OnBoard(heard.id, heard.need.clone()));
+        let heard = boards.named(beginning).take(8).map(|heard| OpenWish {
+            id: heard.id,
+            need: heard.need.clone(),
+            of_customer: None,
+        });
         Ok::<_, Failure>(Vec::from_iter(sent.into_iter().chain(heard)))
     };
     let mut fitting = known().await?;
@@ -272,44 +273,36 @@ pub async fn named(api: &Api, beginning: &str) -> Result<Open, Failure> {
         fitting = known().await?;
     }
     if fitting.len() > 1 {
-        let fits = some_of(fitting.iter().map(|open| open.id().long()));
+        let fits = some_of(fitting.iter().map(|open| open.id.long()));
         return Err(Refusal::Ambiguous { beginning: beginning.to_owned(), fits }.into());
     }
     // Nothing is kept of a wish that has ended. A whole id was copied from a listing, so its wish was open once.
     fitting.pop().ok_or_else(|| match IntentId::whole(beginning) {
         Some(_) => NodeRefusal::WishNotOpen { id: beginning.to_owned() }.into(),
-        None => Refusal::NoSuchCase { id: beginning.chars().take(64).collect(), verb: "intents".to_owned() }.into(),
+        None => no_such_case(beginning, "intents"),
     })
 }
 
-async fn of_customer(api: &Api, beginning: &str) -> Result<Option<Open>, Failure> {
-    Ok(api.find(ShowPeerWish(beginning.to_owned())).await?.map(|wish| Open::OfCustomer(Box::new(wish))))
+/// The failure for an id that names nothing. `verb` is the command that lists what there is.
+pub fn no_such_case(id: &str, verb: &str) -> Failure {
+    Refusal::NoSuchCase { id: id.chars().take(64).collect(), verb: verb.to_owned() }.into()
 }
 
-impl Open {
-    fn id(&self) -> IntentId {
-        match self {
-            Self::OfCustomer(wish) => wish.id,
-            Self::OnBoard(id, _) => *id,
-        }
-    }
+async fn of_customer(api: &Api, beginning: &str) -> Result<Option<OpenWish>, Failure> {
+    let found = api.find(ShowPeerWish(beginning.to_owned())).await?;
+    Ok(found.map(|wish| OpenWish { id: wish.id, need: wish.need.clone(), of_customer: Some(wish) }))
+}
 
-    pub fn need(&self) -> &Need {
-        match self {
-            Self::OfCustomer(wish) => &wish.need,
-            Self::OnBoard(_, need) => need,
-        }
-    }
-
+impl OpenWish {
     /// The wish without its customer and our quotes.
     fn as_posted(&self) -> IntentJson {
-        let need = self.need();
+        let need = &self.need;
         let told = need
             .tells
             .iter()
             .map(|(answer, value)| (answer.as_str().to_owned(), to_json(&Value::Scalar(value.clone()))));
         IntentJson {
-            intent: self.id().long(),
+            intent: self.id.long(),
             category: need.category.as_str().to_owned(),
             area: need.area.to_string(),
             until: Time(need.until()),
@@ -321,12 +314,12 @@ impl Open {
 }
 
 /// Wishes with their customers and our quotes.
-pub async fn described(api: &Api, open: Vec<Open>) -> Result<Vec<IntentJson>, Failure> {
-    let quotes = api.output(QuotesFor(open.iter().map(Open::id).collect())).await?;
+pub async fn described(api: &Api, open: Vec<OpenWish>) -> Result<Vec<IntentJson>, Failure> {
+    let quotes = api.output(QuotesFor(open.iter().map(|open| open.id).collect())).await?;
     let roster = roster::current(api).await?;
-    let describe = |(open, quotes): (Open, Vec<_>)| {
+    let describe = |(open, quotes): (OpenWish, Vec<_>)| {
         let mut json = open.as_posted();
-        let left = if let Open::OfCustomer(wish) = open {
+        let left = if let Some(wish) = open.of_customer {
             json.who = Some(roster.who(wish.person));
             json.clauses = convert_all(&wish.terms);
             json.quotes = wish.quotes.iter().map(|id| id.long()).collect();

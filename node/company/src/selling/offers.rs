@@ -23,7 +23,7 @@ use tokio::time::sleep;
 
 use super::{
     intents,
-    intents::{Open, only_companies},
+    intents::{OpenWish, only_companies},
 };
 use crate::{
     customers::roster::{self, Roster},
@@ -71,26 +71,24 @@ pub async fn withdraw(api: &Api, beginning: String, reader: Reader) -> Result<Ow
 
 /// Answers the wish whose id begins like this.
 pub async fn quote(api: &Api, wish: &str, request: QuoteRequest, reader: Reader) -> Result<OwnOfferJson, Failure> {
-    let (open, takes_terms) = (intents::named(api, wish).await?, request.takes_terms);
-    let (category, areas) = (open.need().category, vec![open.need().area.clone()]);
-    let defaults = Defaults { category: Some(category), areas, ..Defaults::default() };
+    let OpenWish { id: wish_id, need, of_customer } = intents::named(api, wish).await?;
+    let (category, takes_terms) = (need.category, request.takes_terms);
+    let defaults = Defaults { category: Some(category), areas: vec![need.area], ..Defaults::default() };
     let offer = offer::from_value(&file_of(request)?, now(), &defaults)?;
     if offer.category != category {
         let [offer, wish] = [offer.category, category].map(|category| category.as_str().to_owned());
         return Err(NodeRefusal::OtherCategory { offer, wish }.into());
     }
-    let id = match open {
-        Open::OfCustomer(wish) => api.output(QuotePeer { wish: wish.id.long(), offer, takes_terms }).await?.id,
-        Open::OnBoard(wish_id, _) => {
-            let over = || Failure::from(NodeRefusal::WishNotOpen { id: wish_id.long() });
-            let wish = board_sync::whole(api, wish_id).await?.ok_or_else(over)?;
-            let id = api.output(QuoteBoard { wish, offer }).await?.id;
-            let refusal = outbox::post_now(api, id).await;
-            let shown = show(api, &id.long(), reader).await?;
-            return if shown.state == OfferDelivery::Unsent { Err(refusal.unwrap_or_else(over)) } else { Ok(shown) };
-        }
-    };
-    show(api, &id.long(), reader).await
+    if of_customer.is_some() {
+        let id = api.output(QuotePeer { wish: wish_id.long(), offer, takes_terms }).await?.id;
+        return show(api, &id.long(), reader).await;
+    }
+    let over = || Failure::from(NodeRefusal::WishNotOpen { id: wish_id.long() });
+    let wish = board_sync::whole(api, wish_id).await?.ok_or_else(over)?;
+    let id = api.output(QuoteBoard { wish, offer }).await?.id;
+    let refusal = outbox::post_now(api, id).await;
+    let shown = show(api, &id.long(), reader).await?;
+    if shown.state == OfferDelivery::Unsent { Err(refusal.unwrap_or_else(over)) } else { Ok(shown) }
 }
 
 /// The offer's file that a quote stands for.
@@ -103,8 +101,12 @@ fn file_of(quote: QuoteRequest) -> Result<Value, Failure> {
         (None, Some(file)) => file,
         _ => return Err(bad_parameter("price", "or `file` is needed, and only one of them")),
     };
-    let given = [("name", quote.name.map(Value::from)), ("valid", quote.valid.map(Value::from))];
-    for (name, value) in given.into_iter().chain([("asks", quote.asks.map(Value::from))]) {
+    let given = [
+        ("name", quote.name.map(Value::from)),
+        ("valid", quote.valid.map(Value::from)),
+        ("asks", quote.asks.map(Value::from)),
+    ];
+    for (name, value) in given {
         if let (Some(members), Some(value)) = (file.as_object_mut(), value) {
             members.insert(name.to_owned(), value);
         }
@@ -117,7 +119,7 @@ pub async fn show(api: &Api, beginning: &str, reader: Reader) -> Result<OwnOffer
     only_companies(api)?;
     let view = api.output(Show(beginning.to_owned())).await?;
     let followers = if view.wish.is_none() { api.output(CountFollowers).await? } else { Followers::default() };
-    Ok(describe(api, view, (&followers, &*roster::current(api).await?), reader))
+    Ok(describe(api, view, &followers, &*roster::current(api).await?, reader))
 }
 
 /// A page of all offers and quotes, newest first.
@@ -125,7 +127,7 @@ pub async fn list(api: &Api, page: Page, reader: Reader) -> Result<Items<OwnOffe
     only_companies(api)?;
     let (listing, followers) = (api.output(List(page)).await?, api.output(CountFollowers).await?);
     let roster = roster::current(api).await?;
-    let items = listing.items.into_iter().map(|view| describe(api, view, (&followers, &roster), reader));
+    let items = listing.items.into_iter().map(|view| describe(api, view, &followers, &roster, reader));
     Ok(Items { items: items.collect(), next: listing.next })
 }
 
@@ -136,7 +138,7 @@ pub async fn selling(api: &Api) -> Result<SellingJson, Failure> {
     let (markets, domain) = (api.output(Markets::List).await?, api.output(Ours::Show).await?);
     let roster = roster::current(api).await?;
     Ok(SellingJson {
-        standing: standing.into_iter().map(|view| describe(api, view, (&followers, &roster), Reader::Owner)).collect(),
+        standing: standing.into_iter().map(|view| describe(api, view, &followers, &roster, Reader::Owner)).collect(),
         followers: followers.all,
         has_domain: domain.is_some(),
         markets: markets.iter().filter(|one| !one.sells.is_empty()).map(|one| one.url.to_string()).collect(),
@@ -162,17 +164,12 @@ fn state(view: &OwnView, followers: &Followers) -> OfferDelivery {
     if is_sent { OfferDelivery::Sent } else { OfferDelivery::Queued }
 }
 
-fn describe(api: &Api, view: OwnView, (followers, roster): (&Followers, &Roster), reader: Reader) -> OwnOfferJson {
+fn describe(api: &Api, view: OwnView, followers: &Followers, roster: &Roster, reader: Reader) -> OwnOfferJson {
     let outbox = api.kept::<Outbox>();
     let place = |(market, has): &(_, bool)| OfferPlaceJson {
         problem: outbox.problem(view.id, market).filter(|_| !has).map(str::to_owned),
         market: market.to_string(),
         state: if *has { OfferDelivery::Sent } else { OfferDelivery::Queued }.into(),
-    };
-    let ending = |ending| match ending {
-        Ending::Expired => OfferEnding::Expired,
-        Ending::Withdrawn => OfferEnding::Withdrawn,
-        Ending::Replaced => OfferEnding::Replaced,
     };
     let (is_owner, is_standing) = (reader == Reader::Owner, view.wish.is_none() && view.ended.is_none());
     let named = view.chosen_by.iter().filter(|_| is_owner);
@@ -180,7 +177,7 @@ fn describe(api: &Api, view: OwnView, (followers, roster): (&Followers, &Roster)
         offer: view.id.long(),
         name: view.offer.name.clone(),
         state: state(&view, followers).into(),
-        ended: view.ended.map(ending).map(Into::into),
+        ended: view.ended.map(|ending| OfferEnding::from(ending).into()),
         until: Time(view.offer.until),
         issued_ms: api.shards().map(|_| view.offer.issued.as_millis()),
         intent: view.wish.map(|id| id.long()),

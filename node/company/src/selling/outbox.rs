@@ -172,22 +172,17 @@ impl Outbox {
             let _ = api.run(Posted::Stored(posting)).await;
             return None;
         };
-        match (&error, is_final(&posting.to, &error)) {
-            (_, true) => {
-                let _ = api.run(Posted::Refused(posting)).await;
-                // A wish's box is closed with it.
-                let is_gone = matches!(error, MarketError::Refused { code: ProblemCode::NotFound, .. });
-                let over = MarketError::Refused { code: ProblemCode::Over, limit: None };
-                return Some(if is_gone { over } else { error }.at(&market));
-            }
-            (MarketError::Refused { .. }, _) => {
-                self.set_back((market.clone(), Some(offer)), error.at(&market).id, RETRY_MAX)
-            }
-            _ => {
-                let most = if posting.market.named_by == NamedBy::Others { RETRY_MAX } else { RETRY_OURS_MAX };
-                self.set_back((market.clone(), None), error.at(&market).id, most);
-            }
+        if is_final(&posting.to, &error) {
+            let _ = api.run(Posted::Refused(posting)).await;
+            // A wish's box is closed with it.
+            let is_gone = matches!(error, MarketError::Refused { code: ProblemCode::NotFound, .. });
+            let over = MarketError::Refused { code: ProblemCode::Over, limit: None };
+            return Some(if is_gone { over } else { error }.at(&market));
         }
+        let refused = matches!(error, MarketError::Refused { .. }).then_some(offer);
+        let is_ours_silent = refused.is_none() && posting.market.named_by != NamedBy::Others;
+        let id = error.at(&market).id;
+        self.set_back((market, refused), id, if is_ours_silent { RETRY_OURS_MAX } else { RETRY_MAX });
         None
     }
 

@@ -1,13 +1,17 @@
-//! The control API of a company with several shards.
+//! Takes each request to the shards that its operation names in its [`Routing`], for the control API and the gateway.
 //!
-//! A request with the header `allod-shard` is answered by that shard alone, wherever it is sent. Without it, a route
-//! that takes `Others` answers for the whole company, and any other route for this node's shard. An answer that
-//! leaves a shard out names it, in the header `allod-missing` and in its member `missing`.
+//! The handlers know only their own shard, except for those of the control API that take `Others`. There, a request
+//! with the header `allod-shard` is passed to that shard, and its handler gets no others. An answer that leaves a shard
+//! out names it in its member `missing`.
+//!
+//! Any gateway answers for any customer. It passes a call on with the caller's key, after it has checked the scope. A
+//! call that another node has passed on is answered here or refused.
 
 use std::sync::Arc;
 
+use allod_api::{Route, Routing};
 use allod_app::{
-    server::{Api, ApiError, FromShard, bad_parameter, internal},
+    server::{Api, FromShard, Routes, bad_parameter, internal},
     shards::{CompanyWide, ShardClients},
 };
 use allod_client::{
@@ -16,24 +20,129 @@ use allod_client::{
 };
 use allod_core::{computer::COMPUTER, failure::Failure};
 use axum::{
-    Json, Router,
-    body::Body,
-    extract::{Request, State},
-    http::{HeaderValue, header::CONTENT_LENGTH},
+    Json,
+    extract::{MatchedPath, Request, State},
+    http::{HeaderValue, Method, header::CONTENT_LENGTH},
     middleware::{self, Next},
     response::{IntoResponse, Response},
 };
-use serde_json::Value;
+use serde_json::{Map, Value};
 
-use super::passed_on;
-use crate::shards::{Away, HasShards, Shards};
+pub use super::call::Port;
+use super::{
+    HasShards, Shards, balancing,
+    call::{ALONE, Call, Outcome},
+    feed, holder, listing, selling,
+};
 
-/// Puts the choice of a shard in front of all routes. Without PostgreSQL it adds nothing.
-pub fn around(router: Router, api: &Api) -> Router {
-    match api.shards() {
-        Some(shards) => router.layer(middleware::from_fn_with_state(Arc::clone(shards), dispatch)),
-        None => router,
+struct ShardRouter {
+    api: Api,
+    shards: Arc<Shards>,
+    port: Port,
+    routes: Vec<Route>,
+}
+
+/// Puts the choice of a shard in front of these routes. Without PostgreSQL it adds nothing.
+pub fn around(mut routes: Routes, api: &Api, port: Port) -> Routes {
+    if let Some(shards) = api.shards().cloned() {
+        let declared = routes.entries.iter().map(|entry| entry.route).collect();
+        let router = Arc::new(ShardRouter { api: api.clone(), shards, port, routes: declared });
+        routes.router = routes.router.route_layer(middleware::from_fn_with_state(router, dispatch));
     }
+    routes
+}
+
+async fn dispatch(
+    State(router): State<Arc<ShardRouter>>,
+    path: MatchedPath,
+    mut request: Request,
+    handler: Next,
+) -> Outcome {
+    // The answers of the shards are read, so they need their bodies.
+    let method = if request.method() == Method::HEAD { Method::GET } else { request.method().clone() };
+    let route = router.routes.iter().find(|route| route.is(method.as_str(), path.as_str()));
+    let (port, routing) = (router.port, route.map_or(Routing::Own, |route| route.routing));
+    let missing = Missing::default();
+    let other = router.named_shard(&mut request, &missing)?;
+    if other.is_none() && matches!((port, routing), (_, Routing::Node) | (Port::Control, Routing::Own)) {
+        // The request is not kept, so that the handler can free a large body.
+        return with_missing(handler.run(request).await, missing).await;
+    }
+    let (mut head, _) = request.into_parts();
+    head.method = method;
+    let (api, shards) = (router.api.clone(), Arc::clone(&router.shards));
+    let call = Call { api, shards, port, head, handler, is_part: false, missing };
+    let response = match other {
+        Some(shard) => call.pass_to(shard).await?,
+        None if port == Port::Gateway => at_gateway(&call, routing).await?,
+        None => here(&call, routing).await,
+    };
+    with_missing(response, call.missing).await
+}
+
+impl ShardRouter {
+    /// The other shard that a caller of the control API names. If it names none at all, the handler may ask the others.
+    fn named_shard(&self, request: &mut Request, missing: &Missing) -> Result<Option<u8>, Failure> {
+        if self.port == Port::Gateway || request.extensions().get::<FromShard>().is_some() {
+            return Ok(None);
+        }
+        let Some(named) = request.headers().get(SHARD) else {
+            request.extensions_mut().insert(CompanyWide { missing: missing.clone(), clients });
+            return Ok(None);
+        };
+        let shard = named.to_str().ok().and_then(|text| text.parse().ok());
+        let shard = shard.ok_or_else(|| bad_parameter(SHARD, "is not the number of a shard"))?;
+        Ok((shard != self.shards.own()).then_some(shard))
+    }
+}
+
+async fn at_gateway(call: &Call, routing: Routing) -> Outcome {
+    let (own, is_passed_on) = (call.shards.own(), call.head.extensions.get::<FromShard>().is_some());
+    match routing {
+        _ if is_passed_on => {}
+        Routing::Customer | Routing::Pairing => {
+            if let Some(id) = holder::id_in(call, routing).await {
+                return holder::by_id(call, &id).await;
+            }
+        }
+        Routing::Emptiest => return Ok(balancing::invite(call).await),
+        Routing::People => return listing::people(call).await,
+        Routing::Rights => return listing::rights(call).await,
+        Routing::Feed => return feed::read(call).await,
+        Routing::FeedDone => return feed::done(call).await,
+        Routing::Own | Routing::Node | Routing::Selling(_) => {}
+    }
+    // The rest is the same on all shards, or the shard that gets it asks the others.
+    Ok(if is_passed_on || call.shards.is_here(own) {
+        call.under_lease(here(call, routing)).await
+    } else {
+        call.at_writer(call.shards.up().first().copied().unwrap_or(own)).await
+    })
+}
+
+/// This node's answer, for which it asks the other shards if it is about selling.
+async fn here(call: &Call, routing: Routing) -> Response {
+    match routing {
+        Routing::Selling(subject) if !call.head.headers.contains_key(ALONE) && call.shards.members().len() != 1 => {
+            selling::answer(&Call { is_part: true, ..call.clone() }, subject).await.into_response()
+        }
+        _ => call.handle().await,
+    }
+}
+
+/// Names the shards that a successful response leaves out, in a header and in its JSON.
+async fn with_missing(response: Response, missing: Missing) -> Outcome {
+    let missing = missing.all();
+    if missing.is_empty() || !response.status().is_success() {
+        return Ok(response);
+    }
+    let (mut parts, body) = response.into_parts();
+    let bytes = axum::body::to_bytes(body, usize::MAX).await.unwrap_or_default();
+    let mut answer: Map<String, Value> = serde_json::from_slice(&bytes).map_err(|_| internal("shards"))?;
+    parts.headers.remove(CONTENT_LENGTH);
+    parts.headers.insert(MISSING, HeaderValue::try_from(listed(&missing)).map_err(|_| internal("shards"))?);
+    answer.insert("missing".to_owned(), missing.into());
+    Ok((parts, Json(answer)).into_response())
 }
 
 /// The transport to the writer of a shard. It reaches only the routes that concern customers.
@@ -41,7 +150,7 @@ struct ToShard(Arc<Shards>, u8);
 
 impl Transport for ToShard {
     fn send(&self, request: Request) -> Pending<'_, Response> {
-        Box::pin(async move { Ok(self.0.control(self.1, request).await?.map(Body::new)) })
+        Box::pin(async move { Ok(self.0.control(self.1, request).await?) })
     }
 }
 
@@ -49,51 +158,4 @@ fn clients(api: &Api) -> Result<ShardClients, Failure> {
     let Some(shards) = api.shards() else { return Ok(Vec::new()) };
     let others = shards.numbers()?.into_iter().filter(|shard| *shard != shards.own());
     Ok(others.map(|shard| (shard, Client::over(COMPUTER, ToShard(Arc::clone(shards), shard)))).collect())
-}
-
-async fn dispatch(State(shards): State<Arc<Shards>>, mut request: Request, next: Next) -> Result<Response, ApiError> {
-    if request.extensions().get::<FromShard>().is_some() {
-        return Ok(next.run(request).await);
-    }
-    if let Some(named) = request.headers_mut().remove(SHARD) {
-        let shard = named.to_str().ok().and_then(|text| text.parse::<u8>().ok());
-        let shard = shard.ok_or_else(|| bad_parameter(SHARD, "is not the number of a shard"))?;
-        return if shard == shards.own() {
-            Ok(next.run(request).await)
-        } else {
-            forward(&shards, shard, request).await
-        };
-    }
-    let missing = Missing::default();
-    request.extensions_mut().insert(CompanyWide { missing: missing.clone(), clients });
-    let response = next.run(request).await;
-    let missing = missing.all();
-    if missing.is_empty() || !response.status().is_success() {
-        Ok(response)
-    } else {
-        with_missing(response, &missing).await
-    }
-}
-
-async fn forward(shards: &Arc<Shards>, shard: u8, request: Request) -> Result<Response, ApiError> {
-    let (parts, _) = request.into_parts();
-    let mut passed = passed_on(&parts);
-    let of_the_body = parts.headers.iter().filter(|(name, _)| name.as_str().starts_with("content-"));
-    passed.headers_mut().extend(of_the_body.map(|(name, value)| (name.clone(), value.clone())));
-    Ok(shards.control(shard, passed).await?.map(Body::new))
-}
-
-async fn with_missing(response: Response, missing: &[u8]) -> Result<Response, ApiError> {
-    let (mut parts, body) = response.into_parts();
-    let bytes = axum::body::to_bytes(body, usize::MAX).await.unwrap_or_default();
-    let mut answer: serde_json::Map<String, Value> = serde_json::from_slice(&bytes).map_err(|_| internal("shards"))?;
-    answer.insert("missing".to_owned(), missing.into());
-    parts.headers.remove(CONTENT_LENGTH);
-    parts.headers.insert(MISSING, HeaderValue::try_from(listed(missing)).map_err(|_| internal("shards"))?);
-    Ok((parts, Json(answer)).into_response())
-}
-
-/// The failure of a request that can't do without this shard.
-pub fn away(shard: u8) -> Failure {
-    Away::NoAnswer.at(shard)
 }

@@ -1,6 +1,6 @@
 //! What the person chose on the page, as far as assistants depend on it.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use allod_app::server::Api;
 use allod_messages::locale::Locale;
@@ -14,13 +14,7 @@ pub trait Preferences: Send + Sync {
     fn uses_keyring(&self) -> bool;
 }
 
-type Supplied = OnceLock<Arc<dyn Preferences>>;
-
-/// Sets where the choices are read. Call it before any route or task runs.
-pub fn supply(api: &Api, preferences: Arc<dyn Preferences>) {
-    api.kept::<Supplied>().get_or_init(|| preferences);
-}
-
-pub fn of(api: &Api) -> Arc<dyn Preferences> {
-    api.kept::<Supplied>().get().cloned().expect("`control::router` supplies them before any route runs")
+/// The preferences that the program has put among the API's extensions.
+pub fn of(api: &Api) -> &Arc<dyn Preferences> {
+    api.extension().expect("`control::router` makes the API with them")
 }

@@ -4,11 +4,7 @@ use allod_api::{
     AddAgent, AgentAskJson, AgentJson, AskDetailJson, DoneJson, Items, ListAgents, RUNS_HERE, RemoveAgent, Time,
 };
 use allod_app::server::{Api, Proved, Reply, Routes};
-use allod_core::{
-    assistant_folders::socket_path,
-    failure::{Failure, NodeRefusal},
-    system::locked,
-};
+use allod_core::{assistant_folders::socket_path, failure::NodeRefusal, system::locked};
 use allod_crypto::ProtectionKind;
 use allod_home::init::confirm_socket_path;
 use allod_messages::{assistants::text::handed, plain};
@@ -35,7 +31,7 @@ pub fn routes() -> Routes {
     routes!("agents", [agent_list, agent_add, agent_remove])
 }
 
-async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
+async fn all(api: &Api) -> Reply<Vec<AgentJson>> {
     if !api.node().gate.is_closed() {
         return Ok(Vec::new());
     }
@@ -57,13 +53,13 @@ async fn all(api: &Api) -> Result<Vec<AgentJson>, Failure> {
     Ok(api.output(agent::List).await?.into_iter().map(json).collect())
 }
 
-async fn named(api: &Api, name: &str) -> Result<AgentJson, Failure> {
+async fn named(api: &Api, name: &str) -> Reply<AgentJson> {
     let found = all(api).await?.into_iter().find(|agent| agent.agent == name || agent.id == name);
     found.ok_or_else(|| Refusal::NoAgent { name: name.to_owned() }.into())
 }
 
 /// Returns the assistant's details if an assistant made this ask.
-async fn asking(api: &Api, ask: &AskView) -> Result<Option<AgentAskJson>, Failure> {
+async fn asking(api: &Api, ask: &AskView) -> Reply<Option<AgentAskJson>> {
     let minutes = agent::wished(ask.at, ask.until).as_secs() / 60;
     Ok(all(api)
         .await?
@@ -73,7 +69,7 @@ async fn asking(api: &Api, ask: &AskView) -> Result<Option<AgentAskJson>, Failur
 }
 
 /// Names the assistant that made this ask, if one did, and shows the values as it would get them.
-pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) -> Result<(), Failure> {
+pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) -> Reply<()> {
     detail.agent = asking(api, ask).await?;
     if detail.agent.is_some() {
         // A computed answer holds no text to clean, and keeps its type so that it can be formatted.
@@ -84,7 +80,7 @@ pub async fn describe_ask(api: &Api, ask: &AskView, detail: &mut AskDetailJson) 
 }
 
 /// Refuses to grant an assistant's ask without the passphrase, even from a signed-in page.
-pub async fn check_unproved_answer(api: &Api, ask: &str) -> Result<(), Failure> {
+pub async fn check_unproved_answer(api: &Api, ask: &str) -> Reply<()> {
     if api.node().gate.is_closed()
         && let (ask, _) = api.output(view::AskDetail { ask: ask.to_owned() }).await?
         && asking(api, &ask).await?.is_some()

@@ -21,6 +21,7 @@ use allod_protocol::{
     model::{path::FieldPath, value::Value},
     sharing::summary::{Renew, Summary},
 };
+use itertools::Itertools;
 use jiff::{Span, civil::Date};
 
 use super::preferences;
@@ -89,8 +90,6 @@ fn money(locale: &Locale, total: &Total<'_>) -> String {
 
 /// The most expensive come first, so that only the cheapest can be left out.
 fn regular(locale: &Locale, books: &Books) -> Vec<String> {
-    let mut contracts = Vec::from_iter(&books.contracts);
-    contracts.sort_by_key(|contract| Reverse(contract.yearly()));
     let item = |contract: &Contract| {
         let (id, every) = match contract.rhythm {
             Rhythm::Weeks(weeks) => ("agent-summary-weekly", weeks),
@@ -104,7 +103,7 @@ fn regular(locale: &Locale, books: &Books) -> Vec<String> {
         let amount = locale.money(contract.price, &contract.currency);
         locale.text(msg!(id, name, amount, every, day = contract.next.to_string()))
     };
-    contracts.into_iter().map(item).collect()
+    books.contracts.iter().sorted_by_key(|contract| Reverse(contract.yearly())).map(item).collect()
 }
 
 /// The months that have payments, newest first.
@@ -113,7 +112,7 @@ fn months(locale: &Locale, books: &Books, today: Date) -> Vec<String> {
         let first = today.first_of_month().saturating_sub(Span::new().months(back));
         let [spent, earned] = [Flow::Spending, Flow::Income].map(|flow| {
             let totals = books.totals(&Filter::of(flow, first..=first.last_of_month()), Step::Whole, Group::Nothing);
-            Vec::from_iter(totals.iter().map(|total| money(locale, total))).join(" + ")
+            totals.iter().map(|total| money(locale, total)).join(" + ")
         });
         let has_payments = !spent.is_empty() || !earned.is_empty();
         let [spent, earned] = [spent, earned].map(|sum| if sum.is_empty() { "0".to_owned() } else { sum });

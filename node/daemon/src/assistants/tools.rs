@@ -37,6 +37,7 @@ use allod_protocol::{
     step::command::{self, AskState, AskView, Command, Lending, Mode, Why},
 };
 use axum::{Extension, Json, Router, extract::State, http::Uri, routing::post};
+use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use super::{preferences, summary};
@@ -245,12 +246,11 @@ fn paths(fields: &[String]) -> Result<Vec<FieldPath>, Denied> {
     if !(1..=FIELDS_MAX).contains(&fields.len()) {
         return Err(BAD_FIELDS);
     }
-    let mut seen = BTreeSet::new();
     let exact = |field: &String| match field.parse() {
         Ok(Selector::Field(path)) if visible(field) == *field => Ok(path),
         _ => Err(BAD_FIELDS),
     };
-    fields.iter().filter(|field| seen.insert(*field)).map(exact).collect()
+    fields.iter().unique().map(exact).collect()
 }
 
 /// Refuses if the passphrase is known to be where an assistant could read it.

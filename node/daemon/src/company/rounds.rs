@@ -76,10 +76,10 @@ pub(super) async fn run(company: &Company, node: &Node, shard: &Arc<Shard>) {
 }
 
 async fn join(node: &Node, shard: u8) -> Result<Known, Failure> {
-    while !node.engine.run(Join(shard)).await?.0 {}
+    while !node.engine.output(Join(shard)).await? {}
     let (mut known, mut after) = (Known::new(), None);
     loop {
-        let (page, _) = node.engine.run(Versions(after)).await?;
+        let page = node.engine.output(Versions(after)).await?;
         let Some((last, _)) = page.last() else { return Ok(known) };
         after = Some(last.clone());
         known.extend(page);
@@ -102,7 +102,7 @@ impl Rounds<'_> {
             }
             self.shard.caught_up(look);
             if has_marks {
-                let ((items, is_all), _) = self.node.engine.run(Unpublished).await?;
+                let (items, is_all) = self.node.engine.output(Unpublished).await?;
                 if items.is_empty() && is_founded {
                     return Ok(Some(look.version.max(self.version)));
                 }
@@ -135,7 +135,7 @@ impl Rounds<'_> {
         }
         let mut skipped = 0;
         for step in shared::in_steps(items) {
-            let (adopted, _) = self.node.engine.run(step).await?;
+            let adopted = self.node.engine.output(step).await?;
             skipped += adopted.skipped;
             self.company.progress.send_modify(|progress| {
                 for name in adopted.lost {

@@ -62,7 +62,7 @@ pub fn mark_file(api: &Api) -> PathBuf {
 /// What the routes share with the background work.
 #[derive(Default)]
 pub struct Work {
-    pub bell: Notify,
+    pub woken: Notify,
     /// Held while the folder is written to or chosen.
     pub turn: tokio::sync::Mutex<()>,
     /// Why the last attempt failed.
@@ -108,7 +108,7 @@ pub async fn keep_saving(api: Api) {
             }
             drop(turn);
             tokio::select! {
-                () = work.bell.notified() => {}
+                () = work.woken.notified() => {}
                 () = tokio::time::sleep(PAUSE), if schedule.is_none() || folder.is_some() => {}
             }
         }
@@ -118,7 +118,7 @@ pub async fn keep_saving(api: Api) {
 
 /// Looks at the folder now, as after unlocking.
 pub fn wake(api: &Api) {
-    api.kept::<Work>().bell.notify_one();
+    api.kept::<Work>().woken.notify_one();
 }
 
 async fn visit(api: &Api, folder: &Folder) -> Result<(), Failure> {

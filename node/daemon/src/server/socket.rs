@@ -156,7 +156,7 @@ async fn turn_away(mut stream: local_socket::Stream, pace: Pace) {
 }
 
 /// Answers the requests of one connection, until it ends or the node stops.
-pub async fn converse<F: Future<Output = Result<Response, Infallible>>>(
+pub async fn converse<F: Future<Output = Response>>(
     stream: impl AsyncRead + AsyncWrite + Unpin,
     pace: Pace,
     mut stopping: watch::Receiver<bool>,
@@ -168,7 +168,7 @@ pub async fn converse<F: Future<Output = Result<Response, Infallible>>>(
         .auto_date_header(false)
         .header_read_timeout(pace.deadline)
         .max_buf_size(HEAD_MAX_BYTES)
-        .serve_connection(TokioIo::new(stream), service_fn(answer));
+        .serve_connection(TokioIo::new(stream), service_fn(move |request| answer(request).map(Ok::<_, Infallible>)));
     let mut served = pin!(served);
     tokio::select! {
         // An error means that the client hung up or was too slow.
@@ -179,9 +179,9 @@ pub async fn converse<F: Future<Output = Result<Response, Infallible>>>(
 }
 
 /// Reads the body of a request, and passes both to the router.
-pub async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Result<Response, Infallible> {
+pub async fn answer(request: Request<Incoming>, router: Router, pace: Pace) -> Response {
     let too_slow = || sleep(pace.deadline).map(|()| NodeRefusal::TooSlow { seconds: pace.deadline.as_secs() }.into());
-    Ok(body::answer(request.map(Body::new), router, pace.file_max_bytes, too_slow).await)
+    body::answer(request.map(Body::new), router, pace.file_max_bytes, too_slow).await
 }
 
 #[cfg(test)]

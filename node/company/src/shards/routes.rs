@@ -20,7 +20,7 @@ use allod_protocol::{
     },
 };
 
-use crate::shards::{HasShards, homes_of, router::away};
+use super::{HasShards, away, homes_of};
 
 /// The prefix of an id, and its 26 letters.
 const WHOLE_LENGTH: usize = 28;

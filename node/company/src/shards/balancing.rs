@@ -11,13 +11,13 @@ use allod_core::system::locked;
 use allod_daemon::HasNode;
 use allod_protocol::step::command;
 use axum::{http::StatusCode, response::Response};
-use tokio::time::{sleep, timeout};
+use tokio::time::sleep;
 
-use super::call::{Call, PATIENCE};
-use crate::{
-    gateway::errors::refusal,
-    shards::{Away, HasShards},
+use super::{
+    HasShards,
+    call::{Call, PATIENCE, within},
 };
+use crate::gateway_errors::refusal;
 
 /// The pause between two counts of the customers.
 const COUNT_PAUSE: Duration = Duration::from_secs(1);
@@ -33,7 +33,7 @@ struct RecentInvitations(Mutex<Option<(Instant, BTreeMap<u8, u64>)>>);
 pub(super) async fn invite(call: &Call) -> Response {
     let mut away = None;
     for shard in by_emptiness(call) {
-        let answer = timeout(PATIENCE, call.at(shard)).await.unwrap_or_else(|_| refusal(Away::InDoubt.at(shard)));
+        let answer = within(PATIENCE, shard, call.at(shard)).await.unwrap_or_else(refusal);
         if answer.status() != StatusCode::SERVICE_UNAVAILABLE {
             return answer;
         }

@@ -7,30 +7,24 @@
 use std::time::Duration;
 
 use allod_api::{FeedConfirmedJson, FeedJson, GatewayDone, GatewayReadFeed};
-use allod_core::system::reached;
+use allod_core::{failure::Failure, system::reached};
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::feed::positions::{Position, Positions},
 };
-use axum::{
-    Json,
-    response::{IntoResponse, Response},
-};
+use axum::{Json, response::IntoResponse};
 use futures::{StreamExt, stream::FuturesUnordered};
 use tokio::time::{Instant, sleep, sleep_until};
 
-use super::call::{Call, Gathered, Outcome, gather, numbers};
-use crate::gateway::{
-    errors::refusal,
-    feed::{FeedQuery, WAIT_MAX_S},
-};
+use super::call::{Call, Gathered, Outcome, Refused, gather};
+use crate::feed_query::{FeedQuery, WAIT_MAX_S};
 
 /// While a call waits, the pause before it tries a shard again or looks for a new one.
 const LOOK_PAUSE: Duration = Duration::from_secs(1);
 
 /// Answers `GET /v1/feed`.
 pub(super) async fn read(call: &Call) -> Outcome {
-    let FeedQuery { after, limit, wait } = FeedQuery::read(call.operation()?).map_err(refusal)?;
+    let FeedQuery { after, limit, wait } = FeedQuery::read(call.operation()?)?;
     let (mut positions, until) = (after.unwrap_or_default(), Instant::now() + wait);
     loop {
         let (page, owing) = next_page(call, &mut positions, limit).await?;
@@ -44,13 +38,13 @@ pub(super) async fn read(call: &Call) -> Outcome {
                 outcome = news(call, &positions) => outcome.map(|()| true)?,
             };
         if !looks_again {
-            return Ok(owing.filter(|_| page.items.is_empty()).unwrap_or_else(|| Json(page).into_response()));
+            return owing.filter(|_| page.items.is_empty()).map_or_else(|| Ok(Json(page).into_response()), Err);
         }
     }
 }
 
 /// Reads a page and moves the positions. It comes with the refusal of a shard that still owes its people, if one does.
-async fn next_page(call: &Call, positions: &mut Positions, limit: usize) -> Outcome<(FeedJson, Option<Response>)> {
+async fn next_page(call: &Call, positions: &mut Positions, limit: usize) -> Outcome<(FeedJson, Option<Refused>)> {
     let shards = shards_for(call, positions).await?;
     let share = (limit / shards.len()).max(1);
     let pages = |positions: &Positions| {
@@ -61,7 +55,7 @@ async fn next_page(call: &Call, positions: &mut Positions, limit: usize) -> Outc
     let read_on = if positions.is_within(&shards) { Some(pages(positions).await?) } else { None };
     let read_on = read_on.filter(|pages| pages.answers.iter().all(|(_, page)| !page.restarted));
     let restarted = read_on.is_none();
-    let Gathered { answers, missing } = match read_on {
+    let Gathered { answers, missing, refusals } = match read_on {
         Some(pages) => pages,
         None => {
             *positions = Positions::again(&shards);
@@ -72,30 +66,30 @@ async fn next_page(call: &Call, positions: &mut Positions, limit: usize) -> Outc
     for (shard, page) in answers {
         let position = positions.0.iter_mut().find(|position| position.shard == shard);
         let Some(position) = position.filter(|_| items.len() + page.items.len() <= limit) else { continue };
-        position.after = Some(page.cursor.parse().map_err(refusal)?);
+        position.after = Some(page.cursor.parse()?);
         position.is_relisting &= page.items.len() == share;
         served.extend(page.items.first().map(|_| shard));
         items.extend(page.items);
     }
-    // Who had a turn goes last, so that none starves if there are more shards than places on a page.
+    // A shard that had a turn goes last, so that none starves if there are more shards than places on a page.
     positions.0.sort_by_key(|position| served.contains(&position.shard));
-    let page = FeedJson { items, cursor: positions.to_string(), restarted, missing: numbers(&missing) };
     let owes = |shard: u8| positions.0.iter().any(|position| position.shard == shard && position.is_relisting);
-    Ok((page, missing.into_iter().find(|(shard, _)| owes(*shard)).map(|(_, refused)| refused)))
+    let owing = missing.iter().zip(refusals).find_map(|(shard, refused)| owes(*shard).then_some(refused));
+    Ok((FeedJson { items, cursor: positions.to_string(), restarted, missing }, owing))
 }
 
 /// All shards. Another gateway may have written the cursor, and have seen a new shard first.
-async fn shards_for(call: &Call, positions: &Positions) -> Outcome<Vec<u8>> {
-    if !positions.is_within(&call.all()?) {
-        call.shards.members_now().await.map_err(refusal)?;
+async fn shards_for(call: &Call, positions: &Positions) -> Result<Vec<u8>, Failure> {
+    if !positions.is_within(&call.shards.numbers()?) {
+        call.shards.members_now().await?;
     }
-    call.all()
+    call.shards.numbers()
 }
 
 /// The call that reads on at one shard.
 fn reading(call: &Call, position: &Position, limit: usize, wait_s: u64) -> Call {
     let after = position.after.map(|cursor| cursor.to_string());
-    call.with(&GatewayReadFeed::new().after(after).limit(limit).wait(wait_s))
+    call.with(GatewayReadFeed::new().after(after).limit(limit).wait(wait_s))
 }
 
 /// Returns when a shard has something to say, or one was added. It fails if the key has ended meanwhile, which this
@@ -116,7 +110,7 @@ async fn news_at(call: &Call, position: &Position) -> Outcome<()> {
     loop {
         match poll.fetch::<FeedJson>(position.shard).await {
             Ok(page) if page.restarted || !page.items.is_empty() => return Ok(()),
-            Err(refused) if refused.status().is_client_error() => return Err(refused),
+            Err(refused) if refused.response.status().is_client_error() => return Err(refused),
             _ => {}
         }
         sleep(LOOK_PAUSE).await;
@@ -126,12 +120,12 @@ async fn news_at(call: &Call, position: &Position) -> Outcome<()> {
 /// Answers `POST /v1/feed/done`. A shard that is down only goes on waiting, and each later cursor has its part again.
 pub(super) async fn done(call: &Call) -> Outcome {
     let GatewayDone { cursor } = call.operation()?;
-    let positions: Positions = cursor.parse().map_err(refusal)?;
+    let positions: Positions = cursor.parse()?;
     if !positions.is_within(&shards_for(call, &positions).await?) {
-        return Ok(refusal(Refusal::OldCursor {}));
+        return Err(Refusal::OldCursor {}.into());
     }
-    let part = |one: &Position| Some((one.shard, call.with(&GatewayDone::new(one.after?.to_string()))));
-    let Gathered { mut answers, missing } = gather(positions.0.iter().filter_map(part).collect()).await?;
-    let (_, FeedConfirmedJson { system, .. }) = answers.pop().ok_or_else(|| refusal(Refusal::BadCursor {}))?;
-    Ok(Json(FeedConfirmedJson { system, missing: numbers(&missing) }).into_response())
+    let part = |one: &Position| Some((one.shard, call.with(GatewayDone::new(one.after?.to_string()))));
+    let Gathered { mut answers, missing, .. } = gather(positions.0.iter().filter_map(part).collect()).await?;
+    let (_, FeedConfirmedJson { system, .. }) = answers.pop().ok_or(Refusal::BadCursor {})?;
+    Ok(Json(FeedConfirmedJson { system, missing }).into_response())
 }

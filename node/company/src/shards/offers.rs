@@ -3,15 +3,15 @@
 use std::cmp::Reverse;
 
 use allod_api::{Items, OfferDelivery, OwnOfferJson, SellingJson};
+use itertools::Itertools;
 
 /// The most choosers that a view names, as on one shard.
 const CHOSEN_MAX: usize = 1_000;
 
 /// Joins the views of each offer, and sorts the offers from the oldest on. `is_whole` says that no shard is missing.
-pub fn offers(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> Vec<OwnOfferJson> {
-    let (mut views, mut all) = (Vec::from_iter(views), Vec::<OwnOfferJson>::new());
-    views.sort_by(|one, other| one.offer.cmp(&other.offer));
-    for view in views {
+pub fn merged(views: impl IntoIterator<Item = OwnOfferJson>, is_whole: bool) -> Vec<OwnOfferJson> {
+    let mut all = Vec::<OwnOfferJson>::new();
+    for view in views.into_iter().sorted_by(|one, other| one.offer.cmp(&other.offer)) {
         match all.last_mut().filter(|known| known.offer == view.offer) {
             Some(known) => join(known, view),
             None => all.push(view),
@@ -37,18 +37,17 @@ fn join(known: &mut OwnOfferJson, view: OwnOfferJson) {
     known.choices.extend(view.choices);
     // A program gets no times, so for it they stay newest first within each shard.
     if known.choices.len() == known.chosen_by.len() {
-        let mut both = Vec::from_iter(known.choices.drain(..).zip(known.chosen_by.drain(..)));
-        both.sort_by_key(|(choice, _)| Reverse(choice.at));
-        (known.choices, known.chosen_by) = both.into_iter().unzip();
+        let both = known.choices.drain(..).zip(known.chosen_by.drain(..));
+        (known.choices, known.chosen_by) = both.sorted_by_key(|(choice, _)| Reverse(choice.at)).unzip();
     }
     known.choices.truncate(CHOSEN_MAX);
     known.chosen_by.truncate(CHOSEN_MAX);
 }
 
 /// One page from the same page of each shard. Its cursor is a time, so offers of its last millisecond all stay on it.
-pub fn page((pages, is_whole): (Vec<Items<OwnOfferJson>>, bool), limit: usize) -> Items<OwnOfferJson> {
+pub fn page(pages: Vec<Items<OwnOfferJson>>, is_whole: bool, limit: usize) -> Items<OwnOfferJson> {
     let has_more = pages.iter().any(|page| page.next.is_some());
-    let mut items = offers(pages.into_iter().flat_map(|page| page.items), is_whole);
+    let mut items = merged(pages.into_iter().flat_map(|page| page.items), is_whole);
     items.sort_by_key(|offer| Reverse(offer.issued_ms));
     let (count, last) = (items.len(), items.iter().take(limit).next_back().and_then(|offer| offer.issued_ms));
     items.retain(|offer| offer.issued_ms >= last);
@@ -56,7 +55,7 @@ pub fn page((pages, is_whole): (Vec<Items<OwnOfferJson>>, bool), limit: usize) -
 }
 
 /// How selling stands in the whole company.
-pub fn selling((parts, is_whole): (Vec<SellingJson>, bool)) -> Option<SellingJson> {
+pub fn selling(parts: Vec<SellingJson>, is_whole: bool) -> Option<SellingJson> {
     let mut all = parts.into_iter().reduce(|mut all, part| {
         all.standing.extend(part.standing);
         all.followers += part.followers;
@@ -64,6 +63,6 @@ pub fn selling((parts, is_whole): (Vec<SellingJson>, bool)) -> Option<SellingJso
         all.on_boards += part.on_boards;
         all
     })?;
-    all.standing = offers(all.standing, is_whole);
+    all.standing = merged(all.standing, is_whole);
     Some(all)
 }

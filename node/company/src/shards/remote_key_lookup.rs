@@ -14,8 +14,10 @@ use axum::{
 };
 use tokio::time::timeout;
 
-use super::call::{PATIENCE, read};
-use crate::shards::{Away, Shards};
+use super::{
+    Away, Shards,
+    call::{PATIENCE, READ_MAX_BYTES, buffered},
+};
 
 /// Where a writer tells another node what the key of a call may do.
 pub const PATH: &str = "/key";
@@ -42,15 +44,15 @@ async fn ask(shards: &Arc<Shards>, shard: u8, authorization: &HeaderValue) -> Re
     request.headers_mut().insert(AUTHORIZATION, authorization.clone());
     // Only the key was sent, so the call itself is in no doubt.
     let certain = |failure| if failure == Away::InDoubt.at(shard) { Away::NoAnswer.at(shard) } else { failure };
-    let response = shards.send(shard, request).await.map_err(certain)?.map(Body::new);
+    let (head, body) = shards.send(shard, request).await.map_err(certain)?.into_parts();
     // A refusal is read too, which keeps the connection for the next guess.
-    let (json, response) = read(shard, response).await.map_err(certain)?;
-    if response.status() == StatusCode::UNAUTHORIZED {
+    let json = buffered(shard, body, READ_MAX_BYTES).await.map_err(certain)?;
+    if head.status == StatusCode::UNAUTHORIZED {
         return Ok(None);
     }
     let known = |KeyJson { key, name, scopes, system, .. }| {
         let scopes = scopes.iter().filter_map(|scope| scope.parse().ok()).collect();
         Some(ApiKey { id: KeyId::whole(&key)?, name, scopes, system, until: None, last_use: None })
     };
-    serde_json::from_value(json).ok().and_then(known).map(Some).ok_or_else(|| Away::Down.at(shard))
+    serde_json::from_slice(&json).ok().and_then(known).map(Some).ok_or_else(|| Away::Down.at(shard))
 }
