@@ -4,7 +4,7 @@ mod help;
 mod shards;
 mod usage;
 
-use std::{cell::RefCell, ffi::OsString, io::Write, path::PathBuf, process::ExitCode};
+use std::{cell::RefCell, ffi::OsString, path::PathBuf, process::ExitCode, time::Duration};
 
 use allod_cli::{
     CliCommand as Feature, asks, assistants, backup, demo, markets,
@@ -14,27 +14,31 @@ use allod_cli::{
         asking::{self, passphrase_question},
         error::{CliError, Done},
         give_up,
-        screen::{Form, Screen},
+        screen::{self, Form, is_json, lang, note, remark_line, translate, with_try},
     },
 };
 use allod_client::{Client, letters};
-use allod_home::config::GatewaySettings;
+use allod_core::failure::NodeRefusal;
+use allod_formats::{import, text::plain_json};
+use allod_home::config::{GatewaySettings, Settings};
 use allod_messages::{Lang, Messages};
 use allod_person::companies;
 use allod_platform::{
+    desktop, process,
     sandbox::{self, Job},
     signals::{Farewell, Signals, StopSignal},
 };
-use clap::{ArgMatches, Args, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
+use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
+use tokio::runtime;
 
 use crate::run::RunOptions;
 
 /// The sandbox jobs, which are all that parses untrusted files.
 pub(crate) static JOBS: [&Job; 8] = [
-    &allod_formats::import::confined::RECORDS,
-    &allod_formats::import::mail::HEADS,
-    &allod_formats::import::opening::OPEN,
-    &allod_formats::import::paper::PAPER,
+    &import::confined::RECORDS,
+    &import::mail::HEADS,
+    &import::opening::OPEN,
+    &import::paper::PAPER,
     &allod_formats::qr::PICTURE,
     &allod_formats::reply::REPLY,
     &companies::directory_files::LIST,
@@ -44,21 +48,14 @@ pub(crate) static JOBS: [&Job; 8] = [
 #[derive(Parser)]
 #[command(name = "allod", version, disable_help_subcommand = true, arg_required_else_help = true)]
 struct Arguments {
-    #[command(flatten)]
-    global: Global,
-    #[command(subcommand)]
-    verb: CliCommand,
-}
-
-/// What every verb takes.
-#[derive(Args, Clone)]
-struct Global {
     #[arg(long, global = true, value_name = "DIR")]
     home: Option<PathBuf>,
     #[arg(long, global = true)]
     json: bool,
     #[arg(long, global = true, ignore_case = true)]
     lang: Option<Language>,
+    #[command(subcommand)]
+    verb: CliCommand,
 }
 
 /// A language of sentences and tables.
@@ -84,22 +81,22 @@ pub fn main() -> ExitCode {
     {
         sandbox::serve(&JOBS, &job.to_string_lossy());
     }
-    allod_platform::process::prepare();
+    process::prepare();
     let mut typed = usage::with_help_as_option(allod_platform::shell::arguments());
     // A start without arguments on a desktop opens the page.
-    if typed.len() == 1 && allod_platform::desktop::has_display() {
+    if typed.len() == 1 && desktop::has_display() {
         typed.push("open".into());
     }
     let form = if usage::names_json(&typed) { Form::Json } else { Form::Text };
-    let lang = usage::names_lang(&typed).unwrap_or_else(Lang::of_system);
+    screen::set_up(form, usage::names_lang(&typed).unwrap_or_else(Lang::of_system));
     // A panic is printed once, in the requested form, by the code that catches it.
     std::panic::set_hook(Box::new(|_| ()));
-    let outcome = std::panic::catch_unwind(|| start(typed, form, lang))
-        .unwrap_or_else(|fault| Err(CliError::internal(words(&fault))));
+    let outcome =
+        std::panic::catch_unwind(|| start(typed)).unwrap_or_else(|fault| Err(CliError::internal(words(&fault))));
     match outcome {
         Ok(()) => ExitCode::SUCCESS,
         Err(ending) => {
-            print_ending(&ending, form, lang);
+            print_ending(&ending);
             ExitCode::from(ending.exit())
         }
     }
@@ -111,23 +108,13 @@ fn words(fault: &Box<dyn std::any::Any + Send>) -> String {
 }
 
 /// Prints an error on stderr, as two lines or as one JSON object.
-fn print_ending(ending: &CliError, form: Form, lang: Lang) {
-    let mut err = std::io::stderr().lock();
-    // Nothing is left to tell anyone if stderr is closed.
-    let _ = match (ending, form) {
-        (CliError::JsonPrinted | CliError::PipeClosed | CliError::Reported(_), _) => Ok(()),
-        (CliError::Interrupted | CliError::Terminated(_), Form::Json) => Ok(()),
-        (CliError::Interrupted | CliError::Terminated(_), Form::Text) => {
-            writeln!(err, "\n{}", Messages::of(lang).text("interrupted"))
-        }
-        (CliError::Failed(failure), Form::Json) => {
-            writeln!(err, "{}", allod_formats::text::plain_json(&failure.json().to_string()))
-        }
-        (CliError::Failed(failure), Form::Text) => {
-            let (what, attempt) = failure.two_lines(lang);
-            writeln!(err, "{what}\n{}{attempt}", Messages::of(lang).text("label-try"))
-        }
-    };
+fn print_ending(ending: &CliError) {
+    match ending {
+        CliError::Failed(failure) if is_json() => note(&plain_json(&failure.json().to_string())),
+        CliError::Failed(failure) => note(&with_try(failure.two_lines(lang()))),
+        CliError::Interrupted | CliError::Terminated(_) => remark_line(&format!("\n{}", translate("interrupted"))),
+        CliError::Finished | CliError::PipeClosed | CliError::Reported(_) => {}
+    }
 }
 
 fn parse(command: &mut Command, typed: &[OsString]) -> Result<(Arguments, ArgMatches), clap::Error> {
@@ -135,25 +122,21 @@ fn parse(command: &mut Command, typed: &[OsString]) -> Result<(Arguments, ArgMat
     Ok((Arguments::from_arg_matches(&matches)?, matches))
 }
 
-fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
+fn start(typed: Vec<OsString>) -> Done {
+    let lang = lang();
     // Formatting the help takes longer than most commands do, so only a line that needs it pays for it.
     let Ok((arguments, matches)) = parse(&mut help::grammar(), &typed) else {
         let mut command =
             if typed.iter().any(|word| word == "--help") { help::long(lang) } else { help::command(lang) };
         let error = parse(&mut command, &typed).err().expect("the texts change no rule");
-        return usage::refuse(&error, &typed, &command, form, lang);
+        return usage::refuse(&error, &typed, &command);
     };
-    let home = home(&arguments.global)?;
-    let session = Session {
-        client: Client::new(&home).speaking(lang),
-        home,
-        screen: Screen::of_environment(form, lang),
-        on_interrupt: RefCell::new(None),
-    };
+    let home = home(arguments.home)?;
+    let session = Session { client: Client::new(&home).speaking(lang), home, on_interrupt: RefCell::new(None) };
     let verb = match arguments.verb {
         CliCommand::Of(verb) => *verb,
-        CliCommand::Completions(args) => return help::completions(&session, args),
-        CliCommand::Man(args) => return help::man(&session, args),
+        CliCommand::Completions(args) => return help::completions(args),
+        CliCommand::Man(args) => return help::man(args),
     };
     if matches!(
         verb,
@@ -162,19 +145,18 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             | Feature::store(_)
     ) {
         // The passphrase, the recovery phrase or a company's secret passes through this process.
-        allod_platform::process::keep_out_others().map_err(CliError::internal)?;
+        process::keep_out_others().map_err(CliError::internal)?;
     }
     match verb {
         // The daemon watches for signals itself.
         Feature::node(node::CliCommand::Run(args)) => {
             let threads = threads()?;
-            let is_of_shard =
-                allod_home::config::Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
+            let is_of_shard = Settings::load(&session.home).is_ok_and(|own| own.store.postgres.is_some());
             let farewell = threads.block_on(crate::run::run(run_options(&session, args)));
             let farewell = farewell.map_err(|failure| match failure.id {
                 // The usual advice is a new home from a backup, which would stand outside the company.
                 "damaged" | "node-store-damaged" if is_of_shard => {
-                    allod_core::failure::NodeRefusal::DatabaseDamaged { column: "sealed".to_owned() }.into()
+                    NodeRefusal::DatabaseDamaged { column: "sealed".to_owned() }.into()
                 }
                 _ => failure,
             });
@@ -182,7 +164,7 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
             sandbox::stop_all();
             if is_of_shard {
                 // Another may be waiting for a database that hangs.
-                threads.shutdown_timeout(std::time::Duration::from_secs(1));
+                threads.shutdown_timeout(Duration::from_secs(1));
             }
             match farewell? {
                 Farewell::Interrupted => Err(CliError::Interrupted),
@@ -201,19 +183,18 @@ fn start(typed: Vec<OsString>, form: Form, lang: Lang) -> Done {
                 return threads()?.block_on(demo::customer::run(&session, invitation));
             }
             let afterwards = if args.keep { demo::Afterwards::Keep } else { demo::Afterwards::Stop };
-            demo::run(afterwards, Messages::of(lang), &mut std::io::stdout())
+            demo::run(afterwards)
         }
         verb => {
-            let runtime =
-                tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(CliError::internal)?;
-            let tells_of_asks = matches.subcommand_name().is_some_and(|name| allod_cli::notes(name).reminds);
+            let runtime = runtime::Builder::new_current_thread().enable_all().build().map_err(CliError::internal)?;
+            let name = matches.subcommand_name().unwrap_or_default();
             let outcome = runtime.block_on(async {
                 let work = async {
-                    assistants::before(&session, matches.subcommand_name().unwrap_or_default()).await?;
+                    assistants::before(&session, name).await?;
                     let is_by_name = shards::before(&session, &matches).await?;
                     let outcome = verb.run(&session).await;
                     shards::after(&session, &outcome, is_by_name);
-                    if outcome.is_ok() && tells_of_asks {
+                    if outcome.is_ok() && allod_cli::notes(name).reminds {
                         asks::say_waiting(&session).await;
                     }
                     outcome
@@ -245,15 +226,15 @@ async fn told_to_end() -> CliError {
 }
 
 /// The daemon's runtime. It has two threads even on one core, so that answers do not wait for the network's work.
-fn threads() -> Done<tokio::runtime::Runtime> {
+fn threads() -> Done<runtime::Runtime> {
     const THREADS_MIN: usize = 2;
     let threads = std::thread::available_parallelism().map_or(THREADS_MIN, |all| all.get().max(THREADS_MIN));
-    tokio::runtime::Builder::new_multi_thread().worker_threads(threads).enable_all().build().map_err(CliError::internal)
+    runtime::Builder::new_multi_thread().worker_threads(threads).enable_all().build().map_err(CliError::internal)
 }
 
 /// `--home`, else `ALLOD_HOME`, else the platform's data directory.
-fn home(global: &Global) -> Done<PathBuf> {
-    let named = global.home.clone().or_else(|| std::env::var_os("ALLOD_HOME").map(PathBuf::from));
+fn home(typed: Option<PathBuf>) -> Done<PathBuf> {
+    let named = typed.or_else(|| std::env::var_os("ALLOD_HOME").map(PathBuf::from));
     if let Some(home) = named.filter(|home| !home.as_os_str().is_empty()) {
         return Ok(std::path::absolute(&home).unwrap_or(home));
     }
@@ -264,7 +245,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     // From here on a panic goes to the log, with its location.
     drop(std::panic::take_hook());
     if let Some(file) = &args.passphrase_file {
-        asking::warn_of_open_file(session, file);
+        asking::warn_of_open_file(file);
     }
     let absolute = |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
     let (tls_cert, tls_key) = (absolute(args.tls_cert), absolute(args.tls_key));
@@ -283,19 +264,14 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
         prompt: asking::prompt(passphrase_question(session)),
         locked: args.locked,
         standby: args.standby,
-        warn: (!session.is_json()).then(|| warn_in(session.lang())),
-        json: session.is_json(),
-        lang: session.lang(),
+        warn: (!is_json()).then(|| Box::new(warn_of_older_copy) as _),
+        json: is_json(),
+        lang: lang(),
         first_visit: args.first_visit,
     }
 }
 
 /// Prints the warning about an older copy for the person, since the log is in English and names nobody.
-fn warn_in(lang: Lang) -> crate::run::Warn {
-    Box::new(move |peers| {
-        let messages = Messages::of(lang);
-        let (what, attempt) = messages.two_lines(msg!("doctor-peers-older", peers = peers.join(", ")));
-        // Stderr may be closed.
-        let _ = writeln!(std::io::stderr(), "{what}\n{}{attempt}", messages.text("label-try"));
-    })
+fn warn_of_older_copy(peers: &[String]) {
+    note(&with_try(Messages::of(lang()).two_lines(msg!("doctor-peers-older", peers = peers.join(", ")))));
 }

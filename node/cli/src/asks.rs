@@ -7,10 +7,10 @@ use std::time::Duration;
 use allod_api::{
     AgentAskJson, AnswerAsk, AskDelivery, AskDetailJson, AskJson, AskWay, AskedJson, DeclineAsk, DoneJson, FieldJson,
     GrantedJson, ListAsks, MaybeTime, ReadFields, SendAsk, SetFields, SetItemJson, ShowAsk, ShowPeer, TermsChoiceJson,
-    WithdrawAsk,
+    Text, WithdrawAsk, value_text,
 };
 use allod_formats::time_text;
-use allod_messages::for_shell;
+use allod_messages::{for_shell, plain};
 use allod_protocol::{
     model::{
         limits::{AGENT_LOAN, AGENT_LOAN_MAX},
@@ -19,6 +19,7 @@ use allod_protocol::{
     step::command::AskState,
 };
 use clap::{Args, Subcommand};
+use itertools::Itertools;
 
 use crate::{
     assistants::goes_to,
@@ -26,8 +27,16 @@ use crate::{
     peers::shown,
     rules::note_flags,
     terminal::{
-        CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, Table, asking, forms, joined::Joined,
+        CliError, Consent, Done, PagingArgs, Row, Session, Table,
+        arguments::Until,
+        asking::{self, ask_yes_no},
+        forms::{self, check_answer_mode, end_time, is_answer, leaving_value, safe_text, short_form, typed_purpose},
         notes::Notes,
+        row::tabulate,
+        screen::{
+            draw, is_json, note, note_lines, notice, print, print_lines, print_properties, purpose_name, remark, say,
+            say_apart, show_table, term, translate,
+        },
     },
     terms::choice_lines,
 };
@@ -45,6 +54,8 @@ commands! {
 pub struct AskArgs {
     #[command(subcommand)]
     action: Option<AskAction>,
+    #[arg(required = true)]
+    peer: Option<String>,
     #[command(flatten)]
     request: Option<NewAskArgs>,
 }
@@ -55,10 +66,9 @@ pub enum AskAction {
     Everybody(Box<everybody::EverybodyArgs>),
 }
 
+// Clap sees that an optional group was given only if it has no flattened part, so `until` stands here itself.
 #[derive(Args)]
 pub struct NewAskArgs {
-    #[arg(required = true)]
-    peer: String,
     #[arg(value_name = "PATH")]
     paths: Vec<String>,
     #[arg(long, value_name = "PATH")]
@@ -77,37 +87,43 @@ pub struct NewAskArgs {
     terms: Option<String>,
 }
 
+impl NewAskArgs {
+    /// Checks what was typed, and makes the request to this peer.
+    fn into_request(self, peer: String) -> Done<SendAsk> {
+        let Self { paths: selectors, optional, purpose, reason, benefit, until, mode, terms } = self;
+        if selectors.is_empty() && optional.is_empty() {
+            return Err(CliError::usage("cli-nothing-asked"));
+        }
+        let (purpose, until) = (typed_purpose(&purpose)?, Until { until }.end()?);
+        Ok(SendAsk { peer, selectors, purpose, optional, reason, benefit, until, mode, terms })
+    }
+}
+
 async fn ask(session: &Session, args: AskArgs) -> Done {
-    match args.action {
-        Some(AskAction::Withdraw { ask }) => {
+    let request = match (args.action, args.peer.zip(args.request)) {
+        (Some(AskAction::Withdraw { ask }), _) => {
             return session.order(WithdrawAsk::new(&ask), msg!("ask-withdrawn", ask)).await;
         }
-        Some(AskAction::Everybody(args)) => return everybody::ask(session, *args).await,
-        None => {}
-    }
-    let Some(args) = args.request else { return Err(CliError::usage("cli-no-verb")) };
-    if args.paths.is_empty() && args.optional.is_empty() {
-        return Err(CliError::usage("cli-nothing-asked"));
-    }
-    let (purpose, until) = (forms::purpose(&args.purpose)?, session.typed_end(args.until.as_deref())?);
-    let NewAskArgs { peer, paths: selectors, optional, reason, benefit, mode, terms, .. } = args;
-    let request = SendAsk { peer, selectors, purpose, optional, reason, benefit, until, mode, terms };
+        (Some(AskAction::Everybody(args)), _) => return everybody::ask(session, *args).await,
+        (None, Some((peer, args))) => args.into_request(peer)?,
+        (None, None) => return Err(CliError::usage("cli-no-verb")),
+    };
     let answer = session.answer(&request).await?;
     let id = if answer.state == AskDelivery::Queued { "ask-queued" } else { "ask-sent" };
-    session.say(msg!(id, ask = answer.ask, peer = request.peer))?;
-    if request.mode.is_none() && forms::names_an_answer(&[request.selectors, request.optional].concat()) {
-        session.say("answers-asked-once")?;
+    say(msg!(id, ask = answer.ask, peer = request.peer))?;
+    if request.mode.is_none() && request.selectors.iter().chain(&request.optional).any(|one| is_answer(one)) {
+        say("answers-asked-once")?;
     }
     Ok(())
 }
 
 /// Lists the selectors of an ask, and marks the optional ones.
-fn selectors(screen: &Screen, ask: &AskJson) -> String {
-    let each = ask.selectors.iter().map(|item| {
-        let selector = forms::text(&item.selector);
-        if item.required { selector } else { screen.text(msg!("optional", selector)) }
+fn selectors(ask: &AskJson) -> String {
+    let mut each = ask.selectors.iter().map(|item| {
+        let selector = plain(&item.selector);
+        if item.required { selector } else { translate(msg!("optional", selector)) }
     });
-    each.joined(", ")
+    each.join(", ")
 }
 
 #[derive(Args)]
@@ -132,51 +148,50 @@ async fn asks(session: &Session, args: AsksArgs) -> Done {
         return show(session, &ask).await;
     }
     let direction = args.incoming.then_some(AskWay::In).or(args.outgoing.then_some(AskWay::Out));
-    Pages::new(session, ListAsks::new().direction(direction), &args.page).show(row, "no-asks").await
+    session.pages(ListAsks::new().direction(direction), &args.page).show("no-asks", row).await
 }
 
-fn row(screen: &Screen, ask: &AskJson) -> Row {
+fn row(ask: &AskJson) -> Row {
     let details = ["column-benefit", "column-mode", "column-at", "column-declined-because", "column-grant"];
-    properties(screen, ask).into_iter().filter(|(column, _)| !details.contains(column)).collect()
+    properties(ask).into_iter().filter(|(column, _)| !details.contains(column)).collect()
 }
 
-fn properties(screen: &Screen, ask: &AskJson) -> Row {
+fn properties(ask: &AskJson) -> Row {
     row! {
-        "column-ask" => forms::short(&ask.ask),
+        "column-ask" => short_form(&ask.ask),
         "column-peer" => ask.peer,
-        "column-direction" => screen.term("ask-direction", &ask.direction),
-        "column-selectors" => selectors(screen, ask),
-        "column-purpose" => screen.purpose(&ask.purpose),
+        "column-direction" => term("ask-direction", &ask.direction),
+        "column-selectors" => selectors(ask),
+        "column-purpose" => purpose_name(&ask.purpose),
         "column-reason" => ask.reason,
         "column-benefit" => ask.benefit,
-        "column-mode" => screen.term("mode", &ask.mode),
-        "column-until" => screen.until(&ask.until),
-        "column-at" => screen.time(&ask.at),
-        "column-state" => screen.term("ask-state", &ask.state),
+        "column-mode" => term("mode", &ask.mode),
+        "column-until" => end_time(&ask.until),
+        "column-at" => ask.at,
+        "column-state" => term("ask-state", &ask.state),
         "column-declined-because" => ask.declined_because,
-        "column-grant" => forms::short(&ask.grant),
+        "column-grant" => short_form(&ask.grant),
     }
 }
 
 async fn show(session: &Session, id: &str) -> Done {
     let detail = session.answer(ShowAsk::new(id)).await?;
     let ask = &detail.ask;
-    session.properties(&properties(session, ask))?;
-    session.print_lines(choice_lines(session, &ask.ask, &ask.peer, detail.under.as_ref()))?;
-    note_flags(session, &detail.flags);
+    print_properties(&properties(ask))?;
+    print_lines(choice_lines(&ask.ask, &ask.peer, detail.under.as_ref()))?;
+    note_flags(&detail.flags);
     let AskDetailJson { ask, mut values, agent, .. } = with_alike(session, detail, asking::has_terminal()).await?;
     let unset = unset(&ask, &values);
-    values.extend(unset.iter().map(|selector| no_value_yet(session, selector)));
+    values.extend(unset.iter().map(|selector| no_value_yet(selector)));
     if !values.is_empty() {
-        session.print("")?;
-        let peer = forms::text(&ask.peer);
-        let leaving = session.text(msg!("would-leave", peer = &*peer));
+        print("")?;
+        let leaving = translate(msg!("would-leave", peer = &ask.peer));
         let who = match agent {
-            Some(agent) => goes_to(session, &agent.runs_at),
-            None => shown::unproven_of(session, &peer).await,
+            Some(agent) => goes_to(&agent.runs_at),
+            None => shown::unproven_of(session, &ask.peer).await,
         };
-        session.print(&format!("{leaving} {who}"))?;
-        session.table(values_table(session, &values))?;
+        print(&format!("{leaving} {who}"))?;
+        show_table(values_table(&values))?;
     }
     if is_ours_to_answer(&ask) {
         // An optional field needs its own yes, so the suggested command leaves it out.
@@ -184,8 +199,7 @@ async fn show(session: &Session, id: &str) -> Done {
         lent.retain(|selector| is_preselected(&ask, selector));
         let lent = only(&lent);
         let part = unset.iter().any(|selector| is_field(selector)) && !lent.is_empty();
-        session.print("")?;
-        session.say(msg!(if part { "asks-next-part" } else { "asks-next" }, ask = &ask.ask, lent))?;
+        say_apart(msg!(if part { "asks-next-part" } else { "asks-next" }, ask = &ask.ask, lent))?;
     }
     Ok(())
 }
@@ -194,14 +208,14 @@ async fn show(session: &Session, id: &str) -> Done {
 async fn with_alike(session: &Session, detail: AskDetailJson, may_ask: bool) -> Done<AskDetailJson> {
     let ask = &detail.ask;
     let mut items = Vec::new();
-    for alike in detail.alike.iter().filter(|_| !session.is_json()) {
-        let (selector, value) = (forms::text(&alike.selector), forms::value(&alike.value));
+    for alike in detail.alike.iter().filter(|_| !is_json()) {
+        let (selector, value) = (safe_text(&alike.selector), value_text(&alike.value));
         let facts = facts!(peer = &ask.peer, selector = &selector, there = &alike.path, value = &value);
         if !may_ask {
             let escaped = if value.starts_with('@') { format!("@{value}") } else { value };
             let line = format!("{selector}={}", for_shell(&escaped));
-            session.notice(msg!("ask-alike", line, ..facts));
-        } else if session.confirm(msg!("ask-alike-copy", ..facts)).await? {
+            notice(msg!("ask-alike", line, ..facts));
+        } else if ask_yes_no(msg!("ask-alike-copy", ..facts)).await? {
             items.push(SetItemJson::new(selector, value));
         }
     }
@@ -209,7 +223,7 @@ async fn with_alike(session: &Session, detail: AskDetailJson, may_ask: bool) -> 
         return Ok(detail);
     }
     session.json(SetFields::new(items)).await?;
-    session.call(ShowAsk::new(ask.ask.as_str())).await
+    session.call(ShowAsk::new(&ask.ask)).await
 }
 
 fn is_ours_to_answer(ask: &AskJson) -> bool {
@@ -232,8 +246,7 @@ fn asked(ask: &AskJson) -> impl Iterator<Item = &str> {
 }
 
 fn is_preselected(ask: &AskJson, selector: &str) -> bool {
-    let mut items = ask.selectors.iter();
-    items.any(|item| item.selector == selector && item.required && !item.delicate)
+    ask.selectors.iter().any(|item| item.selector == selector && item.required && !item.delicate)
 }
 
 /// Returns the selectors of an open incoming ask that have no value here.
@@ -251,22 +264,21 @@ fn lendable<'a>(ask: &'a AskJson, unset: &[&str]) -> Vec<&'a str> {
 
 /// Formats selectors as the options that follow `answer ASK`.
 fn only(selectors: &[&str]) -> String {
-    selectors.iter().map(|selector| format!("--only {}", for_shell(selector))).joined(" ")
+    selectors.iter().map(|selector| format!("--only {}", for_shell(selector))).join(" ")
 }
 
 /// Returns the placeholder row for a selector without a value.
-fn no_value_yet(screen: &Screen, selector: &str) -> FieldJson {
-    FieldJson { path: selector.to_owned(), value: screen.text("no-value-yet").into(), ..FieldJson::default() }
+fn no_value_yet(selector: &str) -> FieldJson {
+    FieldJson { path: selector.to_owned(), value: translate("no-value-yet").into(), ..FieldJson::default() }
 }
 
-fn values_table(screen: &Screen, values: &[FieldJson]) -> Table {
-    let row = |screen: &Screen, item: &FieldJson| {
+fn values_table<'a>(values: impl IntoIterator<Item = &'a FieldJson>) -> Table {
+    tabulate(values, |item| {
         row! {
             "column-path" => item.path,
-            "column-value" => screen.leaving_value(item),
+            "column-value" => leaving_value(item),
         }
-    };
-    screen.tabulate(values, row)
+    })
 }
 
 #[derive(Args)]
@@ -274,19 +286,19 @@ pub struct AnswerArgs {
     ask: String,
     #[arg(long, value_name = "PATH")]
     only: Vec<String>,
-    #[arg(long, value_name = "TIME")]
-    until: Option<String>,
+    #[command(flatten)]
+    until: Until,
     #[arg(long, value_parser = forms::MODES)]
     mode: Option<String>,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 async fn answer(session: &Session, args: AnswerArgs) -> Done {
-    let consent = asking::consent(args.yes);
-    let until = session.typed_end(args.until.as_deref())?;
+    let consent = args.consent;
+    let until = args.until.end()?;
     let detail = session.call(ShowAsk::new(&args.ask)).await?;
     // An ask that has ended is refused before any question.
     if detail.ask.state != AskState::Open {
@@ -295,34 +307,33 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
     if let Some(agent) = &detail.agent {
         return answer_assistant(session, &detail, agent, args).await;
     }
-    let peer = forms::text(&detail.ask.peer);
+    let peer = safe_text(&detail.ask.peer);
     let mut unproven = None;
-    if consent != Consent::Given {
+    if !consent.yes {
         let known = session.call(ShowPeer::new(&peer)).await?;
         shown::can_be_lent_to(&known)?;
         consent.required()?;
-        unproven = Some(shown::unproven(session, &known));
-        say_who_asks(session, &detail.ask);
+        unproven = Some(shown::unproven(&known));
+        say_who_asks(&detail.ask);
     }
-    let under = detail.under.as_ref().filter(|_| args.terms.is_none() && !session.is_json());
-    session.note_lines(choice_lines(session, &detail.ask.ask, &peer, under));
+    let under = detail.under.as_ref().filter(|_| args.terms.is_none() && !is_json());
+    note_lines(choice_lines(&detail.ask.ask, &peer, under));
     if under.is_some_and(TermsChoiceJson::needs_answer) {
         return Err(Refusal::TermsDiffer { peer, id: detail.ask.ask }.into());
     }
-    if session.has_reader(consent) {
-        note_flags(session, &detail.flags);
+    if consent.has_reader() {
+        note_flags(&detail.flags);
     }
-    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent == Consent::Asked).await?;
+    let AskDetailJson { ask, mut values, .. } = with_alike(session, detail, consent.is_asked()).await?;
     let unset = unset(&ask, &values);
-    let chosen = choose(session, &ask, &unset, args.only, consent).await?;
+    let chosen = choose(&ask, &unset, args.only, consent).await?;
     if chosen.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ask = args.ask)));
     }
     let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
-    let missing: Vec<&str> =
-        unset.iter().copied().filter(|selector| is_field(selector) && is_chosen(selector)).collect();
-    forms::check_answer_mode(args.mode.as_deref(), &chosen)?;
-    if let Some(answer) = missing.iter().find(|selector| forms::names_an_answer(&[(**selector).to_owned()])) {
+    let missing = unset.iter().filter(|selector| is_field(selector) && is_chosen(selector)).copied().collect_vec();
+    check_answer_mode(args.mode.as_deref(), &chosen)?;
+    if let Some(answer) = missing.iter().find(|selector| is_answer(selector)) {
         // Reading it fails, and says what it lacks.
         session.json(ReadFields::new([answer])).await?;
     }
@@ -333,11 +344,11 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
             msg!("cli-ask-no-value", ask = &ask.ask, missing = missing.join(", "), path = *first, lent = only(&lent));
         return Err(CliError::failed(Code::NotFound, message));
     }
-    if session.has_reader(consent) {
+    if consent.has_reader() {
         values.retain(|value| is_chosen(leaves_as(value)));
         if !values.is_empty() {
             let unset = unset.iter().filter(|selector| is_chosen(selector));
-            values.extend(unset.map(|selector| no_value_yet(session, selector)));
+            values.extend(unset.map(|selector| no_value_yet(selector)));
         }
         let end = until.timestamp().or(ask.until.timestamp());
         let mode = args.mode.as_deref().or(Some(ask.mode.as_str()));
@@ -346,68 +357,62 @@ async fn answer(session: &Session, args: AnswerArgs) -> Done {
             None => shown::unproven_of(session, &peer).await,
         };
         let recipient = grants::Recipient { name: &peer, unproven: &unproven };
-        grants::show_leaving(session, recipient, &values, &ask.purpose, end, mode, consent)?;
+        grants::show_leaving(recipient, &values, &ask.purpose, end, mode, consent)?;
     }
-    session.confirm_or_end(consent, msg!("grant-ask", peer)).await?;
+    consent.confirm(msg!("grant-ask", peer)).await?;
     let request = AnswerAsk::new(args.ask).only(chosen).until(until).mode(args.mode).terms(args.terms);
-    grants::say_granted(session, session.answer(request).await?)
+    grants::say_granted(session.answer(request).await?)
 }
 
 /// Reminds the person of open asks after another command. A failure here does not fail that command.
 pub async fn say_waiting(session: &Session) {
-    if session.is_json() || !asking::has_terminal() {
+    if is_json() || !asking::has_terminal() {
         return;
     }
     let Ok(asks) = session.call(ListAsks::new().direction(AskWay::In).limit(500)).await else { return };
-    let open: Vec<&AskJson> = asks.items.iter().filter(|ask| ask.state == AskState::Open).collect();
+    let open = asks.items.iter().filter(|ask| ask.state == AskState::Open).collect_vec();
     match open[..] {
         [] => {}
-        [ask] => session.notice(msg!("asked-of-you", peer = &ask.peer, count = asked(ask).count())),
-        _ => session.notice(msg!("asks-wait", count = open.len())),
+        [ask] => notice(msg!("asked-of-you", peer = &ask.peer, count = ask.selectors.len())),
+        _ => notice(msg!("asks-wait", count = open.len())),
     }
 }
 
 /// Prints who asks, for what and why. This comes before the first prompt.
-fn say_who_asks(screen: &Screen, ask: &AskJson) {
-    let (reason, benefit) = (forms::text(&ask.reason), forms::text(&ask.benefit));
+fn say_who_asks(ask: &AskJson) {
+    let (reason, benefit) = (safe_text(&ask.reason), safe_text(&ask.benefit));
     let lines = [
-        Some(msg!("answer-who", peer = &ask.peer, selectors = selectors(screen, ask))),
-        Some(msg!("leaving-purpose", purpose = screen.purpose(&ask.purpose))),
+        Some(msg!("answer-who", peer = &ask.peer, selectors = selectors(ask))),
+        Some(msg!("leaving-purpose", purpose = purpose_name(&ask.purpose))),
         (!reason.is_empty()).then(|| msg!("answer-reason", reason)),
         (!benefit.is_empty()).then(|| msg!("answer-benefit", benefit)),
     ];
-    screen.note(&String::from_iter(lines.into_iter().flatten().map(|line| screen.text(line) + "\n")));
+    note(&String::from_iter(lines.into_iter().flatten().map(|line| translate(line) + "\n")));
 }
 
 /// Returns the selectors to lend: those in `--only`, or else the required ones and those that the person confirms.
 ///
 /// Optional and delicate selectors need a confirmation. An optional field without a value is left out with a note.
-pub async fn choose(
-    session: &Session,
-    ask: &AskJson,
-    unset: &[&str],
-    only: Vec<String>,
-    consent: Consent,
-) -> Done<Vec<String>> {
+pub async fn choose(ask: &AskJson, unset: &[&str], only: Vec<String>, consent: Consent) -> Done<Vec<String>> {
     if !only.is_empty() {
         return Ok(only);
     }
     let mut chosen = Vec::new();
     for item in &ask.selectors {
         let selector = item.selector.as_str();
-        let asking = !item.required && consent == Consent::Asked;
+        let asking = !item.required && consent.is_asked();
         if asking && is_field(selector) && unset.contains(&selector) {
-            session.notice(msg!("answer-left-out", selector));
+            notice(msg!("answer-left-out", selector));
             continue;
         }
-        let lent = match (item.delicate, consent) {
-            (true, Consent::Given) => {
-                session.remark(msg!("answer-delicate-left-out", selector));
+        let lent = match (item.delicate, consent.yes) {
+            (true, true) => {
+                remark(msg!("answer-delicate-left-out", selector));
                 false
             }
-            (true, _) => session.confirm(msg!("answer-delicate-ask", selector)).await?,
-            (false, Consent::Given) => true,
-            (false, _) => item.required || session.confirm(msg!("answer-optional-ask", selector)).await?,
+            (true, false) => ask_yes_no(msg!("answer-delicate-ask", selector)).await?,
+            (false, true) => true,
+            (false, false) => item.required || ask_yes_no(msg!("answer-optional-ask", selector)).await?,
         };
         if lent {
             chosen.push(selector.to_owned());
@@ -429,41 +434,36 @@ async fn decline(session: &Session, args: DeclineArgs) -> Done {
 
 /// Answers an assistant's ask. Fields without a value are left out, since an assistant can only guess at paths.
 async fn answer_assistant(session: &Session, detail: &AskDetailJson, agent: &AgentAskJson, args: AnswerArgs) -> Done {
-    let (ask, until) = (&detail.ask, session.typed_end(args.until.as_deref())?);
-    let (now, consent) = (time_text::now(), asking::consent(args.yes));
+    let (ask, until) = (&detail.ask, args.until.end()?);
+    let (now, consent) = (time_text::now(), args.consent);
     let usual = now.after(Duration::from_secs(60 * agent.minutes).min(AGENT_LOAN));
     let end = until.timestamp().unwrap_or(usual);
     if end > now.after(AGENT_LOAN_MAX) {
         return Err(Refusal::AgentTerms { peer: ask.peer.clone() }.into());
     }
-    let facts = facts!(peer = &ask.peer, ask = &ask.ask, until = session.moment(end));
+    let facts = facts!(peer = &ask.peer, ask = &ask.ask, until = end);
     if detail.values.is_empty() {
         return Err(CliError::failed(Code::NotFound, msg!("agent-no-values", ..facts)));
     }
-    let mut only = choose(session, ask, &[], args.only.clone(), consent).await?;
+    let mut only = choose(ask, &[], args.only.clone(), consent).await?;
     only.retain(|path| args.only.contains(path) || detail.values.iter().any(|value| value.path == *path));
     if only.is_empty() {
         return Err(CliError::usage(msg!("cli-nothing-chosen", ..facts)));
     }
-    if session.has_reader(consent) {
-        let values = Vec::from_iter(detail.values.iter().filter(|value| only.contains(&value.path)).cloned());
-        session.notice(msg!("agent-would-get", ..facts));
-        session.note(&session.draw(values_table(session, &values)));
-        session.notice(msg!("leaving-purpose", purpose = session.purpose(&ask.purpose)));
-        let reason = session.text(msg!("agent-quoted", reason = forms::text(&ask.reason)));
-        session.note(&format!("{reason} {}\n{}", session.text("agent-own-words"), goes_to(session, &agent.runs_at)));
+    if consent.has_reader() {
+        let values = detail.values.iter().filter(|value| only.contains(&value.path));
+        notice(msg!("agent-would-get", ..facts));
+        note(&draw(values_table(values)));
+        notice(msg!("leaving-purpose", purpose = purpose_name(&ask.purpose)));
+        let reason = translate(msg!("agent-quoted", reason = ask.reason.as_text()));
+        note(&format!("{reason} {}\n{}", translate("agent-own-words"), goes_to(&agent.runs_at)));
     }
-    session.confirm_or_end(consent, msg!("grant-ask", ..facts)).await?;
+    consent.confirm(msg!("grant-ask", ..facts)).await?;
     // `--yes` gives only the first confirmation. A loan of more than an hour needs a second one.
     if end > now.after(AGENT_LOAN) {
-        session.confirm_or_end(Consent::Asked, msg!("agent-longer-ask", ..facts)).await?;
+        asking::require_yes(msg!("agent-longer-ask", ..facts)).await?;
     }
     let request = AnswerAsk::new(&ask.ask).only(only).until(until).mode(args.mode);
     let granted = session.answer(request).await?;
-    session.say(msg!(
-        "agent-lent",
-        quoted = for_shell(&ask.peer),
-        peer = &ask.peer,
-        until = session.time(&granted.until)
-    ))
+    say(msg!("agent-lent", quoted = for_shell(&ask.peer), peer = &ask.peer, until = granted.until))
 }

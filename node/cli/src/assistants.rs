@@ -7,17 +7,19 @@
 pub(crate) mod mcp;
 
 use allod_api::{AddAgent, AgentJson, ListAgents, PASSPHRASE_NEEDED, RUNS_HERE, RemoveAgent};
-use allod_messages::for_shell;
+use allod_core::assistant_folders;
+use allod_messages::{assistants::setup, for_shell, plain};
 use allod_platform::{process, terminal};
 use allod_protocol::model::refusal::{Code, Refusal};
 use clap::Subcommand;
 
 use crate::terminal::{
-    CliError, Done, Screen, Session,
+    CliError, Consent, Done, Explained, Session,
     arguments::ActionArgs,
     asking::{self, passphrase_question},
-    forms,
+    forms::say_with_try,
     notes::Notes,
+    screen::{end_if_json, json_or, print, say, say_apart, translate},
 };
 
 commands! {
@@ -45,15 +47,15 @@ pub enum Action {
     },
     Remove {
         name: String,
-        #[arg(long, short)]
-        yes: bool,
+        #[command(flatten)]
+        consent: Consent,
     },
 }
 
 /// Asks for the passphrase if the node will require it for this command. This is only a convenience, since the node
 /// checks each request itself.
 pub async fn before(session: &Session, verb: &str) -> Done {
-    if UNASKED.contains(&verb) || allod_core::assistant_folders::folders(&session.home).next().is_none() {
+    if UNASKED.contains(&verb) || assistant_folders::folders(&session.home).next().is_none() {
         return Ok(());
     }
     if session.client.call(ListAgents::new()).await.is_err_and(|error| error.wants_passphrase()) {
@@ -82,23 +84,23 @@ async fn agent(session: &Session, args: ActionArgs<Action>) -> Done {
                     type_passphrase(session).await?;
                     session.json(request).await?
                 }
-                other => other.map_err(|error| session.explain(error))?,
+                other => other.explained(session)?,
             };
-            let agent = session.json_or::<AgentJson>(&added)?;
-            session.say(msg!("agent-added", peer = &agent.agent))?;
-            show(session, &agent)?;
-            session.say("agent-added-gate")
+            let agent: AgentJson = json_or(&added)?;
+            say(msg!("agent-added", peer = &agent.agent))?;
+            show(&agent)?;
+            say("agent-added-gate")
         }
         Action::List => list(session).await,
         Action::Show { name } => {
             let agent = named(session, name).await?;
-            session.end_if_json(&agent)?;
-            show(session, &agent)
+            end_if_json(&agent)?;
+            show(&agent)
         }
-        Action::Remove { name, yes } => {
+        Action::Remove { name, consent } => {
             let agent = named(session, name).await?;
             let peer = &agent.agent;
-            session.confirm_or_end(asking::consent(yes), msg!("agent-remove-ask", peer)).await?;
+            consent.confirm(msg!("agent-remove-ask", peer)).await?;
             session.order(RemoveAgent::new(&agent.id), msg!("agent-removed", peer)).await
         }
     }
@@ -111,29 +113,30 @@ async fn named(session: &Session, name: String) -> Done<AgentJson> {
 
 async fn list(session: &Session) -> Done {
     let agents = session.answer(ListAgents::new()).await?.items;
-    let Some(first) = agents.first() else { return session.say_with_try("agent-none") };
+    let Some(first) = agents.first() else { return say_with_try("agent-none") };
     for agent in &agents {
-        session.print(&format!("{}\n  {}", forms::text(&agent.agent), goes_to(session, &agent.runs_at)))?;
-        session.print(&format!("  {}", session.text(msg!("agent-see-reads", quoted = for_shell(&agent.agent)))))?;
+        print(&format!("{}\n  {}", plain(&agent.agent), goes_to(&agent.runs_at)))?;
+        print(&format!("  {}", translate(msg!("agent-see-reads", quoted = for_shell(&agent.agent)))))?;
     }
-    first.cut_off.iter().try_for_each(|id| session.say_with_try(id))
+    first.cut_off.iter().try_for_each(say_with_try)
 }
 
-fn show(screen: &Screen, agent: &AgentJson) -> Done {
-    let [file, code, claude, codex] = allod_messages::assistants::setup::snippets(agent);
-    screen.print(&goes_to(screen, &agent.runs_at))?;
+fn show(agent: &AgentJson) -> Done {
+    let [file, code, claude, codex] = setup::snippets(agent);
+    print(&goes_to(&agent.runs_at))?;
     for (id, lines) in [
         ("agent-lines-files", file),
         ("agent-lines-code", code),
         ("agent-lines-terminal", format!("{claude}\n{codex}")),
     ] {
-        screen.print(&format!("\n{}\n{lines}", screen.text(id)))?;
+        say_apart(id)?;
+        print(&lines)?;
     }
-    screen.print(&format!("\n{}", screen.text("agent-lines-restart")))?;
-    screen.say(msg!("agent-sandbox", socket = &agent.socket))
+    say_apart("agent-lines-restart")?;
+    say(msg!("agent-sandbox", socket = &agent.socket))
 }
 
 /// Returns the sentence that says where the values read by an assistant are sent.
-pub fn goes_to(screen: &Screen, runs_at: &str) -> String {
-    screen.text(msg!(if runs_at == RUNS_HERE { "agent-runs-here" } else { "agent-runs-there" }, company = runs_at))
+pub fn goes_to(runs_at: &str) -> String {
+    translate(msg!(if runs_at == RUNS_HERE { "agent-runs-here" } else { "agent-runs-there" }, company = runs_at))
 }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use allod_api::{BACKUP_RECORDS_HEADER, BACKUP_TIME_HEADER, DownloadBackup, ProtectionJson};
 use allod_formats::time_text;
-use allod_home::disk_space::Space;
+use allod_home::{config::Settings, disk_space::Space};
 use allod_messages::Argument;
 use allod_protocol::model::refusal::Code;
 use clap::Args;
@@ -17,9 +17,10 @@ use serde::Serialize;
 use crate::{
     files,
     terminal::{
-        CliError, Done, Session,
-        new_file::{ExistingFile, NewFile},
+        CliError, Done, Explained, Session,
+        new_file::{ExistingFile, NewFile, directory_of},
         notes::Notes,
+        screen::{end_if_json, say},
     },
 };
 
@@ -52,22 +53,20 @@ async fn backup(session: &Session, args: BackupArgs) -> Done {
         return Err(CliError::usage("cli-backup-needs-file"));
     }
     let file = NewFile::begin(to, if args.force { ExistingFile::Replaced } else { ExistingFile::Kept })?;
-    let answer = session.client.download(DownloadBackup::new()).await;
-    let download = answer.map_err(|error| session.explain(error))?;
-    let records: u64 = download.header(BACKUP_RECORDS_HEADER).and_then(|text| text.parse().ok()).unwrap_or_default();
+    let download = session.client.download(DownloadBackup::new()).await.explained(session)?;
+    let number = |name| download.header(name).and_then(|text| text.parse().ok()).unwrap_or_default();
+    let records = number(BACKUP_RECORDS_HEADER);
     let at = download.header(BACKUP_TIME_HEADER).unwrap_or_default().to_owned();
-    let announced = download.header(CONTENT_LENGTH.as_str()).and_then(|text| text.parse().ok()).unwrap_or_default();
-    let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    if !Space::fits(directory, announced, &session.home) {
+    if !Space::fits(directory_of(to), number(CONTENT_LENGTH.as_str()), &session.home) {
         return Err(CliError::failed(Code::Failed, msg!("cli-backup-no-room", file = to.display())));
     }
     let size_bytes = files::receive(session, download, file, to).await?;
     let shown = to.display().to_string();
-    session.end_if_json(&BackupJson { file: &shown, bytes: size_bytes, records, at: &at })?;
+    end_if_json(&BackupJson { file: &shown, bytes: size_bytes, records, at: &at })?;
     let at = time_text::parse_rfc3339(&at).map_or(Argument::Text(at), Argument::Time);
-    session.say(msg!("backup-done", file = shown, records, kib = size_bytes.div_ceil(1024), at))?;
-    if let Some(shard) = allod_home::config::Settings::shard_of(&session.home) {
-        session.say(msg!("store-backup", shard))?;
+    say(msg!("backup-done", file = shown, records, kib = size_bytes.div_ceil(1024), at))?;
+    if let Some(shard) = Settings::shard_of(&session.home) {
+        say(msg!("store-backup", shard))?;
     }
-    session.say("backup-words")
+    say("backup-words")
 }

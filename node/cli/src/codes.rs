@@ -2,14 +2,21 @@
 
 use std::path::PathBuf;
 
-use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode, ReviewJson};
+use allod_api::{AddCode, CodeJson, ListCodes, RemoveCode};
 use allod_protocol::model::{id::some_of, refusal::Refusal};
 use clap::{Args, Subcommand};
+use itertools::Itertools;
+use serde_json::Value;
 
 use crate::{
     pairing::{RequestArgs, pictures::Pictures},
     review,
-    terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, joined::Joined, notes::Notes},
+    terminal::{
+        CliError, Done, PagingArgs, Row, Session, answers,
+        forms::{fit_cell, safe_text, short_form, utc_day},
+        notes::Notes,
+        screen::{end_if_json, purpose_name, term, translate},
+    },
 };
 
 commands! {
@@ -47,7 +54,7 @@ enum Action {
 
 async fn code(session: &Session, args: CodeArgs) -> Done {
     run(session, args).await?;
-    review::say(session, &ReviewJson { codes: review::to_mention(session).await.codes, ..ReviewJson::default() })
+    review::show_codes(&review::to_mention(session).await)
 }
 
 async fn run(session: &Session, args: CodeArgs) -> Done {
@@ -56,23 +63,22 @@ async fn run(session: &Session, args: CodeArgs) -> Done {
         Some(Action::Show { code }) => named(session, Some(code)).await?,
         Some(Action::Remove { code }) => return session.order(RemoveCode::new(code), "code-removed").await,
         None if args.png.is_some() || args.svg.is_some() => named(session, None).await?,
-        None => return Pages::whole(session, ListCodes::new(), &args.page).show(row, "code-none").await,
+        None => return session.list(ListCodes::new(), &args.page).show("code-none", row).await,
     };
     let code: CodeJson = answers::read(&answer)?;
-    let text = forms::text(&code.code);
+    let text = safe_text(&code.code);
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
-    session.end_if_json(&answer)?;
+    end_if_json(&answer)?;
     if review::to_mention(session).await.codes.iter().any(|off| off.code == code.id) {
-        return pictures.show(session, format!("{text}\n"), "code-too-small");
+        return pictures.show(format!("{text}\n"), "code-too-small");
     }
-    let id = forms::short(&code.id);
-    let (how, reach) = (session.text(msg!("code-how", id)), session.text(format!("code-reach-{}", code.reach)));
-    let risk = code.risk.as_ref().map(|risk| session.text(format!("code-risk-{risk}")) + "\n").unwrap_or_default();
-    pictures.show(session, format!("{text}\n\n{how}\n{reach}\n{risk}"), "code-too-small")
+    let (how, reach) = (translate(msg!("code-how", id = &code.id)), translate(format!("code-reach-{}", code.reach)));
+    let risk = code.risk.as_ref().map(|risk| translate(format!("code-risk-{risk}")) + "\n").unwrap_or_default();
+    pictures.show(format!("{text}\n\n{how}\n{reach}\n{risk}"), "code-too-small")
 }
 
 /// The code whose id begins like this, or else the only one.
-async fn named(session: &Session, beginning: Option<&str>) -> Done<serde_json::Value> {
+async fn named(session: &Session, beginning: Option<&str>) -> Done<Value> {
     let mut codes = session.call(ListCodes::new()).await?.items;
     codes.retain(|code| code.id.starts_with(beginning.unwrap_or_default()));
     let fits = some_of(codes.iter().map(|code| code.id.clone()));
@@ -81,22 +87,22 @@ async fn named(session: &Session, beginning: Option<&str>) -> Done<serde_json::V
         ([], Some(id)) => Err(Refusal::NoSuchCode { id }.into()),
         (_, Some(beginning)) => Err(Refusal::Ambiguous { beginning, fits }.into()),
         ([], None) => Err(CliError::usage("code-none-to-draw")),
-        ([newest, ..], None) => Err(CliError::usage(msg!("code-which", id = forms::short(&newest.id)))),
+        ([newest, ..], None) => Err(CliError::usage(msg!("code-which", id = short_form(&newest.id)))),
     }
 }
 
-fn row(screen: &Screen, code: &CodeJson) -> Row {
-    let asked = code.ask.iter().flat_map(|ask| {
-        let optional = |selector| screen.text(msg!("optional", selector = forms::text(selector)));
-        ask.selectors.iter().map(forms::text).chain(ask.optional.iter().map(optional))
+fn row(code: &CodeJson) -> Row {
+    let mut asked = code.ask.iter().flat_map(|ask| {
+        let optional = |selector: &String| translate(msg!("optional", selector));
+        ask.selectors.iter().map(safe_text).chain(ask.optional.iter().map(optional))
     });
-    let risk = code.risk.iter().map(|risk| screen.term("code-only", risk.as_str()));
-    let reach = [screen.term("code-from", &code.reach)].into_iter().chain(risk).joined(", ");
+    let risk = code.risk.iter().map(|risk| term("code-only", risk.as_str()));
+    let reach = [term("code-from", &code.reach)].into_iter().chain(risk).join(", ");
     row! {
-        "code-column-id" => forms::short(&code.id),
-        "column-since" => screen.day(&code.made),
-        "code-column-asks" => forms::cell(asked.joined(", ")),
-        "column-purpose" => code.ask.as_ref().map(|ask| screen.purpose(&ask.purpose)).unwrap_or_default(),
+        "code-column-id" => short_form(&code.id),
+        "column-since" => utc_day(&code.made),
+        "code-column-asks" => fit_cell(&asked.join(", ")),
+        "column-purpose" => code.ask.as_ref().map(|ask| purpose_name(&ask.purpose)),
         "code-column-reach" => reach,
     }
 }

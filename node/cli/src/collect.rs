@@ -5,7 +5,10 @@ use std::path::PathBuf;
 use allod_api::{AddFolder, CollectedJson, ListFolders, RemoveFolder, RetryFile};
 use clap::Subcommand;
 
-use crate::terminal::{Done, Pages, PagingArgs, Screen, Session, arguments::ActionArgs, error::AtPath, notes::Notes};
+use crate::{
+    files::absolute,
+    terminal::{Done, PagingArgs, Session, arguments::ActionArgs, notes::Notes, row::print_table, screen::say},
+};
 
 commands! {
     Collect(ActionArgs<Action>) => collect,
@@ -21,47 +24,42 @@ pub enum Action {
 }
 
 async fn collect(session: &Session, args: ActionArgs<Action>) -> Done {
-    let absolute = |path: PathBuf| Done::Ok(std::path::absolute(&path).at_path(&path)?.display().to_string());
     match args.action.unwrap_or_else(|| Action::List(PagingArgs::default())) {
         Action::List(page) => list(session, &page).await,
         Action::Add { folder } => {
-            let folder = absolute(folder)?;
+            let folder = absolute(&folder)?;
             session.order(AddFolder::new(&folder), msg!("collect-added", folder)).await
         }
         Action::Remove { folder } => {
-            let folder = absolute(folder)?;
+            let folder = absolute(&folder)?;
             session.order(RemoveFolder::new(&folder), msg!("collect-removed", folder)).await
         }
         Action::Retry { file } => {
-            let file = absolute(file)?;
+            let file = absolute(&file)?;
             session.order(RetryFile::new(&file), msg!("collect-retried", file)).await
         }
     }
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let folders = Pages::whole(session, ListFolders::new(), page).answer().await?;
-    if folders.is_empty() {
-        return session.say("collect-none");
-    }
-    let row = |screen: &Screen, one: &CollectedJson| {
+    let folders = session.list(ListFolders::new(), page).answer_or("collect-none").await?;
+    print_table(&folders, |one| {
         row! {
             "collect-folder" => one.folder,
-            "collect-last" => screen.time(&one.last),
-            "collect-records" => one.records.to_string(),
+            "collect-last" => one.last,
+            "collect-records" => one.records,
         }
-    };
-    session.print_table(&folders, row)?;
+    })?;
     for folder in &folders {
         if !folder.readable {
-            session.say(msg!("collect-unreadable", folder = &folder.folder))?;
+            say(msg!("collect-unreadable", folder = &folder.folder))?;
         }
         for waiting in &folder.waiting {
             let is_given_up = waiting.why.is_given_up();
             let inside = waiting.inside.iter().filter(|_| is_given_up);
             let name = inside.fold(waiting.file.clone(), |file, inside| format!("{file} ({inside})"));
-            session.say(msg!(waiting.why.message(), file = name))?;
-            session.say(msg!(if is_given_up { "collect-again" } else { "collect-by-hand" }, file = &waiting.file))?;
+            say(msg!(waiting.why.message(), file = name))?;
+            say(msg!(if is_given_up { "collect-again" } else { "collect-by-hand" }, file = &waiting.file))?;
         }
     }
     Ok(())

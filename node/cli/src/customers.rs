@@ -12,14 +12,19 @@ use allod_api::{
 use allod_messages::{customers::labels, plain, things};
 use allod_protocol::{model::market::ComputedAnswer, step::command::PeerState};
 use clap::{Args, Subcommand};
+use itertools::Itertools;
 
-use crate::terminal::{
-    CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers,
-    arguments::ListingArgs,
-    forms,
-    joined::Joined,
-    new_file::{ExistingFile, NewFile},
-    notes::Notes,
+use crate::{
+    files::absolute,
+    terminal::{
+        Done, PagingArgs, Row, Session, answers,
+        arguments::ListingArgs,
+        error::AtPath,
+        forms::{short_form, typed_purpose, utc_day},
+        new_file::{ExistingFile, NewFile},
+        notes::Notes,
+        screen::{json_or_say, lang, locale, purpose_name, translate},
+    },
 };
 
 commands! {
@@ -42,7 +47,7 @@ pub struct CustomersArgs {
 }
 
 async fn customers(session: &Session, args: CustomersArgs) -> Done {
-    let (search, purpose) = (args.search, args.purpose.as_deref().map(forms::purpose).transpose()?);
+    let (search, purpose) = (args.search, args.purpose.as_deref().map(typed_purpose).transpose()?);
     if let Some(to) = &args.csv {
         return write(session, to, search, purpose).await;
     }
@@ -51,61 +56,58 @@ async fn customers(session: &Session, args: CustomersArgs) -> Done {
         (Some(_), None) => "customers-empty-search",
         (_, Some(_)) => "customers-empty-purpose",
     };
-    Pages::new(session, ListCustomers::new().search(search).purpose(purpose), &args.page).show(row, empty).await
+    session.pages(ListCustomers::new().search(search).purpose(purpose), &args.page).show(empty, row).await
 }
 
 async fn write(session: &Session, to: &Path, search: Option<String>, purpose: Option<String>) -> Done {
-    let failed = |error| CliError::file(to, &error);
     // The file is begun first, so that nobody is told of a download that had nowhere to go.
     let mut file = NewFile::begin(to, ExistingFile::Kept)?;
-    let name = std::path::absolute(to).map_err(failed)?.display().to_string();
+    let name = absolute(to)?;
     let done = if purpose.is_some() { "downloads-written-values" } else { "downloads-written-names" };
-    let body = DownloadRequest { search, purpose, file: Some(name), lang: Some(session.lang().as_str().to_owned()) };
+    let body = DownloadRequest { search, purpose, file: Some(name), lang: Some(lang().as_str().to_owned()) };
     let CustomerFileJson { recorded, csv } = session.call(DownloadCustomers { body }).await?;
-    file.write_all(csv.as_bytes()).map_err(failed)?;
+    file.write_all(csv.as_bytes()).at_path(to)?;
     file.finish()?;
     let (mut answer, missing) = (answers::to_json(&recorded)?, session.client.missing().all());
     if !missing.is_empty() {
         answer["missing"] = missing.into();
     }
-    session.json_or_say(&answer, msg!(done, count = recorded.rows, file = to.display()))
+    json_or_say(&answer, msg!(done, count = recorded.rows, file = to.display()))
 }
 
-fn name(screen: &Screen, who: &CustomerNameJson) -> String {
-    let unchecked = || screen.text(msg!("customers-unchecked", name = &who.name));
-    if who.self_named { unchecked() } else { plain(&who.name) }
+fn name(who: &CustomerNameJson) -> String {
+    if who.self_named { translate(msg!("customers-unchecked", name = &who.name)) } else { plain(&who.name) }
 }
 
-fn row(screen: &Screen, one: &ListedCustomerJson) -> Row {
+fn row(one: &ListedCustomerJson) -> Row {
     let loan = |loan: &ListedLoanJson| {
-        let locale = screen.locale();
         if loan.values.is_empty() {
-            let things = plain(&labels(&locale, &loan.selectors).join(", "));
-            return format!("{things} ({})", screen.purpose(&loan.purpose));
+            let things = plain(&labels(locale(), &loan.selectors).join(", "));
+            return format!("{things} ({})", purpose_name(&loan.purpose));
         }
         let values = loan.values.iter().map(|one| {
-            let value = things::written(&locale, &one.selector, one.r#type.as_str(), &one.value);
+            let value = things::written(locale(), &one.selector, one.r#type.as_str(), &one.value);
             match ComputedAnswer::parse(&one.selector) {
-                Some(_) => locale.text(msg!("answers-unproven-label", label = value)),
+                Some(_) => locale().text(msg!("answers-unproven-label", label = value)),
                 None => value,
             }
         });
-        let values = values.map(|value| things::shortened(&value)).joined(", ");
+        let values = values.map(|value| things::shortened(&value)).join(", ");
         match &loan.as_of {
-            Some(at) => format!("{values} ({} {})", screen.text("customers-as-of"), screen.day(at)),
+            Some(at) => format!("{values} ({} {})", translate("customers-as-of"), utc_day(at)),
             None => values,
         }
     };
     let lends = if one.state == PeerState::Closed {
-        screen.text("customers-closed")
+        translate("customers-closed")
     } else {
-        one.lent.iter().map(loan).joined("; ")
+        one.lent.iter().map(loan).join("; ")
     };
     row! {
-        "customers-column-id" => forms::short(&one.who.person),
-        "customers-column-name" => name(screen, &one.who),
+        "customers-column-id" => short_form(&one.who.person),
+        "customers-column-name" => name(&one.who),
         "customers-column-number" => one.who.customer,
-        "customers-column-since" => screen.day(&one.since),
+        "customers-column-since" => utc_day(&one.since),
         "customers-column-lends" => lends,
     }
 }
@@ -120,18 +122,20 @@ async fn downloads(session: &Session, args: ListingArgs<Action>) -> Done {
         let answer = session.json(ForgetDownload::new(download)).await?;
         let is_complete = session.client.missing().take().is_empty();
         let done = if is_complete { "downloads-forgotten" } else { "downloads-forgotten-partly" };
-        return session.json_or_say(&answer, done);
+        return json_or_say(&answer, done);
     }
-    let row = |screen: &Screen, one: &DownloadJson| {
-        let names = one.delete_for.iter().map(|who| name(screen, who));
-        let names = Vec::from_iter(names.chain(one.more.then(|| screen.text("customers-more"))));
-        row! {
-            "customers-column-id" => forms::short(&one.download),
-            "column-at" => screen.time(&one.at),
-            "downloads-column-rows" => one.rows.to_string(),
-            "downloads-column-delete" => names.join(", "),
-            "downloads-column-file" => one.file,
-        }
-    };
-    Pages::whole(session, ListDownloads::new(), &args.page).show(row, "downloads-none").await
+    session
+        .list(ListDownloads::new(), &args.page)
+        .show("downloads-none", |one| {
+            let names =
+                one.delete_for.iter().map(name).chain(one.more.then(|| translate("customers-more"))).collect_vec();
+            row! {
+                "customers-column-id" => short_form(&one.download),
+                "column-at" => one.at,
+                "downloads-column-rows" => one.rows,
+                "downloads-column-delete" => names,
+                "downloads-column-file" => one.file,
+            }
+        })
+        .await
 }

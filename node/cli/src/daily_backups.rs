@@ -2,12 +2,13 @@
 
 use std::path::PathBuf;
 
-use allod_api::{
-    BACKUP_KEEP_DAYS_MAX, BackupFileJson, BackupsJson, Request, ScheduleBackups, ShowBackups, StopBackups,
-};
+use allod_api::{BACKUP_KEEP_DAYS_MAX, BackupsJson, Request, ScheduleBackups, ShowBackups, StopBackups};
 use clap::Subcommand;
 
-use crate::terminal::{Done, Screen, Session, arguments::ActionArgs, error::AtPath, notes::Notes};
+use crate::{
+    files::absolute,
+    terminal::{Done, Session, arguments::ActionArgs, notes::Notes, row::print_table, screen::say},
+};
 
 commands! {
     Backups(ActionArgs<Action>) => backups,
@@ -29,34 +30,30 @@ async fn backups(session: &Session, args: ActionArgs<Action>) -> Done {
     let call = match args.action {
         None => ShowBackups::new().to_call(),
         Some(Action::Stop) => return session.order(StopBackups::new(), "backups-stopped").await,
-        Some(Action::Set { folder, keep }) => {
-            let folder = std::path::absolute(&folder).at_path(&folder)?;
-            ScheduleBackups { folder: folder.display().to_string(), keep }.to_call()
-        }
+        Some(Action::Set { folder, keep }) => ScheduleBackups { folder: absolute(&folder)?, keep }.to_call(),
     };
     let shown = session.answer(call).await?;
     if let Some(folder) = &shown.before_restore {
-        session.say(msg!("backups-restored", folder))?;
+        say(msg!("backups-restored", folder))?;
     }
-    let Some(folder) = &shown.folder else { return session.say("backups-none") };
-    session.say(msg!("backups-daily", days = shown.keep.unwrap_or_default(), folder))?;
-    let row = |screen: &Screen, one: &BackupFileJson| {
+    let Some(folder) = &shown.folder else { return say("backups-none") };
+    say(msg!("backups-daily", days = shown.keep.unwrap_or_default(), folder))?;
+    print_table(&shown.files, |one| {
         let name = one.file.strip_prefix(folder).unwrap_or(&one.file).trim_start_matches(['/', '\\']);
         row! {
             "backups-column-file" => name,
-            "backups-column-at" => screen.time(&one.at),
-            "backups-column-until" => screen.time(&one.until),
+            "backups-column-at" => one.at,
+            "backups-column-until" => one.until,
         }
-    };
-    session.print_table(&shown.files, row)?;
+    })?;
     if let Some(why) = &shown.problem {
-        session.say(msg!("node-backup-folder", why, folder))?;
+        say(msg!("node-backup-folder", why, folder))?;
     }
     if shown.same_disk {
-        session.say("backups-same-disk")?;
+        say("backups-same-disk")?;
     }
     if shown.holds_lent {
-        session.say("backups-lent")?;
+        say("backups-lent")?;
     }
-    session.say("backup-words")
+    say("backup-words")
 }

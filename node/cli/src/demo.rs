@@ -8,7 +8,7 @@ pub mod customer;
 
 use std::{
     fs::File,
-    io::{BufRead, BufReader, Write},
+    io::{BufRead, BufReader},
     path::{Path, PathBuf},
     process::{Child, ChildStdout, Command, Stdio},
     thread,
@@ -16,11 +16,16 @@ use std::{
 };
 
 use allod_api::Text;
-use allod_messages::{Message, Messages};
+use allod_messages::Message;
+use allod_platform::process;
 use allod_protocol::model::refusal::Code;
+use itertools::Itertools;
 use serde_json::Value;
 
-use crate::terminal::{CliError, Done};
+use crate::terminal::{
+    CliError, Done,
+    screen::{lang, print_bytes, translate},
+};
 
 /// The card that Ana imports. Its phone number is one that France reserves for fiction.
 const CONTACT: &str = "BEGIN:VCARD\r\nVERSION:3.0\r\nFN:Ana Martin\r\nN:Martin;Ana;;;\r\n\
@@ -38,8 +43,8 @@ pub enum Afterwards {
 }
 
 /// Shows pairing, lending, reading and revoking, and then a wish with two offers and a choice.
-pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> Done {
-    let mut show = Narrator { messages, out, step: String::new(), number: 0 };
+pub fn run(afterwards: Afterwards) -> Done {
+    let mut show = Narrator::default();
     on_own_nodes(&mut show, afterwards)
         .map_err(|why| CliError::failed(Code::Failed, msg!("demo-failed", step = show.step, why = why.to_string())))
 }
@@ -47,7 +52,7 @@ pub fn run(afterwards: Afterwards, messages: &Messages, out: &mut dyn Write) -> 
 type DemoError = Box<dyn std::error::Error>;
 type DemoResult<T = ()> = Result<T, DemoError>;
 
-fn on_own_nodes(show: &mut Narrator<'_>, afterwards: Afterwards) -> DemoResult {
+fn on_own_nodes(show: &mut Narrator, afterwards: Afterwards) -> DemoResult {
     let place = tempfile::Builder::new().prefix("allod-demo-").tempdir()?;
     let began = Instant::now();
     let mut ana = Node::new(place.path(), "ana")?;
@@ -56,14 +61,14 @@ fn on_own_nodes(show: &mut Narrator<'_>, afterwards: Afterwards) -> DemoResult {
     let (called, calls_ana) = act(show, &mut ana, &mut shop, place.path())?;
     let known = buying::Company { node: &shop, called: &called, calls_ana: &calls_ana };
     buying::act(show, &ana, known, &mut mover, place.path())?;
-    show.end(began.elapsed());
+    let tenths = began.elapsed().as_millis() / 100;
+    paragraph(msg!("demo-done", steps = show.number, seconds = format!("{}.{}", tenths / 10, tenths % 10)));
     if afterwards == Afterwards::Keep {
         let link = ana.json(&["open"])?["url"].as_text().to_owned();
-        show.plain(msg!("demo-kept-page", link));
-        show.plain("demo-kept");
+        paragraph(msg!("demo-kept-page", link));
+        paragraph("demo-kept");
         for node in [&mut ana, &mut shop, &mut mover] {
-            let home = node.home.display().to_string();
-            show.plain(msg!("demo-kept-node", name = node.name, home));
+            paragraph(msg!("demo-kept-node", name = node.name, home = node.home.display()));
             node.keep();
         }
         // The running nodes need their homes.
@@ -73,13 +78,13 @@ fn on_own_nodes(show: &mut Narrator<'_>, afterwards: Afterwards) -> DemoResult {
 }
 
 /// Returns what Ana calls the shop, and what it calls Ana.
-fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -> DemoResult<(String, String)> {
+fn act(show: &mut Narrator, ana: &mut Node, shop: &mut Node, place: &Path) -> DemoResult<(String, String)> {
     for (node, kind) in [(&mut *ana, "person"), (&mut *shop, "vendor")] {
         show.step(msg!("demo-start", name = node.name, home = node.home.display()));
         let made = node.json(&["init", "--name", node.name, "--kind", kind, "--no-passphrase"])?;
         check(made["phrase"].as_array().is_some_and(|words| words.len() == 24), "no recovery phrase")?;
         let process = node.start()?;
-        show.note(msg!("demo-runs", process));
+        report(msg!("demo-runs", process));
     }
 
     show.step(msg!("demo-import", file = CONTACT_NAME));
@@ -92,14 +97,14 @@ fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -
     check(record.starts_with("contact/"), "no contact is listed")?;
     let of = |field: &str| format!("{record}/{field}");
     let (city, email, phone) = (of("city"), of("email"), of("phone"));
-    let first_city = ana.json(&["get", &city])?["items"][0]["value"].as_text().to_owned();
+    let first_city = value_of(&ana.json(&["get", &city])?).unwrap_or_default();
     check(!first_city.is_empty(), "the contact has no city")?;
-    show.note(msg!("demo-imported", record = &*record, city = &*first_city));
+    report(msg!("demo-imported", record = &record, city = first_city));
 
     show.step("demo-pair");
     let (the_shop, ana_there, words) = pair(ana, shop, place)?;
-    show.note(msg!("demo-words", words));
-    show.refused(shop, &city, &ana_there)?;
+    report(msg!("demo-words", words));
+    check_refused(shop, &city, &ana_there)?;
 
     show.step("demo-ask");
     let asked = shop.json(&[
@@ -124,14 +129,14 @@ fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -
     let grant = lent["grant"].as_text().to_owned();
     for path in [&city, &email] {
         let value = shop.eventually(&["get", path, "--from", &ana_there], value_of)?;
-        show.note(msg!("demo-reads", name = shop.name, path = &**path, value));
+        report(msg!("demo-reads", name = shop.name, path, value));
     }
-    show.refused(shop, &phone, &ana_there)?;
+    check_refused(shop, &phone, &ana_there)?;
 
     show.step("demo-change");
     ana.json(&["set", &format!("{city}=Lyon")])?;
     shop.eventually(&["get", &city, "--from", &ana_there], |read| (value_of(read)? == "Lyon").then_some(()))?;
-    show.note(msg!("demo-reads", name = shop.name, path = &*city, value = "Lyon"));
+    report(msg!("demo-reads", name = shop.name, path = &city, value = "Lyon"));
 
     show.step("demo-revoke");
     let revoked = ana.json(&["revoke", &grant, "--yes"])?;
@@ -141,21 +146,21 @@ fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -
         let ours = grants["items"].as_array()?.iter().find(|row| row["grant"] == grant.as_str())?;
         (ours["purge"] == "confirmed").then_some(())
     })?;
-    show.note(msg!("demo-purged", name = shop.name));
+    report(msg!("demo-purged", name = shop.name));
     for path in [&city, &email] {
-        show.refused(shop, path, &ana_there)?;
+        check_refused(shop, path, &ana_there)?;
     }
     let own = ana.json(&["get", &city])?;
     check(own["items"][0]["value"] == "Marseille", "the owner lost a value")?;
-    show.plain("demo-limits");
+    paragraph("demo-limits");
 
     for (node, peer) in [(&*ana, &the_shop), (&*shop, &ana_there)] {
         show.step(msg!("demo-log", name = node.name));
         let verified = node.json(&["log", peer, "--verify"])?;
         check(verified["ok"] == true, "the log does not verify")?;
-        let shown = node.command(&["log", peer, "--lang", show.messages.lang().as_str()]).output()?;
+        let shown = node.command(&["log", peer, "--lang", lang().as_str()]).output()?;
         check(shown.status.success(), "the log is not shown")?;
-        show.raw(&String::from_utf8_lossy(&shown.stdout));
+        write_out(&String::from_utf8_lossy(&shown.stdout));
     }
     Ok((the_shop, ana_there))
 }
@@ -163,7 +168,8 @@ fn act(show: &mut Narrator<'_>, ana: &mut Node, shop: &mut Node, place: &Path) -
 /// Pairs by a QR picture. Returns what Ana calls the company, what it calls Ana, and the six words.
 fn pair(ana: &Node, company: &Node, place: &Path) -> DemoResult<(String, String, String)> {
     let picture = place.join(format!("invitation-{}.png", company.name));
-    let mut waiting = ana.spawn(&["invite", "--yes", "--json", "--png", text(&picture)])?;
+    let mut invite = ana.command(&["invite", "--yes", "--json", "--png", text(&picture)]);
+    let mut waiting = invite.stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
     let mut lines = BufReader::new(waiting.stdout.take().expect("its output is piped"));
     let invitation = next_json(&mut lines)?;
     check(invitation["invitation"].as_str().is_some_and(|text| text.starts_with("ALLOD:")), "no invitation")?;
@@ -171,9 +177,9 @@ fn pair(ana: &Node, company: &Node, place: &Path) -> DemoResult<(String, String,
     let invited = next_json(&mut lines)?;
     let _ = waiting.wait();
     check(accepted["words"] == invited["words"] && invited["confirmed"] == true, "the words differ")?;
-    let words: Vec<&str> = invited["words"].as_array().into_iter().flatten().filter_map(Value::as_str).collect();
+    let words = invited["words"].as_array().into_iter().flatten().filter_map(Value::as_str).join(" ");
     let name = |side: &Value| side["peer"].as_text().to_owned();
-    Ok((name(&invited), name(&accepted), words.join(" ")))
+    Ok((name(&invited), name(&accepted), words))
 }
 
 fn text(path: &Path) -> &str {
@@ -184,47 +190,41 @@ fn value_of(read: &Value) -> Option<String> {
     read["items"][0]["value"].as_str().map(str::to_owned)
 }
 
-struct Narrator<'a> {
-    messages: &'a Messages,
-    out: &'a mut dyn Write,
+#[derive(Default)]
+struct Narrator {
     step: String,
     number: u64,
 }
 
-impl Narrator<'_> {
+impl Narrator {
     fn step(&mut self, message: impl Into<Message>) {
         self.number += 1;
-        self.step = self.messages.text(message);
-        self.raw(&format!("\n{}. {}\n", self.number, self.step));
+        self.step = translate(message);
+        write_out(&format!("\n{}. {}\n", self.number, self.step));
     }
+}
 
-    fn note(&mut self, message: impl Into<Message>) {
-        self.raw(&format!("   {}\n", self.messages.text(message)));
-    }
+/// Prints a result of the current step.
+fn report(message: impl Into<Message>) {
+    write_out(&format!("   {}\n", translate(message)));
+}
 
-    fn plain(&mut self, message: impl Into<Message>) {
-        self.raw(&format!("\n{}\n", self.messages.text(message)));
-    }
+fn paragraph(message: impl Into<Message>) {
+    write_out(&format!("\n{}\n", translate(message)));
+}
 
-    fn end(&mut self, took: Duration) {
-        let tenths = u64::try_from(took.as_millis() / 100).unwrap_or_default();
-        let seconds = format!("{}.{}", tenths / 10, tenths % 10);
-        self.plain(msg!("demo-done", steps = self.number, seconds));
-    }
+fn write_out(text: &str) {
+    // If the output fails, the demo continues, and its exit code reports the result.
+    let _ = print_bytes(text.as_bytes());
+}
 
-    fn raw(&mut self, text: &str) {
-        // If the output is closed, the demo continues, and its exit code reports the result.
-        let _ = self.out.write_all(text.as_bytes()).and_then(|()| self.out.flush());
-    }
-
-    /// Checks that `node` can't read a field of `owner`, and shows the refusal.
-    fn refused(&mut self, node: &Node, path: &str, owner: &str) -> DemoResult {
-        let output = node.command(&["get", path, "--from", owner, "--lang", self.messages.lang().as_str()]).output()?;
-        let said = String::from_utf8_lossy(&output.stderr).lines().next().unwrap_or_default().to_owned();
-        check(output.status.code() == Some(5), &format!("this was not refused: get {path} --from {owner}"))?;
-        self.note(msg!("demo-refused", name = node.name, what = said));
-        Ok(())
-    }
+/// Checks that `node` can't read a field of `owner`, and shows the refusal.
+fn check_refused(node: &Node, path: &str, owner: &str) -> DemoResult {
+    let output = node.command(&["get", path, "--from", owner, "--lang", lang().as_str()]).output()?;
+    let said = String::from_utf8_lossy(&output.stderr).lines().next().unwrap_or_default().to_owned();
+    check(output.status.code() == Some(5), &format!("this was not refused: get {path} --from {owner}"))?;
+    report(msg!("demo-refused", name = node.name, what = said));
+    Ok(())
 }
 
 fn check(holds: bool, otherwise: &str) -> DemoResult {
@@ -243,12 +243,11 @@ struct Node {
 
 impl Node {
     fn new(place: &Path, name: &'static str) -> std::io::Result<Self> {
-        let program = std::env::current_exe()?;
-        Ok(Self { name, home: place.join(name), program, daemon: None, output: None })
+        Ok(Self { name, home: place.join(name), program: std::env::current_exe()?, daemon: None, output: None })
     }
 
     fn command(&self, arguments: &[&str]) -> Command {
-        let mut command = allod_platform::process::command_for(self.program.clone());
+        let mut command = process::command_for(self.program.clone());
         command.arg("--home").arg(&self.home).args(arguments).stdin(Stdio::null());
         // The user's own home must not be used.
         command.env_remove("ALLOD_HOME").env("NO_COLOR", "1");
@@ -258,19 +257,13 @@ impl Node {
     fn start(&mut self) -> DemoResult<u32> {
         let log = File::create(self.home.join("log").join("demo.log"))?;
         let listen = ["--listen", "/ip4/127.0.0.1/tcp/0", "--listen", "/ip4/127.0.0.1/udp/0/quic-v1"];
-        let mut command = self.command(&["run", "--json"]);
-        command.args(listen).stdout(Stdio::piped()).stderr(log);
-        let mut daemon = command.spawn()?;
+        let mut daemon = self.command(&["run", "--json"]).args(listen).stdout(Stdio::piped()).stderr(log).spawn()?;
         let mut output = BufReader::new(daemon.stdout.take().expect("its output is piped"));
         let process = daemon.id();
         self.daemon = Some(daemon);
         let ready = next_json(&mut output)?;
         self.output = Some(output);
         if ready["ready"] == true { Ok(process) } else { Err(ready.to_string().into()) }
-    }
-
-    fn spawn(&self, arguments: &[&str]) -> std::io::Result<Child> {
-        self.command(arguments).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()
     }
 
     fn json(&self, arguments: &[&str]) -> DemoResult<Value> {

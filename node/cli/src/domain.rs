@@ -5,7 +5,12 @@ use clap::Subcommand;
 
 use crate::{
     peers::shown,
-    terminal::{Done, Session, arguments::ActionArgs, asking, notes::Notes},
+    terminal::{
+        Consent, Done, Session,
+        arguments::ActionArgs,
+        notes::Notes,
+        screen::{notice, print, say},
+    },
 };
 
 commands! {
@@ -22,8 +27,8 @@ pub enum Action {
         who: String,
     },
     Remove {
-        #[arg(long, short)]
-        yes: bool,
+        #[command(flatten)]
+        consent: Consent,
     },
 }
 
@@ -33,26 +38,26 @@ async fn domain(session: &Session, args: ActionArgs<Action>) -> Done {
         Some(Action::Prove { name }) => session.answer(ProveDomain::new(name)).await?,
         Some(Action::Check { who }) => {
             let peer = session.answer(CheckDomain::new(&who)).await?;
-            session.print(&shown::unproven(session, &peer))?;
+            print(&shown::unproven(&peer))?;
             return match peer.domain.as_ref().map(|domain| domain.state.known()) {
-                None => session.say("domain-names-none"),
-                Some(Some(DomainState::Unchecked | DomainState::Stale)) => session.say("domain-silent"),
+                None => say("domain-names-none"),
+                Some(Some(DomainState::Unchecked | DomainState::Stale)) => say("domain-silent"),
                 Some(_) => Ok(()),
             };
         }
-        Some(Action::Remove { yes }) => {
-            session.confirm_or_end(asking::consent(yes), "domain-remove-ask").await?;
+        Some(Action::Remove { consent }) => {
+            consent.confirm("domain-remove-ask").await?;
             return session.order(RemoveDomain::new(), "domain-removed").await;
         }
     };
 
     // Only the file goes to stdout, so that it can be redirected.
-    session.notice(msg!(format!("domain-own-{}", own.state), site = &own.domain, url = &own.url));
-    session.print(&own.file)?;
+    notice(msg!(format!("domain-own-{}", own.state), site = &own.domain, url = &own.url));
+    print(&own.file)?;
     if own.state != DomainState::Proven {
-        session.notice("domain-own-next");
+        notice("domain-own-next");
     } else if own.is_outdated {
-        session.notice("domain-own-outdated");
+        notice("domain-own-outdated");
     }
     Ok(())
 }

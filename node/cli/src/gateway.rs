@@ -2,14 +2,20 @@
 
 use allod_api::{
     AddKey, AddSystem, AddedKeyJson, AddedSystemJson, KeyJson, ListKeys, ListSystems, RemoveKey, RemoveSystem,
-    ReviewJson, ShowStatus, SystemJson,
+    ShowStatus, SystemJson,
 };
 use allod_protocol::{model::refusal::Refusal, sharing::systems::MIRROR};
 use clap::Subcommand;
 
 use crate::{
     review,
-    terminal::{Done, Pages, Row, Screen, Session, arguments::ListingArgs, asking, forms, notes::Notes},
+    terminal::{
+        Consent, Done, Row, Session,
+        arguments::{ListingArgs, Until},
+        forms::{say_with_try, short_form},
+        notes::Notes,
+        screen::{print, say, translate},
+    },
 };
 
 commands! {
@@ -29,8 +35,8 @@ pub enum KeyAction {
         scope: Vec<String>,
         #[arg(long, value_name = "NAME")]
         system: Option<String>,
-        #[arg(long, value_name = "TIME")]
-        until: Option<String>,
+        #[command(flatten)]
+        until: Until,
     },
     Remove {
         key: String,
@@ -40,35 +46,33 @@ pub enum KeyAction {
 async fn keys(session: &Session, args: ListingArgs<KeyAction>) -> Done {
     match args.action {
         None => {
-            Pages::whole(session, ListKeys::new(), &args.page).show(key_row, "keys-none").await?;
-            review::say(session, &ReviewJson { keys: review::to_mention(session).await.keys, ..ReviewJson::default() })
+            session.list(ListKeys::new(), &args.page).show("keys-none", key_row).await?;
+            review::show_keys(&review::to_mention(session).await)
         }
         Some(KeyAction::Add { name, scope, system, until }) => {
-            let until = session.typed_end(until.as_deref())?;
-            let request = AddKey::new(name, scope).system(system).until(until);
-            let added = session.answer(request).await?;
-            session.say(msg!("keys-added", key = forms::short(&added.key)))?;
-            session.print(&added.secret)?;
+            let added = session.answer(AddKey::new(name, scope).system(system).until(until.end()?)).await?;
+            say(msg!("keys-added", key = &added.key))?;
+            print(&added.secret)?;
             match session.call(ShowStatus::new()).await?.gateway {
-                Some(gateway) => session.say(msg!("keys-added-where", url = gateway)),
-                None => session.say_with_try("keys-added-nowhere"),
+                Some(gateway) => say(msg!("keys-added-where", url = gateway)),
+                None => say_with_try("keys-added-nowhere"),
             }
         }
         Some(KeyAction::Remove { key }) => {
             let KeyJson { key, name, .. } = session.answer(RemoveKey::new(key)).await?;
-            session.say(msg!("keys-removed", key = forms::short(&key), name))
+            say(msg!("keys-removed", key, name))
         }
     }
 }
 
-fn key_row(screen: &Screen, key: &KeyJson) -> Row {
+fn key_row(key: &KeyJson) -> Row {
     row! {
-        "keys-column-key" => forms::short(&key.key),
+        "keys-column-key" => short_form(&key.key),
         "keys-column-name" => key.name,
-        "keys-column-scopes" => forms::texts(&key.scopes),
+        "keys-column-scopes" => key.scopes,
         "systems-column-system" => key.system,
-        "column-until" => screen.time(&key.until),
-        "column-last-use" => screen.time(&key.last_use),
+        "column-until" => key.until,
+        "column-last-use" => key.last_use,
     }
 }
 
@@ -83,40 +87,40 @@ pub enum SystemAction {
     },
     Remove {
         name: String,
-        #[arg(long, short)]
-        yes: bool,
+        #[command(flatten)]
+        consent: Consent,
     },
 }
 
 async fn systems(session: &Session, args: ListingArgs<SystemAction>) -> Done {
     match args.action {
-        None => Pages::whole(session, ListSystems::new(), &args.page).show(system_row, "systems-none").await,
+        None => session.list(ListSystems::new(), &args.page).show("systems-none", system_row).await,
         Some(SystemAction::Add { name, rights, webhook }) => {
             let added = session.answer(AddSystem { name, rights, webhook }).await?;
-            session.say_with_try(msg!("systems-added", name = added.system))?;
+            say_with_try(msg!("systems-added", name = added.system))?;
             let Some(secret) = added.webhook_secret else { return Ok(()) };
-            session.say("systems-added-secret")?;
-            session.print(&secret)
+            say("systems-added-secret")?;
+            print(&secret)
         }
-        Some(SystemAction::Remove { name, yes }) => {
+        Some(SystemAction::Remove { name, consent }) => {
             let known = session.call(ListSystems::new()).await?.items;
             if name == MIRROR {
                 return Err(Refusal::SystemIsMirror {}.into());
             } else if known.iter().all(|known| known.system != name) {
                 return Err(Refusal::NoSystem { name }.into());
             }
-            session.confirm_or_end(asking::consent(yes), msg!("systems-remove-ask", name = &name)).await?;
+            consent.confirm(msg!("systems-remove-ask", name = &name)).await?;
             session.order(RemoveSystem::new(&name), msg!("systems-removed", name)).await
         }
     }
 }
 
-fn system_row(screen: &Screen, system: &SystemJson) -> Row {
-    let said = |has: bool| screen.text(if has { "systems-yes" } else { "systems-no" });
+fn system_row(system: &SystemJson) -> Row {
+    let said = |has: bool| translate(if has { "systems-yes" } else { "systems-no" });
     row! {
         "systems-column-system" => system.system,
-        "systems-column-behind" => system.behind.to_string(),
-        "column-since" => screen.time(&system.oldest),
+        "systems-column-behind" => system.behind,
+        "column-since" => system.oldest,
         "systems-column-rights" => said(system.rights),
         "systems-column-webhook" => said(system.webhook),
     }

@@ -7,7 +7,13 @@ use clap::Subcommand;
 
 use crate::{
     peers::shown,
-    terminal::{Consent, Done, Pages, PagingArgs, Screen, Session, arguments::ListingArgs, asking, notes::Notes},
+    terminal::{
+        Consent, Done, PagingArgs, Session,
+        arguments::ListingArgs,
+        notes::Notes,
+        row::print_table,
+        screen::{note, note_more, say, translate},
+    },
 };
 
 commands! {
@@ -20,8 +26,8 @@ pub enum Action {
     Accept {
         peer: String,
         kind: String,
-        #[arg(long, short)]
-        yes: bool,
+        #[command(flatten)]
+        consent: Consent,
     },
     Refuse {
         peer: String,
@@ -32,7 +38,7 @@ pub enum Action {
 async fn gifts(session: &Session, args: ListingArgs<Action>) -> Done {
     match args.action {
         None => list(session, &args.page).await,
-        Some(Action::Accept { peer, kind, yes }) => accept(session, &peer, &kind, yes).await,
+        Some(Action::Accept { peer, kind, consent }) => accept(session, &peer, &kind, consent).await,
         Some(Action::Refuse { peer, kind }) => refuse(session, &peer, &kind).await,
     }
 }
@@ -42,12 +48,9 @@ fn message(id: &str, gift: &GiftJson) -> Message {
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let mut pages = Pages::whole(session, ListGifts::new(), page);
-    let all = pages.answer().await?;
-    if all.is_empty() {
-        return session.say("gifts-none");
-    }
-    let row = |screen: &Screen, gift: &GiftJson| {
+    let mut pages = session.list(ListGifts::new(), page);
+    let all = pages.answer_or("gifts-none").await?;
+    print_table(&all, |gift| {
         let state = match (gift.accepted, gift.waits()) {
             (true, _) => "gifts-state-accepted",
             (false, true) => "gifts-state-waiting",
@@ -56,34 +59,32 @@ async fn list(session: &Session, page: &PagingArgs) -> Done {
         row! {
             "gifts-column-from" => gift.peer,
             "gifts-column-kind" => gift.kind,
-            "gifts-column-records" => gift.records.to_string(),
-            "gifts-column-state" => screen.text(state),
+            "gifts-column-records" => gift.records,
+            "gifts-column-state" => translate(state),
         }
-    };
-    session.print_table(&all, row)?;
-    session.note_more(pages.rest());
-    all.iter().find(|gift| gift.waits()).map_or(Ok(()), |gift| session.say(message("gifts-next", gift)))
+    })?;
+    note_more(pages.rest());
+    all.iter().find(|gift| gift.waits()).map_or(Ok(()), |gift| say(message("gifts-next", gift)))
 }
 
-async fn accept(session: &Session, peer: &str, kind: &str, yes: bool) -> Done {
-    let consent = asking::consent(yes);
+async fn accept(session: &Session, peer: &str, kind: &str, consent: Consent) -> Done {
     let gift = session.call(ShowGift::new(peer, kind)).await?;
-    if consent == Consent::Asked {
+    if consent.is_asked() {
         let giver = session.call(ShowPeer::new(&gift.id)).await?;
-        session.note(&format!("{} {}", session.text(message("gifts-came", &gift)), shown::unproven(session, &giver)));
+        note(&format!("{} {}", translate(message("gifts-came", &gift)), shown::unproven(&giver)));
     }
-    session.confirm_or_end(consent, message("gifts-ask", &gift)).await?;
+    consent.confirm(message("gifts-ask", &gift)).await?;
     // The request uses the id of the giver that was shown, in case names change meanwhile.
     let gift = session.answer(AcceptGift::new(gift.id, kind)).await?;
-    session.say(message("gifts-accepted", &gift))
+    say(message("gifts-accepted", &gift))
 }
 
 async fn refuse(session: &Session, peer: &str, kind: &str) -> Done {
     let gift = session.answer(RefuseGift::new(peer, kind)).await?;
-    session.say(message("gifts-refused", &gift))?;
+    say(message("gifts-refused", &gift))?;
     if let Some(told) = gift.told.first() {
         let id = if told.state == Delivery::Delivered { "give-back-told" } else { "give-back-queued" };
-        session.say(message(id, &gift))?;
+        say(message(id, &gift))?;
     }
-    if gift.records > 0 { session.say(message("gifts-to-remove", &gift)) } else { Ok(()) }
+    if gift.records > 0 { say(message("gifts-to-remove", &gift)) } else { Ok(()) }
 }

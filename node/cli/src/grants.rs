@@ -25,7 +25,20 @@ use clap::{Args, Subcommand};
 use crate::{
     log,
     peers::shown,
-    terminal::{CliError, Consent, Done, Pages, PagingArgs, Row, Screen, Session, Table, asking, forms, notes::Notes},
+    terminal::{
+        CliError, Consent, Done, PagingArgs, Row, Session, Table,
+        arguments::{Since, Until},
+        forms::{
+            self, about_whom, check_answer_mode, end_time, leaving_value, say_told, say_with_try, short_form,
+            typed_duration, typed_purpose,
+        },
+        notes::Notes,
+        row::{print_table, tabulate},
+        screen::{
+            draw, is_json, local_time, note, note_more, print, print_properties, purpose_name, say, show_table, term,
+            translate,
+        },
+    },
 };
 
 commands! {
@@ -53,47 +66,47 @@ pub struct GrantArgs {
     selectors: Vec<String>,
     #[arg(long)]
     purpose: String,
-    #[arg(long, value_name = "TIME")]
-    until: Option<String>,
+    #[command(flatten)]
+    until: Until,
     #[arg(long, value_parser = forms::MODES)]
     mode: Option<String>,
     #[arg(long, value_name = "DURATION")]
     lease: Option<String>,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 async fn grant(session: &Session, args: GrantArgs) -> Done {
-    let consent = asking::consent(args.yes);
+    let consent = args.consent;
     let mode = args.mode.as_deref();
-    let (purpose, until) = (forms::purpose(&args.purpose)?, session.typed_end(args.until.as_deref())?);
-    let lease = forms::duration("--lease", args.lease.as_deref())?;
+    let (purpose, until) = (typed_purpose(&args.purpose)?, args.until.end()?);
+    let lease = typed_duration("--lease", args.lease.as_deref())?;
     if lease.is_some_and(|lease| !(LEASE_MIN..=LEASE_MAX).contains(&lease)) {
         return Err(CliError::usage(msg!("bad-lease", least_s = LEASE_MIN.as_secs(), most_s = LEASE_MAX.as_secs())));
     }
     // A wrong mode is refused before the values are shown under it.
-    forms::check_answer_mode(mode, &args.selectors)?;
-    if consent != Consent::Given || !session.is_json() {
+    check_answer_mode(mode, &args.selectors)?;
+    if !consent.yes || !is_json() {
         // An unknown peer is refused before the values are shown.
         let peer = session.call(ShowPeer::new(&args.peer)).await?;
         shown::can_be_lent_to(&peer)?;
-        let recipient = Recipient { name: &args.peer, unproven: &shown::unproven(session, &peer) };
+        let recipient = Recipient { name: &args.peer, unproven: &shown::unproven(&peer) };
         let preview = session.call(PreviewGrant::new(&args.selectors).peer(&args.peer)).await?;
         consent.required()?;
-        show_leaving(session, recipient, &preview.items, &args.purpose, until.timestamp(), mode, consent)?;
+        show_leaving(recipient, &preview.items, &args.purpose, until.timestamp(), mode, consent)?;
     }
     let is_gift = mode == Some(Mode::Give.as_str());
     let question = if is_gift { "gift-ask" } else { "grant-ask" };
-    session.confirm_or_end(consent, msg!(question, peer = &args.peer)).await?;
+    consent.confirm(msg!(question, peer = &args.peer)).await?;
     let request = Lend::new(&args.peer, args.selectors, purpose).until(until).mode(mode).terms(args.terms);
     let answer = session.answer(request.lease_s(lease.map(|lease| lease.as_secs()))).await?;
     // A refusal arrives together with the confirmation that the gift was delivered.
     if is_gift && session.call(ShowGrant::new(&answer.grant)).await?.grant.given_back {
-        return session.say(msg!("gift-not-taken", peer = args.peer));
+        return say(msg!("gift-not-taken", peer = args.peer));
     }
-    say_granted(session, answer)
+    say_granted(answer)
 }
 
 /// The recipient: its petname, and the sentence that says whether its name is proven.
@@ -106,7 +119,6 @@ pub struct Recipient<'a> {
 /// Shows what would be lent, to whom, for what and until when. It uses stderr before a prompt or with `--json`, so that
 /// stdout holds only the result.
 pub fn show_leaving(
-    screen: &Screen,
     recipient: Recipient<'_>,
     values: &[FieldJson],
     purpose: &str,
@@ -114,84 +126,90 @@ pub fn show_leaving(
     mode: Option<&str>,
     consent: Consent,
 ) -> Done {
-    let table = screen.tabulate(values.iter().take(VALUES_SHOWN), |screen, item| {
+    let table = tabulate(values.iter().take(VALUES_SHOWN), |item| {
         row! {
             "column-path" => item.path,
-            "column-value" => screen.leaving_value(item),
-            "column-selector" => item.selector.clone().filter(|selector| *selector != item.path),
-            "column-about" => screen.about(&item.about),
+            "column-value" => leaving_value(item),
+            "column-selector" => item.selector.as_ref().filter(|selector| **selector != item.path),
+            "column-about" => about_whom(&item.about),
         }
     });
-    let leaving = screen.text(msg!("leaving", peer = recipient.name));
+    let leaving = translate(msg!("leaving", peer = recipient.name));
     let mut lines = vec![format!("{leaving} {}", recipient.unproven)];
-    lines.push(if table.is_empty() { screen.text("leaving-nothing-yet") } else { screen.draw(table) });
+    lines.push(if table.is_empty() { translate("leaving-nothing-yet") } else { draw(table) });
     if values.len() > VALUES_SHOWN {
         // The node caps the preview of a column, so there may be more values.
         let id = if values.len() < PREVIEW_MAX_VALUES { "leaving-more" } else { "leaving-more-at-least" };
-        lines.push(screen.text(msg!(id, count = values.len() - VALUES_SHOWN)));
+        lines.push(translate(msg!(id, count = values.len() - VALUES_SHOWN)));
     }
-    lines.push(screen.text(msg!("leaving-purpose", purpose = screen.purpose(purpose))));
+    lines.push(translate(msg!("leaving-purpose", purpose = purpose_name(purpose))));
     lines.push(match until {
-        None if mode == Some(Mode::Give.as_str()) => screen.text("gift-no-end"),
-        None => screen.text("leaving-no-end"),
-        Some(until) => screen.text(msg!("leaving-until", until = screen.moment(until))),
+        None if mode == Some(Mode::Give.as_str()) => translate("gift-no-end"),
+        None => translate("leaving-no-end"),
+        Some(until) => translate(msg!("leaving-until", until)),
     });
     let has_answer = values.iter().any(|item| item.source == SOURCE_COMPUTED);
     let are_answers = has_answer && values.iter().all(|item| item.source == SOURCE_COMPUTED);
     let mode = if are_answers { "once" } else { mode.unwrap_or("follow") };
-    lines.push(screen.text(msg!(format!("leaving-mode-{mode}"), peer = recipient.name)));
-    lines.extend(has_answer.then(|| screen.text("answers-leaving")));
+    lines.push(translate(msg!(format!("leaving-mode-{mode}"), peer = recipient.name)));
+    lines.extend(has_answer.then(|| translate("answers-leaving")));
     let text = lines.join("\n");
-    if consent == Consent::Asked || screen.is_json() {
-        screen.note(&text)
-    } else {
-        screen.print(&text)?
+    if consent.is_asked() || is_json() {
+        note(&text);
+        return Ok(());
     }
-    Ok(())
+    print(&text)
 }
 
 /// Prints what was lent, until when, and whether the peer was notified.
-pub fn say_granted(screen: &Screen, answer: GrantedJson) -> Done {
-    let facts =
-        facts!(peer = &answer.peer, grant = forms::text(&answer.grant), selectors = forms::texts(&answer.selectors));
+pub fn say_granted(answer: GrantedJson) -> Done {
+    let facts = facts!(peer = &answer.peer, grant = &answer.grant, selectors = answer.selectors.join(", "));
     let is_gift = answer.mode == Mode::Give;
-    match &answer.until {
-        _ if is_gift => screen.say(msg!("gift-done", ..facts))?,
-        None => screen.say(msg!("grant-done", ..facts))?,
-        Some(until) => screen.say(msg!("grant-done-until", until = screen.time(until), ..facts))?,
-    }
-    screen.say_told(&answer.told)?;
+    say(match answer.until {
+        _ if is_gift => msg!("gift-done", ..facts),
+        None => msg!("grant-done", ..facts),
+        until => msg!("grant-done-until", until, ..facts),
+    })?;
+    say_told(&answer.told)?;
     if let Some(id) = &answer.signed {
-        screen.say(msg!("terms-lent-under", id = forms::short(id), ..facts))?;
+        say(msg!("terms-lent-under", id, ..facts))?;
     }
     if is_gift {
-        screen.say(msg!("gift-needs-yes", ..facts))?;
+        say(msg!("gift-needs-yes", ..facts))?;
     }
-    screen.say(msg!(if is_gift { "gift-stop" } else { "grant-take-back" }, ..facts))?;
-    answer.answers_grant.map_or(Ok(()), |grant| screen.say(msg!("answers-own-loan", grant = forms::text(&grant))))
+    say(msg!(if is_gift { "gift-stop" } else { "grant-take-back" }, ..facts))?;
+    answer.answers_grant.map_or(Ok(()), |grant| say(msg!("answers-own-loan", grant)))
 }
 
-pub fn row(screen: &Screen, grant: &GrantJson) -> Row {
+pub fn row(grant: &GrantJson) -> Row {
+    let details = ["column-taken-back", "column-last-delivery"];
+    long_row(grant).into_iter().filter(|(column, _)| !details.contains(column)).collect()
+}
+
+/// A grant's row with the details that `access` shows.
+fn long_row(grant: &GrantJson) -> Row {
     row! {
-        "column-grant" => forms::short(&grant.grant),
+        "column-grant" => short_form(&grant.grant),
         "column-peer" => grant.peer,
-        "column-direction" => direction(screen, grant),
-        "column-selectors" => forms::texts(&grant.selectors),
-        "column-purpose" => screen.purpose(&grant.purpose),
-        "column-until" => screen.until(&grant.until),
-        "column-state" => state(screen, grant),
-        "column-purge" => copy(screen, grant),
-        "column-last-use" => screen.time(&grant.last_use),
+        "column-direction" => direction(grant),
+        "column-selectors" => grant.selectors,
+        "column-taken-back" => grant.taken_back,
+        "column-purpose" => purpose_name(&grant.purpose),
+        "column-until" => end_time(&grant.until),
+        "column-state" => state(grant),
+        "column-purge" => copy(grant),
+        "column-last-delivery" => grant.last_delivery,
+        "column-last-use" => grant.last_use,
     }
 }
 
 /// Who lends or gives.
-pub fn direction(screen: &Screen, grant: &GrantJson) -> String {
-    screen.term(if grant.is_gift() { "gift-direction" } else { "direction" }, &grant.direction)
+fn direction(grant: &GrantJson) -> String {
+    term(if grant.is_gift() { "gift-direction" } else { "direction" }, &grant.direction)
 }
 
 /// Returns a grant's state in words, including which side ended it.
-pub fn state(screen: &Screen, grant: &GrantJson) -> String {
+fn state(grant: &GrantJson) -> String {
     let state = match (grant.state.known(), grant.is_gift(), grant.given_back) {
         (Some(GrantState::Revoked), true, true) => "refused",
         (Some(GrantState::Revoked), true, false) => "stopped",
@@ -199,34 +217,34 @@ pub fn state(screen: &Screen, grant: &GrantJson) -> String {
         (Some(GrantState::Expired), ..) if grant.ended_early => "early",
         _ => grant.state.as_str(),
     };
-    screen.term("grant-state", state)
+    term("grant-state", state)
 }
 
 /// Returns whether the holder reported dropping its copy. The text never claims more than that report.
-pub fn copy(screen: &Screen, grant: &GrantJson) -> String {
+fn copy(grant: &GrantJson) -> String {
     if grant.is_held() && grant.purge == Purge::Confirmed && grant.state != GrantState::Active {
-        return screen.text("purge-by-us");
+        return translate("purge-by-us");
     }
     let purge = grant.unconfirmed.as_ref().map_or(grant.purge.as_str(), Word::as_str);
     // For an active grant, the purge only concerns the selectors that were revoked.
     if grant.state == GrantState::Active && !grant.unconfirmed.is(Unconfirmed::Untold) {
         String::new()
     } else {
-        screen.term("purge", purge)
+        term("purge", purge)
     }
 }
 
 /// Adds the facts that say how long a holder can still read if it has not been notified.
-pub fn reading(screen: &Screen, grant: &GrantJson, facts: &Facts) -> Facts {
+pub fn reading(grant: &GrantJson, facts: &Facts) -> Facts {
     let until = grant.readable_until();
-    facts!(reading = CopyAccess::at(time_text::now(), until).as_str(), readable = screen.time(&until), ..*facts)
+    facts!(reading = CopyAccess::at(time_text::now(), until).as_str(), readable = local_time(&until), ..*facts)
 }
 
 /// Returns the state of the purge as a sentence.
-fn purge(screen: &Screen, grant: &GrantJson) -> String {
-    let facts = facts!(peer = &grant.peer, at = screen.time(&grant.purged_at), until = screen.time(&grant.lease_until));
+fn purge(grant: &GrantJson) -> String {
+    let facts = facts!(peer = &grant.peer, at = grant.purged_at, until = local_time(&grant.lease_until));
     let id = match (grant.purge.known(), grant.unconfirmed.as_ref().and_then(Word::known)) {
-        _ if grant.is_held() => return copy(screen, grant),
+        _ if grant.is_held() => return copy(grant),
         (Some(Purge::Confirmed), _) => "purge-said",
         (_, Some(Unconfirmed::Heard)) => "purge-unconfirmed-heard",
         (_, Some(Unconfirmed::Lost)) => "purge-unconfirmed-lost",
@@ -234,7 +252,7 @@ fn purge(screen: &Screen, grant: &GrantJson) -> String {
         (Some(Purge::Awaited), _) => "purge-not-said",
         _ => return String::new(),
     };
-    screen.text(msg!(id, ..reading(screen, grant, &facts)))
+    translate(msg!(id, ..reading(grant, &facts)))
 }
 
 #[derive(Args)]
@@ -261,83 +279,80 @@ async fn grants(session: &Session, args: GrantsArgs) -> Done {
         return show(session, &grant).await;
     }
     let direction = args.given.then_some(GrantDirection::Given).or(args.held.then_some(GrantDirection::Held));
-    Pages::new(session, ListGrants::new().direction(direction).peer(args.peer), &args.page).show(row, "no-grants").await
+    session.pages(ListGrants::new().direction(direction).peer(args.peer), &args.page).show("no-grants", row).await
 }
 
 async fn show(session: &Session, id: &str) -> Done {
     let GrantDetailJson { grant, entries, used } = session.answer(ShowGrant::new(id)).await?;
     let lease_label = if grant.is_held() { "column-readable" } else { "column-lease" };
-    session.properties(&row! {
-        "column-grant" => forms::short(&grant.grant),
+    print_properties(&row! {
+        "column-grant" => short_form(&grant.grant),
         "column-peer" => grant.peer,
-        "column-direction" => direction(session, &grant),
-        "column-selectors" => forms::texts(&grant.selectors),
-        "column-taken-back" => forms::texts(&grant.taken_back),
-        "column-purpose" => session.purpose(&grant.purpose),
-        "column-mode" => session.term("mode", &grant.mode),
-        "column-from" => session.time(&grant.from),
-        "column-until" => session.until(&grant.until),
-        lease_label => session.time(&grant.lease_until),
-        "column-state" => state(session, &grant),
-        "column-ended" => session.time(&grant.ended_at.filter(|_| !grant.ended_early)),
-        "column-purge" => purge(session, &grant),
-        "column-last-delivery" => session.time(&grant.last_delivery),
-        "column-last-use" => session.time(&grant.last_use),
-        "column-uses" => uses(session, &grant.direction, grant.uses, used.iter().any(|report| report.kept)),
+        "column-direction" => direction(&grant),
+        "column-selectors" => grant.selectors,
+        "column-taken-back" => grant.taken_back,
+        "column-purpose" => purpose_name(&grant.purpose),
+        "column-mode" => term("mode", &grant.mode),
+        "column-from" => grant.from,
+        "column-until" => end_time(&grant.until),
+        lease_label => grant.lease_until,
+        "column-state" => state(&grant),
+        "column-ended" => grant.ended_at.filter(|_| !grant.ended_early),
+        "column-purge" => purge(&grant),
+        "column-last-delivery" => grant.last_delivery,
+        "column-last-use" => grant.last_use,
+        "column-uses" => uses(&grant.direction, grant.uses, used.iter().any(|report| report.kept)),
         "column-agreement" => grant.agreement,
     })?;
     if !entries.is_empty() {
-        session.print("")?;
-        session.print_table(&entries, log::row)?;
+        print("")?;
+        print_table(&entries, log::row)?;
     }
     if !used.is_empty() {
-        session.print("")?;
-        session.table(used_table(session, &used))?;
+        print("")?;
+        show_table(used_table(&used))?;
     }
     Ok(())
 }
 
 /// Adds up the reports: how often each field was read, and when last.
-fn used_table(screen: &Screen, reports: &[UsedJson]) -> Table {
+fn used_table(reports: &[UsedJson]) -> Table {
+    fn key(report: &UsedJson) -> impl PartialEq {
+        (&report.peer, &report.direction, &report.path, &report.reason, report.kept, report.downloaded)
+    }
     let mut read: Vec<(&UsedJson, u64)> = Vec::new();
     for report in reports {
-        let same = |other: &UsedJson| {
-            (&other.peer, &other.direction, &other.path, &other.reason, other.kept, other.downloaded)
-                == (&report.peer, &report.direction, &report.path, &report.reason, report.kept, report.downloaded)
-        };
-        let count = report.count;
-        match read.iter_mut().find(|(other, _)| same(other)) {
+        match read.iter_mut().find(|(other, _)| key(other) == key(report)) {
             // The newest come last.
-            Some((last, sum)) => (*last, *sum) = (report, sum.saturating_add(count)),
-            None => read.push((report, count)),
+            Some((last, sum)) => (*last, *sum) = (report, sum.saturating_add(report.count)),
+            None => read.push((report, report.count)),
         }
     }
-    screen.tabulate(&read, |screen, &(last, count)| {
-        let mut times = uses(screen, &last.direction, count, last.kept);
+    tabulate(&read, |&(last, count)| {
+        let mut times = uses(&last.direction, count, last.kept);
         if last.downloaded {
-            times = screen.text(msg!("used-downloaded", count));
+            times = translate(msg!("used-downloaded", count));
         }
-        if last.reason.is_some() {
-            times = format!("{times} ({})", forms::text(&last.reason));
+        if let Some(reason) = &last.reason {
+            times = format!("{times} ({reason})");
         }
-        let last_use = if count == 0 { String::new() } else { screen.time(&last.to) };
         row! {
             "column-peer" => last.peer,
             "column-path" => last.path,
             "column-uses" => times,
-            "column-last-use" => last_use,
+            "column-last-use" => (count > 0).then_some(last.to),
         }
     })
 }
 
 /// Who read how often, and whether a system keeps it.
-fn uses(screen: &Screen, direction: &Word<GrantDirection>, count: u64, is_kept: bool) -> String {
+fn uses(direction: &Word<GrantDirection>, count: u64, is_kept: bool) -> String {
     let (read, kept) = if *direction == GrantDirection::Held {
         ("used-by-us", "used-kept-by-us")
     } else {
         ("used-by-them", "used-kept")
     };
-    let (read, kept) = (screen.text(msg!(read, count)), screen.text(kept));
+    let (read, kept) = (translate(msg!(read, count)), translate(kept));
     match (count, is_kept) {
         (0, true) => kept,
         (_, true) => format!("{read}, {kept}"),
@@ -348,53 +363,50 @@ fn uses(screen: &Screen, direction: &Word<GrantDirection>, count: u64, is_kept: 
 #[derive(Args)]
 pub struct UsedArgs {
     peer: Option<String>,
-    #[arg(long, value_name = "TIME")]
-    since: Option<String>,
+    #[command(flatten)]
+    since: Since,
     #[command(flatten)]
     page: PagingArgs,
 }
 
 async fn used(session: &Session, args: UsedArgs) -> Done {
-    let since = session.typed_time("--since", args.since.as_deref(), time_text::Meaning::Since)?;
-    let mut pages = Pages::new(session, ListUses::new().peer(args.peer).since(since), &args.page);
-    let reports = pages.answer().await?;
-    if reports.is_empty() {
-        return session.say("no-use");
-    }
-    session.table(used_table(session, &reports))?;
-    say_unusual(session, &reports)?;
-    session.note_more(pages.rest());
+    let since = args.since.read()?;
+    let mut pages = session.pages(ListUses::new().peer(args.peer).since(since), &args.page);
+    let reports = pages.answer_or("no-use").await?;
+    show_table(used_table(&reports))?;
+    say_unusual(&reports)?;
+    note_more(pages.rest());
     Ok(())
 }
 
 /// Prints whether the peer knows that a grant ended, and if not, until when it can read its copy.
-pub fn say_heard(screen: &Screen, told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
+pub fn say_heard(told: &[ToldJson], revoked: Option<&RevokedJson>) -> Done {
     let Some(told) = told.first() else { return Ok(()) };
-    let until = revoked.map(|revoked| screen.time(&revoked.lease_until)).unwrap_or_default();
+    let until = revoked.map(|revoked| local_time(&revoked.lease_until)).unwrap_or_default();
     let facts = facts!(peer = &told.peer, until);
     let is_purged = revoked.is_some_and(|revoked| revoked.purge == Purge::Confirmed);
     let id = match (told.state.known(), told.because.as_ref().and_then(Word::known)) {
         (Some(Delivery::Delivered), _) if is_purged => "revoke-purge-confirmed",
         (Some(Delivery::Delivered), _) => "revoke-heard",
         (Some(Delivery::Kept), _) => "revoke-kept",
-        (_, Some(Hindrance::OlderCopy)) => return screen.say_with_try(msg!("revoke-untold", ..facts)),
-        (_, Some(Hindrance::Contested)) => return screen.say_with_try(msg!("told-contested", ..facts)),
+        (_, Some(Hindrance::OlderCopy)) => return say_with_try(msg!("revoke-untold", ..facts)),
+        (_, Some(Hindrance::Contested)) => return say_with_try(msg!("told-contested", ..facts)),
         (_, Some(Hindrance::Unanswered)) => "revoke-unanswered",
         _ => "revoke-away",
     };
-    screen.say(msg!(id, ..facts))
+    say(msg!(id, ..facts))
 }
 
 /// Names each company's latest unusual month among these reports, and how to ask about it.
-fn say_unusual(screen: &Screen, reports: &[UsedJson]) -> Done {
+fn say_unusual(reports: &[UsedJson]) -> Done {
     let latest: BTreeMap<_, _> =
         reports.iter().filter_map(|one| Some((&one.peer, (&one.at, one.unusual.as_ref()?)))).collect();
     for (peer, (at, unusual)) in latest {
         let facts = facts!(peer, month = &at.to_string()[..7], count = unusual.count, usual = unusual.usual);
-        screen.say(msg!("watching-unusual", ..facts))?;
-        let question = screen.text(msg!("watching-question", ..facts));
+        say(msg!("watching-unusual", ..facts))?;
+        let question = translate(msg!("watching-question", ..facts));
         let line = format!("allod rights request {} access --text {}", for_shell(peer), for_shell(&question));
-        screen.say(msg!("watching-ask-why", line))?;
+        say(msg!("watching-ask-why", line))?;
     }
     Ok(())
 }

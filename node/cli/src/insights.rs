@@ -4,10 +4,9 @@ use std::num::NonZeroUsize;
 
 use allod_api::{
     AVERAGED, ContractJson, FoundJson, IN_BED, ImportedJson, Items, LEFT_OUT, ListContracts, RunQuery, Search,
-    ShowInsights, SumJson, SumPeriod, UndoneJson,
+    ShowInsights, SumJson, SumPeriod, Text, UndoneJson, value_text,
 };
 use allod_core::finance::{CARD, sums::INCOME};
-use allod_formats::time_text::Meaning;
 use allod_messages::{
     insights::{
         figures::{
@@ -15,20 +14,26 @@ use allod_messages::{
             share, warning,
         },
         found::{Found, NAMED},
-        period::Period,
     },
-    locale::Locale,
     plain,
     record_text::beside,
 };
 use clap::Args;
+use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 use serde_json::Value;
 
 use crate::{
     imports::{self, batch::ImportArgs},
-    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, Table, answers, forms, notes::Notes},
+    terminal::{
+        CliError, Done, PagingArgs, Session, Table, answers,
+        arguments::{Since, Until, period},
+        forms::fit_cell,
+        notes::Notes,
+        row::tabulate,
+        screen::{draw, is_accessible, is_json, json_or_say, locale, note_more, print, say, show_table, translate},
+    },
 };
 
 commands! {
@@ -62,20 +67,19 @@ pub struct SearchArgs {
 }
 
 async fn search(session: &Session, args: SearchArgs) -> Done {
-    let locale = session.locale();
-    let row = |_: &Screen, found: &FoundJson| {
-        let mut record = vec![forms::cell(forms::text(&found.record)), beside(&locale, &found.beside)];
+    let row = |found: &FoundJson| {
+        let mut record = vec![fit_cell(found.record.as_text()), beside(locale(), &found.beside)];
         record.retain(|part| !part.is_empty());
         row! {
             "column-path" => found.path,
-            "column-value" => forms::cell(forms::value(&found.value)),
-            "column-record" => record.join(", "),
+            "column-value" => fit_cell(&value_text(&found.value)),
+            "column-record" => record,
         }
     };
     let empty = if args.from.is_some() { "search-nothing-lent" } else { "search-nothing" };
     let page = PagingArgs { limit: args.page.limit.or(Some(FOUND_SHOWN)), ..args.page };
     let request = Search::new(args.text.join(" ")).kind(args.kind).from(args.from).purpose(args.purpose);
-    Pages::new(session, request, &page).show(row, empty).await
+    session.pages(request, &page).show(empty, row).await
 }
 
 #[derive(Args)]
@@ -89,24 +93,24 @@ async fn query(session: &Session, args: QueryArgs) -> Done {
     let limit = args.page.limit.and_then(|limit| NonZeroUsize::new(limit as usize));
     let answer = session.json(RunQuery { sql: args.sql, limit, after: args.page.after }).await?;
     let Items::<Value> { items, next } = answers::read(&answer)?;
-    let rows: Vec<_> = items.iter().filter_map(Value::as_object).collect();
-    let Some(first) = rows.first().filter(|_| !session.is_json()) else {
-        return session.json_or_say(&answer, "query-nothing");
+    let rows = items.iter().filter_map(Value::as_object).collect_vec();
+    let Some(first) = rows.first().filter(|_| !is_json()) else {
+        return json_or_say(&answer, "query-nothing");
     };
-    let cell = |value: &Value| if value.is_null() { "-".to_owned() } else { forms::value(value) };
+    let cell = |value: &Value| if value.is_null() { "-".to_owned() } else { value_text(value) };
     let cells = rows.iter().map(|row| row.values().map(cell).collect()).collect();
-    session.table(Table::of(first.keys().cloned().collect(), cells))?;
-    session.note_more(next);
+    show_table(Table::of(first.keys().cloned().collect(), cells))?;
+    note_more(next);
     Ok(())
 }
 
 #[derive(Args)]
 pub struct InsightsArgs {
     what: Option<String>,
-    #[arg(long, value_name = "TIME")]
-    since: Option<String>,
-    #[arg(long, value_name = "TIME")]
-    until: Option<String>,
+    #[command(flatten)]
+    since: Since,
+    #[command(flatten)]
+    until: Until,
     #[arg(long, value_name = "PERIOD")]
     by: Option<SumPeriod>,
     #[command(flatten)]
@@ -115,7 +119,7 @@ pub struct InsightsArgs {
 
 async fn insights(session: &Session, args: InsightsArgs) -> Done {
     let what = args.what.as_deref().unwrap_or("spend");
-    let is_whole = args.since.is_none() && args.until.is_none();
+    let is_whole = args.since.since.is_none() && args.until.until.is_none();
     if what == "renews" {
         if !is_whole || args.by.is_some() {
             return Err(CliError::usage("insights-renews-no-period"));
@@ -127,8 +131,8 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
     let is_measured = is_health || what == "energy";
     let is_monthly = is_measured || matches!(what, "spend" | INCOME | LEFT_OUT);
     let by = args.by.unwrap_or(if is_monthly { SumPeriod::Month } else { SumPeriod::Year });
-    let period = typed_period(session, args.since.as_deref(), args.until.as_deref())?;
-    let mut pages = Pages::whole(session, period.list_sums().by(by).of(what), &args.page);
+    let period = period(&args.since, &args.until)?;
+    let mut pages = session.list(period.list_sums().by(by).of(what), &args.page);
     let sums = pages.answer().await?;
     let beside = async |of: &str| match what {
         "spend" => session.call(period.list_sums().by(by).of(of)).await.map(|sums| sums.items),
@@ -137,21 +141,21 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
     let (left_out, income) = (beside(LEFT_OUT).await?, beside(INCOME).await?);
     if sums.is_empty() && left_out.is_empty() && income.is_empty() {
         let id = if is_whole && args.page.after.is_none() { what } else { "then" };
-        return session.say(format!("insights-none-{id}"));
+        return say(format!("insights-none-{id}"));
     }
-    let charts = Charts { screen: session, locale: session.locale(), by };
+    let charts = Charts { by };
     let overview = session.call(ShowInsights::new()).await?;
     let mut parts = Vec::new();
     if is_measured {
         for series in Series::by_group(&sums) {
             parts.push(charts.used(&series));
             let meter = overview.meters.iter().find(|meter| meter.group == series.group && meter.unit == series.unit);
-            let comparison = meter.filter(|_| is_whole).and_then(|meter| comparison(&charts.locale, meter));
+            let comparison = meter.filter(|_| is_whole).and_then(|meter| comparison(locale(), meter));
             parts.extend(comparison.map(|(title, line)| format!("{title}.\n{line}")));
         }
-        parts.extend(sums.iter().any(|sum| sum.group == IN_BED).then(|| session.text("insights-in-bed-only")));
-        parts.extend(is_health.then(|| session.text(format!("insights-how-{what}"))));
-        parts.extend((AVERAGED.contains(&what) && by != SumPeriod::Day).then(|| session.text("insights-health-means")));
+        parts.extend(sums.iter().any(|sum| sum.group == IN_BED).then(|| translate("insights-in-bed-only")));
+        parts.extend(is_health.then(|| translate(format!("insights-how-{what}"))));
+        parts.extend((AVERAGED.contains(&what) && by != SumPeriod::Day).then(|| translate("insights-health-means")));
     } else if what == LEFT_OUT {
         parts.extend(charts.left_out(&sums, true));
     } else if what == INCOME {
@@ -160,32 +164,30 @@ async fn insights(session: &Session, args: InsightsArgs) -> Done {
         let group = if is_spending { "insights-column-category" } else { "insights-column-company" };
         parts.extend(Series::by_unit(&sums).iter().map(|series| charts.spent(series, group)));
         if is_spending {
-            parts.push(session.text(if sums.is_empty() { "insights-nothing-spent" } else { "insights-guessed" }));
-            parts.extend(sums.iter().any(|sum| sum.group == CARD).then(|| session.text("insights-card")));
-            parts.extend(Series::by_unit(&income).iter().map(|series| charts.income(series)));
+            parts.push(translate(if sums.is_empty() { "insights-nothing-spent" } else { "insights-guessed" }));
+            parts.extend(sums.iter().any(|sum| sum.group == CARD).then(|| translate("insights-card")));
+            parts.extend(Series::by_unit(&income).iter().map(total_income));
             parts.extend(charts.left_out(&left_out, false));
-            parts.push(session.text("insights-next-payments"));
+            parts.push(translate("insights-next-payments"));
         }
     }
     if overview.skipped > 0 {
-        parts.push(session.text(msg!("insights-skipped", count = overview.skipped)));
+        parts.push(translate(msg!("insights-skipped", count = overview.skipped)));
     }
-    session.print(&parts.join("\n\n"))?;
-    session.note_more(pages.rest());
+    print(&parts.join("\n\n"))?;
+    note_more(pages.rest());
     Ok(())
 }
 
-struct Charts<'c> {
-    screen: &'c Screen,
-    locale: Locale,
+struct Charts {
     by: SumPeriod,
 }
 
-impl Charts<'_> {
+impl Charts {
     fn period(&self, first: Date) -> String {
         match self.by {
             SumPeriod::Day => first.to_string(),
-            SumPeriod::Month => month(&self.locale, first),
+            SumPeriod::Month => month(locale(), first),
             SumPeriod::Year | SumPeriod::Whole => first.year().to_string(),
         }
     }
@@ -195,15 +197,15 @@ impl Charts<'_> {
     }
 
     fn spent(&self, series: &Series<'_>, group_title: &str) -> String {
-        let amount = self.locale.money(series.total().abs(), series.unit);
+        let amount = locale().money(series.total().abs(), series.unit);
         let said = if series.total() < Decimal::ZERO { "insights-total-back" } else { "insights-total" };
-        let mut title = self.locale.text(msg!(said, amount, count = series.count()));
+        let mut title = locale().text(msg!(said, amount, count = series.count()));
         if series.unit.is_empty() {
-            title = format!("{title} {}", self.screen.text("insights-no-currency"));
+            title = format!("{title} {}", translate("insights-no-currency"));
         }
-        let spent = self.screen.text("insights-column-spent");
-        let bars = self.money_bars(series, &spent, group_title, |group| group_name(&self.locale, group));
-        format!("{title}\n\n{bars}")
+        let spent = translate("insights-column-spent");
+        let chart = self.money_bars(series, &spent, group_title, |group| group_name(locale(), group));
+        format!("{title}\n\n{chart}")
     }
 
     /// Renders amounts of money by period, and then by group.
@@ -214,32 +216,27 @@ impl Charts<'_> {
         group_title: &str,
         name: impl Fn(&str) -> String,
     ) -> String {
-        let written = |amount| self.locale.money(amount, series.unit);
+        let written = |amount| locale().money(amount, series.unit);
         let periods = series.periods().into_iter().map(|(first, sum)| (self.period(first), sum, None));
         let groups = series.groups(Date::MIN).into_iter().map(|(group, sum)| (name(group), sum, None));
-        let periods = self.bars(&self.period_title(), amounts, periods.collect(), &written);
-        [periods, self.bars(group_title, amounts, groups.collect(), &written)].join("\n\n")
-    }
-
-    fn income(&self, series: &Series<'_>) -> String {
-        let amount = self.locale.money(series.total(), series.unit);
-        self.locale.text(msg!("insights-total-income", amount, count = series.count()))
+        let periods = bars(&self.period_title(), amounts, periods.collect(), &written);
+        [periods, bars(group_title, amounts, groups.collect(), &written)].join("\n\n")
     }
 
     /// Renders income by period and by who paid it.
     fn earned(&self, series: &Series<'_>) -> String {
         let name = |payer: &str| if payer.is_empty() { "-".to_owned() } else { plain(payer) };
-        let title = self.screen.text("insights-group-income");
-        [self.income(series), self.money_bars(series, &title, "insights-column-payer", name)].join("\n\n")
+        let title = translate("insights-group-income");
+        [total_income(series), self.money_bars(series, &title, "insights-column-payer", name)].join("\n\n")
     }
 
     /// Renders the payments that are not spending, by reason and optionally by period, with a note that this is a
     /// guess.
     fn left_out(&self, sums: &[SumJson], by_period: bool) -> Vec<String> {
-        let mut rows: Vec<Vec<String>> = Vec::new();
+        let mut rows = Vec::new();
         for series in Series::by_group(sums) {
-            let why = group_name(&self.locale, series.group);
-            let row = |period, amount| vec![why.clone(), period, self.locale.money(amount, series.unit)];
+            let why = group_name(locale(), series.group);
+            let row = |period, amount| vec![why.clone(), period, locale().money(amount, series.unit)];
             match by_period {
                 true => rows.extend(series.periods().into_iter().map(|(first, sum)| row(self.period(first), sum))),
                 false => rows.push(row(String::new(), series.total())),
@@ -248,71 +245,62 @@ impl Charts<'_> {
         if rows.is_empty() {
             return Vec::new();
         }
-        let titles = ["insights-left-out", &self.period_title(), "insights-column-sum"].map(|id| self.screen.text(id));
-        vec![self.screen.draw(Table::of(titles.to_vec(), rows)), self.screen.text("insights-left-out-guessed")]
+        let titles = ["insights-left-out", &self.period_title(), "insights-column-sum"].map(translate);
+        vec![draw(Table::of(titles.to_vec(), rows)), translate("insights-left-out-guessed")]
     }
 
     fn used(&self, series: &Series<'_>) -> String {
         let periods = series.periods();
         let before = |first| periods.get(&months_before(first, 12)).copied().filter(|_| self.by != SumPeriod::Year);
         let rows = periods.iter().map(|(first, sum)| (self.period(*first), *sum, before(*first))).collect();
-        let written = |amount| measure(&self.locale, amount, series.unit);
-        self.bars(&self.period_title(), &group_name(&self.locale, series.group), rows, &written)
+        let written = |amount| measure(locale(), amount, series.unit);
+        bars(&self.period_title(), &group_name(locale(), series.group), rows, &written)
     }
+}
 
-    /// Rows of a name, an amount and the amount of a year before. A screen reader gets no bars.
-    fn bars(
-        &self,
-        names: &str,
-        amounts: &str,
-        rows: Vec<(String, Decimal, Option<Decimal>)>,
-        written: &dyn Fn(Decimal) -> String,
-    ) -> String {
-        let most = rows.iter().map(|(_, amount, _)| *amount).max().unwrap_or_default().max(Decimal::ZERO);
-        let widest = rows.iter().map(|(_, amount, _)| written(*amount).chars().count()).max().unwrap_or(0);
-        let (width, steps) = if self.screen.is_accessible() { (0, 0) } else { (widest, BAR_WIDTH) };
-        let aligned = |amount| format!("{:>width$}", written(amount));
-        let cells = rows.into_iter().map(|(name, amount, before)| {
-            vec![name, aligned(amount), before.map(aligned).unwrap_or_default(), "▇".repeat(share(amount, most, steps))]
-        });
-        let titles = vec![
-            self.screen.text(names),
-            amounts.to_owned(),
-            self.screen.text("insights-column-before"),
-            String::new(),
-        ];
-        self.screen.draw(Table::of(titles, cells.collect()))
-    }
+fn total_income(series: &Series<'_>) -> String {
+    let amount = locale().money(series.total(), series.unit);
+    locale().text(msg!("insights-total-income", amount, count = series.count()))
+}
+
+/// Rows of a name, an amount and the amount of a year before. A screen reader gets no bars.
+fn bars(
+    names: &str,
+    amounts: &str,
+    rows: Vec<(String, Decimal, Option<Decimal>)>,
+    written: &dyn Fn(Decimal) -> String,
+) -> String {
+    let most = rows.iter().map(|(_, amount, _)| *amount).fold(Decimal::ZERO, Decimal::max);
+    let widest = rows.iter().map(|(_, amount, _)| written(*amount).chars().count()).max().unwrap_or(0);
+    let (width, steps) = if is_accessible() { (0, 0) } else { (widest, BAR_WIDTH) };
+    let aligned = |amount| format!("{:>width$}", written(amount));
+    let cells = rows.into_iter().map(|(name, amount, before)| {
+        vec![name, aligned(amount), before.map(aligned).unwrap_or_default(), "▇".repeat(share(amount, most, steps))]
+    });
+    let titles = vec![translate(names), amounts.to_owned(), translate("insights-column-before"), String::new()];
+    draw(Table::of(titles, cells.collect()))
 }
 
 async fn contracts(session: &Session, page: &PagingArgs) -> Done {
-    let locale = session.locale();
-    let row = |_: &Screen, contract: &ContractJson| {
-        let rise = contract.before.as_ref().zip(contract.since.as_ref()).map(|(before, since)| {
-            let before = locale.money(number(before), &contract.unit);
-            locale.text(msg!("insights-rose", before, day = locale.date_text(day(since))))
-        });
-        let ended = contract
-            .cancelled
-            .as_ref()
-            .map(|one| warning(&locale, one).unwrap_or_else(|| locale.text("insights-cancelled-short")));
-        row! {
-            "insights-column-company" => full_name(contract),
-            "insights-column-price" => price(&locale, contract),
-            "insights-column-next" => ended.unwrap_or_else(|| expected(&locale, contract)),
-            "insights-column-rose" => rise.unwrap_or_default(),
-        }
-    };
-    Pages::whole(session, ListContracts::new(), page).show(row, "insights-none-renews").await
-}
-
-/// Reads a command's `--since` and `--until`.
-pub fn typed_period(session: &Session, since: Option<&str>, until: Option<&str>) -> Done<Period> {
-    let read = |option, typed, meaning| {
-        let at = session.typed_time(option, typed, meaning)?.and_then(|at| at.parse().ok());
-        Done::Ok(at.map(|at| session.zone().to_datetime(at).date()))
-    };
-    Ok(Period { since: read("--since", since, Meaning::Since)?, until: read("--until", until, Meaning::Until)? })
+    session
+        .list(ListContracts::new(), page)
+        .show("insights-none-renews", |contract| {
+            let rise = contract.before.as_ref().zip(contract.since.as_ref()).map(|(before, since)| {
+                let before = locale().money(number(before), &contract.unit);
+                locale().text(msg!("insights-rose", before, day = locale().date_text(day(since))))
+            });
+            let ended = contract
+                .cancelled
+                .as_ref()
+                .map(|one| warning(locale(), one).unwrap_or_else(|| locale().text("insights-cancelled-short")));
+            row! {
+                "insights-column-company" => full_name(contract),
+                "insights-column-price" => price(locale(), contract),
+                "insights-column-next" => ended.unwrap_or_else(|| expected(locale(), contract)),
+                "insights-column-rose" => rise,
+            }
+        })
+        .await
 }
 
 /// Handles `import`, which answers with the contracts. It is here because the figures stand above the imports.
@@ -322,21 +310,20 @@ async fn import(session: &Session, args: ImportArgs) -> Done {
 
 /// Prints the contracts that the payments show. The import is done, so it must not fail for want of them.
 async fn show_contracts(session: &Session) -> Done {
-    let contracts = session.call(ListContracts::new()).await;
-    let (contracts, locale) = (contracts.map(|all| all.items).unwrap_or_default(), session.locale());
-    Found::of(&locale, &contracts).map_or(Ok(()), |found| session.print(&found_text(&found, session)))
+    let Ok(contracts) = session.call(ListContracts::new()).await else { return Ok(()) };
+    Found::of(locale(), &contracts.items).map_or(Ok(()), |found| print(&found_text(&found)))
 }
 
 /// Summarises the contracts of an import.
-fn found_text(found: &Found, screen: &Screen) -> String {
-    let row = |contract: &&ContractJson| vec![full_name(contract), price(found.locale, contract)];
-    let titles = ["insights-column-company", "insights-column-price"].map(|id| screen.text(id));
-    let table = Table::of(titles.to_vec(), found.contracts.iter().take(NAMED).map(row).collect());
-    let mut lines = vec![String::new(), format!("{}.", found.title()), screen.draw(table)];
+fn found_text(found: &Found) -> String {
+    let table = tabulate(found.contracts.iter().take(NAMED), |contract| {
+        row! { "insights-column-company" => full_name(contract), "insights-column-price" => price(locale(), contract) }
+    });
+    let mut lines = vec![String::new(), format!("{}.", found.title()), draw(table)];
     lines.extend(found.others());
     for (contract, why) in found.risen() {
-        lines.push(format!("{}. {why}", found.locale.text(msg!("insights-dearer", name = full_name(contract)))));
+        lines.push(format!("{}. {why}", locale().text(msg!("insights-dearer", name = full_name(contract)))));
     }
-    lines.push(screen.text("insights-found-next"));
+    lines.push(translate("insights-found-next"));
     lines.join("\n")
 }

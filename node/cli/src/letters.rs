@@ -7,9 +7,11 @@ use std::path::{Path, PathBuf};
 
 use allod_api::{
     AddCompany, AddLetterStep, AnswerRight, Law, LetterJson, Medium, NextStep, NoticeRequest, OutcomeWord, Request,
-    RequestJson, RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowRight, StepKind, WriteLetter,
+    RequestJson, RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowRight, StepKind, Text,
+    WriteLetter,
 };
 use allod_client::letters;
+use allod_core::failure::Failure;
 use allod_messages::{
     letter_format::long_date,
     letters::{
@@ -27,11 +29,12 @@ use self::notices::NoticeOptions;
 use crate::{
     companies::say_how_to_address,
     terminal::{
-        CliError, Done, Screen, Session, answers, asking,
+        CliError, Consent, Done, Explained, Session, answers,
         error::AtPath,
-        forms,
+        forms::safe_list,
         letter_files::{self, free_stem, is_folder, places, write_new},
         new_file::{ExistingFile, NewFile},
+        screen::{is_json, json_or_say, lang, note, note_lines, notice, print, print_json, translate},
     },
 };
 
@@ -78,8 +81,8 @@ pub struct FollowUp {
     text: Option<String>,
     #[arg(long, value_name = "FILE")]
     to: Option<PathBuf>,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 #[derive(Args)]
@@ -98,12 +101,11 @@ pub struct LetterOptions {
 
 impl LetterOptions {
     /// Asks what a cancellation needs. Returns whether the request may go over Allod.
-    pub async fn prepare(&mut self, session: &Session, new: &RequestRight, yes: bool) -> Done<bool> {
+    pub async fn prepare(&mut self, session: &Session, new: &RequestRight, consent: Consent) -> Done<bool> {
         if new.right != RightWord::Cancel {
             return Ok(true);
         }
-        let asked = self.notice.ask(session, (&new.who, &new.text), self.law, asking::consent(yes));
-        let (contract, may_go_direct) = asked.await?;
+        let (contract, may_go_direct) = self.notice.ask(session, new, self.law, consent).await?;
         self.contract = Some(contract);
         Ok(may_go_direct)
     }
@@ -135,26 +137,27 @@ pub struct FilingOptions {
 }
 
 pub async fn run(session: &Session, action: Action) -> Done {
-    let lang = session.lang().as_str();
+    let lang = lang().as_str();
     let (what, Dated { request, on }, received, by) = match action {
         Action::Send(args) => return mail::send(session, args).await,
         Action::Remind(letter) => return follow_up(session, StepKind::Reminder, letter, false).await,
         Action::Complain { letter, named } => return follow_up(session, StepKind::Complaint, letter, named).await,
         Action::Moving => return notices::moving(session).await,
         Action::Ends { request, day } => {
-            return note(session, AddLetterStep::new(request, StepKind::Checked).ends(day).lang(lang)).await;
+            return add_step(session, AddLetterStep::new(request, StepKind::Checked).ends(day).lang(lang)).await;
         }
         Action::Sent { step, received, by } => (StepKind::Sent, step, received, by),
         Action::Pause(step) => (StepKind::Paused, step, None, None),
         Action::Resume(step) => (StepKind::Resumed, step, None, None),
     };
-    let (on, received) = (on.unwrap_or_default(), received.unwrap_or_default());
-    note(session, AddLetterStep::new(request, what).on(on).received(received).by(by).lang(lang)).await
+
+    add_step(session, AddLetterStep::new(request, what).on(on.as_text()).received(received.as_text()).by(by).lang(lang))
+        .await
 }
 
 /// Adds a step, and prints the request's new state.
-pub async fn note(session: &Session, step: AddLetterStep) -> Done {
-    tell(session, &session.json(step).await?)
+pub async fn add_step(session: &Session, step: AddLetterStep) -> Done {
+    tell(&session.json(step).await?)
 }
 
 /// The request with this id, if it went by letter.
@@ -162,32 +165,32 @@ pub async fn by_letter(session: &Session, id: &str) -> Done<Option<LetterJson>> 
     Ok(session.call(ShowRight::new(id)).await?.letter)
 }
 
-pub async fn request(session: &Session, new: &RequestRight, options: &LetterOptions, yes: bool) -> Done {
+pub async fn request(session: &Session, new: &RequestRight, options: &LetterOptions, consent: Consent) -> Done {
     let RequestRight { who, right, paths, text } = new;
-    let [number, on] = [&options.notice.number, &options.notice.on].map(|typed| typed.clone().unwrap_or_default());
+
     let letter = |dry_run: bool, request: Option<&str>| {
         WriteLetter::new(who, *right)
             .paths(paths)
             .text(text)
             .law(options.law)
             .contract(options.contract.clone())
-            .number(&number)
-            .on(&on)
+            .number(options.notice.number.as_text())
+            .on(options.notice.on.as_text())
             .return_address(options.return_address)
-            .lang(session.lang().as_str())
+            .lang(lang().as_str())
             .dry_run(dry_run)
             .request(request)
     };
     if options.contract.as_ref().is_some_and(|contract| contract.by.is_some()) {
-        return tell(session, &session.json(letter(false, None)).await?);
+        return tell(&session.json(letter(false, None)).await?);
     }
-    write(session, letter, options.to.as_deref(), yes).await
+    write(session, letter, options.to.as_deref(), consent).await
 }
 
 async fn follow_up(session: &Session, what: StepKind, args: FollowUp, named: bool) -> Done {
-    let (text, lang) = (args.text.unwrap_or_default(), session.lang().as_str());
-    let step = || AddLetterStep::new(&args.request, what).text(&text).named(named).lang(lang);
-    write(session, |dry_run, _| step().dry_run(dry_run), args.to.as_deref(), args.yes).await
+    let (text, lang) = (args.text.as_text(), lang().as_str());
+    let step = || AddLetterStep::new(&args.request, what).text(text).named(named).lang(lang);
+    write(session, |dry_run, _| step().dry_run(dry_run), args.to.as_deref(), args.consent).await
 }
 
 /// Shows a letter and its recipient. After confirmation, stores it and writes it to files.
@@ -197,9 +200,9 @@ async fn write<R: Request<Answer = SentRequestJson>>(
     session: &Session,
     request: impl Fn(bool, Option<&str>) -> R,
     to: Option<&Path>,
-    yes: bool,
+    consent: Consent,
 ) -> Done {
-    let (lang, consent) = (session.lang(), asking::consent(yes));
+    let lang = lang();
     let draft = letter_of(&session.json(request(true, None)).await?)?;
     let place = draft.proceeding.newest();
     let step = &draft.proceeding.steps[place];
@@ -208,34 +211,34 @@ async fn write<R: Request<Answer = SentRequestJson>>(
     for (_, path) in places(to.as_deref(), &stem) {
         NewFile::begin(&path, ExistingFile::Kept)?;
     }
-    if session.has_reader(consent) {
+    if consent.has_reader() {
         let letter = step.letter.clone().unwrap_or_default();
-        session.note(&letter.text());
+        note(&letter.text());
         for (by, to) in [("email", &letter.email), ("post", &step.address), ("form", &step.web)] {
             if !to.is_empty() {
                 let by = if standing::paper_ways(&draft.proceeding, place).is_some() { "registered" } else { by };
-                session.notice(msg!(format!("letter-by-{by}"), to = to.replace('\n', ", ")));
+                notice(msg!(format!("letter-by-{by}"), to = to.replace('\n', ", ")));
             }
         }
         if step.what != StepKind::Complaint && !step.address.is_empty() && letter.from.len() < 3 && place == 0 {
-            session.notice("letter-how-return");
+            notice("letter-how-return");
         }
-        session.note(&wording::law_note(&draft, lang));
-        session.note_lines(wording::warnings(&draft, lang, step));
+        note(&wording::law_note(&draft, lang));
+        note_lines(wording::warnings(&draft, lang, step));
         if step.what != StepKind::Complaint && (step.guessed || (letter.email.is_empty() && step.address.is_empty())) {
             let company = session.call(ShowCompany::new(draft.proceeding.addressee())).await?;
-            say_how_to_address(session, &company.who);
+            say_how_to_address(&company.who);
         }
     }
-    session.confirm_or_end(consent, "letter-ask").await?;
+    consent.confirm("letter-ask").await?;
     let mut stored = session.json(request(false, Some(&draft.proceeding.request))).await?;
-    let files = save(session, &letter_of(&stored)?, to.as_deref())?;
+    let files = save(&letter_of(&stored)?, to.as_deref())?;
     stored["files"] = files.clone().into();
-    session.json_or_say(&stored, msg!("letter-written", files = files.join(", ")))?;
-    if session.is_json() || draft.over_allod {
+    json_or_say(&stored, msg!("letter-written", files = files.join(", ")))?;
+    if is_json() || draft.over_allod {
         Ok(())
     } else {
-        session.print(&wording::say(&draft, lang, &format!("letter-how-{}", how_to_send(&draft)), step.on))
+        print(&wording::say(&draft, lang, &format!("letter-how-{}", how_to_send(&draft)), step.on))
     }
 }
 
@@ -263,11 +266,11 @@ fn target(LetterJson { proceeding, .. }: &LetterJson, to: Option<&Path>) -> (Opt
     (to.map(Path::to_owned), stem)
 }
 
-fn save(screen: &Screen, view: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
+fn save(view: &LetterJson, to: Option<&Path>) -> Done<Vec<String>> {
     let (proceeding, place, (to, stem)) = (&view.proceeding, view.proceeding.newest(), target(view, to));
     let none = || CliError::usage(msg!("letter-none-written", id = proceeding.reference()));
     let letter = proceeding.steps[place].letter.as_ref().ok_or_else(none)?;
-    letter_files::save(letter, screen, to.as_deref(), &stem, &proceeding.enclosed(place))
+    letter_files::save(letter, to.as_deref(), &stem, &proceeding.enclosed(place))
 }
 
 fn over_allod(id: &str) -> CliError {
@@ -286,16 +289,21 @@ pub async fn export(session: &Session, id: &str, to: &Path) -> Done {
     let view = by_letter(session, id).await?.ok_or_else(|| over_allod(id))?;
     let files = if to.extension().is_some_and(|ending| ending == "ics") {
         let none = || CliError::usage(msg!("letter-not-running", id));
-        vec![write_new(to, &wording::ics(&view, session.lang()).ok_or_else(none)?)?]
+        vec![write_new(to, &wording::ics(&view, lang()).ok_or_else(none)?)?]
     } else {
-        save(session, &view, Some(to))?
+        save(&view, Some(to))?
     };
     let answer = LetterFilesJson { request: &view.proceeding.request, files: &files };
-    session.json_or_say(&answer, msg!("letter-written", files = files.join(", ")))
+    json_or_say(&answer, msg!("letter-written", files = files.join(", ")))
 }
 
 /// Files what a company answered to a letter. Returns false for a request that goes over Allod.
-pub async fn file_answer(session: &Session, answer: &AnswerRight, options: &FilingOptions, yes: bool) -> Done<bool> {
+pub async fn file_answer(
+    session: &Session,
+    answer: &AnswerRight,
+    options: &FilingOptions,
+    consent: Consent,
+) -> Done<bool> {
     let id = &answer.id;
     let Some(view) = by_letter(session, id).await? else {
         if !options.file.is_empty() {
@@ -305,7 +313,7 @@ pub async fn file_answer(session: &Session, answer: &AnswerRight, options: &Fili
     };
     if let Some(reply) = options.reply.as_ref().and_then(|id| view.proceeding.reply(id)).filter(|one| one.may_answer())
     {
-        mail::confirm_reply(session, &view, reply, yes).await?;
+        mail::confirm_reply(&view, reply, consent).await?;
     }
     let mut files = Vec::new();
     for path in &options.file {
@@ -318,48 +326,47 @@ pub async fn file_answer(session: &Session, answer: &AnswerRight, options: &Fili
         OutcomeWord::Refuse => StepKind::Refused,
         OutcomeWord::Extend => StepKind::Extended,
     };
-    let [on, reply] = [&options.on, &options.reply].map(|typed| typed.clone().unwrap_or_default());
-    let step = AddLetterStep::new(id, what).on(on).reply(reply).lang(session.lang().as_str());
+    let step =
+        AddLetterStep::new(id, what).on(options.on.as_text()).reply(options.reply.as_text()).lang(lang().as_str());
     let step = step.ground(&answer.ground).text(&answer.text).told(&answer.told);
-    let filed = letters::file(&session.client, &view.proceeding, step, files).await;
-    tell(session, &filed.map_err(|error| session.explain(error))?).map(|()| true)
+    tell(&letters::file(&session.client, &view.proceeding, step, files).await.explained(session)?).map(|()| true)
 }
 
-fn tell(screen: &Screen, answer: &Value) -> Done {
-    if screen.is_json() { screen.print_json(answer) } else { show(screen, &letter_of(answer)?) }
+fn tell(answer: &Value) -> Done {
+    if is_json() { print_json(answer) } else { show(&letter_of(answer)?) }
 }
 
 /// Prints the state of a request, what happened so far, and what to do next.
-pub fn show(screen: &Screen, view: &LetterJson) -> Done {
-    let (LetterJson { proceeding, standing, .. }, lang) = (view, screen.lang());
+pub fn show(view: &LetterJson) -> Done {
+    let (LetterJson { proceeding, standing, .. }, lang) = (view, lang());
     let mut lines = vec![format!("{}  {}", proceeding.reference(), wording::subject(view, lang))];
     for (day, what, place) in wording::history(view, lang) {
         lines.push(format!("  {:>17}  {what}", long_date(day.0, lang)));
         let Some(step) = place.map(|place| &proceeding.steps[place]) else { continue };
         let mut more = vec![plain(&step.ground), plain(&step.text)];
         if !step.told.is_empty() {
-            more.push(format!("{} {}", screen.text("rights-column-passed"), forms::texts(&step.told)));
+            more.push(format!("{} {}", translate("rights-column-passed"), safe_list(&step.told)));
         }
         for file in &step.found.files {
-            more.push(screen.text(wording::filed(file)));
-            more.extend(file.would_leave.then(|| screen.text("node-import-would-leave")));
-            let stopped = letters::stopped(file).map(|why| allod_core::failure::Failure::stopped(why, &file.name));
-            more.extend(stopped.map(|failure| screen.text(msg!(failure.id, ..failure.facts.into()))));
+            more.push(translate(wording::filed(file)));
+            more.extend(file.would_leave.then(|| translate("node-import-would-leave")));
+            let stopped = letters::stopped(file).map(|why| Failure::stopped(why, &file.name));
+            more.extend(stopped.map(|failure| translate(msg!(failure.id, ..failure.facts.into()))));
         }
         if !step.found.things.is_empty() {
-            more.push(screen.text(msg!("letter-things", things = step.found.things.join(", "))));
+            more.push(translate(msg!("letter-things", things = step.found.things.join(", "))));
         }
         lines.extend(more.iter().filter(|line| !line.is_empty()).map(|line| format!("{:21}{line}", "")));
     }
     for reply in proceeding.arrived() {
         lines.push(String::new());
-        lines.extend(mail::lines(screen, view, reply));
+        lines.extend(mail::lines(view, reply));
         if proceeding.is_open(reply) {
             let how = msg!("letter-how-reply", reply = &reply.reply, ..wording::facts(view, lang, standing.today));
-            lines.push(format!("  {}", screen.text(how)));
+            lines.push(format!("  {}", translate(how)));
         }
     }
-    lines.extend(view.is_full().then(|| screen.text("letter-replies-full")));
+    lines.extend(view.is_full().then(|| translate("letter-replies-full")));
     lines.extend(proceeding.replies.first().map(|_| String::new()));
     lines.push(format!("{}.", wording::title(view, lang)));
     lines.extend(wording::mishap_note(view, lang));
@@ -370,7 +377,7 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
     match standing.next.known() {
         Some(NextStep::Nothing) => match standing.state.known() {
             Some(RequestState::Answered | RequestState::Partly) if !standing.missing.is_empty() => {
-                lines.push(screen.text("letter-not-found"));
+                lines.push(translate("letter-not-found"));
                 lines.extend(standing.missing.iter().map(|asked| format!("  {}", plain(&question(lang, asked)))));
                 hows.push("missing");
             }
@@ -395,6 +402,6 @@ pub fn show(screen: &Screen, view: &LetterJson) -> Done {
     let tried_on = proceeding.mishap().map_or(standing.today, |mailing| mailing.day());
     let (on, who) = (String::from(tried_on), proceeding.addressee());
     let facts = facts!(on, who, about = proceeding.family(), ..wording::facts(view, lang, standing.today));
-    lines.extend(hows.iter().map(|how| screen.text(msg!(format!("letter-how-{how}"), ..facts))));
-    screen.print(&lines.join("\n"))
+    lines.extend(hows.iter().map(|how| translate(msg!(format!("letter-how-{how}"), ..facts))));
+    print(&lines.join("\n"))
 }

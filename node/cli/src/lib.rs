@@ -29,12 +29,11 @@ macro_rules! commands {
     };
 }
 
-/// Makes a [`terminal::Row`] of `column => text`. Each text is made safe for a terminal, and a missing one is empty.
+/// Makes a [`terminal::Row`] of `column => value`. Each value is written as its [`terminal::row::Cell`] says.
 macro_rules! row {
-    ($($column:expr => $text:expr),+ $(,)?) => {{
-        use allod_api::Text as _;
-        vec![$(($column, allod_messages::plain($text.as_text()))),+]
-    }};
+    ($($column:expr => $value:expr),+ $(,)?) => {
+        vec![$(($column, $crate::terminal::row::Cell::to_cell(&$value))),+]
+    };
 }
 
 mod answers;
@@ -96,7 +95,7 @@ macro_rules! features {
                 let outcome = match self {
                     $(Self::$feature(verb) => verb.run(session).await,)+
                 };
-                if matches!(outcome, Err(terminal::CliError::JsonPrinted)) { Ok(()) } else { outcome }
+                if matches!(outcome, Err(terminal::CliError::Finished)) { Ok(()) } else { outcome }
             }
         }
 

@@ -7,13 +7,19 @@
 use std::collections::HashSet;
 
 use allod_api::{EntryJson, Items, LineJson, ReadLog, Request, VerifiedJson, VerifyLogs};
-use allod_formats::time_text::Meaning;
 use allod_messages::{Facts, Lang};
 use allod_protocol::model::refusal::Code;
 use clap::Args;
+use itertools::Itertools;
 use serde_json::Value;
 
-use crate::terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, notes::Notes};
+use crate::terminal::{
+    CliError, Done, Explained, PagingArgs, Row, Session, answers,
+    arguments::Since,
+    forms::{safe_text, short_form},
+    notes::Notes,
+    screen::{has_message, is_json, lang, print, print_json, say, still_read, term, translate},
+};
 
 commands! {
     Log(LogArgs) => log, Notes::items::<EntryJson>().or::<VerifiedJson>("--verify");
@@ -22,8 +28,8 @@ commands! {
 #[derive(Args)]
 pub struct LogArgs {
     peer: Option<String>,
-    #[arg(long, value_name = "TIME")]
-    since: Option<String>,
+    #[command(flatten)]
+    since: Since,
     #[arg(long, conflicts_with = "verify")]
     follow: bool,
     #[arg(long)]
@@ -36,48 +42,47 @@ async fn log(session: &Session, args: LogArgs) -> Done {
     if args.verify {
         return verify(session, args.peer.as_deref()).await;
     }
-    let since = session.typed_time("--since", args.since.as_deref(), Meaning::Since)?;
-    let request = ReadLog::new().peer(args.peer).since(since);
+    let request = ReadLog::new().peer(args.peer).since(args.since.read()?);
     if args.follow {
         return follow(session, &request, &args.page).await;
     }
-    Pages::new(session, request, &args.page).show(row, "no-entries").await
+    session.pages(request, &args.page).show("no-entries", row).await
 }
 
 /// This entry is written at each start and means nothing to a person, so it is hidden.
 const UNSAID: &str = "log-mailbox";
 
-pub fn row(screen: &Screen, entry: &EntryJson) -> Row {
+pub fn row(entry: &EntryJson) -> Row {
     if entry.summary_of.id == UNSAID {
-        return Default::default();
+        return Row::new();
     }
     row! {
-        "column-at" => screen.time(&entry.at),
+        "column-at" => entry.at,
         "column-peer" => entry.peer,
-        "column-way" => screen.term("way", &entry.direction),
-        "column-what" => summary(screen, entry),
-        "column-seq" => entry.seq.to_string(),
+        "column-way" => term("way", &entry.direction),
+        "column-what" => summary(entry),
+        "column-seq" => entry.seq,
     }
 }
 
 /// Returns what an entry did in a few words. The node's English summary is the fallback if the catalogue has none.
-fn summary(screen: &Screen, entry: &EntryJson) -> String {
-    let sent = forms::short(&entry.summary);
-    if screen.lang() == Lang::English && !sent.is_empty() {
+fn summary(entry: &EntryJson) -> String {
+    let sent = short_form(&entry.summary);
+    if lang() == Lang::English && !sent.is_empty() {
         return sent;
     }
-    line(screen, &entry.summary_of).unwrap_or(if sent.is_empty() { forms::text(&entry.kind) } else { sent })
+    line(&entry.summary_of).unwrap_or(if sent.is_empty() { safe_text(&entry.kind) } else { sent })
 }
 
-fn line(screen: &Screen, line: &LineJson) -> Option<String> {
-    screen.has(&line.id).then(|| screen.text(msg!(line.id, ..Facts::of_map(&line.facts))))
+fn line(line: &LineJson) -> Option<String> {
+    has_message(&line.id).then(|| translate(msg!(line.id, ..Facts::of_map(&line.facts))))
 }
 
 async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done {
     // Subscribe before reading the first page, so that no entry is missed in between.
-    let mut events = session.client.watch_all().await.map_err(|error| session.explain(error))?;
+    let mut events = session.client.watch_all().await.explained(session)?;
     let mut cursor = page.after.clone();
-    let mut shown: HashSet<(String, u64)> = HashSet::new();
+    let mut shown = HashSet::new();
     loop {
         loop {
             let answer: Items<Value> =
@@ -86,42 +91,41 @@ async fn follow(session: &Session, request: &ReadLog, page: &PagingArgs) -> Done
                 let entry: EntryJson = answers::read(json)?;
                 // Remembering only the highest sequence is not enough, since entries are sorted by time and a clock may
                 // have been set back.
-                if shown.insert((forms::text(&entry.log), entry.seq)) {
-                    if session.is_json() { session.print_json(json)? } else { show_line(session, &entry)? }
+                if shown.insert((safe_text(&entry.log), entry.seq)) {
+                    if is_json() { print_json(json)? } else { show_line(&entry)? }
                 }
             }
-            session.still_read()?;
-            match answer.next.as_deref() {
-                Some(next) if Some(next) != cursor.as_deref() => cursor = Some(next.to_owned()),
-                _ => break,
+            still_read()?;
+            if answer.next.is_none() || answer.next == cursor {
+                break;
             }
+            cursor = answer.next;
         }
-        let event = events.next().await.map_err(|error| session.explain(error))?;
-        if event.is_none() {
+        if events.next().await.explained(session)?.is_none() {
             return Err(CliError::failed(Code::NotRunning, "cli-node-stopped"));
         }
         events.forget_ready();
     }
 }
 
-fn show_line(screen: &Screen, entry: &EntryJson) -> Done {
-    let cells: Vec<String> = row(screen, entry).into_iter().map(|(_, cell)| cell).collect();
-    if cells.is_empty() { Ok(()) } else { screen.print(&cells.join("  ")) }
+fn show_line(entry: &EntryJson) -> Done {
+    let cells = row(entry);
+    if cells.is_empty() { Ok(()) } else { print(&cells.iter().map(|(_, cell)| cell).join("  ")) }
 }
 
 async fn verify(session: &Session, peer: Option<&str>) -> Done {
     let json = session.json(VerifyLogs::new().peer(peer)).await?;
     let answer: VerifiedJson = answers::read(&json)?;
-    let whole = answer.ok;
-    if session.is_json() {
-        session.print_json(&json)?;
-    } else if whole {
-        session.say(msg!("verify-ok", count = answer.entries))?;
+
+    if is_json() {
+        print_json(&json)?;
+    } else if answer.ok {
+        say(msg!("verify-ok", count = answer.entries))?;
     } else {
         for (place, gap) in answer.gaps.iter().enumerate() {
-            let known = answer.gaps_of.get(place).and_then(|gap| line(session, gap));
-            session.print(&known.unwrap_or_else(|| forms::short(gap)))?;
+            let known = answer.gaps_of.get(place).and_then(line);
+            print(&known.unwrap_or_else(|| short_form(gap)))?;
         }
     }
-    if whole { Ok(()) } else { Err(CliError::failed(Code::Damaged, "cli-log-not-whole")) }
+    if answer.ok { Ok(()) } else { Err(CliError::failed(Code::Damaged, "cli-log-not-whole")) }
 }

@@ -4,7 +4,6 @@ mod sync;
 
 use std::{
     fs::File,
-    io::{self, Read},
     path::{Path, PathBuf},
 };
 
@@ -13,13 +12,19 @@ use allod_api::{
     MailboxJson, RemoveMailbox, Secret,
 };
 use allod_messages::{Facts, Message};
-use allod_platform::file::{others_can_read, secret_text};
+use allod_platform::file::others_can_read;
 use clap::{Args, Subcommand};
 use zeroize::Zeroizing;
 
 use crate::terminal::{
-    CliError, Done, Pages, PagingArgs, Screen, Session, arguments::ActionArgs, asking, error::AtPath, forms,
+    CliError, Consent, Done, PagingArgs, Session,
+    arguments::ActionArgs,
+    asking,
+    error::AtPath,
+    forms::{say_with_try, typed_duration},
     notes::Notes,
+    row::print_table,
+    screen::{notice, remark, translate},
 };
 
 commands! {
@@ -52,8 +57,8 @@ pub struct AddArgs {
     ca: Option<PathBuf>,
     #[arg(long, value_name = "DURATION")]
     every: Option<String>,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 async fn mail(session: &Session, args: ActionArgs<MailVerb>) -> Done {
@@ -68,28 +73,25 @@ async fn mail(session: &Session, args: ActionArgs<MailVerb>) -> Done {
 }
 
 async fn add(session: &Session, args: AddArgs) -> Done {
-    let every = forms::duration("--every", args.every.as_deref())?;
+    let every = typed_duration("--every", args.every.as_deref())?;
     let ca = args.ca.as_deref().map(read_text).transpose()?;
     let given = FindMailServers { mailbox: args.address, imap: args.imap, smtp: args.smtp, user: args.user };
     let MailServersJson { mailbox, imap, smtp, user, app_password, connected } = session.call(given).await?;
     let facts = facts!(mailbox = &mailbox, user = &user, imap = &imap);
     // Whoever is asked sees the servers first, even with `--json`.
-    let consent = asking::consent(args.yes);
-    let show = |message: Message| match consent {
-        asking::Consent::Asked => session.notice(message),
-        _ => session.remark(message),
-    };
+    let consent = args.consent;
+    let show = |message: Message| if consent.is_asked() { notice(message) } else { remark(message) };
     show(msg!("mailbox-goes-to", ..facts));
     match &smtp {
         Some(smtp) => show(msg!("mailbox-sends-through", smtp)),
-        None => session.remark("mailbox-only-read"),
+        None => remark("mailbox-only-read"),
     }
-    session.remark("mailbox-promise");
+    remark("mailbox-promise");
     if app_password {
-        session.remark("mailbox-app-password");
+        remark("mailbox-app-password");
     }
-    session.confirm_or_end(consent, "mailbox-confirm").await?;
-    let password = password(session, args.password_file.as_deref(), &facts).await?;
+    consent.confirm("mailbox-confirm").await?;
+    let password = password(args.password_file.as_deref(), &facts).await?;
     let request = AddMailbox::new(mailbox, Secret::new(password.trim_end_matches(['\r', '\n'])))
         .imap((!connected).then_some(imap))
         .smtp(smtp)
@@ -100,46 +102,36 @@ async fn add(session: &Session, args: AddArgs) -> Done {
     session.order(request, msg!(done, ..facts)).await
 }
 
-async fn password(screen: &Screen, file: Option<&Path>, facts: &Facts) -> Done<Zeroizing<String>> {
+async fn password(file: Option<&Path>, facts: &Facts) -> Done<Zeroizing<String>> {
     match file {
         Some(path) => {
             if others_can_read(path) {
-                screen.remark(msg!("mailbox-file-open", path = path.display()));
+                remark(msg!("mailbox-file-open", path = path.display()));
             }
             read_text(path)
         }
-        None if asking::has_terminal() => {
-            asking::hidden(screen.text(msg!("mailbox-ask-password", ..facts)) + " ").await
-        }
+        None if asking::has_terminal() => asking::hidden(translate(msg!("mailbox-ask-password", ..facts)) + " ").await,
         None => Err(CliError::usage(msg!("mailbox-no-password", ..facts))),
     }
 }
 
 /// Reads one byte more than the node takes, so that it refuses a file that was cut here.
 fn read_text(path: &Path) -> Done<Zeroizing<String>> {
-    // The buffer never grows, since that would leave a copy behind.
-    let mut bytes = Zeroizing::new(Vec::with_capacity(MAILBOX_CA_MAX_BYTES + 2));
-    let read = File::open(path).and_then(|file| file.take(MAILBOX_CA_MAX_BYTES as u64 + 1).read_to_end(&mut bytes));
-    let text = read.and_then(|_| secret_text(&bytes).ok_or_else(|| io::Error::other("it is not UTF-8")));
-    text.at_path(path)
+    File::open(path).and_then(|file| asking::read_secret(file, MAILBOX_CA_MAX_BYTES + 1)).at_path(path)
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    let mailboxes = Pages::whole(session, ListMailboxes::new(), page).answer().await?;
-    if mailboxes.is_empty() {
-        return session.say("mailbox-none");
-    }
-    let row = |screen: &Screen, one: &MailboxJson| {
+    let mailboxes = session.list(ListMailboxes::new(), page).answer_or("mailbox-none").await?;
+    print_table(&mailboxes, |one| {
         row! {
             "mailbox-column-address" => one.mailbox,
-            "mailbox-column-state" => screen.text(one.state.message()),
-            "mailbox-column-last" => screen.time(&one.last),
-            "mailbox-column-mails" => one.mails.to_string(),
+            "mailbox-column-state" => translate(one.state.message()),
+            "mailbox-column-last" => one.last,
+            "mailbox-column-mails" => one.mails,
         }
-    };
-    session.print_table(&mailboxes, row)?;
+    })?;
     for one in mailboxes.iter().filter(|one| one.state.is_failing()) {
-        session.say_with_try(msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))?;
+        say_with_try(msg!(format!("{}-why", one.state.message()), mailbox = &one.mailbox))?;
     }
     Ok(())
 }

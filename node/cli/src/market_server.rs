@@ -20,10 +20,15 @@ use allod_protocol::model::{
     refusal::Code,
 };
 use clap::{Args, Subcommand};
+use itertools::Itertools;
 use serde::Serialize;
 use tokio::time::{Instant, sleep};
 
-use crate::terminal::{CliError, Done, Session, forms};
+use crate::terminal::{
+    CliError, Done, Session,
+    forms::typed_duration,
+    screen::{end_if_json, json_or_say, print_lines, say},
+};
 
 /// How long `link` waits for the running market to try a link.
 const LINK_WAIT: Duration = Duration::from_secs(5);
@@ -69,7 +74,7 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
     match command {
         OperatorCommand::Serve(args) => serve(session, config(session, args)?).await,
         OperatorCommand::Ban { what: Some(what), undo } => ban(session, &mut open()?, &what, undo),
-        OperatorCommand::Ban { what: None, .. } => list_bans(session, &open()?.bans().map_err(explained)?),
+        OperatorCommand::Ban { what: None, .. } => list_bans(&open()?.bans().map_err(explained)?),
         OperatorCommand::Link { url } => {
             let (url, mut operator) = (url.as_deref().map(address).transpose()?, open()?);
             url.map_or(Ok(()), |url| operator.link(&url)).map_err(explained)?;
@@ -87,7 +92,7 @@ pub async fn run(session: &Session, command: OperatorCommand) -> Done {
 
 fn config(session: &Session, args: Serve) -> Done<Config> {
     let is_round = |round: &Duration| (Duration::from_secs(1)..=ROUND_MAX).contains(round);
-    let round = forms::duration("--round", Some(&args.round))?.filter(is_round);
+    let round = typed_duration("--round", Some(&args.round))?.filter(is_round);
     let country = |text: &String| {
         let country = Area::parse(text).filter(|area| *area == area.country());
         country.ok_or_else(|| CliError::usage(msg!("market-server-bad-country", name = text)))
@@ -102,8 +107,8 @@ fn config(session: &Session, args: Serve) -> Done<Config> {
         round: round.ok_or_else(|| CliError::usage("market-server-bad-round"))?,
         size_max_bytes: u64::from(args.size) << 20,
         carried: Carried {
-            countries: args.country.iter().map(country).collect::<Done<_>>()?,
-            categories: args.category.iter().map(category).collect::<Done<_>>()?,
+            countries: args.country.iter().map(country).try_collect()?,
+            categories: args.category.iter().map(category).try_collect()?,
         },
         gossip: args.gossip,
     })
@@ -125,7 +130,7 @@ async fn serve(session: &Session, config: Config) -> Done {
     let listen = market.address().to_string();
     let ready = ReadyJson { ready: true, url: &url, listen: &listen };
     // A closed stdout is no reason to stop.
-    let _ = session.json_or_say(&ready, msg!("market-server-ready", address = &listen, name = &url));
+    let _ = json_or_say(&ready, msg!("market-server-ready", address = &listen, name = &url));
     service::report_ready();
     let farewell = tokio::select! {
         farewell = signals.farewell() => Some(farewell),
@@ -172,9 +177,9 @@ fn ban(session: &Session, operator: &mut Operator, typed: &str, undo: bool) -> D
     if !undo {
         let removed = operator.ban(&ban).map_err(explained)?;
         let answer = BanJson { banned: &name, removed: Some(removed) };
-        session.json_or_say(&answer, msg!("market-server-banned", count = removed, name = &name))
+        json_or_say(&answer, msg!("market-server-banned", count = removed, name = &name))
     } else if operator.lift(&ban).map_err(explained)? {
-        session.json_or_say(&LiftedJson { lifted: &name }, msg!("market-server-lifted", name = &name))
+        json_or_say(&LiftedJson { lifted: &name }, msg!("market-server-lifted", name = &name))
     } else {
         Err(CliError::failed(Code::NotFound, msg!("market-server-no-such-ban", name)))
     }
@@ -185,9 +190,9 @@ fn listed_id(hex: &str) -> Option<IntentId> {
     data_encoding::HEXLOWER.decode(hex.as_bytes()).ok()?.try_into().ok().map(IntentId::from_bytes)
 }
 
-fn list_bans(session: &Session, bans: &[String]) -> Done {
-    session.end_if_json(&Items::from_iter(bans.iter().map(|banned| BanJson { banned, removed: None })))?;
-    if bans.is_empty() { session.say("market-server-no-bans") } else { session.print_lines(bans) }
+fn list_bans(bans: &[String]) -> Done {
+    end_if_json(&Items::from_iter(bans.iter().map(|banned| BanJson { banned, removed: None })))?;
+    if bans.is_empty() { say("market-server-no-bans") } else { print_lines(bans) }
 }
 
 #[derive(Serialize)]
@@ -211,12 +216,12 @@ async fn list_links(session: &Session, operator: &Operator) -> Done {
         market: link.market.as_str(),
         state: link.state.filter(|_| is_gossiping).unwrap_or(LinkState::Unreachable).as_str(),
     });
-    session.end_if_json(&Items::from_iter(states.clone()))?;
+    end_if_json(&Items::from_iter(states.clone()))?;
     if links.is_empty() {
-        return session.say("market-server-no-links");
+        return say("market-server-no-links");
     }
     for LinkJson { market, state } in states {
-        session.say(msg!("market-server-link", state = if is_gossiping { state } else { "idle" }, name = market))?;
+        say(msg!("market-server-link", state = if is_gossiping { state } else { "idle" }, name = market))?;
     }
     Ok(())
 }

@@ -1,18 +1,23 @@
 //! The commands `market`, which adds and removes a market, and `markets`, which lists them.
 
-use allod_api::{AddMarket, GrantDirection, ListGrants, ListMarkets, ListPeers, MarketJson, RemoveMarket};
+use allod_api::{AddMarket, GrantDirection, ListGrants, ListMarkets, ListPeers, MarketJson, RemoveMarket, Text};
 use allod_messages::markets;
 use clap::{Args, Subcommand};
 
 use crate::{
     market_server::{self, OperatorCommand, address},
-    terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, asking, forms, notes::Notes},
+    terminal::{
+        CliError, Consent, Done, PagingArgs, Row, Session,
+        notes::Notes,
+        row::print_table,
+        screen::{is_json, remark, say, translate},
+    },
 };
 
 commands! {
     Market(MarketArgs) => market,
         Notes::items::<MarketJson>().example("allod market add market.example");
-    Markets(crate::terminal::PagingArgs) => markets, Notes::items::<MarketJson>();
+    Markets(PagingArgs) => markets, Notes::items::<MarketJson>();
 }
 
 #[derive(Args)]
@@ -48,8 +53,8 @@ struct Add {
     area: Vec<String>,
     #[arg(long, value_name = "URL")]
     proxy: Option<String>,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 pub async fn market(session: &Session, args: MarketArgs) -> Done {
@@ -62,75 +67,75 @@ pub async fn market(session: &Session, args: MarketArgs) -> Done {
 
 async fn remove(session: &Session, market: &str) -> Done {
     let remove = || session.order(RemoveMarket::new(market), msg!("markets-removed", market));
-    if session.is_json() {
+    if is_json() {
         return remove().await;
     }
     // Afterwards nothing tells what the market was used for.
     let ours = session.call(ListMarkets::new()).await?.items;
     let peers = session.call(ListPeers::new()).await?.items;
-    let mut pages = Pages::new(session, ListGrants::new().direction(GrantDirection::Given), &PagingArgs::default());
-    let given = pages.all().await?;
+    let given = session.pages(ListGrants::new().direction(GrantDirection::Given), &PagingArgs::default()).all().await?;
     remove().await?;
     let cut_off = markets::only_at(&peers, market);
     let holders = markets::holders(&cut_off, &peers, &given);
     for (id, names) in [("markets-cut-off", cut_off), ("markets-cut-off-lent", holders)] {
         if !names.is_empty() {
-            session.say(msg!(id, peers = some_of(&names)))?;
+            say(msg!(id, peers = some_of(&names)))?;
         }
     }
-    if markets::sells_at(&ours, market) { session.say("markets-removed-selling") } else { Ok(()) }
+    if markets::sells_at(&ours, market) { say("markets-removed-selling") } else { Ok(()) }
 }
 
 /// Joins the first ten names, since a shop may have thousands.
 fn some_of(names: &[String]) -> String {
     const NAMED_MAX: usize = 10;
-    match names.get(..NAMED_MAX).filter(|_| names.len() > NAMED_MAX) {
-        Some(first) => format!("{}, … ({})", forms::texts(first), names.len()),
-        None => forms::texts(names),
+    if names.len() > NAMED_MAX {
+        format!("{}, … ({})", names[..NAMED_MAX].join(", "), names.len())
+    } else {
+        names.join(", ")
     }
 }
 
-async fn add(session: &Session, Add { url, sell, area, proxy, yes }: Add) -> Done {
+async fn add(session: &Session, Add { url, sell, area, proxy, consent }: Add) -> Done {
     let market = address(&url)?.to_string();
     if sell.is_empty() != area.is_empty() {
         let or = |given: &[String], example: &str| if given.is_empty() { example.to_owned() } else { given.join(",") };
         let id = if area.is_empty() { "markets-needs-area" } else { "markets-needs-sell" };
         return Err(CliError::usage(msg!(id, market, sell = or(&sell, "energy"), area = or(&area, "FR"))));
     }
-    let consent = asking::consent(yes).required_by_node(session).await?;
-    session.remark(if proxy.is_some() { "markets-sees-proxy" } else { "markets-sees" });
-    session.confirm_or_end(consent, msg!("markets-add-ask", market = &market)).await?;
+    let consent = consent.required_by_node(session).await?;
+    remark(if proxy.is_some() { "markets-sees-proxy" } else { "markets-sees" });
+    consent.confirm(msg!("markets-add-ask", market = &market)).await?;
     let done = if sell.is_empty() { "markets-added" } else { "markets-added-selling" };
     session.order(AddMarket { market: market.clone(), sells: sell, areas: area, proxy }, msg!(done, market)).await
 }
 
 async fn markets(session: &Session, page: PagingArgs) -> Done {
-    let mut pages = Pages::whole(session, ListMarkets::new(), &page);
+    let mut pages = session.list(ListMarkets::new(), &page);
     let markets = pages.answer().await?;
     // A part of the list can't tell which markets are not ours.
     let is_whole = page.after.is_none() && pages.rest().is_none();
     let peers = if is_whole { session.call(ListPeers::new()).await?.items } else { Vec::new() };
     let by_invitation = markets::by_invitation(&markets, &peers);
     if markets.is_empty() {
-        session.say(if by_invitation.is_empty() { "markets-none" } else { "markets-none-own" })?;
+        say(if by_invitation.is_empty() { "markets-none" } else { "markets-none-own" })?;
         for market in markets::shipped() {
-            session.say(msg!("markets-suggested", market = market.as_str()))?;
+            say(msg!("markets-suggested", market = market.as_str()))?;
         }
     } else {
-        session.print_table(&markets, row)?;
+        print_table(&markets, row)?;
     }
     for (market, names) in &by_invitation {
-        session.say(msg!("markets-by-invitation", peers = some_of(names), market = forms::text(market)))?;
+        say(msg!("markets-by-invitation", peers = some_of(names), market = market.as_text()))?;
     }
     Ok(())
 }
 
-fn row(screen: &Screen, one: &MarketJson) -> Row {
+fn row(one: &MarketJson) -> Row {
     row! {
         "markets-column-market" => one.market,
-        "markets-column-state" => screen.text(if one.online { "markets-answers" } else { "markets-silent" }),
-        "markets-column-sells" => forms::texts(&one.sells),
-        "markets-column-areas" => forms::texts(&one.areas),
+        "markets-column-state" => translate(if one.online { "markets-answers" } else { "markets-silent" }),
+        "markets-column-sells" => one.sells,
+        "markets-column-areas" => one.areas,
         "markets-column-proxy" => one.proxy,
     }
 }

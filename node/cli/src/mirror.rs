@@ -2,14 +2,20 @@
 
 use std::path::{Path, PathBuf};
 
-use allod_api::{MirrorJson, MirrorRemovedJson, RemoveMirror, Request, SetMirror, ShowMirror};
+use allod_api::{MirrorJson, MirrorRemovedJson, RemoveMirror, Request, SetMirror, ShowMirror, Text};
 use allod_client::shards::listed;
 use allod_platform::file::others_can_read;
 use clap::Subcommand;
 
 use crate::{
     files::read_at_most,
-    terminal::{Done, Session, arguments::ActionArgs, notes::Notes, screen::Screen},
+    terminal::{
+        Done, Session,
+        arguments::ActionArgs,
+        forms::say_with_try,
+        notes::Notes,
+        screen::{remark, say},
+    },
 };
 
 commands! {
@@ -37,47 +43,43 @@ pub enum Action {
 async fn mirror(session: &Session, args: ActionArgs<Action>) -> Done {
     let request = match args.action {
         None => ShowMirror::new().to_call(),
-        Some(Action::Set { url_file, yes }) => {
-            SetMirror::new(read_url(session, &url_file)?).copies_are_gone(yes).to_call()
-        }
+        Some(Action::Set { url_file, yes }) => SetMirror::new(read_url(&url_file)?).copies_are_gone(yes).to_call(),
         Some(Action::Remove { yes }) => {
             let removed = session.answer(RemoveMirror { copies_are_gone: yes }).await?;
-            session.say("mirror-removed")?;
+            say("mirror-removed")?;
             if !removed.waiting.is_empty() {
                 let (count, shards) = (removed.waiting.len(), listed(&removed.waiting));
-                session.say_with_try(msg!("mirror-waiting", count, shards))?;
+                say_with_try(msg!("mirror-waiting", count, shards))?;
                 if !removed.left_copies {
                     return Ok(());
                 }
             }
-            return session.say(if removed.left_copies { "mirror-left" } else { "mirror-emptied" });
+            return say(if removed.left_copies { "mirror-left" } else { "mirror-emptied" });
         }
     };
     let mirror = session.answer(request).await?;
     if mirror.left_copies == Some(true) {
-        session.say("mirror-left")?;
+        say("mirror-left")?;
     }
-    session.say(msg!("mirror-place", database = mirror.database))?;
+    say(msg!("mirror-place", database = mirror.database))?;
     match mirror.fault {
-        Some(fault) => {
-            session.say_with_try(msg!("mirror-down", fault, sqlstate = mirror.sqlstate.unwrap_or_default()))?;
-        }
-        None => session.say(format!("mirror-state-{}", mirror.state))?,
+        Some(fault) => say_with_try(msg!("mirror-down", fault, sqlstate = mirror.sqlstate.as_text()))?,
+        None => say(format!("mirror-state-{}", mirror.state))?,
     }
     if mirror.due > 0 {
-        session.say(msg!("mirror-due", count = mirror.due))?;
+        say(msg!("mirror-due", count = mirror.due))?;
     }
     if mirror.locked > 0 {
-        session.say_with_try(msg!("mirror-locked", count = mirror.locked))?;
+        say_with_try(msg!("mirror-locked", count = mirror.locked))?;
     }
     Ok(())
 }
 
 /// Reads the URL, and warns if other users can read it too.
-fn read_url(screen: &Screen, path: &Path) -> Done<String> {
+fn read_url(path: &Path) -> Done<String> {
     let bytes = read_at_most(path, FILE_MAX_BYTES)?;
     if others_can_read(path) {
-        screen.remark(msg!("mirror-file-open", path = path.display()));
+        remark(msg!("mirror-file-open", path = path.display()));
     }
     Ok(String::from_utf8_lossy(&bytes).into_owned())
 }

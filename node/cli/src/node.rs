@@ -2,7 +2,7 @@
 
 mod open;
 
-use std::path::PathBuf;
+use std::{path::PathBuf, time::Duration};
 
 use allod_api::{
     CheckJson, DoctorJson, ListPeers, Lock, NodeRole, OpenedJson, Request, RunDoctor, Secret, ShowStatus, StatusJson,
@@ -15,20 +15,27 @@ use allod_home::{
     InitOptions, config,
     doctor::{examine_defences, examine_offline},
 };
-use allod_messages::{Facts, doctor::report};
+use allod_messages::{Facts, Message, doctor::report};
+use allod_platform::process;
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
+use allod_store::postgres::PostgresStore;
 use clap::{Args, Subcommand, ValueEnum};
+use itertools::Itertools;
 use serde::Serialize;
 
 use crate::{
     peers::shown,
     terminal::{
-        CliError, Done, Screen, Session, answers,
-        arguments::{self, ActionArgs, NoArgs, ServiceAction},
+        CliError, Done, Explained, Session, answers,
+        arguments::{self, ActionArgs, NewPassphraseArgs, NoArgs, ServiceAction},
         asking::{self, Source, passphrase_question},
-        forms,
-        joined::Joined,
+        forms::{safe_text, say_with_try},
         notes::Notes,
+        row::print_table,
+        screen::{
+            has_message, is_json, json_or_say, lang, notice, print, print_json, print_properties, say, say_apart,
+            still_read, term, translate, two_lines,
+        },
         service,
     },
 };
@@ -61,10 +68,8 @@ pub struct InitArgs {
     name: Option<String>,
     #[arg(long, default_value = "person")]
     kind: Kind,
-    #[arg(long, value_name = "FILE")]
-    passphrase_file: Option<PathBuf>,
-    #[arg(long, conflicts_with = "passphrase_file")]
-    no_passphrase: bool,
+    #[command(flatten)]
+    passphrase: NewPassphraseArgs,
 }
 
 #[derive(ValueEnum, Debug, Clone, Copy, PartialEq, Eq)]
@@ -80,33 +85,29 @@ async fn init(session: &Session, args: InitArgs) -> Done {
     let kind = if args.kind == Kind::Vendor { NodeKind::Vendor } else { NodeKind::Person };
     let name = match args.name {
         Some(name) => name,
-        None => own_name(session, kind).await?,
+        None => own_name(kind).await?,
     };
-    let source = Source::find_new(args.no_passphrase, args.passphrase_file.as_deref(), "--passphrase-file")?;
-    let passphrase = asking::new_passphrase(session, source.as_ref()).await?;
+    let passphrase = asking::new_passphrase(args.passphrase.source()?.as_ref()).await?;
     let options = InitOptions { home: session.home.clone(), name, kind, passphrase };
     allod_home::init(options, |made| {
         // If the phrase can't be printed, no home is made.
-        let unseen = || CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home));
-        show_new(session, made, args.kind, &home, if args.no_passphrase { "init-phrase-alone" } else { "init-phrase" })
-            .and_then(|()| session.still_read())
-            .map_err(|_| unseen())
+        let unseen = |_| CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home));
+        let about_words = if args.passphrase.no_passphrase { "init-phrase-alone" } else { "init-phrase" };
+        show_new(made, args.kind, &home, about_words).and_then(|()| still_read()).map_err(unseen)
     })
 }
 
 /// Asks for the name that peers will see. Without a terminal, uses `$USER`.
-async fn own_name(screen: &Screen, kind: NodeKind) -> Done<String> {
+async fn own_name(kind: NodeKind) -> Done<String> {
     if !asking::has_terminal() {
-        let user = allod_platform::process::user_name();
-        return user.ok_or_else(|| CliError::usage("cli-no-own-name"));
+        return process::user_name().ok_or_else(|| CliError::usage("cli-no-own-name"));
     }
-    let question = screen.text(msg!("init-ask-name", kind = kind.as_str()));
     loop {
-        let typed = asking::line(question.clone()).await?;
+        let typed = asking::line(translate(msg!("init-ask-name", kind = kind.as_str()))).await?;
         if let Some(name) = config::own_name(&typed) {
             return Ok(name);
         }
-        screen.notice("init-ask-name-again");
+        notice("init-ask-name-again");
     }
 }
 
@@ -118,22 +119,20 @@ struct NewHomeJson<'a> {
     home: &'a str,
 }
 
-fn show_new(screen: &Screen, made: &allod_home::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
-    let words: Vec<&str> = made.phrase.split_whitespace().collect();
-    if screen.is_json() {
-        return screen.print_json(&NewHomeJson { node: &made.node, name: &made.name, phrase: words, home });
+fn show_new(made: &allod_home::Initialised, kind: Kind, home: &str, about_words: &str) -> Done {
+    let words = made.phrase.split_whitespace().collect_vec();
+    if is_json() {
+        return print_json(&NewHomeJson { node: &made.node, name: &made.name, phrase: words, home });
     }
-    screen.say(msg!("init-done", name = &made.name, home))?;
-    screen.print("")?;
-    screen.say(about_words)?;
+    say(msg!("init-done", name = &made.name, home))?;
+    say_apart(about_words)?;
     for (row, four) in words.chunks(4).enumerate() {
-        let numbered = four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1));
-        screen.print(numbered.joined(" ").trim_end())?;
+        let mut numbered =
+            four.iter().enumerate().map(|(place, word)| format!("{:>2} {word:<10}", row * 4 + place + 1));
+        print(numbered.join(" ").trim_end())?;
     }
-    screen.print("")?;
-    screen.say("init-backup")?;
-    screen.print("")?;
-    screen.say(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" })
+    say_apart("init-backup")?;
+    say_apart(if kind == Kind::Vendor { "init-next-vendor" } else { "init-next" })
 }
 
 #[derive(Args)]
@@ -176,57 +175,55 @@ pub enum DemoAction {
 
 async fn status(session: &Session, _: NoArgs) -> Done {
     let status = session.answer(ShowStatus::new()).await?;
-    let up = time_text::show_duration(std::time::Duration::from_secs(status.uptime_s), session.lang());
-    session.say(msg!("status-up", name = status.name, version = status.version, up))?;
-    let is_of_shard = status.store.engine == allod_store::postgres::PostgresStore::ENGINE;
+    let up = time_text::show_duration(Duration::from_secs(status.uptime_s), lang());
+    say(msg!("status-up", name = status.name, version = status.version, up))?;
+    let is_of_shard = status.store.engine == PostgresStore::ENGINE;
     let shard = facts!(shard = status.shard, role = status.role.as_str());
     if let Some(since) = status.database_awaited_since {
-        session.say(msg!("status-database-awaited", since, ..shard))?;
+        say(msg!("status-database-awaited", since, ..shard))?;
     } else if is_of_shard {
-        session.say(msg!("status-shard", ..shard))?;
+        say(msg!("status-shard", ..shard))?;
     } else if status.vault == VaultState::Sealed {
-        session.say("status-sealed")?;
+        say("status-sealed")?;
     }
     if !status.older_than.is_empty() {
-        session.say_with_try(msg!("doctor-peers-older", peers = forms::texts(&status.older_than)))?;
+        say_with_try(msg!("doctor-peers-older", peers = status.older_than.join(", ")))?;
     }
-    let problem = shown::last_problem(session, status.last_problem.as_ref());
+    let problem = shown::last_problem(status.last_problem.as_ref());
     if !problem.is_empty() {
-        session.say(msg!("status-problem", problem))?;
+        say(msg!("status-problem", problem))?;
     }
     // A locked node cannot count, and those lines stay empty.
     let counted = |id: &str, numbers: &[(&'static str, Option<u64>)]| {
         let facts = numbers.iter().try_fold(Facts::none(), |facts, (name, number)| Some(facts.with(*name, (*number)?)));
-        facts.map(|facts| session.text(msg!(id, ..facts))).unwrap_or_default()
+        facts.map(|facts| Message::new(id, facts))
     };
-    let size = |bytes: u64| session.text(msg!("status-store-value", kib = bytes.div_ceil(1024)));
+    let size = |bytes: u64| msg!("status-store-value", kib = bytes.div_ceil(1024));
     let (given, held) = status.grants.map(|grants| (grants.given, grants.held)).unzip();
     let (paired, online) = status.peers.map(|peers| (peers.paired, peers.online)).unzip();
     let serves = status.role != NodeRole::Standby && status.database_awaited_since.is_none();
     let store_label = if is_of_shard { "status-store-shards" } else { "status-store" };
-    session.properties(&row! {
-        "column-addresses" => forms::texts(&status.listen),
-        "status-announced" => forms::texts(&status.announce),
-        "status-reach" => if serves { session.term("status-reach", &status.reach) } else { String::new() },
+    print_properties(&row! {
+        "column-addresses" => status.listen,
+        "status-announced" => status.announce,
+        "status-reach" => serves.then(|| term("status-reach", &status.reach)),
         "gateway-label" => status.gateway,
         "status-records" => counted("status-records-value", &[("records", status.records), ("fields", status.fields)]),
         "status-grants" => counted("status-grants-value", &[("given", given), ("held", held)]),
         "status-peers" => counted("status-peers-value", &[("paired", paired), ("online", online)]),
         "status-due" => counted("status-due-value", &[("due", status.due)]),
-        store_label => if serves { size(status.store.bytes) } else { String::new() },
+        store_label => serves.then(|| size(status.store.bytes)),
         "status-memory" => size(status.rss_bytes),
-        "status-index" => status.index_bytes.map(size).unwrap_or_default(),
+        "status-index" => status.index_bytes.map(size),
     })?;
     if paired.is_some_and(|paired| paired > 0) {
         let peers = match session.try_json(ListPeers::new()).await {
-            Err(error) if error.wants_passphrase() => {
-                return session.say("agent-status");
-            }
-            other => other.map_err(|error| session.explain(error))?,
+            Err(error) if error.wants_passphrase() => return say("agent-status"),
+            other => other.explained(session)?,
         };
         let peers = answers::items(&peers)?;
-        session.print("")?;
-        session.print_table(peers.iter().take(PEERS_SHOWN), crate::peers::row)?;
+        print("")?;
+        print_table(peers.iter().take(PEERS_SHOWN), crate::peers::row)?;
     }
     Ok(())
 }
@@ -249,24 +246,21 @@ pub struct UnlockArgs {
 
 async fn unlock(session: &Session, args: UnlockArgs) -> Done {
     if args.from_phrase {
-        let phrase = asking::phrase(session, None).await?;
+        let phrase = asking::phrase(None).await?;
         return session.order(Unlock::new().phrase(Secret::new(phrase.trim())), "unlock-done").await;
     }
     // Try without a passphrase first, since the home may not have one.
     if args.passphrase_file.is_none() {
         match session.try_json(Unlock::new()).await {
             Err(ClientError::Answered(error)) if error.code == Code::Locked => {}
-            outcome => {
-                let answer = outcome.map_err(|error| session.explain(error))?;
-                return session.json_or_say(&answer, "unlock-done");
-            }
+            outcome => return json_or_say(&outcome.explained(session)?, "unlock-done"),
         }
     }
     let source = Source::find(args.passphrase_file.as_deref())?;
-    let passphrase = source.read(session, passphrase_question(session)).await?;
+    let passphrase = source.read(passphrase_question(session)).await?;
     let client = session.client.having_read_a_file(matches!(source, Source::File(_)));
     let answer = client.call(Unlock::new().passphrase(Secret::new(&passphrase)).to_call().untyped()).await;
-    session.json_or_say(&answer.map_err(|error| session.explain(error))?, "unlock-done")
+    json_or_say(&answer.explained(session)?, "unlock-done")
 }
 
 #[derive(Args)]
@@ -282,17 +276,15 @@ async fn doctor(session: &Session, args: DoctorArgs) -> Done {
             let checks = blocking(move || Ok([examine_offline(&home), examine_defences()].concat())).await?;
             answers::to_json(&report(checks))?
         }
-        other => other.map_err(|error| session.explain(error))?,
+        other => other.explained(session)?,
     };
     let checks = &answers::read::<DoctorJson>(&answer)?.checks;
-    if session.is_json() {
-        session.print_json(&answer)?;
+    if is_json() {
+        print_json(&answer)?;
     } else {
-        for check in checks {
-            say_check(session, check)?;
-        }
+        checks.iter().try_for_each(say_check)?;
     }
-    let failed: Vec<&CheckJson> = checks.iter().filter(|check| !check.ok).collect();
+    let failed = checks.iter().filter(|check| !check.ok).collect_vec();
     // A failed check fails the command only with `--strict`, if data is damaged, or if the database can lose a commit.
     let loses = |check: &&CheckJson| ["doctor-replicas-behind", "doctor-replicas-no-fsync"].contains(&&*check.id);
     let code = match failed.iter().any(|check| is_damage(check)) {
@@ -322,17 +314,16 @@ fn is_damage(check: &CheckJson) -> bool {
 }
 
 /// Prints a check's name, whether it passed, what was found, and what to do.
-fn say_check(screen: &Screen, check: &CheckJson) -> Done {
-    let holds = check.ok;
-    let localised = Some(&check.id).filter(|id| screen.has(id));
-    let (detail, attempt) = match localised {
-        Some(id) => screen.two_lines(msg!(id, ..Facts::of_map(&check.facts))),
-        None => (forms::text(&check.detail), forms::text(&check.r#try)),
+fn say_check(check: &CheckJson) -> Done {
+    let (detail, attempt) = if has_message(&check.id) {
+        two_lines(msg!(check.id, ..Facts::of_map(&check.facts)))
+    } else {
+        (safe_text(&check.detail), safe_text(&check.r#try))
     };
     let passed = if check.is_gap() || check.needs_action() { "check-absent" } else { "check-ok" };
-    screen.say(msg!(if holds { passed } else { "check-not-ok" }, name = screen.term("check", &check.name), detail))?;
+    say(msg!(if check.ok { passed } else { "check-not-ok" }, name = term("check", &check.name), detail))?;
     if check.needs_action() && !attempt.is_empty() {
-        screen.print(&format!("    {}{attempt}", screen.text("label-try")))?;
+        print(&format!("    {}{attempt}", translate("label-try")))?;
     }
     Ok(())
 }

@@ -10,8 +10,7 @@ use std::{
 use allod_api::{
     AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationJson, Invite, InvitedJson,
     LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, PAIRING_DEADLINE, PairingJson, PairingState,
-    PeerJson, PlannedAskJson, ReportMove, Request, ShowPairing, ShowPeer, ShowStatus, StatusJson, Time,
-    invitation_markets,
+    PlannedAskJson, ReportMove, Request, ShowPairing, ShowPeer, ShowStatus, Text, Time, invitation_markets,
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
 use allod_formats::qr;
@@ -22,20 +21,25 @@ use allod_protocol::{
     step::command::Delivery,
 };
 use clap::{Args, Subcommand};
+use itertools::Itertools;
 use serde::Serialize;
-use tokio::{fs::File, io::AsyncReadExt};
+use tokio::{fs::File, io::AsyncReadExt, task::spawn_blocking};
 
 use self::pictures::Pictures;
 use crate::{
     peers::shown,
     terminal::{
-        CliError, Consent, Done, Pages, Screen, Session,
+        CliError, Consent, Done, Session,
         arguments::ListingArgs,
-        asking,
+        asking::{self, ask_yes_no},
         error::{AtPath, Failure},
-        forms,
-        joined::Joined,
+        forms::{self, fit_cell, safe_text, say_with_try, typed_duration, typed_purpose},
+        give_up,
         notes::Notes,
+        screen::{
+            end_if_json, is_json, json_or, lang, note, notice, print, print_json, remark, say, still_read, term,
+            translate,
+        },
     },
 };
 
@@ -61,8 +65,8 @@ pub struct InviteArgs {
     customer: Option<String>,
     #[command(flatten)]
     request: RequestArgs,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 /// The ask that goes to whoever pairs.
@@ -96,11 +100,11 @@ impl RequestArgs {
         Ok(Some(PlannedAskJson {
             selectors: self.needed.clone(),
             optional: self.welcome.clone(),
-            purpose: forms::purpose(purpose)?,
+            purpose: typed_purpose(purpose)?,
             reason: self.reason.clone(),
             benefit: self.in_return.clone(),
             until: None,
-            lasts_s: forms::duration("--for", self.lasts.as_deref())?.map(|lasts| lasts.as_secs()),
+            lasts_s: typed_duration("--for", self.lasts.as_deref())?.map(|lasts| lasts.as_secs()),
             mode: self.mode.clone(),
             terms: self.own_terms.clone(),
         }))
@@ -108,36 +112,27 @@ impl RequestArgs {
 }
 
 async fn invite(session: &Session, args: InviteArgs) -> Done {
-    let expires_s = forms::duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
+    let expires_s = typed_duration("--expires", args.expires.as_deref())?.map(|lifetime| lifetime.as_secs());
     let request =
         Invite { expires_s, account: args.account.clone(), customer: args.customer.clone(), ask: args.request.json()? };
-    let consent = asking::consent(args.yes).required_by_node(session).await?;
-    let status = status_for_invitation(session, consent).await?;
+    let consent = args.consent.required_by_node(session).await?;
+    // The status tells from where an invitation can be used. Only a reader is told that.
+    let status = if consent.has_reader() { Some(session.call(ShowStatus::new()).await?) } else { None };
     let mut for_here = status.as_ref().is_some_and(|status| !status.is_reached());
     let reach = status.and_then(|status| status.reach.known());
-    if for_here && consent == Consent::Asked {
-        if choose_role(session).await? == PairingRole::Accept {
-            let args = AcceptArgs { text: Vec::new(), image: None, name: None, moved: None, yes: false };
-            return accept(session, args).await;
+    if for_here && consent.is_asked() {
+        if choose_role().await? == PairingRole::Accept {
+            return accept(session, AcceptArgs::default()).await;
         }
         for_here = !session.call(LetOthersReach::new()).await?.reachable;
     }
     let answer = session.call(request).await?;
-    let id = forms::text(&answer.id);
-    give_up_on_interrupt(session, &id);
+    give_up_on_interrupt(session, &answer.id);
     let unseen = |_| CliError::failed(Code::Failed, "invite-unseen");
-    let shown = show_invitation(session, &args, &answer, for_here, reach);
-    or_give_up(session, shown.and_then(|()| session.still_read().map_err(unseen))).await?;
-    let view = await_stage(session, &id, PairingState::Open, None).await?;
-    compare(session, &id, view, consent).await
-}
-
-/// The status, which tells from where an invitation can be used. It is not fetched with `--yes --json`.
-async fn status_for_invitation(session: &Session, consent: Consent) -> Done<Option<StatusJson>> {
-    if consent == Consent::Given && session.is_json() {
-        return Ok(None);
-    }
-    session.call(ShowStatus::new()).await.map(Some)
+    let shown = show_invitation(&args, &answer, for_here, reach);
+    or_give_up(session, shown.and_then(|()| still_read().map_err(unseen))).await?;
+    let view = await_stage(session, &answer.id, PairingState::Open, None).await?;
+    compare(session, &answer.id, view, consent).await
 }
 
 /// How to pair when this computer can't be reached.
@@ -149,10 +144,10 @@ enum PairingRole {
     Accept,
 }
 
-async fn choose_role(session: &Session) -> Done<PairingRole> {
-    session.note(&["invite-here", "invite-reach-none", "invite-ways"].map(|id| session.text(id)).join("\n"));
+async fn choose_role() -> Done<PairingRole> {
+    note(&["invite-here", "invite-reach-none", "invite-ways"].map(translate).join("\n"));
     loop {
-        match asking::line(session.text("ask-way")).await?.trim() {
+        match asking::line(translate("ask-way")).await?.trim() {
             "1" => return Ok(PairingRole::Invite),
             "2" => return Ok(PairingRole::Accept),
             _ => {}
@@ -168,7 +163,7 @@ fn give_up_on_interrupt(session: &Session, id: &str) {
 /// Rejects the pairing if `done` is an error.
 async fn or_give_up<T>(session: &Session, done: Done<T>) -> Done<T> {
     if done.is_err() {
-        crate::terminal::give_up(session).await;
+        give_up(session).await;
     }
     done
 }
@@ -179,29 +174,22 @@ struct ShownInvitationJson<'a> {
     expires: Time,
 }
 
-fn show_invitation(
-    session: &Session,
-    args: &InviteArgs,
-    answer: &InvitedJson,
-    for_here: bool,
-    reach: Option<NodeReach>,
-) -> Done {
-    let text = forms::text(&answer.invitation);
+fn show_invitation(args: &InviteArgs, answer: &InvitedJson, for_here: bool, reach: Option<NodeReach>) -> Done {
+    let text = safe_text(&answer.invitation);
     let pictures = Pictures::of(&text, args.png.as_deref(), args.svg.as_deref())?;
-    if session.is_json() {
-        return session.print_json(&ShownInvitationJson { invitation: &text, expires: answer.expires });
+    if is_json() {
+        return print_json(&ShownInvitationJson { invitation: &text, expires: answer.expires });
     }
-    let how = session.text(msg!("invite-how", expires = session.time(&answer.expires)));
+    let how = translate(msg!("invite-how", expires = answer.expires));
     let mut said = format!("{text}\n\n{how}\n");
     let way = reach.filter(|reach| *reach != NodeReach::Direct).map(|reach| format!("invite-reach-{}", reach.as_str()));
     for id in for_here.then_some("invite-here").into_iter().chain(way.as_deref()) {
-        said.push_str(&session.text(id));
-        said.push('\n');
+        said.extend([&translate(id), "\n"]);
     }
-    pictures.show(session, said, "invite-too-small")
+    pictures.show(said, "invite-too-small")
 }
 
-#[derive(Args)]
+#[derive(Args, Default)]
 pub struct AcceptArgs {
     /// Several where a line break or a blank came into it, or a sentence stands around it.
     text: Vec<String>,
@@ -211,50 +199,49 @@ pub struct AcceptArgs {
     name: Option<String>,
     #[arg(long, value_name = "PEER", conflicts_with = "name")]
     moved: Option<String>,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let text = match &args.image {
         Some(picture) => read_picture(picture).await?,
-        None => read_text(session, args.text.join(" ")).await?,
+        None => read_text(args.text.join(" ")).await?,
     };
-    let consent = asking::consent(args.yes);
+    let consent = args.consent;
     // The node gets the invitation without the message around it.
     let text = match read_invitation(&text) {
         Ok(scanned) => scanned.to_text(),
-        Err(refusal) if consent == Consent::Missing => return Err(refusal.into()),
+        Err(refusal) if consent.is_missing() => return Err(refusal.into()),
         Err(_) => text,
     };
     if let Some(peer) = &args.moved {
         return find_moved(session, peer, &text, consent).await;
     }
     let consent = consent.required_by_node(session).await?;
-    let markets = agree_to_markets(session, &text, consent).await?;
+    let markets = agree_to_markets(&text, consent).await?;
     let request = AcceptInvitation::new(text.trim()).name(args.name).markets(markets);
     let view = session.call_within(request, PAIRING_DEADLINE).await?;
-    session.remark("accept-calling");
-    let id = forms::text(&view.id);
+    remark("accept-calling");
+    let id = view.id.clone();
     give_up_on_interrupt(session, &id);
     let view = await_stage(session, &id, PairingState::Open, Some(view)).await?;
-    if !session.is_json() {
+    if !is_json() {
         recall_missed(session).await;
     }
     compare(session, &id, view, consent).await
 }
 
 /// Names the markets of an invitation, if it has any, and asks before they are contacted.
-async fn agree_to_markets(session: &Session, text: &str, consent: Consent) -> Done<Vec<String>> {
+async fn agree_to_markets(text: &str, consent: Consent) -> Done<Vec<String>> {
     let markets = read_invitation(text).map(|scanned| invitation_markets(&scanned)).unwrap_or_default();
     if markets.is_empty() {
         return Ok(markets);
     }
-    let names = msg!("markets-accept-names", markets = markets.join(", "), count = markets.len());
-    if session.has_reader(consent) {
-        session.notice(names);
+    if consent.has_reader() {
+        notice(msg!("markets-accept-names", markets = markets.join(", "), count = markets.len()));
     }
-    session.confirm_or_end(consent, "markets-accept-ask").await?;
+    consent.confirm("markets-accept-ask").await?;
     Ok(markets)
 }
 
@@ -262,9 +249,9 @@ async fn agree_to_markets(session: &Session, text: &str, consent: Consent) -> Do
 /// cannot steer the person.
 async fn recall_missed(session: &Session) {
     let Ok(peers) = session.call(ListPeers::new()).await else { return };
-    let missed: Vec<String> = peers.items.into_iter().filter(PeerJson::is_missed).map(|peer| peer.peer).collect();
+    let missed = peers.items.iter().filter(|peer| peer.is_missed()).map(|peer| &peer.peer).join(", ");
     if !missed.is_empty() {
-        session.remark(msg!("accept-missed", peers = forms::cell(forms::texts(&missed))));
+        remark(msg!("accept-missed", peers = fit_cell(&missed)));
     }
 }
 
@@ -273,32 +260,32 @@ async fn recall_missed(session: &Session) {
 async fn find_moved(session: &Session, name: &str, text: &str, consent: Consent) -> Done {
     let addresses = read_invitation(text)?.addresses();
     let known = session.call(ShowPeer::new(name)).await?;
-    let facts = facts!(peer = &known.peer, addresses = forms::texts(&addresses));
-    if consent == Consent::Asked {
-        session.notice(msg!("moved-how", ..facts));
+    let facts = facts!(peer = &known.peer, addresses = addresses.join(", "));
+    if consent.is_asked() {
+        notice(msg!("moved-how", ..facts));
     }
-    session.confirm_or_end(consent, msg!("moved-ask", ..facts)).await?;
-    let markets = agree_to_markets(session, text, consent).await?;
+    consent.confirm(msg!("moved-ask", ..facts)).await?;
+    let markets = agree_to_markets(text, consent).await?;
     let answer = session.json_within(ReportMove::new(name, text).markets(markets), PAIRING_DEADLINE).await?;
-    let moved = session.json_or::<MovedJson>(&answer)?;
-    session.say(msg!("moved-done", ..facts))?;
+    let moved: MovedJson = json_or(&answer)?;
+    say(msg!("moved-done", ..facts))?;
     match moved.told.first().map(|told| told.state == Delivery::Delivered) {
-        Some(true) => session.say(msg!("moved-caught-up", ..facts)),
-        Some(false) => session.say_with_try(msg!("moved-not-caught-up", ..facts)),
+        Some(true) => say(msg!("moved-caught-up", ..facts)),
+        Some(false) => say_with_try(msg!("moved-not-caught-up", ..facts)),
         None => Ok(()),
     }
 }
 
 /// Returns the invitation from the arguments, or else from a prompt or stdin. A pasted invitation may span several
 /// lines.
-async fn read_text(session: &Session, typed: String) -> Done<String> {
+async fn read_text(typed: String) -> Done<String> {
     let mut text = if typed == "-" { String::new() } else { typed };
     if asking::has_terminal() {
         if text.is_empty() {
-            text = asking::line(session.text("ask-invitation")).await?;
+            text = asking::line(translate("ask-invitation")).await?;
         }
         while matches!(read_invitation(&text), Err(Refusal::InvitationCut {})) {
-            match asking::line(session.text("ask-invitation-rest")).await? {
+            match asking::line(translate("ask-invitation-rest")).await? {
                 rest if rest.trim().is_empty() => break,
                 rest => text.push_str(&rest),
             }
@@ -311,7 +298,7 @@ async fn read_text(session: &Session, typed: String) -> Done<String> {
     let mut bytes = Vec::new();
     let mut stdin = io::stdin().lock().take(INVITATION_SEARCHED_MAX_BYTES as u64);
     stdin.read_to_end(&mut bytes).at_path(Path::new("-"))?;
-    Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).joined(" "))
+    Ok(bytes.utf8_chunks().map(|chunk| chunk.valid()).join(" "))
 }
 
 async fn read_picture(path: &Path) -> Done<String> {
@@ -321,7 +308,7 @@ async fn read_picture(path: &Path) -> Done<String> {
     let most = qr::PICTURE_SIZE_MAX_BYTES as u64 + 1;
     let reading = async { File::open(path).await?.take(most).read_to_end(&mut bytes).await };
     reading.await.at_path(path)?;
-    let scanned = tokio::task::spawn_blocking(move || qr::scan(&bytes)).await.map_err(CliError::internal)?;
+    let scanned = spawn_blocking(move || qr::scan(&bytes)).await.map_err(CliError::internal)?;
     let text =
         scanned.map_err(|why| allod_core::failure::Failure::stopped(why, file))?.map_err(|error| match error {
             qr::ReadError::NotAPicture => CliError::failed(Code::Invalid, msg!("cli-not-a-picture", file)),
@@ -374,12 +361,12 @@ struct PairedJson<'a> {
 async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Consent) -> Done {
     if view.stage == PairingState::Comparing {
         if !view.by_code {
-            or_give_up(session, show_words(session, &view, consent)).await?;
+            or_give_up(session, show_words(&view, consent)).await?;
         }
-        if consent == Consent::Asked {
-            session.note(&introduced(session, "pairing-with", &view).await);
+        if consent.is_asked() {
+            note(&introduced(session, "pairing-with", &view).await);
             if view.by_code {
-                session.notice("pairing-by-code");
+                notice("pairing-by-code");
             }
         }
         let (question, refusal) = if view.by_code {
@@ -387,7 +374,7 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         } else {
             ("pairing-ask", Refusal::WordsDiffer {})
         };
-        let same = consent == Consent::Given || or_give_up(session, session.confirm(question).await).await?;
+        let same = consent.yes || or_give_up(session, ask_yes_no(question).await).await?;
         let answer = session.call(ConfirmPairing::new(id, ConfirmRequest { same })).await;
         if !same {
             return Err(refusal.into());
@@ -395,10 +382,10 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         view = answer?;
     }
     if view.stage == PairingState::Waiting && !view.by_code {
-        session.remark("pairing-waiting");
+        remark("pairing-waiting");
     }
     let view = await_stage(session, id, PairingState::Waiting, Some(view)).await?;
-    session.end_if_json(&PairedJson {
+    end_if_json(&PairedJson {
         peer: view.peer.as_deref(),
         words: &view.words,
         emoji: view.emoji.iter().map(|each| each.emoji.as_str()).collect(),
@@ -406,46 +393,42 @@ async fn compare(session: &Session, id: &str, mut view: PairingJson, consent: Co
         account: view.account.as_deref(),
         by_code: view.by_code.then_some(true),
     })?;
-    let peer = forms::text(&view.peer);
-    session.print(&introduced(session, "pairing-done", &view).await)?;
-    warn_of_others(session, &view);
+    let peer = view.peer.as_text();
+    print(&introduced(session, "pairing-done", &view).await)?;
+    warn_of_others(&view);
     if view.by_code {
-        return session.say(msg!("pairing-by-code-next", words = numbered(view.words.iter().map(forms::text)), peer));
+        return say(msg!("pairing-by-code-next", words = numbered(view.words.iter().map(safe_text)), peer));
     }
-    session.say(msg!("pairing-next", peer))
+    say(msg!("pairing-next", peer))
 }
 
 /// Returns a sentence that names the other side, and says whether that name is proven.
 async fn introduced(session: &Session, id: &str, view: &PairingJson) -> String {
-    let peer = forms::text(&view.peer);
-    let unproven = shown::unproven_of(session, &peer).await;
-    format!("{} {unproven}", session.text(msg!(id, peer)))
+    let peer = view.peer.as_text();
+    let unproven = shown::unproven_of(session, peer).await;
+    format!("{} {unproven}", translate(msg!(id, peer)))
 }
 
-fn show_words(screen: &Screen, view: &PairingJson, consent: Consent) -> Done {
-    let mut lines = vec![screen.text("pairing-compare")];
-    let words = view.words.iter();
-    lines.push(format!("  {}", numbered(words.map(forms::text))));
+fn show_words(view: &PairingJson, consent: Consent) -> Done {
     let emoji = view.emoji.iter().map(|each| {
-        let name = if screen.lang() == Lang::French { &each.name_fr } else { &each.name };
-        format!("{name} {}", forms::text(&each.emoji))
+        let name = if lang() == Lang::French { &each.name_fr } else { &each.name };
+        format!("{name} {}", safe_text(&each.emoji))
     });
-    lines.push(format!("  {}", numbered(emoji)));
-    if view.account.is_some() {
-        lines.push(screen.text(msg!("pairing-account", account = forms::text(&view.account))));
-    }
-    screen.preview(consent, &lines)?;
-    warn_of_others(screen, view);
+    let words = numbered(view.words.iter().map(safe_text));
+    let mut lines = vec![translate("pairing-compare"), format!("  {words}"), format!("  {}", numbered(emoji))];
+    lines.extend(view.account.iter().map(|account| translate(msg!("pairing-account", account))));
+    consent.preview(&lines)?;
+    warn_of_others(view);
     Ok(())
 }
 
 fn numbered(words: impl Iterator<Item = String>) -> String {
-    words.enumerate().map(|(place, word)| format!("{} {word}", place + 1)).joined("  ")
+    words.zip(1..).map(|(word, number)| format!("{number} {word}")).join("  ")
 }
 
-fn warn_of_others(screen: &Screen, view: &PairingJson) {
+fn warn_of_others(view: &PairingJson) {
     if view.others_tried > 0 {
-        screen.remark(msg!("pairing-others", count = view.others_tried));
+        remark(msg!("pairing-others", count = view.others_tried));
     }
 }
 
@@ -458,11 +441,13 @@ async fn invitations(session: &Session, args: ListingArgs<InvitationsAction>) ->
     if args.action.is_some() {
         return session.order(CancelInvitations::new(), "invitations-cancelled").await;
     }
-    let row = |screen: &Screen, item: &InvitationJson| {
-        row! {
-            "column-expires" => screen.time(&item.expires),
-            "column-state" => screen.term("invitation-state", &item.state),
-        }
-    };
-    Pages::whole(session, ListInvitations::new(), &args.page).show(row, "no-invitations").await
+    session
+        .list(ListInvitations::new(), &args.page)
+        .show("no-invitations", |item| {
+            row! {
+                "column-expires" => item.expires,
+                "column-state" => term("invitation-state", &item.state),
+            }
+        })
+        .await
 }

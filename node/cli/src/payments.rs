@@ -3,15 +3,17 @@
 use allod_api::{PaymentJson, PaymentsTotalJson};
 use allod_core::finance::sums::categories;
 use allod_formats::payee::key;
-use allod_messages::{
-    insights::figures::{counted, group_name, number},
-    plain,
-};
+use allod_messages::insights::figures::{counted, group_name, number};
 use clap::Args;
+use itertools::Itertools;
 
-use crate::{
-    insights::typed_period,
-    terminal::{Done, Pages, PagingArgs, Screen, Session, answers, forms, notes::Notes},
+use crate::terminal::{
+    Done, PagingArgs, Session, answers,
+    arguments::{Since, Until, period},
+    forms::fit_cell,
+    notes::Notes,
+    row::print_table,
+    screen::{is_accessible, locale, note_more, print, translate},
 };
 
 commands! {
@@ -25,49 +27,44 @@ pub struct PaymentsArgs {
     company: Option<String>,
     #[arg(long)]
     category: Option<String>,
-    #[arg(long, value_name = "TIME")]
-    since: Option<String>,
-    #[arg(long, value_name = "TIME")]
-    until: Option<String>,
+    #[command(flatten)]
+    since: Since,
+    #[command(flatten)]
+    until: Until,
     #[command(flatten)]
     page: PagingArgs,
 }
 
 async fn payments(session: &Session, args: PaymentsArgs) -> Done {
-    let locale = session.locale();
     // A category may be typed as the tables show it.
     let category = args
         .category
         .as_deref()
-        .map(|typed| categories().find(|known| key(&group_name(&locale, known)) == key(typed)).unwrap_or(typed));
-    let period = typed_period(session, args.since.as_deref(), args.until.as_deref())?;
-    let mut pages = Pages::new(session, period.list_payments().company(args.company).category(category), &args.page);
-    let payments = pages.answer().await?;
-    if payments.is_empty() {
-        return session.say("payments-none");
-    }
-    let amount = |payment: &PaymentJson| locale.money(number(&payment.amount), &payment.currency);
+        .map(|typed| categories().find(|known| key(&group_name(locale(), known)) == key(typed)).unwrap_or(typed));
+    let period = period(&args.since, &args.until)?;
+    let mut pages = session.pages(period.list_payments().company(args.company).category(category), &args.page);
+    let payments = pages.answer_or("payments-none").await?;
+    let amount = |payment: &PaymentJson| locale().money(number(&payment.amount), &payment.currency);
     let widest = payments.iter().map(|payment| amount(payment).chars().count()).max();
-    let width = widest.filter(|_| !session.is_accessible()).unwrap_or(0);
-    let row = |_: &Screen, payment: &PaymentJson| {
+    let width = widest.filter(|_| !is_accessible()).unwrap_or(0);
+    print_table(&payments, |payment| {
         let guess = if payment.guessed { "?" } else { "" };
         row! {
             "payments-column-date" => payment.date,
             "payments-column-payee" => payment.payee.as_deref().unwrap_or("-"),
-            "insights-column-category" => group_name(&locale, &payment.category) + guess,
+            "insights-column-category" => group_name(locale(), &payment.category) + guess,
             "insights-column-sum" => format!("{:>width$}", amount(payment)),
-            "payments-column-label" => forms::cell(plain(&payment.label)),
+            "payments-column-label" => fit_cell(&payment.label),
         }
-    };
-    session.print_table(&payments, row)?;
+    })?;
     let total = |total: &PaymentsTotalJson| {
-        let amount = locale.money(number(&total.amount), &total.currency);
-        locale.text(msg!("payments-total-line", amount, lines = counted(&locale, total)))
+        let amount = locale().money(number(&total.amount), &total.currency);
+        locale().text(msg!("payments-total-line", amount, lines = counted(locale(), total)))
     };
     let totals: Vec<PaymentsTotalJson> = answers::read(&pages.about()["totals"])?;
-    let mut lines: Vec<String> = totals.iter().map(total).collect();
-    lines.extend(payments.iter().any(|payment| payment.guessed).then(|| session.text("payments-guess-sign")));
-    session.print(&format!("\n{}", lines.join("\n")))?;
-    session.note_more(pages.rest());
+    let mut lines = totals.iter().map(total).collect_vec();
+    lines.extend(payments.iter().any(|payment| payment.guessed).then(|| translate("payments-guess-sign")));
+    print(&format!("\n{}", lines.join("\n")))?;
+    note_more(pages.rest());
     Ok(())
 }

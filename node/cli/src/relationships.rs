@@ -15,7 +15,12 @@ use crate::{
         revoke::{open_grants, preview_grants},
     },
     peers::{doubts, shown},
-    terminal::{Consent, Done, Session, asking, notes::Notes},
+    terminal::{
+        Consent, Done, Session,
+        notes::Notes,
+        row::tabulate,
+        screen::{draw, local_time, note, notice, say},
+    },
 };
 
 commands! {
@@ -31,11 +36,11 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
     let unproven = shown::unproven_of(session, peer).await;
     let recipient = grants::Recipient { name: peer, unproven: &unproven };
     // The values are shown only if the person will be prompted.
-    for grant in suspended.iter().filter(|_| consent == Consent::Asked) {
-        session.note(&session.draw(session.tabulate(std::slice::from_ref(grant), grants::row)));
+    for grant in suspended.iter().filter(|_| consent.is_asked()) {
+        note(&draw(tabulate([grant], grants::row)));
         let values = session.call(PreviewGrant::new(&grant.selectors).peer(peer).skip_missing(true)).await?.items;
         let (until, mode) = (grant.until.timestamp(), Some(grant.mode.as_str()));
-        grants::show_leaving(session, recipient, &values, &grant.purpose, until, mode, Consent::Asked)?;
+        grants::show_leaving(recipient, &values, &grant.purpose, until, mode, consent)?;
     }
     Ok(!suspended.is_empty())
 }
@@ -43,74 +48,68 @@ async fn show_suspended(session: &Session, consent: Consent, peer: &str) -> Done
 #[derive(Args)]
 pub struct ResumeArgs {
     peer: String,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
     #[arg(long)]
     backup: bool,
 }
 
 /// Shows what resuming would send, and asks. If nothing is suspended or paused, there is no question.
-async fn confirm_resume(session: &Session, consent: Consent, args: &ResumeArgs) -> Done {
-    let is_suspended = !args.backup && show_suspended(session, consent, &args.peer).await?;
-    let known = session.call(ShowPeer::new(&args.peer)).await?;
-    let wanted = if args.backup { DoubtJson::BACKUP_WAITS } else { DoubtJson::PAUSED };
-    let peer = &args.peer;
+async fn confirm_resume(session: &Session, ResumeArgs { peer, consent, backup }: &ResumeArgs) -> Done {
+    let is_suspended = !backup && show_suspended(session, *consent, peer).await?;
+    let known = session.call(ShowPeer::new(peer)).await?;
+    let wanted = if *backup { DoubtJson::BACKUP_WAITS } else { DoubtJson::PAUSED };
     match known.doubts.iter().find(|doubt| doubt.id == wanted) {
         Some(doubt) => {
-            if consent == Consent::Asked {
-                session.notice(doubts::message(peer, doubt));
+            if consent.is_asked() {
+                notice(doubts::message(peer, doubt));
             }
-            session.confirm_or_end(consent, msg!("resume-ask-sure", peer)).await
+            consent.confirm(msg!("resume-ask-sure", peer)).await
         }
         // Refuse now, so that a backup that arrives in this very moment is not accepted without confirmation.
-        None if args.backup => Err(Refusal::NoBackupWaits { peer: args.peer.clone() }.into()),
-        None if is_suspended => session.confirm_or_end(consent, msg!("resume-ask", peer)).await,
+        None if *backup => Err(Refusal::NoBackupWaits { peer: peer.clone() }.into()),
+        None if is_suspended => consent.confirm(msg!("resume-ask", peer)).await,
         None => Ok(()),
     }
 }
 
 async fn resume(session: &Session, args: ResumeArgs) -> Done {
-    let consent = asking::consent(args.yes);
     let peer = &args.peer;
-    if consent != Consent::Given {
-        confirm_resume(session, consent, &args).await?;
+    if !args.consent.yes {
+        confirm_resume(session, &args).await?;
     }
     if args.backup {
         return session.order(AcceptBackup::new(peer), msg!("resume-backup-done", peer)).await;
     }
     let answer = session.answer(ResumePeer::new(peer)).await?;
-    session.say(msg!("resume-done", count = answer.resumed.len(), peer))
+    say(msg!("resume-done", count = answer.resumed.len(), peer))
 }
 
 #[derive(Args)]
 pub struct ForgetArgs {
     peer: String,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 async fn forget(session: &Session, args: ForgetArgs) -> Done {
-    let consent = asking::consent(args.yes);
-    let peer = &args.peer;
-    if consent != Consent::Given
-        && !preview_grants(session, consent, &args.peer, |_| true).await?
-        && consent == Consent::Asked
-    {
-        session.notice(msg!("no-grants-with", peer));
+    let (peer, consent) = (&args.peer, args.consent);
+    if !consent.yes && !preview_grants(session, consent, peer, |_| true).await? && consent.is_asked() {
+        notice(msg!("no-grants-with", peer));
     }
-    session.confirm_or_end(consent, msg!("forget-ask", peer)).await?;
+    consent.confirm(msg!("forget-ask", peer)).await?;
     let answer = session.answer(ForgetPeer::new(peer)).await?;
     let revoked = answer.revoked.len();
-    session.say(msg!("forget-done", count = revoked, peer))?;
+    say(msg!("forget-done", count = revoked, peer))?;
     if revoked == 0 && answer.told.first().is_some_and(|told| told.state == Delivery::Delivered) {
-        return session.say(msg!("forget-told", peer));
+        return say(msg!("forget-told", peer));
     }
-    grants::say_heard(session, &answer.told, None)?;
+    grants::say_heard(&answer.told, None)?;
     if let Some(told) = answer.told.first().filter(|told| revoked > 0 && told.state == Delivery::Kept) {
         // The connection has ended, so a failure to learn the day must not fail the command.
         let known = session.call(ShowPeer::new(&told.peer)).await.ok();
-        let until = known.and_then(|peer| peer.untold).map(|untold| session.time(&untold.readable_until));
-        session.say(msg!("forget-readable", until = until.unwrap_or_default(), peer))?;
+        let until = known.and_then(|peer| peer.untold).map(|untold| local_time(&untold.readable_until));
+        say(msg!("forget-readable", until = until.unwrap_or_default(), peer))?;
     }
-    if revoked == 0 { Ok(()) } else { session.say(msg!("revoke-limits", peer)) }
+    if revoked == 0 { Ok(()) } else { say(msg!("revoke-limits", peer)) }
 }

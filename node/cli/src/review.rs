@@ -4,7 +4,12 @@ use allod_api::{ApproveReview, Request, ReviewJson, ShowReview};
 use allod_protocol::operations::review::SYSTEMS;
 use clap::Args;
 
-use crate::terminal::{Done, Screen, Session, forms, notes::Notes};
+use crate::terminal::{
+    Done, Session,
+    forms::say_with_try,
+    notes::Notes,
+    screen::{is_json, say},
+};
 
 commands! {
     Review(ReviewArgs) => review,
@@ -20,28 +25,35 @@ pub struct ReviewArgs {
 async fn review(session: &Session, args: ReviewArgs) -> Done {
     let request = args.approve.map_or(ShowReview::new().to_call(), |id| ApproveReview::new(id).to_call());
     let waiting = session.answer(request).await?;
-    if waiting.is_empty() { session.say("review-none") } else { say(session, &waiting) }
+    if waiting.is_empty() { say("review-none") } else { show(&waiting) }
 }
 
 /// Prints what waits, each with the command that approves it.
-pub fn say(screen: &Screen, waiting: &ReviewJson) -> Done {
+pub fn show(waiting: &ReviewJson) -> Done {
     if let Some(systems) = &waiting.systems {
-        let (count, systems) = (systems.len(), forms::texts(systems));
-        screen.say_with_try(msg!("review-systems", id = SYSTEMS, count, systems))?;
+        say_with_try(msg!("review-systems", id = SYSTEMS, count = systems.len(), systems = systems.join(", ")))?;
     }
+    show_keys(waiting)?;
+    show_codes(waiting)
+}
+
+pub fn show_keys(waiting: &ReviewJson) -> Done {
     for key in &waiting.keys {
-        let (name, scopes) = (forms::text(&key.name), forms::texts(&key.scopes));
-        screen.say_with_try(msg!("review-key", id = forms::short(&key.key), name, scopes))?;
+        say_with_try(msg!("review-key", id = &key.key, name = &key.name, scopes = key.scopes.join(", ")))?;
     }
+    Ok(())
+}
+
+pub fn show_codes(waiting: &ReviewJson) -> Done {
     for code in &waiting.codes {
-        screen.say_with_try(msg!("review-code", made = screen.time(&code.made), id = forms::short(&code.code)))?;
+        say_with_try(msg!("review-code", made = code.made, id = &code.code))?;
     }
     Ok(())
 }
 
 /// What waits, for a command that mentions it below its own output. It is empty with `--json`.
 pub async fn to_mention(session: &Session) -> ReviewJson {
-    if session.is_json() {
+    if is_json() {
         return ReviewJson::default();
     }
     // A node that has not been restarted since an update lacks this route.

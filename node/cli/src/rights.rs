@@ -2,12 +2,14 @@
 
 mod outcome;
 
+use std::path::PathBuf;
+
 use allod_api::{
     ADDRESS_PATH, AddLetterStep, AnswerRight, ExplanationJson, ListRights, OutcomeWord, Request, RequestDirection,
     RequestJson, RequestRight, RequestState, RightWord, SentRequestJson, ShowCompany, ShowPeer, ShowRight, StepKind,
     WithdrawRight, Word,
 };
-use allod_messages::Facts;
+use allod_messages::{Facts, plain};
 use allod_protocol::step::command::{Hindrance, PeerState};
 use clap::{Args, Subcommand};
 use serde_json::Value;
@@ -16,7 +18,15 @@ use self::outcome::{CompanyOptions, LendArgs};
 use crate::{
     letters,
     peers::shown,
-    terminal::{CliError, Done, Pages, PagingArgs, Row, Screen, Session, answers, asking, forms, notes::Notes},
+    terminal::{
+        CliError, Consent, Done, PagingArgs, Row, Session, answers,
+        forms::{say_with_try, short_form, utc_day},
+        notes::Notes,
+        screen::{
+            has_message, is_json, lang, note, note_lines, notice, print_json, print_lines, print_properties, remark,
+            say, term, translate, translate_those,
+        },
+    },
 };
 
 commands! {
@@ -42,7 +52,7 @@ enum Action {
     Show {
         request: String,
         #[arg(long, value_name = "FILE")]
-        to: Option<std::path::PathBuf>,
+        to: Option<PathBuf>,
     },
     Answer(AnswerArgs),
     Lend(LendArgs),
@@ -63,8 +73,8 @@ struct RequestArgs {
     text: Option<String>,
     #[command(flatten)]
     letter: letters::LetterOptions,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 #[derive(Args)]
@@ -81,23 +91,23 @@ struct AnswerArgs {
     text: Option<String>,
     #[command(flatten)]
     company: CompanyOptions,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 async fn rights(session: &Session, args: RightsArgs) -> Done {
-    let (call, done) = match args.action {
-        None => return list(session, &args).await,
-        Some(Action::Lend(args)) => return outcome::lend(session, args).await,
-        Some(Action::Letter(action)) => return letters::run(session, action).await,
-        Some(Action::Show { request, to: Some(to) }) => return letters::export(session, &request, &to).await,
-        Some(Action::Show { request, .. }) => return show(session, &request).await,
-        Some(Action::Request(args)) => return request(session, *args).await,
-        Some(Action::Withdraw { request }) if letters::by_letter(session, &request).await?.is_some() => {
-            return letters::note(session, AddLetterStep::new(request, StepKind::Withdrawn)).await;
+    let Some(action) = args.action else { return list(session, &args).await };
+    let (call, done) = match action {
+        Action::Lend(args) => return outcome::lend(session, args).await,
+        Action::Letter(action) => return letters::run(session, action).await,
+        Action::Show { request, to: Some(to) } => return letters::export(session, &request, &to).await,
+        Action::Show { request, .. } => return show(session, &request).await,
+        Action::Request(args) => return request(session, *args).await,
+        Action::Withdraw { request } if letters::by_letter(session, &request).await?.is_some() => {
+            return letters::add_step(session, AddLetterStep::new(request, StepKind::Withdrawn)).await;
         }
-        Some(Action::Withdraw { request }) => (WithdrawRight::new(request).to_call(), "rights-withdrawn"),
-        Some(Action::Answer(AnswerArgs { request, outcome, filing, ground, told, text, company, yes })) => {
+        Action::Withdraw { request } => (WithdrawRight::new(request).to_call(), "rights-withdrawn"),
+        Action::Answer(AnswerArgs { request, outcome, filing, ground, told, text, company, consent }) => {
             let answer = AnswerRight {
                 id: request,
                 outcome,
@@ -105,38 +115,38 @@ async fn rights(session: &Session, args: RightsArgs) -> Done {
                 text: text.unwrap_or_default(),
                 told,
                 keep: company.keep,
-                until: session.typed_end(company.until.as_deref())?,
+                until: company.until.end()?,
                 by_hand: company.by_hand,
                 include: company.include,
             };
-            if letters::file_answer(session, &answer, &filing, yes).await? {
+            if letters::file_answer(session, &answer, &filing, consent).await? {
                 return Ok(());
             }
-            if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !yes {
+            if matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly) && !consent.yes {
                 outcome::confirm(session, &answer).await?;
             }
             let done = if outcome == OutcomeWord::Extend { "rights-extended" } else { "rights-answered" };
             (answer.to_call(), done)
         }
     };
-    say_sent(session, &session.json(call).await?, done)
+    say_sent(&session.json(call).await?, done)
 }
 
 /// It does not end the command with `--json`, since the number of a contract is noted afterwards.
-fn say_sent(screen: &Screen, answer: &Value, done: &str) -> Done {
-    if screen.is_json() {
-        return screen.print_json(answer);
+fn say_sent(answer: &Value, done: &str) -> Done {
+    if is_json() {
+        return print_json(answer);
     }
     let sent: SentRequestJson = answers::read(answer)?;
-    let facts = facts(screen, &sent.request);
-    screen.say(msg!(done, ..facts))?;
-    outcome::say(screen, &sent.request, &facts)?;
-    outcome::say_left_out(screen, &sent)?;
+    let facts = facts(&sent.request);
+    say(msg!(done, ..facts))?;
+    outcome::say_effects(&sent.request, &facts)?;
+    outcome::say_left_out(&sent)?;
     match sent.told.first().and_then(|told| told.because.as_ref()).map(Word::known) {
-        None if sent.told.is_empty() => screen.say(msg!("rights-not-told", ..facts)),
-        None => screen.say(msg!("rights-delivered", ..facts)),
-        Some(Some(Hindrance::Offline | Hindrance::Unanswered)) => screen.say(msg!("rights-queued", ..facts)),
-        Some(_) => screen.say_with_try(msg!("rights-stuck", ..facts)),
+        None if sent.told.is_empty() => say(msg!("rights-not-told", ..facts)),
+        None => say(msg!("rights-delivered", ..facts)),
+        Some(Some(Hindrance::Offline | Hindrance::Unanswered)) => say(msg!("rights-queued", ..facts)),
+        Some(_) => say_with_try(msg!("rights-stuck", ..facts)),
     }
 }
 
@@ -145,7 +155,7 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
     let mut new =
         RequestRight { who: args.who, right: args.right, paths: args.paths, text: args.text.unwrap_or_default() };
     let company = session.call(ShowCompany::new(&new.who)).await?;
-    let may_go_direct = args.letter.prepare(session, &new, args.yes).await?;
+    let may_go_direct = args.letter.prepare(session, &new, args.consent).await?;
     if let (Some(peer), Some(relationship), true) = (&company.who.peer, &company.who.relationship, may_go_direct) {
         let own_words = std::mem::take(&mut new.text);
         new.text = args.letter.with_number(&own_words);
@@ -154,50 +164,45 @@ async fn request(session: &Session, mut args: RequestArgs) -> Done {
         if new.right == RightWord::Rectify && new.paths == [ADDRESS_PATH] {
             new.paths = ["street", "postcode", "city"].map(|field| format!("contact/me/{field}")).into();
         }
-        confirm(session, &new, is_by_id, args.yes).await?;
+        confirm(session, &new, is_by_id, args.consent).await?;
         new.who.clone_from(relationship);
         match session.json(&new).await {
             Err(CliError::Failed(failure)) if failure.id == "peer-too-old" => {}
             answer => {
-                say_sent(session, &answer?, "rights-requested")?;
+                say_sent(&answer?, "rights-requested")?;
                 return args.letter.remember(session, &company.who.id).await;
             }
         }
         new.text = own_words;
-        session.remark(msg!("letter-too-old", peer));
+        remark(msg!("letter-too-old", peer));
     }
-    letters::request(session, &new, &args.letter, args.yes).await?;
+    letters::request(session, &new, &args.letter, args.consent).await?;
     args.letter.remember(session, &company.who.id).await
 }
 
 /// Shows the text and its recipient, and asks.
-async fn confirm(session: &Session, new: &RequestRight, is_by_id: bool, yes: bool) -> Done {
-    let consent = asking::consent(yes);
+async fn confirm(session: &Session, new: &RequestRight, is_by_id: bool, consent: Consent) -> Done {
     let peer = session.call(ShowPeer::new(&new.who)).await?;
     let facts = facts!(peer = &new.who, paths = new.paths.join(", "));
     // A correction carries values, and a forgotten peer may share its name with the company that the person means.
     if new.right == RightWord::Rectify && peer.state == PeerState::Closed && !is_by_id {
         return Err(CliError::usage(msg!("rights-forgotten", id = &peer.id, ..facts)));
     }
-    if session.has_reader(consent.required()?) {
-        session.note(&format!("{} {}", session.text(msg!("leaving", ..facts)), shown::unproven(session, &peer)));
-        let only = if new.paths.is_empty() { String::new() } else { session.text(msg!("rights-only", ..facts)) };
-        for line in [session.text(new.right.message("right")), only, forms::text(&new.text)]
-            .iter()
-            .filter(|line| !line.is_empty())
-        {
-            session.note(&format!("  {line}"));
-        }
+    if consent.required()?.has_reader() {
+        note(&format!("{} {}", translate(msg!("leaving", ..facts)), shown::unproven(&peer)));
+        let only = (!new.paths.is_empty()).then(|| translate(msg!("rights-only", ..facts)));
+        let lines = [translate(new.right.message("right")), only.unwrap_or_default(), plain(&new.text)];
+        note_lines(lines.iter().filter(|line| !line.is_empty()).map(|line| format!("  {line}")));
         outcome::note_corrections(session, new).await?;
         let warning = format!("letter-{}", new.right.message("warn"));
-        if session.has(&warning) {
-            session.notice(msg!(warning, ..facts));
+        if has_message(&warning) {
+            notice(msg!(warning, ..facts));
         }
     }
-    session.confirm_or_end(consent, msg!("rights-ask", ..facts)).await
+    consent.confirm(msg!("rights-ask", ..facts)).await
 }
 
-fn row(screen: &Screen, request: &RequestJson) -> Row {
+fn row(request: &RequestJson) -> Row {
     let state = match request.letter.as_ref().map(|letter| &letter.proceeding) {
         Some(proceeding) if proceeding.is_in_doubt() => "doubtful",
         Some(proceeding) if proceeding.mishap().is_some() => "bounced",
@@ -206,55 +211,55 @@ fn row(screen: &Screen, request: &RequestJson) -> Row {
     let is_stopped =
         matches!(request.state.known(), Some(RequestState::Draft | RequestState::Paused | RequestState::Cancelled));
     row! {
-        "rights-column-request" => forms::short(&request.request),
+        "rights-column-request" => short_form(&request.request),
         "column-peer" => request.who,
-        "column-direction" => screen.term("rights-direction", &request.direction),
-        "column-what" => allod_messages::rights::subject(request, screen.lang()),
-        "rights-column-due" => if is_stopped { String::new() } else { screen.day(&request.due) },
-        "column-state" => screen.term("rights-state", state),
+        "column-direction" => term("rights-direction", &request.direction),
+        "column-what" => allod_messages::rights::subject(request, lang()),
+        "rights-column-due" => (!is_stopped).then(|| utc_day(&request.due)),
+        "column-state" => term("rights-state", state),
     }
 }
 
 async fn list(session: &Session, args: &RightsArgs) -> Done {
     let direction = args.incoming.then_some(RequestDirection::In).or(args.outgoing.then_some(RequestDirection::Out));
-    Pages::new(session, ListRights::new().direction(direction), &args.page).show(row, "rights-none").await
+    session.pages(ListRights::new().direction(direction), &args.page).show("rights-none", row).await
 }
 
 async fn show(session: &Session, id: &str) -> Done {
     let request = session.answer(ShowRight::new(id)).await?;
     if let Some(letter) = &request.letter {
-        return letters::show(session, letter);
+        return letters::show(letter);
     }
     let explained = |at, one: &ExplanationJson| {
         row! {
-            at => session.time(&one.at),
+            at => one.at,
             "rights-column-ground" => one.ground,
             "rights-column-text" => one.text,
-            "rights-column-passed" => one.passed_to.join(", "),
+            "rights-column-passed" => one.passed_to,
         }
     };
-    let mut lines = row(session, &request);
+    let mut lines = row(&request);
     lines.extend(row! {
-        "rights-column-asked" => session.time(&request.asked),
-        "rights-column-paths" => request.paths.join(", "),
+        "rights-column-asked" => request.asked,
+        "rights-column-paths" => request.paths,
         "rights-column-text" => request.text,
-        "rights-column-received" => session.time(&request.received),
+        "rights-column-received" => request.received,
     });
     lines.extend(request.extension.iter().flat_map(|one| explained("rights-column-extended", one)));
     lines.extend(request.answer.iter().flat_map(|one| explained("column-ended", one)));
-    session.properties(&lines)?;
-    outcome::show(session, &request, &facts(session, &request)).await?;
+    print_properties(&lines)?;
+    let facts = facts(&request);
+    outcome::show(session, &request, &facts).await?;
     let is_ours = request.is_ours();
     let notes = [
-        (request.received.is_none(), "rights-no-receipt"),
-        (is_ours && request.state == RequestState::Overdue, "rights-late"),
-        (!is_ours && request.in_doubt, "rights-in-doubt"),
-        (!is_ours, &request.right.message("rights-how")),
+        ("rights-no-receipt", request.received.is_none()),
+        ("rights-late", is_ours && request.state == RequestState::Overdue),
+        ("rights-in-doubt", !is_ours && request.in_doubt),
+        (&request.right.message("rights-how"), !is_ours),
     ];
-    let mut notes = notes.into_iter().filter(|(applies, _)| *applies && request.next.is_some());
-    notes.try_for_each(|(_, id)| session.say(msg!(id, ..facts(session, &request))))
+    if request.next.is_some() { print_lines(translate_those(&notes, &facts)) } else { Ok(()) }
 }
 
-fn facts(screen: &Screen, request: &RequestJson) -> Facts {
-    facts!(peer = &request.who, id = forms::short(&request.request), day = screen.day(&request.due))
+fn facts(request: &RequestJson) -> Facts {
+    facts!(peer = &request.who, id = &request.request, day = utc_day(&request.due))
 }

@@ -2,12 +2,17 @@
 
 use allod_api::{AddRule, AskFlagJson, KeepRuleLoan, ListRuleLoans, ListRules, RemoveRule, RuleAction, RuleJson};
 use clap::{Args, Subcommand};
+use itertools::Itertools;
 
 use crate::{
     breaches::revoke_line,
     peers::shown,
     terminal::{
-        Done, Pages, PagingArgs, Row, Screen, Session, arguments::ListingArgs, forms, joined::Joined, notes::Notes,
+        Done, PagingArgs, Row, Session,
+        arguments::ListingArgs,
+        forms::{name_things, safe_text},
+        notes::Notes,
+        screen::{is_json, notice, print, print_properties, purpose_name, say, translate},
     },
 };
 
@@ -44,20 +49,20 @@ async fn rules(session: &Session, args: ListingArgs<Action>) -> Done {
 
 async fn add(session: &Session, AddArgs { action, who, purpose, what }: AddArgs) -> Done {
     let rule = session.answer(AddRule { action, who, purposes: purpose, what }).await?;
-    session.properties(&row(session, &rule)[..5])?;
+    print_properties(&row(&rule)[..5])?;
     if let Some(who) = rule.who.filter(|_| rule.action == RuleAction::Lend) {
-        session.print(&shown::unproven_of(session, &who).await)?;
-        session.say("rules-limits")?;
+        print(&shown::unproven_of(session, &who).await)?;
+        say("rules-limits")?;
     }
-    session.say(msg!("rules-added", id = rule.rule))?;
+    say(msg!("rules-added", id = rule.rule))?;
     for waiting in &rule.waiting {
-        session.say(msg!("rules-waiting", peer = &waiting.peer, id = forms::short(&waiting.ask)))?;
+        say(msg!("rules-waiting", peer = &waiting.peer, id = &waiting.ask))?;
     }
     Ok(())
 }
 
-fn row(screen: &Screen, rule: &RuleJson) -> Row {
-    let or = |text: String, id| if text.is_empty() { screen.text(id) } else { text };
+fn row(rule: &RuleJson) -> Row {
+    let or = |text: String, id| if text.is_empty() { translate(id) } else { text };
     let (does, things, no_things, no_purpose) = match rule.action {
         RuleAction::Refuse => ("rules-refuses", &rule.what, "rules-anything", "rules-any-purpose"),
         RuleAction::Lend => ("rules-lends", &rule.selectors, "rules-nothing", "rules-same-purpose"),
@@ -65,37 +70,37 @@ fn row(screen: &Screen, rule: &RuleJson) -> Row {
     let nobody = if rule.relationship.is_some() { "rules-stranger" } else { "rules-anybody" };
     row! {
         "rules-column-rule" => rule.rule,
-        "rules-column-does" => screen.text(does),
-        "column-peer" => or(forms::text(&rule.who), nobody),
-        "column-what" => or(screen.things(things), no_things),
-        "column-purpose" => or(rule.purposes.iter().map(|purpose| screen.purpose(purpose)).joined(", "), no_purpose),
-        "rules-column-answered" => rule.answered.to_string(),
+        "rules-column-does" => translate(does),
+        "column-peer" => or(safe_text(&rule.who), nobody),
+        "column-what" => or(name_things(things), no_things),
+        "column-purpose" => or(rule.purposes.iter().map(|purpose| purpose_name(purpose)).join(", "), no_purpose),
+        "rules-column-answered" => rule.answered,
     }
 }
 
 async fn list(session: &Session, page: &PagingArgs) -> Done {
-    if !session.is_json() {
+    if !is_json() {
         for loan in session.call(ListRuleLoans::new()).await?.items {
             let facts = facts!(
                 peer = &loan.peer,
-                things = session.things(&loan.selectors),
+                things = name_things(&loan.selectors),
                 when = loan.at,
                 line = revoke_line(&loan.peer, &loan.selectors),
-                id = forms::short(&loan.grant)
+                id = &loan.grant
             );
-            session.say(msg!("rules-lent", ..facts))?;
-            session.say(msg!(if loan.active { "watching-take-back" } else { "rules-loan-over" }, ..facts))?;
-            session.say(msg!("rules-keep", ..facts))?;
-            session.print("")?;
+            say(msg!("rules-lent", ..facts))?;
+            say(msg!(if loan.active { "watching-take-back" } else { "rules-loan-over" }, ..facts))?;
+            say(msg!("rules-keep", ..facts))?;
+            print("")?;
         }
     }
-    Pages::whole(session, ListRules::new(), page).show(row, "rules-none").await
+    session.list(ListRules::new(), page).show("rules-none", row).await
 }
 
 /// Prints a warning for each unusual part of an ask.
-pub fn note_flags(screen: &Screen, flags: &[AskFlagJson]) {
+pub fn note_flags(flags: &[AskFlagJson]) {
     for flag in flags {
-        let things = screen.things(&flag.selectors);
-        screen.notice(msg!(format!("rules-beyond-{}", flag.beyond), things));
+        let things = name_things(&flag.selectors);
+        notice(msg!(format!("rules-beyond-{}", flag.beyond), things));
     }
 }

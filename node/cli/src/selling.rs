@@ -4,22 +4,29 @@ use std::path::{Path, PathBuf};
 
 use allod_api::{
     IntentJson, IntentsJson, ListIntents, ListOwnOffers, MakeQuote, OwnOfferJson, PublishOffer, QuoteRequest, Request,
-    ShowIntent, WithdrawOffer,
+    ShowIntent, Text, WithdrawOffer,
 };
 use allod_core::failure::Failure;
 use allod_formats::offer::{self, FILE_MAX_BYTES};
 use allod_messages::selling;
 use clap::{Args, Subcommand};
+use itertools::Itertools;
 use serde_json::Value;
 
 use crate::{
     files::read_at_most,
-    terminal::{Done, Pages, PagingArgs, Row, Screen, Session, answers, forms, joined::Joined, notes::Notes},
+    terminal::{
+        Done, PagingArgs, Row, Session, answers,
+        forms::{fit_cell, safe_text, short_form},
+        notes::Notes,
+        row::print_table,
+        screen::{lang, note_more, print, print_lines, print_properties, remark, say, translate},
+    },
 };
 
 commands! {
     Intents(IntentsArgs) => intents, Notes::items::<IntentJson>();
-    Offers(crate::terminal::PagingArgs) => offers, Notes::items::<OwnOfferJson>();
+    Offers(PagingArgs) => offers, Notes::items::<OwnOfferJson>();
 }
 
 #[derive(Args)]
@@ -65,76 +72,70 @@ pub struct MakeArgs {
 
 async fn intents(session: &Session, args: IntentsArgs) -> Done {
     if let Some(intent) = &args.intent {
-        return one_wish(session, &session.answer(ShowIntent::new(intent)).await?);
+        return one_wish(&session.answer(ShowIntent::new(intent)).await?);
     }
     let request = ListIntents::new().category(args.category).area(args.area).from(args.from).offline(args.offline);
-    let mut pages = Pages::new(session, request, &args.page);
+    let mut pages = session.pages(request, &args.page);
     let wishes = pages.answer().await?;
-    session.print_table(&wishes, wish_row)?;
+    print_table(&wishes, wish_row)?;
     match wishes.first() {
-        None => session.say("offers-no-wishes")?,
-        Some(first) => session.remark(msg!("offers-wishes-how", id = forms::short(&first.intent))),
+        None => say("offers-no-wishes")?,
+        Some(first) => remark(msg!("offers-wishes-how", id = &first.intent)),
     }
     let IntentsJson { behind, cut, .. } = answers::read(pages.about())?;
     for market in behind {
-        session.remark(msg!("offers-behind", market));
+        remark(msg!("offers-behind", market));
     }
     if cut {
-        session.remark("offers-cut");
+        remark("offers-cut");
     }
-    session.note_more(pages.rest());
+    note_more(pages.rest());
     Ok(())
 }
 
-fn sender(screen: &Screen, wish: &IntentJson) -> String {
-    if wish.peer.is_some() { forms::text(&wish.peer) } else { screen.text("offers-stranger") }
-}
-
-fn told(screen: &Screen, wish: &IntentJson) -> String {
-    selling::tells(screen.lang(), wish).into_iter().map(|(_, value)| value).joined("; ")
-}
-
-fn wish_row(screen: &Screen, wish: &IntentJson) -> Row {
-    let category = selling::category(screen.lang(), &wish.category);
+fn wish_row(wish: &IntentJson) -> Row {
+    let category = selling::category(lang(), &wish.category);
     row! {
-        "offers-column-wish" => forms::short(&wish.intent),
-        "offers-column-from" => sender(screen, wish),
-        "column-what" => format!("{category}, {}", forms::text(&wish.area)),
-        "offers-column-says" => forms::cell(forms::text(&wish.says)),
-        "offers-column-tells" => told(screen, wish),
-        "column-until" => screen.time(&wish.until),
-        "offers-column-quotes" => wish.quotes.len().to_string(),
+        "offers-column-wish" => short_form(&wish.intent),
+        "offers-column-from" => wish.peer.clone().unwrap_or_else(|| translate("offers-stranger")),
+        "column-what" => format!("{category}, {}", safe_text(&wish.area)),
+        "offers-column-says" => fit_cell(wish.says.as_text()),
+        "offers-column-tells" => selling::tells(lang(), wish).iter().map(|(_, value)| value).join("; "),
+        "column-until" => wish.until,
+        "offers-column-quotes" => wish.quotes.len(),
     }
 }
 
-fn one_wish(screen: &Screen, wish: &IntentJson) -> Done {
-    let mut lines = wish_row(screen, wish);
-    lines.iter_mut().filter(|(id, _)| *id == "offers-column-says").for_each(|line| line.1 = forms::text(&wish.says));
-    screen.properties(&lines)?;
+fn one_wish(wish: &IntentJson) -> Done {
+    let mut lines = wish_row(wish);
+    lines.iter_mut().filter(|(id, _)| *id == "offers-column-says").for_each(|line| line.1 = safe_text(&wish.says));
+    print_properties(&lines)?;
     let Some(accepts) = wish.accepts_terms else { return Ok(()) };
-    screen.say(if accepts { "offers-terms-accepted" } else { "offers-terms-open" })?;
+    say(if accepts { "offers-terms-accepted" } else { "offers-terms-open" })?;
     let mut clauses = wish.clauses.iter().zip(1..);
-    clauses.try_for_each(|(clause, number)| screen.print(&format!("{number:>3}. {}", clause.said(screen.lang()))))
+    clauses.try_for_each(|(clause, number)| print(&format!("{number:>3}. {}", clause.said(lang()))))
 }
 
 async fn offers(session: &Session, page: PagingArgs) -> Done {
-    let row = |screen: &Screen, one: &OwnOfferJson| {
-        let audience = match (&one.peer, &one.intent) {
-            (Some(peer), _) => forms::text(peer),
-            (None, Some(intent)) => forms::short(intent),
-            (None, None) => screen.text("offers-everybody"),
-        };
-        row! {
-            "offers-column-offer" => forms::short(&one.offer),
-            "offers-column-name" => one.name,
-            "offers-column-for" => audience,
-            "offers-column-price" => forms::cell(selling::price(screen.lang(), &one.file)),
-            "column-state" => selling::state(screen.lang(), one),
-            "column-until" => screen.time(&one.until),
-            "offers-column-chosen" => forms::cell(forms::texts(&one.chosen_by)),
-        }
-    };
-    Pages::new(session, ListOwnOffers::new(), &page).show(row, "offers-none").await
+    session
+        .pages(ListOwnOffers::new(), &page)
+        .show("offers-none", |one| {
+            let audience = match (&one.peer, &one.intent) {
+                (Some(peer), _) => safe_text(peer),
+                (None, Some(intent)) => short_form(intent),
+                (None, None) => translate("offers-everybody"),
+            };
+            row! {
+                "offers-column-offer" => short_form(&one.offer),
+                "offers-column-name" => one.name,
+                "offers-column-for" => audience,
+                "offers-column-price" => fit_cell(&selling::price(lang(), &one.file)),
+                "column-state" => selling::state(lang(), one),
+                "column-until" => one.until,
+                "offers-column-chosen" => fit_cell(&one.chosen_by.join(", ")),
+            }
+        })
+        .await
 }
 
 pub async fn run(session: &Session, command: SellerCommand) -> Done {
@@ -142,18 +143,18 @@ pub async fn run(session: &Session, command: SellerCommand) -> Done {
         SellerCommand::Publish { file } => (PublishOffer::new(read_file(&file)?).to_call(), "offers-published"),
         SellerCommand::Withdraw { offer } => (WithdrawOffer::new(offer).to_call(), "offers-withdrawn"),
         SellerCommand::Make(MakeArgs { intent, price, file, name, ask, valid, take_terms }) => {
-            let name = name.or_else(|| price.as_ref().map(|_| session.text("offers-plain-name")));
+            let name = name.or_else(|| price.as_ref().map(|_| translate("offers-plain-name")));
             let (file, asks) = (file.as_deref().map(read_file).transpose()?, Some(ask).filter(|asks| !asks.is_empty()));
             let quote = QuoteRequest { price, file, name, asks, valid, takes_terms: take_terms };
             (MakeQuote::new(intent, quote).to_call(), "offers-made")
         }
     };
     let offer = session.answer(request).await?;
-    let price = selling::price(session.lang(), &offer.file);
-    session.say(msg!(done, name = &offer.name, id = forms::short(&offer.offer), price))?;
-    session.print_lines(selling::places(session.lang(), &offer))?;
+    let price = selling::price(lang(), &offer.file);
+    say(msg!(done, name = &offer.name, id = &offer.offer, price))?;
+    print_lines(selling::places(lang(), &offer))?;
     if offer.ended.is_none() && offer.file["terms"].as_array().is_some_and(Vec::is_empty) && offer.peer.is_none() {
-        session.remark("offers-no-terms");
+        remark("offers-no-terms");
     }
     Ok(())
 }

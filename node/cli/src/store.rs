@@ -1,7 +1,8 @@
 //! The `store` command. The work happens in this process, since no node runs in the home.
 
-use std::path::PathBuf;
+use std::{num::ParseIntError, path::PathBuf};
 
+use allod_client::shards::listed;
 use allod_core::{computer::blocking, failure::NodeRefusal};
 use allod_home::{
     config::PostgresSettings,
@@ -13,9 +14,9 @@ use serde::Serialize;
 
 use crate::terminal::{
     Consent, Done, Session,
-    asking::{self, Source, passphrase_question},
-    joined::Joined,
+    asking::{Source, passphrase_question},
     notes::Notes,
+    screen::{end_if_json, remark, say},
 };
 
 commands! {
@@ -45,8 +46,8 @@ enum Action {
         shard: ShardChoice,
     },
     Restored {
-        #[arg(long, short)]
-        yes: bool,
+        #[command(flatten)]
+        consent: Consent,
     },
 }
 
@@ -62,7 +63,7 @@ struct Files {
 #[derive(Clone, Copy, Debug)]
 struct ShardChoice(Option<u8>);
 
-fn wanted(text: &str) -> Result<ShardChoice, std::num::ParseIntError> {
+fn wanted(text: &str) -> Result<ShardChoice, ParseIntError> {
     (text != "new").then(|| text.parse()).transpose().map(ShardChoice)
 }
 
@@ -70,7 +71,7 @@ async fn store(session: &Session, args: StoreArgs) -> Done {
     match args.action {
         Action::Move { files, passphrase_file } => move_in(session, files, passphrase_file).await,
         Action::Join { files, shard } => join(session, files, shard).await,
-        Action::Restored { yes } => restored(session, asking::consent(yes)).await,
+        Action::Restored { consent } => restored(session, consent).await,
     }
 }
 
@@ -79,7 +80,7 @@ async fn checked(session: &Session, Files { url_file, secret_file }: Files) -> D
     let home = session.home.clone();
     let files = blocking(move || database::lasting(&home, &url_file, &secret_file)).await?;
     for path in database::open_to_others(&files.url_file, &files.secret_file) {
-        session.remark(msg!("store-file-open", path = path.display()));
+        remark(msg!("store-file-open", path = path.display()));
     }
     Ok(files)
 }
@@ -96,18 +97,18 @@ async fn move_in(session: &Session, files: Files, passphrase_file: Option<PathBu
     let prepared = blocking(move || Move::prepare(&home, to)).await?;
     let has_passphrase = prepared.needs_passphrase()?;
     let key = if has_passphrase {
-        Key::Passphrase(Source::find(passphrase_file.as_deref())?.read(session, passphrase_question(session)).await?)
+        Key::Passphrase(Source::find(passphrase_file.as_deref())?.read(passphrase_question(session)).await?)
     } else {
         Key::None
     };
     let rows = blocking(move || prepared.finish(&key)).await?;
-    session.end_if_json(&MovedJson { shard: 0, rows })?;
-    session.say(msg!("store-moved", rows))?;
+    end_if_json(&MovedJson { shard: 0, rows })?;
+    say(msg!("store-moved", rows))?;
     if has_passphrase {
-        session.say("store-moved-passphrase")?;
+        say("store-moved-passphrase")?;
     }
-    session.say(msg!("store-moved-secret", secret))?;
-    session.say("store-moved-next")
+    say(msg!("store-moved-secret", secret))?;
+    say("store-moved-next")
 }
 
 #[derive(Serialize)]
@@ -118,9 +119,9 @@ struct JoinedJson {
 async fn join(session: &Session, files: Files, ShardChoice(wanted): ShardChoice) -> Done {
     let (home, files) = (session.home.clone(), checked(session, files).await?);
     let (shard, name) = blocking(move || joining::join(&home, &files, wanted)).await?;
-    session.end_if_json(&JoinedJson { shard })?;
-    session.say(msg!("store-joined", shard, home = session.home.display(), name))?;
-    session.say(if wanted.is_some() { "store-joined-standby" } else { "store-joined-new" })
+    end_if_json(&JoinedJson { shard })?;
+    say(msg!("store-joined", shard, home = session.home.display(), name))?;
+    say(if wanted.is_some() { "store-joined-standby" } else { "store-joined-new" })
 }
 
 #[derive(Serialize)]
@@ -134,18 +135,18 @@ async fn restored(session: &Session, consent: Consent) -> Done {
     let unserved = blocking(move || Unserved::find(&home)).await?;
     let shard = u64::from(unserved.number());
     if !unserved.is_noticed() {
-        if consent == Consent::Missing {
+        if consent.is_missing() {
             return Err(NodeRefusal::ShardNotBehind { shard }.into());
         }
-        session.confirm_or_end(consent, msg!("store-restored-ask", shard)).await?;
+        consent.confirm(msg!("store-restored-ask", shard)).await?;
     }
     let others = blocking(move || unserved.restore()).await?;
-    session.end_if_json(&RestoredJson { shard, other_shards: &others })?;
+    end_if_json(&RestoredJson { shard, other_shards: &others })?;
     for line in ["store-restored", "store-restored-pause", "store-restored-lost", "store-restored-systems"] {
-        session.say(msg!(line, shard))?;
+        say(msg!(line, shard))?;
     }
     if !others.is_empty() {
-        session.say(msg!("store-restored-others", shards = others.iter().map(u8::to_string).joined(", ")))?;
+        say(msg!("store-restored-others", shards = listed(&others)))?;
     }
-    session.say("store-restored-next")
+    say("store-restored-next")
 }

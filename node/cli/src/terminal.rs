@@ -1,25 +1,26 @@
 //! The parts that all commands of the command line share.
 //!
 //! A command is a function that takes its arguments and a [`Session`], and returns [`Done`]. It reaches the node
-//! through the session's `Client`, and the person through its [`Screen`]. Every error goes through one printer,
-//! including usage errors and panics. All commands talk to the running node, except `init`, `restore`, `run`, `demo`,
-//! `store` and the offline parts of `passphrase` and `doctor`.
+//! through the session's `Client`, and the person through the functions of [`screen`]. Every error goes through one
+//! printer, including usage errors and panics. All commands talk to the running node, except `init`, `restore`, `run`,
+//! `demo`, `store` and the offline parts of `passphrase` and `doctor`.
 
 pub(crate) mod answers;
 pub(crate) mod arguments;
 pub mod asking;
 pub mod error;
 pub(crate) mod forms;
-pub mod joined;
+
 pub(crate) mod letter_files;
 mod listing;
 pub(crate) mod new_file;
 pub(crate) mod notes;
 pub(crate) mod progress;
+pub(crate) mod row;
 pub mod screen;
 pub(crate) mod service;
 
-use std::{cell::RefCell, ops::Deref, path::PathBuf, time::Duration};
+use std::{cell::RefCell, path::PathBuf, time::Duration};
 
 use allod_api::{Call, Request};
 use allod_client::{ANSWER_DEADLINE, Client, ClientError, Pending, shards::listed};
@@ -28,33 +29,30 @@ use allod_protocol::model::refusal::Code;
 use futures::future::LocalBoxFuture;
 use serde_json::Value;
 
-use self::{answers::Answer, error::Failure};
+use self::{
+    answers::Answer,
+    error::Failure,
+    screen::{json_or, json_or_say, remark},
+};
 pub use self::{
     arguments::PagingArgs,
     asking::Consent,
     error::{CliError, Done},
-    listing::{Pages, Row},
-    screen::{Screen, Table},
+    listing::Pages,
+    row::Row,
+    screen::Table,
 };
 
 /// How long a cancelled command may take to tell the node so.
 const CLEANUP_DEADLINE: Duration = Duration::from_secs(1);
 
-/// The context of a running command. It also has the methods of its [`Screen`].
+/// The context of a running command.
 pub struct Session {
     pub home: PathBuf,
-    pub screen: Screen,
+
     pub client: Client,
     /// The request to send if the command is interrupted.
     pub on_interrupt: RefCell<Option<Call<Value>>>,
-}
-
-impl Deref for Session {
-    type Target = Screen;
-
-    fn deref(&self) -> &Screen {
-        &self.screen
-    }
 }
 
 impl Session {
@@ -70,23 +68,23 @@ impl Session {
 
     /// Sends a request and returns its answer. With `--json` it prints the answer instead, and ends the command.
     pub async fn answer<R: Request<Answer: Answer>>(&self, request: R) -> Done<R::Answer> {
-        self.screen.json_or(&self.json(request).await?)
+        json_or(&self.json(request).await?)
     }
 
     /// Sends a request, then prints the answer for a program, or the sentence `done` for a person.
     pub async fn order(&self, request: impl Request, done: impl Into<Message>) -> Done {
-        self.screen.json_or_say(&self.json(request).await?, done)
+        json_or_say(&self.json(request).await?, done)
     }
 
     /// Sends a request, and returns its answer as the node wrote it.
     pub fn json(&self, request: impl Request) -> LocalBoxFuture<'_, Done<Value>> {
-        self.json_within(request.to_call().untyped(), ANSWER_DEADLINE)
+        self.json_within(request, ANSWER_DEADLINE)
     }
 
     /// The same with another timeout.
     pub fn json_within(&self, request: impl Request, deadline: Duration) -> LocalBoxFuture<'_, Done<Value>> {
         let answer = self.client.call_within(request.to_call().untyped(), deadline);
-        Box::pin(async { answer.await.map_err(|error| self.explain(error)) })
+        Box::pin(async { answer.await.explained(self) })
     }
 
     /// Like [`Self::json`], for a caller that handles some of the client's errors itself.
@@ -96,7 +94,7 @@ impl Session {
 
     /// Says which shards the answers so far have left out, if any.
     pub fn remark_missing(&self) {
-        self.take_missing().iter().for_each(|facts| self.screen.remark(msg!("shards-missing", ..facts)));
+        self.take_missing().iter().for_each(|facts| remark(msg!("shards-missing", ..facts)));
     }
 
     /// Fails with this message if an answer has left a shard out. It ends a command that has to reach everybody.
@@ -106,8 +104,7 @@ impl Session {
 
     fn take_missing(&self) -> Option<Facts> {
         let missing = self.client.missing().take();
-        let facts = || facts!(count = missing.len(), shards = listed(&missing));
-        (!missing.is_empty()).then(facts)
+        (!missing.is_empty()).then(|| facts!(count = missing.len(), shards = listed(&missing)))
     }
 
     /// Whether any part of a home exists, even a damaged one. Then `init` would be bad advice.
@@ -133,10 +130,20 @@ impl Session {
     }
 }
 
+/// Converts the client's error in a result, as [`Session::explain`] does.
+pub trait Explained<T> {
+    fn explained(self, session: &Session) -> Done<T>;
+}
+
+impl<T> Explained<T> for Result<T, ClientError> {
+    fn explained(self, session: &Session) -> Done<T> {
+        self.map_err(|error| session.explain(error))
+    }
+}
+
 /// Sends the request that cancels an interrupted command, if there is one.
 pub async fn give_up(session: &Session) {
-    let told = session.on_interrupt.take();
-    if let Some(call) = told {
+    if let Some(call) = session.on_interrupt.take() {
         // The command ends whatever the node answers.
         let _ = session.client.call_within(call, CLEANUP_DEADLINE).await;
     }

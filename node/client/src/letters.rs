@@ -23,7 +23,7 @@ use allod_protocol::{
 };
 use axum::body::Bytes;
 use data_encoding::BASE64;
-use http_body_util::{BodyExt, Full};
+
 use serde::Deserialize;
 use serde_json::{Value, json};
 use unicode_normalization::UnicodeNormalization;
@@ -135,11 +135,11 @@ impl Filing<'_> {
         self.found.covers.extend(covered(self.proceeding, &String::from_utf8_lossy(&words)));
         let who = &self.proceeding.who;
         let import = ImportFile::new().name(name).from(who).import(self.import.as_deref());
-        let mut imported = self.client.upload(&import, body(&bytes)).await;
+        let mut imported = self.client.upload(&import, Body::whole(bytes.clone())).await;
         // A table that only might be payments is kept as the company's own rows, which count in no sum.
         let is_open = |id: &str| id == "node-import-needs-kind" || id == "node-import-unsure";
         if matches!(&imported, Err(ClientError::Answered(error)) if is_open(&error.id)) {
-            imported = self.client.upload(import.kind(kind(who, name)), body(&bytes)).await;
+            imported = self.client.upload(import.kind(kind(who, name)), Body::whole(bytes.clone())).await;
         }
         let imported = match imported {
             // A letter or a picture is an answer too. The person is told that no record came of it.
@@ -161,10 +161,6 @@ impl Filing<'_> {
         }
         Ok(())
     }
-}
-
-fn body(bytes: &Bytes) -> Body {
-    Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync())
 }
 
 /// Why a file was given up, as the sandbox names it.
@@ -204,7 +200,7 @@ async fn keep(client: &Client, name: &str, bytes: &Bytes) -> Result<String, Clie
     if bytes.len() > STORED_FILE_MAX_BYTES {
         return Ok(String::new());
     }
-    Ok(client.upload(UploadFile::new(safe_name(name)), body(bytes)).await?.record)
+    Ok(client.upload(UploadFile::new(safe_name(name)), Body::whole(bytes.clone())).await?.record)
 }
 
 /// The name and the bytes of a file that was kept.

@@ -42,7 +42,7 @@ use axum::{
     response::Response,
 };
 use futures::future::BoxFuture;
-use http_body_util::{BodyExt, Limited, combinators::UnsyncBoxBody};
+use http_body_util::{BodyExt, Full, Limited, combinators::UnsyncBoxBody};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use zeroize::Zeroizing;
@@ -109,6 +109,13 @@ pub enum Body {
     Json(Value),
     /// A file, streamed.
     Raw(UnsyncBoxBody<Bytes, io::Error>),
+}
+
+impl Body {
+    /// A file that is in memory.
+    pub fn whole(bytes: impl Into<Bytes>) -> Self {
+        Self::Raw(Full::new(bytes.into()).map_err(|never| match never {}).boxed_unsync())
+    }
 }
 
 /// Carries requests to a node.
@@ -362,7 +369,7 @@ impl Lines {
         for byte in bytes {
             if *byte != b'\n' {
                 if self.line.len() >= LINE_MAX_BYTES {
-                    return Err(ClientError::Broken("an event without end".to_owned()));
+                    return Err(broken("an event without end"));
                 }
                 self.line.push(*byte);
                 continue;
@@ -377,13 +384,7 @@ impl Lines {
                     }
                 }
                 "id" => self.id = Some(value.to_owned()),
-                "data" => match &mut self.data {
-                    Some(data) => {
-                        data.push('\n');
-                        data.push_str(value);
-                    }
-                    None => self.data = Some(value.to_owned()),
-                },
+                "data" => self.data = Some(self.data.take().map_or_else(String::new, |data| data + "\n") + value),
                 _ => {}
             }
         }

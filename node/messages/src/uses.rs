@@ -5,22 +5,14 @@ use std::{collections::BTreeMap, fs, path::Path};
 use crate::{Lang, tests::facts_used};
 
 /// What stands before a message's id, without white space. Other types have methods of these names too.
-const OPENINGS: [&str; 16] = [
+const OPENINGS: [&str; 8] = [
     "msg!(",
     "locale.say(",
     "locale.text(",
     "screen.say(",
-    "screen.text(",
     "messages.text(",
     ").say(",
     ").text(",
-    "session.say(",
-    "session.text(",
-    "session.notice(",
-    "screen.notice(",
-    "self.notice(",
-    ".remark(",
-    ".say_with_try(",
     "CliError::usage(",
 ];
 /// The types of the parameters through which the page's functions take an id.
@@ -31,9 +23,11 @@ type Use<'c> = (&'c str, Vec<&'c str>);
 
 #[test]
 fn each_message_that_is_written_out_exists_and_gets_its_arguments() {
-    let code = ["", "app", "client", "company", "daemon", "messages", "page", "person"].map(code_of).concat();
-    // In the command line, `self.text` is always that of the screen.
-    let code = code + &code_of("cli").replace("self.text(", "screen.text(");
+    let code = ["app", "client", "company", "daemon", "messages", "page", "person"].map(code_of).concat();
+    // The command line has one screen, so it calls these as plain functions.
+    let on_screen = |code: String, name: &str| code.replace(&format!("{name}(\""), "screen.say(\"");
+    let functions = ["translate", "say", "say_apart", "say_with_try", "notice", "remark"];
+    let code = code + &functions.into_iter().fold(code_of("") + &code_of("cli"), on_screen);
     let page = code_of("page");
     let (in_parts, mut faults) = (uses_in_parts(&page), Vec::new());
     assert!(in_parts.len() > 1_000, "only {} messages were found in the page's parts", in_parts.len());

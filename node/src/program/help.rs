@@ -10,8 +10,8 @@ use std::{
 };
 
 use allod_cli::terminal::{
-    Session,
     error::{AtPath, CliError, Done},
+    screen::{lang, print_bytes},
 };
 use allod_messages::{Lang, Messages};
 use clap::{
@@ -63,27 +63,21 @@ fn with_rules(command: Command) -> Command {
 #[must_use]
 pub fn command(lang: Lang) -> Command {
     let (command, messages) = (grammar(), Messages::of(lang));
-    let verbs: Vec<String> = command.get_subcommands().map(|verb| verb.get_name().to_owned()).collect();
     let template = overview(&command, messages);
-    let mut command = texts(command, "allod", messages)
+    let with_texts = |verb: Command| {
+        let name = verb.get_name().to_owned();
+        let verb = texts(verb, &name, messages).subcommand_help_heading(messages.text("help-heading-commands"));
+        verb.mut_subcommands(|action| {
+            let id = format!("{name}-{}", action.get_name());
+            texts(action, &id, messages)
+        })
+    };
+    texts(command, "allod", messages)
         .help_template(template)
         .after_help(format!("{}\n\n{}", messages.text("help-first-steps"), messages.text("help-exit-codes")))
         .subcommand_value_name(messages.text("help-value-command"))
-        .subcommand_help_heading(messages.text("help-heading-commands"));
-    for verb in verbs {
-        command = command.mut_subcommand(verb.clone(), |command| {
-            let command = texts(command, &verb, messages);
-            let actions: Vec<String> = command.get_subcommands().map(|action| action.get_name().to_owned()).collect();
-            actions
-                .into_iter()
-                .fold(command, |command, action| {
-                    let id = format!("{verb}-{action}");
-                    command.mut_subcommand(action, |command| texts(command, &id, messages))
-                })
-                .subcommand_help_heading(messages.text("help-heading-commands"))
-        });
-    }
-    command
+        .subcommand_help_heading(messages.text("help-heading-commands"))
+        .mut_subcommands(with_texts)
 }
 
 /// Like [`command`], with the details that `--help` and the manual add.
@@ -129,8 +123,8 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
         };
         let heading =
             messages.text(if arg.is_positional() { "help-heading-arguments" } else { "help-heading-options" });
-        let own = format!("help-{id}-{}", arg.get_id().as_str().replace('_', "-"));
-        let shared = format!("help-any-{}", arg.get_id().as_str().replace('_', "-"));
+        let option = arg.get_id().as_str().replace('_', "-");
+        let (own, shared) = (format!("help-{id}-{option}"), format!("help-any-{option}"));
         let text = messages.text(if messages.has(&own) { &own } else { &shared });
         arg.help(text)
             .help_heading(heading)
@@ -143,16 +137,9 @@ fn texts(command: Command, id: &str, messages: &Messages) -> Command {
 /// The text below a command's help, with further notes and its JSON keys.
 fn after_help(verb: &str, messages: &Messages) -> String {
     let keys = allod_cli::notes(verb).json_keys();
-    let mut text = String::new();
-    let warning = format!("help-{verb}-more");
-    if messages.has(&warning) {
-        text.push_str(&messages.text(&warning));
-        text.push_str("\n\n");
-    }
-    if !keys.is_empty() {
-        text.push_str(&messages.text(msg!("help-json", keys)));
-    }
-    text.trim_end().to_owned()
+    let json = (!keys.is_empty()).then(|| messages.text(msg!("help-json", keys)));
+    let parts = Vec::from_iter(messages.find(&format!("help-{verb}-more")).into_iter().chain(json));
+    parts.join("\n\n").trim_end().to_owned()
 }
 
 fn with_exit_codes(command: Command, messages: &Messages) -> Command {
@@ -163,42 +150,42 @@ fn with_exit_codes(command: Command, messages: &Messages) -> Command {
     command.after_long_help(format!("{after}\n\n{}", messages.text("help-exit-codes")).trim_start().to_owned())
 }
 
-pub(super) fn completions(session: &Session, args: Completions) -> Done {
+pub(super) fn completions(args: Completions) -> Done {
     let mut script = Vec::new();
-    clap_complete::generate(args.shell, &mut command(session.lang()), "allod", &mut script);
-    session.write(&script)
+    clap_complete::generate(args.shell, &mut command(lang()), "allod", &mut script);
+    print_bytes(&script)
 }
 
 /// Runs `man`, which prints one page or writes all of them into a directory.
-pub(super) fn man(session: &Session, args: Man) -> Done {
-    let messages = Messages::of(session.lang());
-    let mut all = long(session.lang());
+pub(super) fn man(args: Man) -> Done {
+    let mut all = long(lang());
     all.build();
     if let Some(directory) = args.to {
-        return pages(&all, &directory, "allod", messages);
+        return pages(&all, &directory, "allod");
     }
     let page = match &args.verb {
         None => all,
         Some(verb) => all
             .find_subcommand(verb)
             .cloned()
-            .ok_or_else(|| CliError::usage(msg!("cli-unknown-verb", verb = verb.clone(), help = "allod --help")))?
+            .ok_or_else(|| CliError::usage(msg!("cli-unknown-verb", verb, help = "allod --help")))?
             .display_name(format!("allod-{verb}")),
     };
-    let mut text = Vec::new();
-    clap_mangen::Man::new(with_exit_codes(page, messages)).render(&mut text)?;
-    session.write(&text)
+    print_bytes(&render(page)?)
 }
 
-fn pages(command: &Command, directory: &Path, name: &str, messages: &Messages) -> Done {
-    let path = directory.join(format!("{name}.1"));
+fn render(page: Command) -> Done<Vec<u8>> {
     let mut text = Vec::new();
-    let page = with_exit_codes(command.clone().display_name(name.to_owned()), messages);
-    clap_mangen::Man::new(page).render(&mut text)?;
-    fs::write(&path, text).at_path(&path)?;
+    clap_mangen::Man::new(with_exit_codes(page, Messages::of(lang()))).render(&mut text)?;
+    Ok(text)
+}
+
+fn pages(command: &Command, directory: &Path, name: &str) -> Done {
+    let path = directory.join(format!("{name}.1"));
+    fs::write(&path, render(command.clone().display_name(name.to_owned()))?).at_path(&path)?;
     if name == "allod" {
         for verb in command.get_subcommands() {
-            pages(verb, directory, &format!("{name}-{}", verb.get_name()), messages)?;
+            pages(verb, directory, &format!("{name}-{}", verb.get_name()))?;
         }
     }
     Ok(())

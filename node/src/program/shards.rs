@@ -3,7 +3,7 @@
 //! The whole command runs there, since its later requests may use a name, and each shard has its own names.
 
 use allod_api::{FindShard, ListShards, ShardsJson};
-use allod_cli::terminal::{CliError, Done, Session};
+use allod_cli::terminal::{CliError, Done, Explained, Session, screen::remark};
 use allod_protocol::model::refusal::Code;
 use allod_store::postgres::MARKS_FILE;
 use clap::ArgMatches;
@@ -52,16 +52,16 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
     }
     if let Some(id) = named.iter().find(|name| FOUND.iter().any(|prefix| name.starts_with(prefix))) {
         let found = session.client.afresh().call(FindShard::new(id)).await;
-        if let Some(shard) = found.map_err(|error| session.explain(error))?.shard {
+        if let Some(shard) = found.explained(session)?.shard {
             session.client.keep_to(shard);
             if verb == "rights" {
-                session.remark(msg!("shards-records-of-one", shard, count = shards.len()));
+                remark(msg!("shards-records-of-one", shard, count = shards.len()));
             }
         }
         return Ok(false);
     }
     if OF_ONE_SHARD.contains(&verb) {
-        session.remark(msg!("shards-only-this", shard, count = shards.len()));
+        remark(msg!("shards-only-this", shard, count = shards.len()));
         return Ok(false);
     }
     Ok(named.iter().any(|name| name.get(1..2) != Some("-")))
@@ -71,6 +71,6 @@ pub async fn before(session: &Session, matches: &ArgMatches) -> Done<bool> {
 pub fn after(session: &Session, outcome: &Done, is_by_name: bool) {
     session.remark_missing();
     if is_by_name && matches!(outcome, Err(CliError::Failed(failure)) if failure.code == Code::NotFound) {
-        session.remark("shards-names");
+        remark("shards-names");
     }
 }

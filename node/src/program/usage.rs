@@ -4,8 +4,7 @@ use std::ffi::OsString;
 
 use allod_cli::terminal::{
     error::{CliError, Done},
-    joined::Joined,
-    screen::{Form, Screen},
+    screen::{has_colour, is_json, note, print_bytes},
 };
 use allod_messages::{Facts, Lang, Message};
 use clap::{
@@ -24,7 +23,7 @@ pub fn names_json(typed: &[OsString]) -> bool {
 }
 
 /// Rewrites `help`, `help COMMAND` and `version` to the options `--help` and `--version`.
-pub fn with_help_as_option(typed: Vec<OsString>) -> Vec<OsString> {
+pub fn with_help_as_option(mut typed: Vec<OsString>) -> Vec<OsString> {
     let takes_value = |word: &OsString| word == "--home" || word == "--lang";
     let mut verb = 1;
     while let Some(word) = typed.get(verb).filter(|word| word.to_string_lossy().starts_with('-')) {
@@ -35,7 +34,7 @@ pub fn with_help_as_option(typed: Vec<OsString>) -> Vec<OsString> {
         Some("version") => "--version",
         _ => return typed,
     };
-    let mut typed = typed;
+
     typed.remove(verb);
     typed.push(option.into());
     typed
@@ -51,17 +50,15 @@ pub fn names_lang(typed: &[OsString]) -> Option<Lang> {
 }
 
 /// Prints help, or converts clap's error into a [`CliError`].
-pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command, form: Form, lang: Lang) -> Done {
+pub fn refuse(error: &clap::Error, typed: &[OsString], command: &Command) -> Done {
     match error.kind() {
         ErrorKind::DisplayHelp | ErrorKind::DisplayVersion => {
-            let screen = Screen::of_environment(form, lang);
             let text = error.render();
-            let text = if screen.has_colour() { text.ansi().to_string() } else { text.to_string() };
-            screen.write(text.as_bytes())
+            let text = if has_colour() { text.ansi().to_string() } else { text.to_string() };
+            print_bytes(text.as_bytes())
         }
-        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if form == Form::Text => {
-            let screen = Screen::of_environment(form, lang);
-            screen.note(error.render().to_string().trim_end());
+        ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand if !is_json() => {
+            note(error.render().to_string().trim_end());
             Err(CliError::usage("cli-no-verb"))
         }
         _ => Err(CliError::usage(explain(error, &help_of(typed, command)))),
@@ -72,7 +69,7 @@ fn explain(error: &clap::Error, help: &str) -> Message {
     let of = |kind: ContextKind| error.get(kind).map(words).unwrap_or_default();
     // Clap writes `<PATH>...` for what may be repeated.
     let option = of(ContextKind::InvalidArg).replace("...", "");
-    let facts = facts!(help, option = option.clone());
+    let facts = facts!(help, option = &option);
     match error.kind() {
         ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand | ErrorKind::MissingSubcommand => "cli-no-verb".into(),
         ErrorKind::UnknownArgument => match of(ContextKind::SuggestedArg) {
@@ -149,7 +146,7 @@ fn words(value: &ContextValue) -> String {
         ContextValue::String(text) => text.clone(),
         ContextValue::Strings(texts) => texts.join(", "),
         ContextValue::StyledStr(text) => text.to_string(),
-        ContextValue::StyledStrs(texts) => texts.iter().map(ToString::to_string).joined(", "),
+        ContextValue::StyledStrs(texts) => allod_api::to_texts(texts).join(", "),
         ContextValue::Number(number) => number.to_string(),
         _ => String::new(),
     }

@@ -15,17 +15,19 @@ use allod_home::{
     vault_file::{Key, VaultFile},
 };
 use clap::Args;
+use tokio::task::spawn_blocking;
 
 use crate::terminal::{
-    Done, Session, answers,
+    Done, Explained, Session, answers,
     asking::{self, Source, passphrase_question},
+    screen::json_or_say,
 };
 
 /// Refuses a wrong key at once. The node reports any other problem with the vault.
 async fn confirm_opens(session: &Session, key: Key) -> Done {
     const WRONG: [&str; 2] = ["node-wrong-passphrase", "node-wrong-phrase"];
     let vault = VaultFile::of(&session.home);
-    let tried = tokio::task::spawn_blocking(move || vault.open(&key).map(|_| ())).await;
+    let tried = spawn_blocking(move || vault.open(&key).map(drop)).await;
     match tried {
         Ok(Err(failure)) if WRONG.contains(&failure.id) => Err(failure.into()),
         _ => Ok(()),
@@ -53,7 +55,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
     let new_source =
         Source::find_new(args.no_passphrase, args.new_passphrase_file.as_deref(), "--new-passphrase-file")?;
     let phrase = if args.from_phrase {
-        let phrase = asking::phrase(session, None).await?;
+        let phrase = asking::phrase(None).await?;
         confirm_opens(session, Key::Phrase(phrase.clone())).await?;
         Some(phrase)
     } else if VaultFile::of(&session.home).read().is_ok_and(|vault| vault.protection() == ProtectionKind::None) {
@@ -62,7 +64,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         // A home without a passphrase has no old one: nothing is sent, and the node decides.
         match Source::find(args.passphrase_file.as_deref()) {
             Ok(source) => {
-                let old = source.read(session, passphrase_question(session)).await?;
+                let old = source.read(passphrase_question(session)).await?;
                 if !old.is_empty() {
                     confirm_opens(session, Key::Passphrase(old.clone())).await?;
                     request.old = Some(Secret::new(&old));
@@ -74,18 +76,17 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> Done {
         None
     };
     request.phrase = phrase.as_ref().map(|phrase| Secret::new(phrase.trim()));
-    let new = asking::new_passphrase(session, new_source.as_ref()).await?;
+    let new = asking::new_passphrase(new_source.as_ref()).await?;
     request.next = new.as_ref().map(|new| Secret::new(new));
     let client = session.client.having_read_a_file(matches!(new_source, Some(Source::File(_))));
     let answer = match (client.call(request.to_call().untyped()).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
-            let mut rng = allod_platform::rng();
-            allod_home::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut rng)?;
+            allod_home::set_by_phrase(&session.home, phrase.clone(), new.as_ref(), &mut allod_platform::rng())?;
             let protection = if args.no_passphrase { "none" } else { "passphrase" };
             answers::to_json(&ProtectionJson { protection: protection.to_owned() })?
         }
-        (outcome, _) => outcome.map_err(|error| session.explain(error))?,
+        (outcome, _) => outcome.explained(session)?,
     };
     let done = if args.no_passphrase { "passphrase-removed" } else { "passphrase-changed" };
-    session.json_or_say(&answer, done)
+    json_or_say(&answer, done)
 }

@@ -17,13 +17,17 @@ use allod_home::{RestoreOptions, restore::read_backup};
 use allod_store::EngineName;
 use clap::{Args, ValueEnum};
 use serde::Serialize;
+use tokio::task::spawn_blocking;
 
 use crate::{
     review,
     terminal::{
         CliError, Done, Session,
-        asking::{self, Source},
+        arguments::NewPassphraseArgs,
+        asking,
+        error::AtPath,
         progress::with_progress,
+        screen::{end_if_json, say, say_apart},
     },
 };
 
@@ -32,10 +36,8 @@ pub struct RestoreArgs {
     file: PathBuf,
     #[arg(long, value_name = "FILE")]
     phrase_file: Option<PathBuf>,
-    #[arg(long, value_name = "FILE")]
-    passphrase_file: Option<PathBuf>,
-    #[arg(long, conflicts_with = "passphrase_file")]
-    no_passphrase: bool,
+    #[command(flatten)]
+    passphrase: NewPassphraseArgs,
     #[arg(long)]
     engine: Option<EngineWord>,
 }
@@ -62,25 +64,24 @@ struct RestoredJson<'a> {
 pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     // This is checked before any prompt.
     allod_home::init::confirm_free(&session.home)?;
-    let (path, shown) = (args.file.clone(), args.file.display().to_string());
+    let shown = args.file.display().to_string();
     let read = Arc::new(AtomicU64::new(0));
     let (opened, size_bytes) = {
-        let (path, shown, count) = (path.clone(), shown.clone(), Arc::clone(&read));
+        let (path, shown, count) = (args.file, shown.clone(), Arc::clone(&read));
         // Opening a pipe may block.
         blocking(move || {
-            let failed = |error: io::Error| CliError::file(&path, &error);
-            let file = File::open(&path).map_err(failed)?;
-            let about = file.metadata().map_err(failed)?;
+            let file = File::open(&path).at_path(&path)?;
+            let about = file.metadata().at_path(&path)?;
             if about.is_dir() {
-                return Err(failed(io::ErrorKind::IsADirectory.into()));
+                return Err(CliError::file(&path, &io::ErrorKind::IsADirectory.into()));
             }
             Ok((read_backup(CountingFile(file, count), &shown)?, about.len()))
         })
         .await?
     };
-    let new_passphrase = Source::find_new(args.no_passphrase, args.passphrase_file.as_deref(), "--passphrase-file")?;
-    let phrase = asking::phrase(session, args.phrase_file.as_deref()).await?;
-    let passphrase = asking::new_passphrase(session, new_passphrase.as_ref()).await?;
+    let new_passphrase = args.passphrase.source()?;
+    let phrase = asking::phrase(args.phrase_file.as_deref()).await?;
+    let passphrase = asking::new_passphrase(new_passphrase.as_ref()).await?;
     let options = RestoreOptions {
         home: session.home.clone(),
         engine: match args.engine {
@@ -93,10 +94,10 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
         passphrase,
     };
     let work = blocking(move || Ok(allod_home::restore(opened, options)?));
-    let (restored, waiting) = with_progress(session, work, &read, size_bytes).await?;
+    let (restored, waiting) = with_progress(work, &read, size_bytes).await?;
     let (is_company, waiting) = (restored.kind == KindWord::Vendor, ReviewJson::from(waiting));
     let (home, at) = (session.home.display().to_string(), known_time(restored.at));
-    session.end_if_json(&RestoredJson {
+    end_if_json(&RestoredJson {
         home: &home,
         node: &restored.node,
         name: &restored.name,
@@ -107,18 +108,17 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> Done {
     })?;
     let facts =
         facts!(name = &restored.name, home, records = restored.records, peers = restored.peers, at = restored.at);
-    session.say(msg!("restore-done", ..facts))?;
-    session.say(msg!("restore-removed", ..facts))?;
+    say(msg!("restore-done", ..facts))?;
+    say(msg!("restore-removed", ..facts))?;
     if restored.peers > 0 {
-        session.say(msg!("restore-suspended", ..facts))?;
+        say(msg!("restore-suspended", ..facts))?;
     }
-    session.say(msg!("restore-old-node", ..facts))?;
-    review::say(session, &waiting)?;
-    session.print("")?;
-    session.say(if is_company { "init-next-vendor" } else { "init-next" })
+    say(msg!("restore-old-node", ..facts))?;
+    review::show(&waiting)?;
+    say_apart(if is_company { "init-next-vendor" } else { "init-next" })
 }
 
 /// Runs `work` on its own thread, so that Ctrl-C can still end the command.
 async fn blocking<T: Send + 'static>(work: impl FnOnce() -> Done<T> + Send + 'static) -> Done<T> {
-    tokio::task::spawn_blocking(work).await.unwrap_or_else(|fault| std::panic::resume_unwind(fault.into_panic()))
+    spawn_blocking(work).await.unwrap_or_else(|fault| std::panic::resume_unwind(fault.into_panic()))
 }

@@ -1,20 +1,26 @@
 //! The command `offer`: comparing offers, typing them in, choosing one, and saying whose offers are shown.
 
-use std::{fs::File, io::Read as _, path::PathBuf};
+use std::path::PathBuf;
 
 use allod_api::{
-    BlockDomain, BlockedJson, CancelChoice, ChoicePreviewJson, ChoiceRequest, ChooseOffer, CompareOffers, ComparedJson,
+    BlockDomain, BlockedJson, CancelChoice, ChoicePreviewJson, ChoiceRequest, ChooseOffer, CompareOffers,
     ComparisonJson, FollowOffers, FollowedJson, ListBlocked, ListFollowed, OfferIdJson, PreviewChoice,
-    RemoveTypedOffer, Request, TypeOffer, UnblockDomain, UnfollowOffers,
+    RemoveTypedOffer, Request, Text, TypeOffer, UnblockDomain, UnfollowOffers,
 };
 use allod_formats::offer::FILE_MAX_BYTES;
 use allod_messages::{buying, for_shell};
 use clap::{Args, Subcommand};
+use itertools::Itertools;
 
 use super::{intent::confirmed, lines};
 use crate::{
+    files::read_text_at_most,
     selling::{self, SellerCommand},
-    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, error::AtPath, forms},
+    terminal::{
+        CliError, Consent, Done, PagingArgs, Session,
+        forms::{name_thing, say_told},
+        screen::{json_or, lang, note_more, print, print_lines, say, translate, translate_those},
+    },
 };
 
 #[derive(Args)]
@@ -88,8 +94,8 @@ struct AcceptArgs {
     terms: Option<String>,
     #[arg(long, value_name = "WISH")]
     intent: Option<String>,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 pub async fn offer(session: &Session, args: OfferArgs) -> Done {
@@ -105,89 +111,83 @@ pub async fn offer(session: &Session, args: OfferArgs) -> Done {
         }
         Action::Unfollow { who } => follow(session, UnfollowOffers::new(who), "wishes-unfollowed").await,
         Action::Followed(page) => {
-            let row = |screen: &Screen, one: &FollowedJson| {
-                row! {
-                    "column-peer" => one.peer,
-                    "wishes-column-category" => categories(screen, one),
-                    "wishes-column-offers" => one.offers.to_string(),
-                }
-            };
-            Pages::whole(session, ListFollowed::new(), &page).show(row, "wishes-follows-none").await
+            session
+                .list(ListFollowed::new(), &page)
+                .show("wishes-follows-none", |one| {
+                    row! {
+                        "column-peer" => one.peer,
+                        "wishes-column-category" => categories(one),
+                        "wishes-column-offers" => one.offers,
+                    }
+                })
+                .await
         }
         Action::Block { domain } => block(session, BlockDomain { domain }, "wishes-blocked").await,
         Action::Unblock { domain } => block(session, UnblockDomain { domain }, "wishes-unblocked").await,
         Action::Blocked(page) => {
-            let row = |_: &Screen, one: &BlockedJson| row! { "wishes-column-site" => one.domain };
-            Pages::whole(session, ListBlocked::new(), &page).show(row, "wishes-blocked-none").await
+            session
+                .list(ListBlocked::new(), &page)
+                .show("wishes-blocked-none", |one| row! { "wishes-column-site" => one.domain })
+                .await
         }
     }
 }
 
-fn categories(screen: &Screen, followed: &FollowedJson) -> String {
-    forms::texts(&Vec::from_iter(followed.categories.iter().map(|word| buying::category(screen.lang(), word))))
+fn categories(followed: &FollowedJson) -> String {
+    followed.categories.iter().map(|word| buying::category(lang(), word)).join(", ")
 }
 
 async fn follow(session: &Session, request: impl Request<Answer = FollowedJson>, done: &str) -> Done {
     let followed = session.answer(request).await?;
-    session.say(msg!(done, peer = &followed.peer, categories = categories(session, &followed)))?;
-    session.say_told(&followed.told)
+    say(msg!(done, peer = &followed.peer, categories = categories(&followed)))?;
+    say_told(&followed.told)
 }
 
 async fn block(session: &Session, request: impl Request<Answer = BlockedJson>, done: &str) -> Done {
     let BlockedJson { domain } = session.answer(request).await?;
-    session.say(msg!(done, domain))
+    say(msg!(done, domain))
 }
 
 async fn add(session: &Session, args: AddArgs) -> Done {
-    let read = |path: PathBuf| {
-        let mut text = String::new();
-        let read = File::open(&path).and_then(|file| file.take(FILE_MAX_BYTES as u64 + 1).read_to_string(&mut text));
-        read.map(|_| text).at_path(&path)
-    };
-    let file = args.file.map(read).transpose()?;
-    let price = args.price.map(|price| lines::typed_amount(session, &price));
+    let file = args.file.map(|path| read_text_at_most(&path, FILE_MAX_BYTES as u64 + 1)).transpose()?;
+    let price = args.price.map(|price| lines::typed_amount(&price));
     let request = TypeOffer { price, file, current: args.current, ..TypeOffer::new(&args.intent, &args.from) };
     let OfferIdJson { offer } = session.answer(request).await?;
     let facts = facts!(offer, from = args.from, id = args.intent);
-    session.say(msg!(if args.current { "wishes-typed-current" } else { "wishes-typed" }, ..facts))?;
-    session.say(msg!("wishes-next-list", ..facts))
+    say(msg!(if args.current { "wishes-typed-current" } else { "wishes-typed" }, ..facts))?;
+    say(msg!("wishes-next-list", ..facts))
 }
 
 async fn list(session: &Session, args: ListArgs) -> Done {
     let request = CompareOffers { id: args.intent, offline: args.offline };
-    let mut pages = Pages::whole(session, request, &args.page);
+    let mut pages = session.list(request, &args.page);
     let items = pages.next().await?.unwrap_or_default();
     let mut answer = pages.about().clone();
     answer["items"] = items.into();
     if let Some(next) = pages.rest() {
         answer["next"] = next.into();
     }
-    let comparison = session.json_or::<ComparisonJson>(&answer)?;
+    let comparison: ComparisonJson = json_or(&answer)?;
     for offer in &comparison.items {
-        session.print(&format!("{}\n", lines::offer(session, offer).join("\n")))?;
+        print(&format!("{}\n", lines::offer(offer).join("\n")))?;
     }
     let facts = facts!(id = &comparison.wish.intent, count = comparison.blocked);
-    if let Some(usage) = &comparison.usage {
-        session.print(&lines::usage(session, usage))?;
-    }
-    session.print_lines(lines::problems(session, &comparison.markets))?;
+    print_lines(comparison.usage.iter().map(lines::usage))?;
+    print_lines(lines::problems(&comparison.markets))?;
     if comparison.blocked > 0 {
-        session.say(msg!("wishes-left-out", ..facts))?;
+        say(msg!("wishes-left-out", ..facts))?;
     }
-    if let Some(choice) = &comparison.wish.choice {
-        session.print(&lines::choice(session, choice))?;
-    }
+    print_lines(comparison.wish.choice.iter().map(lines::choice))?;
     let is_open = !comparison.wish.has_ended();
-    let can_be_chosen = |offer: &ComparedJson| offer.eligible && offer.takes_terms == Some(true);
     if comparison.items.is_empty() {
-        session.say(msg!("wishes-offers-none", ..facts))?;
+        say(msg!("wishes-offers-none", ..facts))?;
     }
-    match comparison.items.iter().any(can_be_chosen) {
-        true if is_open => session.say(msg!("wishes-next-choose", ..facts))?,
-        false if is_open && comparison.items.len() < 2 => session.say(msg!("wishes-next-type", ..facts))?,
+    match comparison.items.iter().any(|offer| offer.eligible && offer.takes_terms == Some(true)) {
+        true if is_open => say(msg!("wishes-next-choose", ..facts))?,
+        false if is_open && comparison.items.len() < 2 => say(msg!("wishes-next-type", ..facts))?,
         _ => {}
     }
-    session.note_more(pages.rest());
+    note_more(pages.rest());
     Ok(())
 }
 
@@ -195,20 +195,20 @@ async fn accept(session: &Session, args: AcceptArgs) -> Done {
     let only = Some(args.only.clone()).filter(|only| !only.is_empty());
     let mut request = ChoiceRequest { wish: args.intent.clone(), only, terms: args.terms.clone(), digest: None };
     let preview = session.call(PreviewChoice::new(&args.offer, request.clone())).await?;
-    check_revealed(session, &preview, &args)?;
+    check_revealed(&preview, &args)?;
     // Otherwise the route refuses, and says what to do first.
     if preview.missing.is_empty() && (preview.delicate.is_empty() || request.only.is_some()) {
         let question = msg!("wishes-ask-choose", from = lines::seller(&preview.offer));
-        confirmed(session, args.yes, &what_leaves(session, &preview), question).await?;
+        confirmed(args.consent, &what_leaves(&preview), question).await?;
     }
     (request.wish, request.digest) = (Some(preview.wish), Some(preview.digest));
     let choice = session.answer(ChooseOffer::new(preview.offer.offer, request)).await?;
-    session.print(&lines::choice(session, &choice))?;
-    session.say("wishes-outside")
+    print(&lines::choice(&choice))?;
+    say("wishes-outside")
 }
 
 /// Refuses unless `--only` names each delicate answer that the company would learn from its criteria.
-fn check_revealed(screen: &Screen, preview: &ChoicePreviewJson, args: &AcceptArgs) -> Done {
+fn check_revealed(preview: &ChoicePreviewJson, args: &AcceptArgs) -> Done {
     let Some(one) = preview.reveals.iter().find(|one| !args.only.contains(&one.answer)) else { return Ok(()) };
     // `--only` also limits what is lent, so the hint names all that would have been.
     let lent = if args.only.is_empty() { &preview.offer.asks } else { &args.only };
@@ -217,47 +217,50 @@ fn check_revealed(screen: &Screen, preview: &ChoicePreviewJson, args: &AcceptArg
     words.extend(paths.map(|path| format!("--only {}", for_shell(path))));
     words.extend(args.terms.iter().map(|terms| format!("--terms {}", for_shell(terms))));
     words.extend(args.intent.iter().map(|wish| format!("--intent {}", for_shell(wish))));
-    let facts = lines::revealed(screen, &preview.offer, one);
+    let facts = lines::revealed(&preview.offer, one);
     Err(CliError::usage(msg!("wishes-reveals-unnamed", example = words.join(" "), ..facts)))
 }
 
-fn what_leaves(screen: &Screen, preview: &ChoicePreviewJson) -> Vec<String> {
+fn what_leaves(preview: &ChoicePreviewJson) -> Vec<String> {
     let offer = &preview.offer;
     let facts = facts!(
         from = lines::seller(offer),
         purpose = &offer.purpose,
         day = preview.until,
-        site = preview.site.clone().unwrap_or_default(),
+        site = preview.site.as_text(),
         markets = preview.markets.join(", ")
     );
-    let mut lines = lines::offer(screen, offer);
+    let mut lines = lines::offer(offer);
     let lends = match (preview.values.is_empty(), offer.asks.is_empty()) {
         (true, true) => "wishes-lends-nothing",
         (true, false) => "wishes-lends-none-named",
         (false, _) => "wishes-lends",
     };
-    lines.push(screen.text(msg!(lends, ..facts)));
+    lines.push(translate(msg!(lends, ..facts)));
     lines.extend(preview.values.iter().map(|field| {
-        let (_, value) = buying::answer(screen.lang(), &field.path, &field.value);
-        lines::row(screen, &screen.thing(&field.path), &value)
+        let (_, value) = buying::answer(lang(), &field.path, &field.value);
+        lines::row(&name_thing(&field.path), &value)
     }));
-    lines.extend(buying::later_changes(&preview.values).map(|id| screen.text(msg!(id, ..facts))));
-    lines.extend(lines::clauses(screen, &preview.clauses));
+    lines.extend(buying::later_changes(&preview.values).map(|id| translate(msg!(id, ..facts))));
+    lines.extend(lines::clauses(&preview.clauses));
     if let Some(name) = &preview.introduced_as {
-        lines.push(screen.text(msg!("wishes-introduced", name, ..facts)));
+        lines.push(translate(msg!("wishes-introduced", name, ..facts)));
     }
     let notes = [
         ("wishes-learns-met", !offer.requires.is_empty()),
         ("wishes-asks-site", preview.site.is_some()),
         ("wishes-asks-markets", !preview.markets.is_empty()),
     ];
-    lines.extend(notes.iter().filter(|(_, applies)| *applies).map(|(id, _)| screen.text(msg!(id, ..facts))));
+    lines.extend(translate_those(&notes, &facts));
     for one in &preview.reveals {
-        lines.push(screen.text(msg!("wishes-reveals", ..lines::revealed(screen, offer, one))));
+        lines.push(translate(msg!("wishes-reveals", ..lines::revealed(offer, one))));
     }
-    lines.extend(preview.watched.iter().map(|one| {
-        screen.text(msg!("wishes-watched", market = &one.market, peer = one.peer.clone().unwrap_or_default()))
-    }));
-    lines.push(screen.text("wishes-waits"));
+    lines.extend(
+        preview
+            .watched
+            .iter()
+            .map(|one| translate(msg!("wishes-watched", market = &one.market, peer = one.peer.as_text()))),
+    );
+    lines.push(translate("wishes-waits"));
     lines
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 use allod_api::Text;
 use allod_messages::Facts;
 
-use super::{DemoResult, Narrator, Node, check, pair, value_of};
+use super::{DemoResult, Narrator, Node, check, check_refused, pair, report, value_of};
 
 const NAME: &str = "contact/me/name";
 /// Private words, which no company may get.
@@ -19,13 +19,7 @@ pub(super) struct Company<'a> {
     pub calls_ana: &'a str,
 }
 
-pub(super) fn act(
-    show: &mut Narrator<'_>,
-    ana: &Node,
-    shop: Company<'_>,
-    mover: &mut Node,
-    place: &Path,
-) -> DemoResult {
+pub(super) fn act(show: &mut Narrator, ana: &Node, shop: Company<'_>, mover: &mut Node, place: &Path) -> DemoResult {
     show.step("demo-wish");
     mover.json(&["init", "--name", mover.name, "--kind", "vendor", "--no-passphrase"])?;
     mover.start()?;
@@ -39,7 +33,7 @@ pub(super) fn act(
         node.json(&["terms", "accept", TERMS])?;
         ana.json(&["intent", "send", wish, called, "--say", "One room, to Lyon.", "--yes"])?;
         let heard = node.eventually(&["intents"], |all| all["items"].get(0).cloned())?;
-        check(!heard.to_string().contains(PRIVATE), "a company got her own text")?;
+        check(!heard.to_string().contains(PRIVATE), "a company got the private text")?;
         node.json(&["offer", "make", heard["intent"].as_text(), "--price", price, "--ask", NAME])?;
     }
 
@@ -47,7 +41,7 @@ pub(super) fn act(
     let offers =
         ana.eventually(&["offer", "list", wish], |all| all["items"].as_array().filter(|all| all.len() == 2).cloned())?;
     for offer in &offers {
-        show.note(msg!("demo-offer", ..Facts::of_json(offer)));
+        report(msg!("demo-offer", ..Facts::of_json(offer)));
     }
     check(offers[0]["from"] == *called, "the cheaper offer is not the first")?;
 
@@ -55,6 +49,6 @@ pub(super) fn act(
     ana.json(&["offer", "accept", offers[0]["offer"].as_text(), "--yes"])?;
     let [(loser, _), (winner, _)] = &companies;
     let value = winner.node.eventually(&["get", NAME, "--from", winner.calls_ana], value_of)?;
-    show.note(msg!("demo-reads", name = winner.node.name, path = NAME, value));
-    show.refused(loser.node, NAME, loser.calls_ana)
+    report(msg!("demo-reads", name = winner.node.name, path = NAME, value));
+    check_refused(loser.node, NAME, loser.calls_ana)
 }

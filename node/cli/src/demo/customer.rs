@@ -8,7 +8,7 @@ use rand_core::Rng;
 use serde::Serialize;
 
 use super::{DemoError, Node};
-use crate::terminal::{CliError, Done, Session, error::Failure};
+use crate::terminal::{CliError, Done, Explained, Session, error::Failure, screen::json_or_say};
 
 /// Each customer's given name, family name, street, postcode and city.
 const PEOPLE: [[&str; 5]; 4] = [
@@ -37,7 +37,7 @@ pub async fn run(session: &Session, invitation: String) -> Done {
     node.json(&["init", "--name", &name, "--no-passphrase"]).and_then(|_| node.start()).map_err(failed)?;
 
     let client = Client::new(&node.home);
-    let explain = |error| session.explain(error);
+
     let email = format!("{}@example.org", family.to_lowercase());
     let fields = [
         ("name", &*name),
@@ -52,21 +52,19 @@ pub async fn run(session: &Session, invitation: String) -> Done {
         ("country", "FR"),
     ];
     let items = fields.map(|(field, value)| SetItemJson::new(format!("contact/me/{field}"), value));
-    client.call(SetFields::new(Vec::from(items))).await.map_err(explain)?;
-    let mut pairing = client.call(AcceptInvitation::new(invitation)).await.map_err(explain)?;
+    client.call(SetFields::new(Vec::from(items))).await.explained(session)?;
+    let mut pairing = client.call(AcceptInvitation::new(invitation)).await.explained(session)?;
     if pairing.stage == PairingState::Comparing {
-        pairing = client.call(ConfirmPairing::new(pairing.id, ConfirmRequest { same: true })).await.map_err(explain)?;
+        pairing =
+            client.call(ConfirmPairing::new(pairing.id, ConfirmRequest { same: true })).await.explained(session)?;
     }
     if pairing.stage == PairingState::Ended {
         return Err(Failure::from_json(&pairing.error.unwrap_or_default())?.into());
     }
 
     let home = node.home.display().to_string();
-    if session.is_json() {
-        session.print_json(&CustomerJson { home, name, words: pairing.words })?;
-    } else {
-        session.say(msg!("demo-customer-runs", name, words = pairing.words.join(" "), home = for_shell(&home)))?;
-    }
+    let message = msg!("demo-customer-runs", name = &name, words = pairing.words.join(" "), home = for_shell(&home));
+    json_or_say(&CustomerJson { home, name, words: pairing.words }, message)?;
     node.keep();
     // The running node needs its home.
     let _ = place.keep();

@@ -7,7 +7,11 @@ use clap::Args;
 
 use crate::{
     peers::shown,
-    terminal::{CliError, Done, Pages, PagingArgs, Screen, Session, forms},
+    terminal::{
+        CliError, Done, PagingArgs, Session,
+        forms::{name_thing, say_with_try},
+        screen::{is_json, lang, local_time, note, print, say, translate, with_try},
+    },
 };
 
 #[derive(Args)]
@@ -26,25 +30,25 @@ pub async fn access(session: &Session, args: AccessArgs) -> Done {
 /// Prints a sentence for each peer that has the field, had it, or lends it to us.
 async fn of_field(session: &Session, args: AccessArgs) -> Done {
     let path = &args.target;
-    let all = Pages::whole(session, ShowAccess::new().path(path), &args.page).answer().await?;
+    let all = session.list(ShowAccess::new().path(path), &args.page).answer().await?;
     let has = |grant: &GrantJson| grant.is_open() && !grant.is_held();
     let reads_on =
         |grant: &GrantJson| is_untold(grant) && CopyAccess::at(now(), grant.readable_until()) != CopyAccess::Over;
     if !all.iter().any(|grant| has(grant) || reads_on(grant)) {
         let older_than = session.call(ShowStatus::new()).await?.older_than;
         if older_than.is_empty() {
-            session.say(msg!("no-access", thing = session.thing(path)))?;
+            say(msg!("no-access", thing = name_thing(path)))?;
         }
         for peer in &older_than {
-            session.say_with_try(msg!("doubt-we-are-older", peer))?;
+            say_with_try(msg!("doubt-we-are-older", peer))?;
         }
     }
     for grant in &all {
-        let who = shown::unproven_of(session, &forms::text(&grant.peer)).await;
-        session.print(&format!("{} {who}", sentence(session, path, grant)))?;
+        let who = shown::unproven_of(session, &grant.peer).await;
+        print(&format!("{} {who}", sentence(path, grant)))?;
         if has(grant) {
             let id = if grant.is_gift() { "gift-stop" } else { "grant-take-back" };
-            session.print(&format!("    {}", session.text(msg!(id, grant = forms::text(&grant.grant)))))?;
+            print(&format!("    {}", translate(msg!(id, grant = &grant.grant))))?;
         }
     }
     if all.is_empty() {
@@ -57,13 +61,9 @@ fn is_untold(grant: &GrantJson) -> bool {
     grant.unconfirmed.is(Unconfirmed::Untold)
 }
 
-fn sentence(screen: &Screen, path: &str, grant: &GrantJson) -> String {
-    let facts = facts!(
-        peer = &grant.peer,
-        thing = screen.thing(path),
-        until = screen.time(&grant.until),
-        ended = screen.time(&grant.ended_at)
-    );
+fn sentence(path: &str, grant: &GrantJson) -> String {
+    let facts =
+        facts!(peer = &grant.peer, thing = name_thing(path), until = local_time(&grant.until), ended = grant.ended_at);
     let id = match grant.state.known() {
         _ if grant.is_held() && grant.is_gift() => "access-given-to-us",
         _ if grant.is_gift() => "access-given",
@@ -75,37 +75,27 @@ fn sentence(screen: &Screen, path: &str, grant: &GrantJson) -> String {
         _ if grant.purge == Purge::Awaited => "access-had-and-has",
         _ => "access-had",
     };
-    screen.text(msg!(id, ..super::reading(screen, grant, &facts)))
+    translate(msg!(id, ..super::reading(grant, &facts)))
 }
 
 async fn of_peer(session: &Session, args: AccessArgs) -> Done {
-    let row = |screen: &Screen, grant: &GrantJson| {
-        row! {
-            "column-peer" => grant.peer,
-            "column-direction" => super::direction(screen, grant),
-            "column-selectors" => forms::texts(&grant.selectors),
-            "column-taken-back" => forms::texts(&grant.taken_back),
-            "column-purpose" => screen.purpose(&grant.purpose),
-            "column-until" => screen.until(&grant.until),
-            "column-state" => super::state(screen, grant),
-            "column-purge" => super::copy(screen, grant),
-            "column-last-delivery" => screen.time(&grant.last_delivery),
-            "column-last-use" => screen.time(&grant.last_use),
-            "column-grant" => forms::short(&grant.grant),
-        }
+    let row = |grant: &GrantJson| {
+        let mut row = super::long_row(grant);
+        // The id comes last here.
+        row.rotate_left(1);
+        row
     };
-    if !session.is_json() {
+    if !is_json() {
         let peer = session.call(ShowPeer::new(&args.target)).await?;
-        session.print(&shown::about(session, &peer))?;
-        shown::say_untold(session, &peer.peer, peer.untold.as_ref())?;
+        print(&shown::about(&peer))?;
+        shown::say_untold(&peer.peer, peer.untold.as_ref())?;
     }
-    Pages::whole(session, ShowAccess::new().peer(args.target), &args.page).show(row, "no-grants").await
+    session.list(ShowAccess::new().peer(args.target), &args.page).show("no-grants", row).await
 }
 
 /// Warns if the field does not exist: "nobody has it" would be false comfort after a typing mistake.
 async fn warn_if_unknown(session: &Session, path: &str) {
     if let Err(CliError::Failed(failure)) = session.json(ReadFields::new([path])).await {
-        let (what, attempt) = failure.two_lines(session.lang());
-        session.note(&format!("{what}\n{}{attempt}", session.text("label-try")));
+        note(&with_try(failure.two_lines(lang())));
     }
 }

@@ -8,12 +8,19 @@ use std::collections::HashSet;
 use allod_api::{
     GrantJson, ListGrants, PASSPHRASE_NEEDED, RevokeGrant, RevokePeer, RevokedGrantJson, RevokedJson, ShowPeer,
 };
+use allod_messages::plain;
 use allod_protocol::{model::path::Selector, sharing::grant::overlap, step::command::Mode};
 use clap::Args;
+use itertools::Itertools;
 
 use crate::{
     peers::shown,
-    terminal::{CliError, Consent, Done, Pages, PagingArgs, Screen, Session, asking, forms},
+    terminal::{
+        CliError, Consent, Done, PagingArgs, Session,
+        forms::{name_thing, name_things, say_with_try},
+        row::tabulate,
+        screen::{draw, note, say},
+    },
 };
 
 /// The prefix of a grant's short id. No petname begins with it.
@@ -25,8 +32,8 @@ pub struct RevokeArgs {
     target: String,
     #[arg(value_name = "SELECTOR")]
     selectors: Vec<String>,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
@@ -41,53 +48,48 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> Done {
         }
         session.answer(RevokeGrant::new(&target)).await?
     } else {
-        if args.selectors.is_empty() {
-            let consent = asking::consent(args.yes);
+        let consent = args.consent;
+        if args.selectors.is_empty() && !consent.yes {
             // What the peer lends us is not ours to take back.
-            let is_ours = |grant: &GrantJson| !grant.is_held();
-            if consent != Consent::Given {
-                match preview_grants(session, consent, &target, is_ours).await {
-                    Ok(false) => {}
-                    Ok(true) => session.confirm_or_end(consent, msg!("revoke-ask", peer = &target)).await?,
-                    // Taking back needs no passphrase, but the list of what is lent does.
-                    Err(CliError::Failed(failure)) if failure.id == PASSPHRASE_NEEDED => {
-                        session.confirm_or_end(consent, msg!("agent-revoke-ask", peer = &target)).await?;
-                    }
-                    Err(ending) => return Err(ending),
+            match preview_grants(session, consent, &target, |grant| !grant.is_held()).await {
+                Ok(false) => {}
+                Ok(true) => consent.confirm(msg!("revoke-ask", peer = &target)).await?,
+                // Taking back needs no passphrase, but the list of what is lent does.
+                Err(CliError::Failed(failure)) if failure.id == PASSPHRASE_NEEDED => {
+                    consent.confirm(msg!("agent-revoke-ask", peer = &target)).await?;
                 }
+                Err(ending) => return Err(ending),
             }
         }
         session.answer(RevokePeer::new(target).selectors(args.selectors)).await?
     };
-    say(session, &answer)
+    say_revoked(&answer)
 }
 
-fn say(screen: &Screen, answer: &RevokedJson) -> Done {
+fn say_revoked(answer: &RevokedJson) -> Done {
     let peer = answer.told.first().map_or("", |told| &told.peer);
     let revoked = &answer.revoked;
     let mut said = HashSet::new();
     for one in revoked {
-        let selectors = one.selectors.iter();
         // Selectors that another grant still lends are reported below.
-        let gone: Vec<String> = selectors.filter(|selector| !is_still_lent(answer, selector)).cloned().collect();
+        let gone = one.selectors.iter().filter(|selector| !is_still_lent(answer, selector)).cloned().collect_vec();
         if !gone.is_empty() && said.insert((gone.clone(), had(one), &one.mode)) {
-            let things = screen.things(&gone);
+            let things = name_things(&gone);
             let done = if one.mode == Mode::Give { "gift-stopped" } else { "revoke-done" };
-            screen.say(msg!(if had(one) { done } else { "revoke-done-undelivered" }, peer, things))?;
+            say(msg!(if had(one) { done } else { "revoke-done-undelivered" }, peer, things))?;
         }
     }
     for lent in &answer.still_lent {
-        let (grant, thing) = (forms::text(&lent.grant), screen.thing(&forms::text(&lent.selector)));
-        screen.say_with_try(msg!("revoke-still-lent", peer, grant, thing))?;
+        say_with_try(msg!("revoke-still-lent", peer, grant = &lent.grant, thing = name_thing(&plain(&lent.selector))))?;
     }
     if !revoked.iter().any(|one| had(one) && one.mode != Mode::Give) {
         return Ok(());
     }
-    super::say_heard(screen, &answer.told, Some(answer))?;
+    super::say_heard(&answer.told, Some(answer))?;
     if answer.downloaded {
-        screen.say(msg!("revoke-downloaded", peer))?;
+        say(msg!("revoke-downloaded", peer))?;
     }
-    screen.say(msg!("revoke-limits", peer))
+    say(msg!("revoke-limits", peer))
 }
 
 fn is_still_lent(answer: &RevokedJson, selector: &str) -> bool {
@@ -104,7 +106,7 @@ fn had(revoked: &RevokedGrantJson) -> bool {
 /// The active and suspended grants to or from a peer.
 pub async fn open_grants(session: &Session, peer: &str, concerns: impl Fn(&GrantJson) -> bool) -> Done<Vec<GrantJson>> {
     // The oldest come first and ended grants are mixed in, so all pages are read.
-    let mut pages = Pages::new(session, ListGrants::new().peer(peer), &PagingArgs::default());
+    let mut pages = session.pages(ListGrants::new().peer(peer), &PagingArgs::default());
     Ok(pages.all().await?.into_iter().filter(|grant| grant.is_open() && concerns(grant)).collect())
 }
 
@@ -116,10 +118,10 @@ pub async fn preview_grants(
     concerns: impl Fn(&GrantJson) -> bool,
 ) -> Done<bool> {
     let open = open_grants(session, peer, concerns).await?;
-    if consent == Consent::Asked {
-        session.note(&shown::about(session, &session.call(ShowPeer::new(peer)).await?));
+    if consent.is_asked() {
+        note(&shown::about(&session.call(ShowPeer::new(peer)).await?));
         if !open.is_empty() {
-            session.note(&session.draw(session.tabulate(&open, super::row)));
+            note(&draw(tabulate(&open, super::row)));
         }
     }
     Ok(!open.is_empty())

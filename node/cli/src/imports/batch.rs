@@ -5,7 +5,7 @@ use std::{
     io,
     path::PathBuf,
     sync::{
-        Arc, Mutex, PoisonError,
+        Arc, OnceLock,
         atomic::{AtomicU64, Ordering},
     },
 };
@@ -18,17 +18,23 @@ use allod_client::{
         survey::send_survey,
     },
 };
+use allod_core::failure::Failure;
 use allod_formats::import::{Format, LooksLike, Topic, Understood};
 use allod_messages::{imports::UNSURE, plain};
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use futures::stream;
-use http_body_util::{BodyExt, Full, StreamBody};
-use hyper::body::{Bytes, Frame};
+use http_body_util::{BodyExt, StreamBody};
+use hyper::body::Frame;
 use tokio::{fs::File, io::AsyncReadExt};
 
 use super::{queue::FileQueue, table_map};
-use crate::terminal::{CliError, Done, Session, answers, asking, error::AtPath, progress::with_progress};
+use crate::terminal::{
+    CliError, Done, Explained, Session, answers, asking,
+    error::AtPath,
+    progress::with_progress,
+    screen::{is_json, lang, notice, remark, remark_line, with_try},
+};
 
 /// The largest file that the node accepts.
 const FILE_MAX_BYTES: u64 = 256 * 1024 * 1024;
@@ -66,17 +72,11 @@ impl<'c> Batch<'c> {
     /// Imports all files. Returns the totals if any file was read, and the first failure of a file that the person
     /// named.
     pub async fn bring(&mut self) -> Done<(Option<ImportedJson>, Option<CliError>)> {
-        let screen = &self.session.screen;
-        let note = |line: String| {
-            if !screen.is_json() {
-                screen.note(&line);
-            }
-        };
         let (mut all, mut failed, mut left_out) = (ImportedJson::default(), None, 0);
         let mut may_be_payments = None;
         let mut found = FileQueue::behind(&self.args.file);
         for place in 0.. {
-            let Some(file) = found.next(screen).await? else { break };
+            let Some(file) = found.next().await? else { break };
             let answer = self.ask_and_send(place, &file, all.import.as_deref()).await;
             if file.is_named && self.args.file.len() == 1 && place == 0 {
                 return Ok((Some(answer?), None));
@@ -87,20 +87,20 @@ impl<'c> Batch<'c> {
                 Ok(answer) => {
                     let records = answer.records;
                     if !file.is_named && answer.originals.is_none() {
-                        screen.remark(msg!("import-file-read", name, count = records));
+                        remark(msg!("import-file-read", name, count = records));
                     }
                     all.add(&file.name, answer);
                     (ImportedFileState::Read, records)
                 }
                 Err(CliError::Failed(failure)) if !matches!(failure.code, Code::NotRunning | Code::Locked) => {
-                    let (what, attempt) = failure.two_lines(screen.lang());
+                    let (what, attempt) = failure.two_lines(lang());
                     let is_expected = !file.is_named && failure.id == UNKNOWN;
                     left_out += u64::from(is_expected);
                     if !is_expected {
                         let what = if failure.id == FILE_STOPPED { what } else { format!("{name}: {what}") };
-                        note(format!("{what}\n{}{attempt}", screen.text("label-try")));
+                        remark_line(&with_try((what, attempt)));
                     } else if left_out <= LEFT_OUT_SHOWN {
-                        note(format!("{name}: {what}"));
+                        remark_line(&format!("{name}: {what}"));
                     }
                     let waits = table.as_ref().is_some_and(|table| self.is_worth_asking(&file, table));
                     if file.is_named || self.args.strict || waits {
@@ -116,7 +116,7 @@ impl<'c> Batch<'c> {
             all.files.push(ImportedFileJson { name: file.name, state: state.into(), records, table });
         }
         if left_out > LEFT_OUT_SHOWN {
-            note(screen.text(msg!("import-and-more", count = left_out - LEFT_OUT_SHOWN)));
+            remark(msg!("import-and-more", count = left_out - LEFT_OUT_SHOWN));
         }
         let all = Some(all).filter(|all| all.files.iter().any(|file| file.state == ImportedFileState::Read));
         let failed = failed.or(may_be_payments.filter(|_| all.is_none()));
@@ -128,7 +128,7 @@ impl<'c> Batch<'c> {
         let mut answers = Vec::new();
         let mut found = FileQueue::behind(&self.args.file);
         for place in 0.. {
-            let Some(file) = found.next(&self.session.screen).await? else { break };
+            let Some(file) = found.next().await? else { break };
             if let Some(map) = self.held.get(&(place, file.name.clone())) {
                 answers.push(self.send(&file, Sending::Answered { map: map.as_deref(), yes: true }, import).await?);
             }
@@ -143,24 +143,24 @@ impl<'c> Batch<'c> {
 
     /// Sends a file, and asks about it if it is a table that the node is not sure of.
     async fn ask_and_send(&mut self, place: usize, file: &InputFile, import: Option<&str>) -> Done<ImportedJson> {
-        let (screen, mut map) = (&self.session.screen, None);
+        let mut map = None;
         let mut answer = self.send(file, Sending::First, import).await;
         let table = answer.as_ref().err().and_then(table_map::of_refusal);
         match table.filter(|table| self.is_worth_asking(file, table)) {
             Some(table) if asking::has_terminal() => {
                 let id = if table.unsure.is_empty() { "table-asked" } else { "table-unsure" };
-                screen.notice(msg!(id, file = &file.name));
+                notice(msg!(id, file = &file.name));
                 let preview = async |map: String| match self.send(file, Sending::Preview(&map), None).await {
                     Err(ending) => table_map::of_refusal(&ending).ok_or(ending),
                     // A file that is no table has no rows to show.
                     Ok(_) => Ok(Understood { map, ..Understood::default() }),
                 };
-                map = Some(table_map::ask(screen, table, preview).await?);
+                map = Some(table_map::ask(table, preview).await?);
                 answer = self.send(file, Sending::Answered { map: map.as_deref(), yes: self.args.yes }, import).await;
                 // The person has just seen the rows.
-                answer.iter_mut().filter(|_| !screen.is_json()).for_each(|answer| answer.table = None);
+                answer.iter_mut().filter(|_| !is_json()).for_each(|answer| answer.table = None);
             }
-            Some(table) if !screen.is_json() => table_map::explain(screen, &table),
+            Some(table) if !is_json() => table_map::explain(&table),
             _ => {}
         }
         let answer = answer?;
@@ -189,20 +189,15 @@ impl<'c> Batch<'c> {
             .number(args.number.as_ref())
             .import(import);
         let upload = async |body| {
-            let answer = session.client.upload(request.to_call().untyped(), body).await;
-            answers::read(&answer.map_err(|error| session.explain(error))?)
+            answers::read(&session.client.upload(request.to_call().untyped(), body).await.explained(session)?)
         };
         let path = match &file.content {
             Content::OnDisk(path) => path,
-            Content::Unpacked(bytes) => {
-                let body = Body::Raw(Full::from(bytes.clone()).map_err(|never| match never {}).boxed_unsync());
-                return upload(body).await;
-            }
+            Content::Unpacked(bytes) => return upload(Body::whole(bytes.clone())).await,
             Content::Mail(survey) => {
-                let sent = send_survey(&session.client, &file.name, survey, import, args.dry_run).await;
-                return sent.map_err(|error| session.explain(error));
+                return send_survey(&session.client, &file.name, survey, import, args.dry_run).await.explained(session);
             }
-            Content::Stopped(why) => return Err(allod_core::failure::Failure::stopped(*why, &file.name).into()),
+            Content::Stopped(why) => return Err(Failure::stopped(*why, &file.name).into()),
             Content::LeftOut(what) => {
                 return Err(CliError::failed(Code::Invalid, msg!(UNKNOWN, looks_like = what.as_str())));
             }
@@ -215,10 +210,9 @@ impl<'c> Batch<'c> {
         }
         let reading = Arc::new(Reading::default());
         let call = upload(body(file, Arc::clone(&reading)));
-        let answer = with_progress(session, call, &reading.sent, size).await;
+        let answer = with_progress(call, &reading.sent, size).await;
         // A read error aborts the request. Report it as the file's error, since the node is not at fault.
-        let failed = reading.failed.lock().unwrap_or_else(PoisonError::into_inner).take();
-        failed.map_or(answer, |error| Err(CliError::file(path, &error)))
+        reading.failed.get().map_or(answer, |error| Err(CliError::file(path, error)))
     }
 }
 
@@ -226,7 +220,7 @@ impl<'c> Batch<'c> {
 #[derive(Default)]
 struct Reading {
     sent: AtomicU64,
-    failed: Mutex<Option<io::Error>>,
+    failed: OnceLock<io::Error>,
 }
 
 fn body(file: File, reading: Arc<Reading>) -> Body {
@@ -237,19 +231,18 @@ fn body(file: File, reading: Arc<Reading>) -> Body {
             Ok(read) => {
                 piece.truncate(read);
                 reading.sent.fetch_add(read as u64, Ordering::Relaxed);
-                Some((Ok(Frame::data(Bytes::from(piece))), (file, reading)))
+                Some((Ok(Frame::data(piece.into())), (file, reading)))
             }
             Err(error) => {
-                let told = io::Error::from(error.kind());
-                *reading.failed.lock().unwrap_or_else(PoisonError::into_inner) = Some(error);
-                Some((Err(told), (file, reading)))
+                let kind = reading.failed.get_or_init(|| error).kind();
+                Some((Err(kind.into()), (file, reading)))
             }
         }
     });
     Body::Raw(StreamBody::new(pieces).boxed_unsync())
 }
 
-#[derive(Args, Clone)]
+#[derive(Args)]
 pub struct ImportArgs {
     #[arg(required_unless_present_any = ["undo", "how"])]
     pub file: Vec<PathBuf>,

@@ -15,10 +15,11 @@ use clap::{Args, builder::PossibleValuesParser};
 use serde::Serialize;
 
 use crate::terminal::{
-    CliError, Done, Pages, PagingArgs, Session, answers,
+    CliError, Done, Explained, Pages, PagingArgs, Session, answers,
     error::AtPath,
-    forms,
+    forms::safe_text,
     new_file::{ExistingFile, NewFile},
+    screen::{end_if_json, notice, remark, say},
 };
 
 #[derive(Args)]
@@ -45,22 +46,21 @@ pub async fn export(session: &Session, args: ExportArgs) -> Done {
         return Err(CliError::usage("export-needs-kind"));
     }
     let request = ExportRecords::new().kind(args.kind.as_deref().or(format.kind()));
-    let mut pages = Pages::new(session, request, &PagingArgs::default());
+    let mut pages = session.pages(request, &PagingArgs::default());
     let Some(to) = args.to else {
-        let mut out = io::stdout();
         let failed = |error: io::Error| match error.kind() {
             io::ErrorKind::BrokenPipe => CliError::PipeClosed,
             _ => error.into(),
         };
-        let records = write_document(session, format, &mut pages, &mut out, failed).await?;
-        say_if_nothing(session, records);
+        let records = write_document(format, &mut pages, &mut io::stdout(), failed).await?;
+        say_if_nothing(records);
         return Ok(());
     };
-    let failed = |error: io::Error| CliError::file(&to, &error);
+    let failed = |error| CliError::file(&to, &error);
     let mut out = BufWriter::new(NewFile::begin(&to, ExistingFile::Kept)?);
-    let records = write_document(session, format, &mut pages, &mut out, failed).await?;
+    let records = write_document(format, &mut pages, &mut out, failed).await?;
     out.into_inner().map_err(|error| failed(error.into_error()))?.finish()?;
-    say_written(session, &to, records, None)
+    say_written(&to, records, None)
 }
 
 #[derive(Serialize)]
@@ -71,20 +71,20 @@ struct ExportFileJson {
     originals: Option<u64>,
 }
 
-fn say_written(session: &Session, to: &Path, records: u64, originals: Option<u64>) -> Done {
-    session.end_if_json(&ExportFileJson { records, file: to.display().to_string(), originals })?;
-    session.say(msg!("export-done", count = records, file = to.display()))?;
+fn say_written(to: &Path, records: u64, originals: Option<u64>) -> Done {
+    end_if_json(&ExportFileJson { records, file: to.display().to_string(), originals })?;
+    say(msg!("export-done", count = records, file = to.display()))?;
     if let Some(count @ 1..) = originals {
-        session.say(msg!("files-exported", count, folder = ORIGINALS))?;
+        say(msg!("files-exported", count, folder = ORIGINALS))?;
     }
-    say_if_nothing(session, records);
+    say_if_nothing(records);
     Ok(())
 }
 
 /// Explains an empty export: the person may have expected borrowed values in it.
-fn say_if_nothing(session: &Session, records: u64) {
+fn say_if_nothing(records: u64) {
     if records == 0 {
-        session.remark("export-nothing");
+        remark("export-nothing");
     }
 }
 
@@ -92,15 +92,15 @@ fn say_if_nothing(session: &Session, records: u64) {
 async fn write_archive(session: &Session, kind: Option<&str>, to: Option<PathBuf>) -> Done {
     let to = to.ok_or_else(|| CliError::usage("files-zip-needs-file"))?;
     let mut file = NewFile::begin_foreign(&to)?;
-    let mut archive = Archive::begin(&session.client, kind).await.map_err(|error| session.explain(error))?;
+    let mut archive = Archive::begin(&session.client, kind).await.explained(session)?;
     let counts = loop {
-        match archive.next().await.map_err(|error| session.explain(error))? {
+        match archive.next().await.explained(session)? {
             Piece::Bytes(bytes) => file.write_all(&bytes).at_path(&to)?,
             Piece::End(counts) => break counts,
         }
     };
     file.finish()?;
-    say_written(session, &to, counts.records, Some(counts.originals))
+    say_written(&to, counts.records, Some(counts.originals))
 }
 
 fn format_parser() -> PossibleValuesParser {
@@ -109,34 +109,29 @@ fn format_parser() -> PossibleValuesParser {
 
 /// Writes the document, and returns the number of records.
 async fn write_document(
-    session: &Session,
     format: ExportFormat,
     pages: &mut Pages<'_, ExportedJson>,
     out: &mut impl Write,
     failed: impl Fn(io::Error) -> CliError,
 ) -> Done<u64> {
     let mut items = pages.next().await?.unwrap_or_default();
-    let mut document = Document::begin(out, format, &forms::text(&pages.about()["exported"])).map_err(&failed)?;
+    let mut document = Document::begin(out, format, &safe_text(&pages.about()["exported"])).map_err(&failed)?;
     let mut has_originals = false;
     loop {
         for item in &items {
             has_originals |= original_of(item).is_some();
             if !document.add(item).map_err(&failed)? {
-                let path = forms::text(&answers::read::<ExportedJson>(item)?.record);
-                session.notice(msg!("export-no-day", path));
+                notice(msg!("export-no-day", path = answers::read::<ExportedJson>(item)?.record));
             }
         }
-        match pages.next().await? {
-            Some(next) => items = next,
-            None => break,
-        }
+        let Some(next) = pages.next().await? else { break };
+        items = next;
     }
     if document.waiting > 0 {
-        session.remark(msg!("gifts-not-exported", count = document.waiting));
+        remark(msg!("gifts-not-exported", count = document.waiting));
     }
     if has_originals && format == ExportFormat::Json {
-        session.remark("files-not-exported");
+        remark("files-not-exported");
     }
-    let (_, records) = document.end().map_err(failed)?;
-    Ok(records)
+    Ok(document.end().map_err(failed)?.1)
 }

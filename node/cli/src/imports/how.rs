@@ -3,10 +3,14 @@
 use allod_api::Items;
 use allod_formats::import::{EXPORTS, Format};
 use allod_messages::{Lang, Messages};
+use itertools::Itertools;
 use serde::Serialize;
 
 use super::batch::ImportArgs;
-use crate::terminal::{error::Done, screen::Screen};
+use crate::terminal::{
+    error::Done,
+    screen::{end_if_json, print, say, translate},
+};
 
 /// The recipes for programs that fill a collected folder. They need a terminal, so the page does not list them.
 const RECIPES: [&str; 3] = ["vdirsyncer", "mbsync", "woob"];
@@ -18,23 +22,23 @@ struct StepsJson<'a> {
 }
 
 /// Shows the exports that the command names, directly or by their format. If it names none, shows all.
-pub fn show(screen: &Screen, args: &ImportArgs) -> Done {
+pub fn show(args: &ImportArgs) -> Done {
     let words = args.file.iter().filter_map(|word| word.to_str()).chain(args.format.as_deref());
-    let named: Vec<_> = words
+    let named = words
         .map(|word| Format::parse(word).and_then(Format::export).unwrap_or(word))
         .filter(|word| EXPORTS.contains(word) || RECIPES.contains(word))
-        .collect();
+        .collect_vec();
     let exports = if named.is_empty() { [&EXPORTS[..], &RECIPES].concat() } else { named };
-    screen.end_if_json(&Items::from_iter(exports.iter().map(|export| {
+    end_if_json(&Items::from_iter(exports.iter().map(|export| {
         let steps = Messages::of(Lang::English).text(format!("import-how-{export}"));
         StepsJson { export, steps: steps.lines().map(str::to_owned).collect() }
     })))?;
     for export in &exports {
-        screen.say(format!("import-from-{export}"))?;
-        for (number, step) in (1..).zip(screen.text(format!("import-how-{export}")).lines()) {
-            screen.print(&format!("  {number}. {step}"))?;
+        say(format!("import-from-{export}"))?;
+        for (number, step) in (1..).zip(translate(format!("import-how-{export}")).lines()) {
+            print(&format!("  {number}. {step}"))?;
         }
-        screen.print("")?;
+        print("")?;
     }
-    screen.say("import-then")
+    say("import-then")
 }

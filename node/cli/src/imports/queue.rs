@@ -8,8 +8,9 @@ use std::{
 
 use allod_client::imports::files::{Content, InputFile, Opened, Unopened, last_part};
 use allod_formats::import::{mail::Survey, opening::Opener};
+use tokio::task::spawn_blocking;
 
-use crate::terminal::{CliError, Done, Screen, progress::with_progress};
+use crate::terminal::{CliError, Done, progress::with_progress};
 
 /// The files of one command, folders in the order of their names. Archives are unpacked one file at a time.
 pub struct FileQueue {
@@ -35,11 +36,11 @@ impl FileQueue {
     }
 
     /// The next file. Reading mail may take minutes, so it shows its progress and can be interrupted.
-    pub async fn next(&mut self, screen: &Screen) -> Done<Option<InputFile>> {
+    pub async fn next(&mut self) -> Done<Option<InputFile>> {
         let Some(mut rest) = self.rest.take() else { return Ok(None) };
-        let read = tokio::task::spawn_blocking(move || (rest.next(), rest));
+        let read = spawn_blocking(move || (rest.next(), rest));
         let read = async { read.await.map_err(CliError::internal) };
-        let (found, rest) = with_progress(screen, read, &self.read_bytes, self.size_bytes).await?;
+        let (found, rest) = with_progress(read, &self.read_bytes, self.size_bytes).await?;
         self.rest = Some(rest);
         Ok(found)
     }

@@ -5,7 +5,10 @@ use allod_messages::{letter_format::long_date, letters::wording, plain};
 use clap::Args;
 
 use super::letter_of;
-use crate::terminal::{CliError, Consent, Done, Screen, Session, asking};
+use crate::terminal::{
+    CliError, Consent, Done, Session,
+    screen::{json_or, lang, note, note_lines, notice, print, say, translate},
+};
 
 #[derive(Args)]
 pub struct SendArgs {
@@ -14,65 +17,63 @@ pub struct SendArgs {
     from: Option<String>,
     #[arg(long)]
     again: bool,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 /// Shows the mail with all that it encloses, asks, and sends it.
-pub async fn send(session: &Session, SendArgs { request, from, again, yes }: SendArgs) -> Done {
-    let (lang, consent) = (session.lang(), asking::consent(yes));
+pub async fn send(session: &Session, SendArgs { request, from, again, consent }: SendArgs) -> Done {
+    let lang = lang();
     // A person at the terminal is warned and asked. `--yes` alone does not answer that question.
-    let again = again || consent == Consent::Asked;
+    let again = again || consent.is_asked();
     let draft = letter_of(&session.json(SendLetter::new(&request).from(from).again(again).dry_run(true)).await?)?;
     let outgoing = draft.outgoing.clone().ok_or_else(|| CliError::internal("the answer has no mail"))?;
     let (proceeding, place, from) = (&draft.proceeding, draft.proceeding.newest(), outgoing.from.concat());
     let facts = facts!(from = &from, to = &outgoing.to);
-    if session.has_reader(consent) {
+    if consent.has_reader() {
         let step = &proceeding.steps[place];
-        step.letter.iter().for_each(|letter| session.note(&letter.text()));
+        step.letter.iter().for_each(|letter| note(&letter.text()));
         for copy in proceeding.enclosed(place) {
-            session.note(&format!("{}\n\n{}", session.text("letter-mail-encloses"), copy.text()));
+            note(&format!("{}\n\n{}", translate("letter-mail-encloses"), copy.text()));
         }
-        session.note_lines(wording::warnings(&draft, lang, step));
-        session.note_lines(wording::mishap_note(&draft, lang));
-        session.notice(msg!("letter-mail-goes", ..facts));
+        note_lines(wording::warnings(&draft, lang, step));
+        note_lines(wording::mishap_note(&draft, lang));
+        notice(msg!("letter-mail-goes", ..facts));
     }
     let question = match proceeding.outcome_at(&outgoing.to) {
         _ if proceeding.is_in_doubt() => "letter-mail-ask-again",
         Some(MailingOutcome::Bounced) => "letter-mail-ask-same",
         _ => "letter-mail-ask",
     };
-    session.confirm_or_end(consent, msg!(question, ..facts)).await?;
+    consent.confirm(msg!(question, ..facts)).await?;
     let asked = SendLetter::new(request).from(from).fingerprint(outgoing.fingerprint).again(proceeding.is_in_doubt());
     let answer = session.json_within(asked, SEND_DEADLINE).await?;
-    let sent = session.json_or::<MailedRequestJson>(&answer)?;
-    session.say(msg!(if sent.in_sent_folder { "letter-mail-sent" } else { "letter-mail-sent-no-copy" }, ..facts))?;
+    let sent: MailedRequestJson = json_or(&answer)?;
+    say(msg!(if sent.in_sent_folder { "letter-mail-sent" } else { "letter-mail-sent-no-copy" }, ..facts))?;
     let view = letter_of(&answer)?;
-    session.print(&format!("{}.", wording::title(&view, lang)))?;
-    session.print(&wording::say(&view, lang, "letter-how-replies", view.standing.today))
+    print(&format!("{}.", wording::title(&view, lang)))?;
+    print(&wording::say(&view, lang, "letter-how-replies", view.standing.today))
 }
 
 /// Shows a reply that may be a stranger's, and asks before it is filed.
-pub async fn confirm_reply(session: &Session, view: &LetterJson, reply: &LetterReply, yes: bool) -> Done {
-    let consent = asking::consent(yes);
-    if reply.sure || consent == Consent::Given {
+pub async fn confirm_reply(view: &LetterJson, reply: &LetterReply, consent: Consent) -> Done {
+    if reply.sure || consent.yes {
         return Ok(());
-    } else if session.has_reader(consent) {
-        session.note(&lines(session, view, reply).join("\n"));
+    } else if consent.has_reader() {
+        note(&lines(view, reply).join("\n"));
     }
-    session.confirm_or_end(consent, "letter-reply-ask").await
+    consent.confirm("letter-reply-ask").await
 }
 
 /// The lines that show a reply. A bar stands before its sender's words, so that they can't pass for Allod's.
-pub fn lines(screen: &Screen, view: &LetterJson, reply: &LetterReply) -> Vec<String> {
-    let lang = screen.lang();
+pub fn lines(view: &LetterJson, reply: &LetterReply) -> Vec<String> {
+    let lang = lang();
     let mut lines = vec![format!("{}  {}", long_date(reply.day().0, lang), wording::reply_title(lang, reply))];
     lines.extend(wording::reply_notes(view, lang, reply).iter().map(|note| format!("  {note}")));
     let words = [reply.subject.as_str(), ""].into_iter().chain(reply.text.lines());
     lines.extend(words.map(|line| format!("  | {}", plain(line)).trim_end().to_owned()));
     if !reply.files.is_empty() {
-        let files = reply.files.join(", ");
-        lines.push(format!("  {}", screen.text(msg!("letter-reply-files", files))));
+        lines.push(format!("  {}", translate(msg!("letter-reply-files", files = reply.files.join(", ")))));
     }
     lines
 }

@@ -2,7 +2,7 @@
 
 use allod_api::{
     CancellingJson, CompanyJson, ContractKind, ContractNotice, Items, Law, ListCompanies, Medium, MoveRole,
-    NoticeRequest, ReadFields, ShowCancelling, Text,
+    NoticeRequest, ReadFields, RequestRight, ShowCancelling, Text,
 };
 use allod_messages::{
     letters::{
@@ -14,7 +14,10 @@ use allod_messages::{
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 
-use crate::terminal::{CliError, Consent, Done, Session, asking};
+use crate::terminal::{
+    CliError, Consent, Done, Session, asking,
+    screen::{end_if_json, is_json, labelled, lang, note, notice, print, translate},
+};
 
 #[derive(Args)]
 pub struct NoticeOptions {
@@ -38,54 +41,54 @@ impl NoticeOptions {
     pub async fn ask(
         &mut self,
         session: &Session,
-        (who, text): (&str, &str),
+        RequestRight { who, text, .. }: &RequestRight,
         law: Option<Law>,
         consent: Consent,
     ) -> Done<(NoticeRequest, bool)> {
-        let lang = session.lang();
+        let lang = lang();
         let known = session.call(ShowCancelling::new(who)).await?;
         let kind = match self.kind {
             Some(kind) => kind,
-            None => ask_kind(session, &known, consent).await?,
+            None => ask_kind(&known, consent).await?,
         };
-        let notice = ContractNotice { kind, country: country_of(&known.country, law), ..ContractNotice::default() };
-        if !session.is_json() && self.by.is_none() {
-            for by in contracts::instead(&notice) {
+        let contract = ContractNotice { kind, country: country_of(&known.country, law), ..ContractNotice::default() };
+        if !is_json() && self.by.is_none() {
+            for by in contracts::instead(&contract) {
                 let facts = facts!(peer = &known.company.company, who);
-                session.notice(msg!(format!("letter-instead-{}", by.word()), ..facts));
-                session.notice(msg!("letter-how-instead", kind = kind.word(), by = by.word(), ..facts));
+                notice(msg!(format!("letter-instead-{}", by.word()), ..facts));
+                notice(msg!("letter-how-instead", kind = kind.word(), by = by.word(), ..facts));
             }
-            session.note(&contracts::rule_note(&notice, lang));
+            note(&contracts::rule_note(&contract, lang));
             if known.country.is_empty() && law.is_none() {
-                session.notice("letter-how-country");
+                notice("letter-how-country");
             }
         }
         self.number =
             self.number.take().or(known.company.number.filter(|_| !kind.is_tenancy() && known.contracts.len() <= 1));
-        if self.number.is_none() && text.is_empty() && self.by.is_none() && consent == Consent::Asked {
-            let question = session.text(if kind.is_tenancy() { "letter-home" } else { "letter-number" });
-            self.number = Some(asking::line(format!("{question}{}", session.text("label-colon"))).await?);
+        if self.number.is_none() && text.is_empty() && self.by.is_none() && consent.is_asked() {
+            let question = translate(if kind.is_tenancy() { "letter-home" } else { "letter-number" });
+            self.number = Some(asking::line(labelled(question, "")).await?);
         }
-        let [reason, price] = [&self.reason, &self.price].map(|typed| typed.clone().unwrap_or_default());
+        let [reason, price] = [&self.reason, &self.price].map(|typed| typed.as_text().to_owned());
         Ok((
             NoticeRequest { kind, reason, price, by: self.by },
-            contracts::paper_ways(&notice).is_none() && self.by.is_none(),
+            contracts::paper_ways(&contract).is_none() && self.by.is_none(),
         ))
     }
 }
 
 /// A guess is never taken without an answer, since the wrong kind may give an invalid notice.
-async fn ask_kind(session: &Session, known: &CancellingJson, consent: Consent) -> Done<ContractKind> {
+async fn ask_kind(known: &CancellingJson, consent: Consent) -> Done<ContractKind> {
     let guess = known.guess.map(ContractKind::word).unwrap_or_default();
     let facts = facts!(peer = &known.company.company, guess = &guess);
-    if consent != Consent::Asked {
+    if !consent.is_asked() {
         return Err(CliError::usage(msg!("letter-needs-kind", ..facts)));
     }
     for word in ContractKind::value_variants().iter().map(|kind| kind.word()) {
-        session.note(&format!("  {word:13} {}", session.text(format!("letter-kind-{word}"))));
+        note(&format!("  {word:13} {}", translate(format!("letter-kind-{word}"))));
     }
     loop {
-        let typed = asking::line(format!("{} ", session.text(msg!("letter-ask-kind", ..facts)))).await?;
+        let typed = asking::line(format!("{} ", translate(msg!("letter-ask-kind", ..facts)))).await?;
         if let Ok(kind) = ContractKind::from_str(if typed.trim().is_empty() { &guess } else { typed.trim() }, true) {
             return Ok(kind);
         }
@@ -105,7 +108,7 @@ struct RecipientJson<'a> {
 
 /// Handles `rights moving`, which lists whom to tell, the most urgent first.
 pub async fn moving(session: &Session) -> Done {
-    let lang = session.lang();
+    let lang = lang();
     let mut companies = session.call(ListCompanies::new()).await?.items;
     companies.retain(|company| company.holds.is_empty() || !company.holds.iter().all(|hold| hold.lent));
     // Without a country there is no such field, and the list is a general one.
@@ -122,10 +125,10 @@ pub async fn moving(session: &Session) -> Done {
         }
         for [name, needs] in &group.bodies {
             items.push(RecipientJson { role: MoveRole::Public, company: name, who: None, needs: Some(needs) });
-            lines.push(format!("  - {name}{}{needs}", session.text("label-colon")));
+            lines.push(format!("  - {}", labelled(name, needs)));
         }
     }
-    session.end_if_json(&Items::from_iter(items))?;
-    lines.push(session.text("letter-how-moving"));
-    session.print(&lines.join("\n"))
+    end_if_json(&Items::from_iter(items))?;
+    lines.push(translate("letter-how-moving"));
+    print(&lines.join("\n"))
 }

@@ -4,7 +4,10 @@ use allod_api::{Items, MailNewJson, MailSyncedJson, SyncMail};
 use allod_client::IMPORT_DEADLINE;
 use clap::Args;
 
-use crate::terminal::{Done, Session};
+use crate::terminal::{
+    Done, Session,
+    screen::{json_or, print_lines, say, translate_those},
+};
 
 #[derive(Args)]
 pub struct SyncArgs {
@@ -13,20 +16,22 @@ pub struct SyncArgs {
 
 pub async fn sync(session: &Session, args: SyncArgs) -> Done {
     let answer = session.json_within(SyncMail { mailbox: args.address }, IMPORT_DEADLINE).await?;
-    let Items { items: all, .. } = session.json_or(&answer)?;
+    let Items { items: all, .. } = json_or(&answer)?;
     if all.is_empty() {
-        return session.say("reading-no-mailbox");
+        return say("reading-no-mailbox");
     }
     for MailSyncedJson { mailbox, new, skipped } in all {
         let MailNewJson { mails, companies, documents, replies } = new;
         let facts = facts!(mailbox, mails, companies, documents, replies);
-        session.say(msg!(if new == MailNewJson::default() { "reading-nothing" } else { "reading-new" }, ..facts))?;
-        let hints = ["reading-companies", "reading-documents", "reading-replies"];
-        for (id, _) in hints.iter().zip([companies, documents, replies]).filter(|(_, count)| *count > 0) {
-            session.say(msg!(id, ..facts))?;
-        }
+        say(msg!(if new == MailNewJson::default() { "reading-nothing" } else { "reading-new" }, ..facts))?;
+        let hints = [
+            ("reading-companies", companies > 0),
+            ("reading-documents", documents > 0),
+            ("reading-replies", replies > 0),
+        ];
+        print_lines(translate_those(&hints, &facts))?;
         for one in skipped {
-            session.say(msg!(one.why.message(), where = one.place))?;
+            say(msg!(one.why.message(), where = one.place))?;
         }
     }
     Ok(())

@@ -8,19 +8,23 @@ use std::{
 
 use allod_api::{ErrorJson, OpenPage, OpenedJson, Url};
 use allod_client::{ClientError, first_visit};
-use allod_messages::Messages;
 use allod_platform::{desktop, process};
 use allod_protocol::model::refusal::Code;
 use serde_json::Value;
+use tokio::task::spawn_blocking;
 
-use crate::terminal::{CliError, Done, Session, arguments, error::Failure};
+use crate::terminal::{
+    CliError, Done, Session, arguments,
+    error::Failure,
+    screen::{end_if_json, is_json, lang, print, say, translate},
+};
 
 pub async fn open(session: &Session, args: arguments::Open) -> Done {
     let url = match session.client.call(OpenPage::new()).await {
         Ok(opened) => opened.url,
         Err(ClientError::NotRunning) => match first_visit::link_to(&session.home).await {
             Some(link) => link,
-            None => start(session).await.inspect_err(|_| tell(session, &args, "open-failed-how"))?,
+            None => start(session).await.inspect_err(|_| tell(&args, "open-failed-how"))?,
         },
         Err(error) => return Err(session.explain(error)),
     };
@@ -30,21 +34,19 @@ pub async fn open(session: &Session, args: arguments::Open) -> Done {
         Some(link) => Url::new(&url).with("link", link).as_str().to_owned(),
         None => url,
     };
-    session.end_if_json(&OpenedJson { url: url.clone() })?;
+    end_if_json(&OpenedJson { url: url.clone() })?;
     if args.print || !desktop::browse(&url) {
-        tell(session, &args, "open-no-browser");
-        session.print(&url)?;
-        return if args.print { Ok(()) } else { session.say("open-by-hand") };
+        tell(&args, "open-no-browser");
+        print(&url)?;
+        return if args.print { Ok(()) } else { say("open-by-hand") };
     }
-    session.say("open-done")
+    say("open-done")
 }
 
 /// Shows a failure as a notification, since a start from the menu has no terminal.
-fn tell(session: &Session, args: &arguments::Open, line: &str) {
-    if !args.print && !session.is_json() && !io::stderr().is_terminal() {
-        let messages = Messages::of(session.lang());
-        let _ =
-            desktop::notification::Notification::show(&messages.text("cli-open-failed"), &messages.text(line), None);
+fn tell(args: &arguments::Open, line: &str) {
+    if !args.print && !is_json() && !io::stderr().is_terminal() {
+        let _ = desktop::notification::Notification::show(&translate("cli-open-failed"), &translate(line), None);
     }
 }
 
@@ -54,7 +56,7 @@ async fn start(session: &Session) -> Done<String> {
     let kept = faults.try_clone().map_err(CliError::internal)?;
     let program = std::env::current_exe().map_err(CliError::internal)?;
     let child = process::detached(program)
-        .args(["--json", "--lang", session.lang().as_str(), "--home"])
+        .args(["--json", "--lang", lang().as_str(), "--home"])
         .arg(&session.home)
         .args(["run", "--locked", "--first-visit"])
         .stdin(Stdio::null())
@@ -62,7 +64,7 @@ async fn start(session: &Session) -> Done<String> {
         .stderr(faults)
         .spawn()
         .map_err(CliError::internal)?;
-    let said = tokio::task::spawn_blocking(move || {
+    let said = spawn_blocking(move || {
         let mut line = String::new();
         child.stdout.map(|out| BufReader::new(out).read_line(&mut line)).transpose().map(|_| line)
     });
@@ -80,7 +82,7 @@ async fn start(session: &Session) -> Done<String> {
 /// The last error that the node printed.
 fn why(mut faults: File) -> CliError {
     let mut text = String::new();
-    let read = faults.rewind().and_then(|()| io::Read::by_ref(&mut faults).take(64 * 1024).read_to_string(&mut text));
+    let read = faults.rewind().and_then(|()| faults.take(64 * 1024).read_to_string(&mut text));
     let said = text.lines().rev().find_map(|line| serde_json::from_str::<ErrorJson>(line).ok());
     match (read, said) {
         (Ok(_), Some(said)) => Failure::from(said.error).into(),

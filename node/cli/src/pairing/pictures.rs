@@ -10,7 +10,12 @@ use allod_platform::file;
 use allod_protocol::model::refusal::Code;
 use unicode_width::UnicodeWidthStr;
 
-use crate::terminal::{CliError, Done, Screen, error::AtPath};
+use crate::terminal::{
+    CliError, Done,
+    error::AtPath,
+    new_file::confirm_not_ours,
+    screen::{has_colour, is_accessible, print_bytes, say, translate},
+};
 
 /// A QR code, and the files that hold it.
 pub struct Pictures<'a> {
@@ -33,39 +38,37 @@ impl<'a> Pictures<'a> {
     }
 
     /// Prints whole lines, and then names the files. Without files it draws the code, or says `too_small`.
-    pub fn show(&self, screen: &Screen, mut said: String, too_small: &str) -> Done {
+    pub fn show(&self, mut said: String, too_small: &str) -> Done {
         let code = &self.code;
         for file in [self.png, self.svg].into_iter().flatten() {
-            said.push_str(&screen.text(msg!("invite-picture", file = file.display())));
-            said.push('\n');
+            said.extend([&translate(msg!("invite-picture", file = file.display())), "\n"]);
         }
         let window = terminal_size::terminal_size_of(io::stdout());
-        let Some((columns, rows)) =
-            window.filter(|_| self.png.is_none() && self.svg.is_none() && !screen.is_accessible())
+        let Some((columns, rows)) = window.filter(|_| self.png.is_none() && self.svg.is_none() && !is_accessible())
         else {
-            return screen.write(said.as_bytes());
+            return print_bytes(said.as_bytes());
         };
         let (columns, rows) = (usize::from(columns.0.max(1)), usize::from(rows.0));
         // With both colours set, the code scans on any background. Without colour, the background is a guess.
-        let paint = if screen.has_colour() { qr::Paint::BlackOnWhite } else { qr::Paint::Plain };
+        let paint = if has_colour() { qr::Paint::BlackOnWhite } else { qr::Paint::Plain };
         // The text below the code and the cursor's line need rows too.
-        let below = 1 + said.lines().map(|line| UnicodeWidthStr::width(line).div_ceil(columns).max(1)).sum::<usize>();
+        let below = 1 + said.lines().map(|line| line.width().div_ceil(columns).max(1)).sum::<usize>();
         let is_whole = |margin, below| code.fits(margin, columns, rows.saturating_sub(below));
         let margins = [qr::Margin::Standard, qr::Margin::Narrow];
         if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, below)) {
-            screen.write(format!("{}{said}", code.terminal(margin, paint)).as_bytes())
+            print_bytes(format!("{}{said}", code.terminal(margin, paint)).as_bytes())
         } else if let Some(margin) = margins.into_iter().find(|margin| is_whole(*margin, 1)) {
-            screen.write(format!("{said}{}", code.terminal(margin, paint)).as_bytes())
+            print_bytes(format!("{said}{}", code.terminal(margin, paint)).as_bytes())
         } else {
-            screen.write(said.as_bytes())?;
-            screen.say(too_small)
+            print_bytes(said.as_bytes())?;
+            say(too_small)
         }
     }
 }
 
 /// Writes a picture that only its owner can read, since an invitation holds a secret while it lasts.
 fn write_picture(path: &Path, bytes: &[u8]) -> Done {
-    crate::terminal::new_file::confirm_not_ours(path)?;
+    confirm_not_ours(path)?;
     let write = || {
         let mut file = file::private().truncate(true).open(path)?;
         // An existing file may be readable by all, and so may a new one on Windows.

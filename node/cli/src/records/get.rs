@@ -5,7 +5,7 @@
 
 use std::io::{self, IsTerminal};
 
-use allod_api::{FieldJson, ListRecords, ReadFields, ReadHistory, RecordJson};
+use allod_api::{FieldJson, ListRecords, ReadFields, ReadHistory, RecordJson, value_text};
 use allod_messages::plain_lines;
 use allod_protocol::model::{
     answer::SOURCE_COMPUTED,
@@ -14,8 +14,14 @@ use allod_protocol::model::{
     value::Type,
 };
 use clap::Args;
+use itertools::Itertools;
 
-use crate::terminal::{Done, Pages, PagingArgs, Row, Screen, Session, forms};
+use crate::terminal::{
+    Done, PagingArgs, Row, Session,
+    forms::{about_whom, fit_cell, safe_text},
+    row::print_table,
+    screen::{notice, print, term, translate},
+};
 
 /// Fields of a record that a line of `list` names.
 const FIELDS_SHOWN: usize = 6;
@@ -39,19 +45,19 @@ pub async fn get(session: &Session, args: GetArgs) -> Done {
         && path.parse::<FieldPath>().is_ok()
     {
         if item.source == SOURCE_COMPUTED {
-            session.notice(if item.peer.is_some() { "answers-held" } else { "answers-leaving" });
+            notice(if item.peer.is_some() { "answers-held" } else { "answers-leaving" });
         }
-        let value = forms::value(&item.value);
-        return session.print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
+        let value = value_text(&item.value);
+        return print(&if io::stdout().is_terminal() { plain_lines(&value) } else { value });
     }
     let is_shown = |item: &&FieldJson| {
         let path = item.path.as_str();
         args.paths.iter().any(|asked| asked == path) || !is_technical(path.rsplit('/').next().unwrap_or_default())
     };
-    session.print_table(items.iter().filter(is_shown), field)?;
+    print_table(items.iter().filter(is_shown), field)?;
     let count = items.iter().filter(|item| !is_shown(item)).count();
     if count > 0 {
-        session.notice(msg!("get-technical", count));
+        notice(msg!("get-technical", count));
     }
     Ok(())
 }
@@ -64,36 +70,35 @@ fn is_technical(field: &str) -> bool {
         || ["x-abadr", "x-ms-ol-", "x-couchdb-"].iter().any(|begins| field.starts_with(begins))
 }
 
-fn field(screen: &Screen, item: &FieldJson) -> Row {
-    let source =
-        item.peer.clone().filter(|_| item.source != SOURCE_COMPUTED).unwrap_or_else(|| source(screen, &item.source));
+fn field(item: &FieldJson) -> Row {
+    let source = item.peer.clone().filter(|_| item.source != SOURCE_COMPUTED).unwrap_or_else(|| source(&item.source));
     row! {
         "column-path" => item.path,
-        "column-value" => in_table(screen, item),
-        "column-type" => screen.term("type", &item.r#type),
-        "column-at" => screen.time(&item.at),
+        "column-value" => in_table(item),
+        "column-type" => term("type", &item.r#type),
+        "column-at" => item.at,
         "column-source" => source,
-        "column-about" => screen.about(&item.about),
+        "column-about" => about_whom(&item.about),
     }
 }
 
 /// Formats a value as a table cell. Bytes show their size, and long text is cut. `get PATH` prints the whole value.
-fn in_table(screen: &Screen, item: &FieldJson) -> String {
-    let value = forms::value(&item.value);
+fn in_table(item: &FieldJson) -> String {
+    let value = value_text(&item.value);
     if item.r#type == Type::Bytes {
         let bytes = value.trim_end_matches('=').len() * 3 / 4;
-        return screen.text(msg!("value-of-bytes", bytes));
+        return translate(msg!("value-of-bytes", bytes));
     }
-    forms::cell(value)
+    fit_cell(&value)
 }
 
 /// Where a value came from: typed here, a file, a peer.
-fn source(screen: &Screen, source: &str) -> String {
+fn source(source: &str) -> String {
     match source.split_once(':') {
         Some(("peer", name)) => name.to_owned(),
-        Some(("given", name)) => screen.text(msg!("source-given-by", name)),
-        Some(("import", name)) => screen.text(msg!("source-import-of", name)),
-        _ => screen.term("source", source),
+        Some(("given", name)) => translate(msg!("source-given-by", name)),
+        Some(("import", name)) => translate(msg!("source-import-of", name)),
+        _ => term("source", source),
     }
 }
 
@@ -109,26 +114,28 @@ pub struct ListArgs {
 pub async fn list(session: &Session, args: ListArgs) -> Done {
     // One record is shown whole.
     let most = if args.prefix.as_ref().is_some_and(|prefix| prefix.contains('/')) { usize::MAX } else { FIELDS_SHOWN };
-    let row = |screen: &Screen, item: &RecordJson| {
-        row! {
-            "column-record" => item.id,
-            "column-fields" => field_names(screen, item, most),
-            "column-at" => screen.time(&item.at),
-            "column-about" => screen.about(&item.about),
-        }
-    };
     let empty = if args.from.is_some() { "nothing-lent-here" } else { "no-records" };
-    Pages::new(session, ListRecords::new().prefix(args.prefix).from(args.from), &args.page).show(row, empty).await
+    session
+        .pages(ListRecords::new().prefix(args.prefix).from(args.from), &args.page)
+        .show(empty, |item| {
+            row! {
+                "column-record" => item.id,
+                "column-fields" => field_names(item, most),
+                "column-at" => item.at,
+                "column-about" => about_whom(&item.about),
+            }
+        })
+        .await
 }
 
 /// Lists a record's field names. If there are more than `most`, lists those of its schema in schema order, and counts
 /// the rest.
-fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
-    let mut names: Vec<String> = record.fields.iter().map(forms::text).collect();
+fn field_names(record: &RecordJson, most: usize) -> String {
+    let mut names = record.fields.iter().map(safe_text).collect_vec();
     if names.len() <= most {
         return names.join(", ");
     }
-    let schema = Kind::parse(&forms::text(&record.kind)).ok().and_then(|kind| Schema::of(&kind));
+    let schema = Kind::parse(&safe_text(&record.kind)).ok().and_then(|kind| Schema::of(&kind));
     let place = |name: &String| {
         let mut known = schema.iter().flat_map(|schema| &schema.fields);
         known.position(|field| field.name.as_str() == name).unwrap_or(usize::MAX)
@@ -138,7 +145,7 @@ fn field_names(screen: &Screen, record: &RecordJson, most: usize) -> String {
     let known = names.iter().filter(|name| place(name) < usize::MAX).count();
     names.truncate(if known > 0 { most.min(known) } else { most });
     let count = all - names.len();
-    screen.text(msg!("fields-more", fields = names.join(", "), count))
+    translate(msg!("fields-more", fields = names.join(", "), count))
 }
 
 #[derive(Args)]
@@ -149,13 +156,15 @@ pub struct HistoryArgs {
 }
 
 pub async fn history(session: &Session, args: HistoryArgs) -> Done {
-    let row = |screen: &Screen, item: &FieldJson| {
-        row! {
-            "column-version" => item.version.to_string(),
-            "column-value" => in_table(screen, item),
-            "column-at" => screen.time(&item.at),
-            "column-source" => source(screen, &item.source),
-        }
-    };
-    Pages::new(session, ReadHistory::new(args.path), &args.page).show(row, "no-versions").await
+    session
+        .pages(ReadHistory::new(args.path), &args.page)
+        .show("no-versions", |item| {
+            row! {
+                "column-version" => item.version,
+                "column-value" => in_table(item),
+                "column-at" => item.at,
+                "column-source" => source(&item.source),
+            }
+        })
+        .await
 }

@@ -1,14 +1,21 @@
 //! The `me` command, which asks for the person's details in their language and stores them where companies ask for
 //! them.
 
-use allod_api::{FieldJson, Items, ReadFields, SetFields, SetItemJson};
+use allod_api::{FieldJson, Items, ReadFields, SetFields, SetItemJson, value_text};
 use allod_client::ClientError;
 use allod_messages::Lang;
 use allod_protocol::model::{path::Kind, refusal::Code, schema::Schema};
 use clap::Args;
+use itertools::Itertools;
 use serde_json::Value;
 
-use crate::terminal::{Session, answers, asking, error::Done, forms, screen::Screen};
+use crate::terminal::{
+    Consent, Explained, Session, answers, asking,
+    error::Done,
+    forms::say_told,
+    row::print_table,
+    screen::{end_if_json, lang, note, notice, print, say, translate},
+};
 
 /// The person's own card.
 const CARD: &str = "contact/me";
@@ -23,7 +30,7 @@ pub struct MeArgs {
 
 pub async fn me(session: &Session, args: MeArgs) -> Done {
     let card = card(session).await?;
-    session.end_if_json(&card)?;
+    end_if_json(&card)?;
     let mut card = answers::items(&card)?;
     let lacks_some = DETAILS.iter().any(|field| value(&card, field).is_none());
     if asking::has_terminal() && (args.change || lacks_some) {
@@ -31,9 +38,9 @@ pub async fn me(session: &Session, args: MeArgs) -> Done {
             card = answers::items(&self::card(session).await?)?;
         }
     } else if args.change {
-        asking::consent(false).required()?;
+        Consent::default().required()?;
     }
-    show(session, &card)
+    show(&card)
 }
 
 /// The fields of the person's own card; none if it does not exist yet.
@@ -42,21 +49,21 @@ async fn card(session: &Session) -> Done<Value> {
         Err(ClientError::Answered(error)) if error.code == Code::NotFound => {
             answers::to_json(&Items::<Value>::from_iter([]))
         }
-        answer => answer.map_err(|error| session.explain(error)),
+        answer => answer.explained(session),
     }
 }
 
 fn value(card: &[FieldJson], field: &str) -> Option<String> {
     let path = format!("{CARD}/{field}");
-    let item = card.iter().find(|item| item.path == path.as_str());
-    item.map(|item| forms::value(&item.value)).filter(|value| !value.trim().is_empty())
+    let item = card.iter().find(|item| item.path == path);
+    item.map(|item| value_text(&item.value)).filter(|value| !value.trim().is_empty())
 }
 
 /// What a detail is called in the reader's language.
-fn label(screen: &Screen, name: &str) -> String {
+fn label(name: &str) -> String {
     let schema = Schema::of(&Kind::parse("contact").expect("a name")).expect("it is built in");
     let field = schema.fields.iter().find(|field| field.name.as_str() == name).expect("the schema has all of these");
-    match screen.lang() {
+    match lang() {
         Lang::English => field.en.clone(),
         Lang::French => field.fr.clone(),
     }
@@ -64,14 +71,14 @@ fn label(screen: &Screen, name: &str) -> String {
 
 /// Asks for each detail and writes the new ones. Returns whether any was written.
 async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
-    session.notice("me-begins");
+    notice("me-begins");
     let mut written = Vec::new();
     for field in DETAILS {
         let present = value(card, field);
-        let label = label(session, field);
+        let label = label(field);
         let question = match &present {
-            Some(present) => session.text(msg!("me-ask-again", value = present, label)),
-            None => session.text(msg!("me-ask", label)),
+            Some(present) => translate(msg!("me-ask-again", value = present, label)),
+            None => translate(msg!("me-ask", label)),
         };
         let answer = asking::line(question).await?;
         let answer = answer.trim();
@@ -83,30 +90,28 @@ async fn ask(session: &Session, card: &[FieldJson]) -> Done<bool> {
         return Ok(false);
     }
     let answer = session.call(SetFields::new(written)).await?;
-    session.print("")?;
-    session.say_told(&answer.told)?;
+    print("")?;
+    say_told(&answer.told)?;
     Ok(true)
 }
 
-fn show(screen: &Screen, card: &[FieldJson]) -> Done {
-    let there: Vec<(&str, String)> =
-        DETAILS.into_iter().filter_map(|field| Some((field, value(card, field)?))).collect();
+fn show(card: &[FieldJson]) -> Done {
+    let (there, lacking): (Vec<_>, Vec<_>) = DETAILS.into_iter().partition(|field| value(card, field).is_some());
     if there.is_empty() {
-        return screen.say("me-nothing");
+        return say("me-nothing");
     }
-    screen.print_table(&there, |screen, (field, value)| {
+    print_table(there, |field| {
         row! {
-            "column-detail" => label(screen, field),
-            "column-value" => value,
+            "column-detail" => label(field),
+            "column-value" => value(card, field),
             "column-path" => format!("{CARD}/{field}"),
         }
     })?;
-    let lacking: Vec<String> =
-        DETAILS.iter().filter(|field| value(card, field).is_none()).map(|field| label(screen, field)).collect();
-    screen.note("");
+
+    note("");
     if !lacking.is_empty() {
-        screen.notice(msg!("me-lacking", details = lacking.join(", ")));
+        notice(msg!("me-lacking", details = lacking.into_iter().map(label).join(", ")));
     }
-    screen.notice("me-next");
+    notice("me-next");
     Ok(())
 }

@@ -4,31 +4,36 @@ use allod_api::{ListRecords, RemovePath};
 use allod_protocol::model::path::Path;
 use clap::Args;
 
-use crate::terminal::{Consent, Done, Session, asking, forms};
+use crate::terminal::{
+    Consent, Done, Session,
+    forms::{safe_list, say_told},
+    screen::{notice, say},
+};
 
 #[derive(Args)]
 pub struct RemoveArgs {
     path: String,
-    #[arg(long, short)]
-    yes: bool,
+    #[command(flatten)]
+    consent: Consent,
 }
 
 pub async fn remove(session: &Session, args: RemoveArgs) -> Done {
-    if let Ok(Path::Record(record)) = args.path.parse::<Path>() {
-        let consent = asking::consent(args.yes);
-        if consent != Consent::Given {
-            let listed = session.call(ListRecords::new().prefix(record.to_string()).limit(1)).await?;
-            let fields = listed.items.first().map(|item| forms::texts(&item.fields)).unwrap_or_default();
-            if consent == Consent::Asked {
-                session.notice(msg!("remove-preview", record = record.to_string(), fields));
+    if let Ok(Path::Record(record)) = args.path.parse() {
+        let consent = args.consent;
+        let record = record.to_string();
+        if !consent.yes {
+            let listed = session.call(ListRecords::new().prefix(&record).limit(1)).await?;
+            let fields = listed.items.first().map(|item| safe_list(&item.fields)).unwrap_or_default();
+            if consent.is_asked() {
+                notice(msg!("remove-preview", record = &record, fields));
             }
         }
-        session.confirm_or_end(consent, msg!("remove-ask", record = record.to_string())).await?;
+        consent.confirm(msg!("remove-ask", record)).await?;
     }
     let answer = session.answer(RemovePath::new(args.path)).await?;
-    session.say(msg!("remove-done", count = answer.removed))?;
+    say(msg!("remove-done", count = answer.removed))?;
     if let Some(day) = answer.backup_until {
-        session.say(msg!("backups-hold", day))?;
+        say(msg!("backups-hold", day))?;
     }
-    session.say_told(&answer.told)
+    say_told(&answer.told)
 }

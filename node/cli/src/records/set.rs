@@ -21,8 +21,14 @@ use allod_protocol::model::{
 };
 use clap::Args;
 use data_encoding::BASE64;
+use itertools::Itertools;
 
-use crate::terminal::{CliError, Done, Session, answers, asking, error::AtPath};
+use crate::terminal::{
+    CliError, Done, Session, answers, asking,
+    error::AtPath,
+    forms::say_told,
+    screen::{notice, say, translate},
+};
 
 /// The largest request body.
 const REQUEST_MAX_BYTES: usize = 1024 * 1024;
@@ -63,13 +69,10 @@ pub struct SetArgs {
 
 pub async fn set(session: &Session, args: SetArgs) -> Done {
     let about = args.about.as_deref();
-    let items = args
-        .fields
-        .iter()
-        .map(|typed| parse(typed, about.is_some() && args.concluded.is_none()))
-        .collect::<Done<Vec<Item>>>()?;
-    let mut asked = read_asked(session, &items).await?.into_iter();
-    let mut bodies = Vec::with_capacity(items.len());
+    let is_about = about.is_some() && args.concluded.is_none();
+    let items: Vec<_> = args.fields.iter().map(|typed| parse(typed, is_about)).try_collect()?;
+    let mut asked = read_asked(&items).await?.into_iter();
+    let mut bodies = Vec::new();
     for item in &items {
         let content = match &item.origin {
             Origin::Typed(text) => Content::Text(text.clone()),
@@ -89,21 +92,21 @@ pub async fn set(session: &Session, args: SetArgs) -> Done {
     let answer = session.answer(request).await?;
     let written = answer.written.len();
     if written > 0 {
-        session.say(msg!("set-done", count = written))?;
+        say(msg!("set-done", count = written))?;
     }
     if let Some(about) = about {
-        session.say(msg!("set-about", about))?;
+        say(msg!("set-about", about))?;
     }
     if args.concluded.is_some() {
-        session.say("set-concluded")?;
+        say("set-concluded")?;
     }
-    session.say_told(&answer.told)?;
+    say_told(&answer.told)?;
     if answer.written.iter().any(|one| one.path == "contact/me/street" && one.version > 1) {
         after_move(session).await?;
     }
     for item in &items {
         if let Some(usual) = usual_path(&item.path) {
-            session.notice(msg!("set-usual-path", typed = &item.path, path = usual));
+            notice(msg!("set-usual-path", typed = &item.path, path = usual));
         }
     }
     Ok(())
@@ -146,8 +149,7 @@ fn parse(typed: &str, is_about: bool) -> Done<Item> {
             Err(Refusal::NeedsField { path: path.to_owned() }.into())
         }
         Err(_) => {
-            let meant = format!("contact/me/{}", meant(path));
-            Err(CliError::usage(msg!("cli-set-path", typed = path, path = meant)))
+            Err(CliError::usage(msg!("cli-set-path", typed = path, path = format!("contact/me/{}", meant(path)))))
         }
     }
 }
@@ -208,32 +210,31 @@ fn read_value(source: impl Read, name: &Path, item: &Item) -> Done<Vec<u8>> {
     if read > most { Err(too_large(item, read)) } else { Ok(bytes) }
 }
 
-async fn read_asked(session: &Session, items: &[Item]) -> Done<Vec<Content>> {
-    let asked: Vec<&Item> = items.iter().filter(|item| item.origin == Origin::Asked).collect();
-    if asked.is_empty() {
-        return Ok(Vec::new());
-    }
+async fn read_asked(items: &[Item]) -> Done<Vec<Content>> {
+    let asked = items.iter().filter(|item| item.origin == Origin::Asked).collect_vec();
+    let Some(first) = asked.first() else { return Ok(Vec::new()) };
+    let no_value = || CliError::usage(msg!("cli-no-value", path = &first.path));
     if io::stdin().is_terminal() {
         if !asking::has_terminal() {
-            return Err(CliError::usage(msg!("cli-no-value", path = &asked[0].path)));
+            return Err(no_value());
         }
-        let mut contents = Vec::with_capacity(asked.len());
-        for item in asked {
-            let question = session.text(msg!("ask-value", path = &item.path));
+        let mut contents = Vec::new();
+        for item in &asked {
+            let question = translate(msg!("ask-value", path = &item.path));
             contents.push(Content::Text(asking::line(question).await?));
         }
         return Ok(contents);
     }
-    let bytes = read_value(io::stdin().lock(), Path::new("-"), asked[0])?;
+    let bytes = read_value(io::stdin().lock(), Path::new("-"), first)?;
     // An empty stdin is a script's mistake far more often than a value; `PATH=` writes an empty one.
     if bytes.is_empty() {
-        return Err(CliError::usage(msg!("cli-no-value", path = &asked[0].path)));
+        return Err(no_value());
     }
     if let [item] = asked[..] {
         return Ok(vec![content(item, bytes)]);
     }
     let whole = bytes.strip_suffix(b"\n").unwrap_or(&bytes);
-    let lines: Vec<&[u8]> = whole.split(|byte| *byte == b'\n').collect();
+    let lines = whole.split(|byte| *byte == b'\n').collect_vec();
     if lines.len() != asked.len() {
         return Err(CliError::usage(msg!("cli-lines-and-paths", paths = asked.len(), lines = lines.len())));
     }
@@ -251,7 +252,7 @@ async fn after_move(session: &Session) -> Done {
     for CompanyJson { who, holds, .. } in listed.items {
         if !holds.iter().any(|hold| hold.lent) {
             let is_sure = holds.iter().any(|hold| hold.sure);
-            session.say(msg!("letter-how-move", peer = who.company, sure = u8::from(is_sure), who = who.handle))?;
+            say(msg!("letter-how-move", peer = who.company, sure = u8::from(is_sure), who = who.handle))?;
         }
     }
     Ok(())

@@ -5,7 +5,17 @@
 
 use std::path::PathBuf;
 
+use allod_api::MaybeTime;
+use allod_formats::time_text::{self, Meaning, now};
+use allod_messages::{insights::period::Period, typed};
+use allod_protocol::model::{refusal::Refusal, value::Type};
 use clap::{Args, Subcommand};
+
+use super::{
+    CliError, Done,
+    asking::Source,
+    screen::{lang, zone},
+};
 
 /// Which part of a listing.
 #[derive(Args, Clone, Default)]
@@ -14,6 +24,73 @@ pub struct PagingArgs {
     pub limit: Option<u32>,
     #[arg(long, value_name = "CURSOR")]
     pub after: Option<String>,
+}
+
+/// The option `--since`.
+#[derive(Args)]
+pub struct Since {
+    #[arg(long, value_name = "TIME")]
+    pub since: Option<String>,
+}
+
+impl Since {
+    /// The time in RFC 3339.
+    pub fn read(&self) -> Done<Option<String>> {
+        typed_time("--since", self.since.as_deref(), Meaning::Since)
+    }
+}
+
+/// The option `--until`.
+#[derive(Args)]
+pub struct Until {
+    #[arg(long, value_name = "TIME")]
+    pub until: Option<String>,
+}
+
+impl Until {
+    fn read(&self) -> Done<Option<String>> {
+        typed_time("--until", self.until.as_deref(), Meaning::Until)
+    }
+
+    /// The end of something that begins now, such as a grant, in RFC 3339.
+    ///
+    /// # Errors
+    /// It is not a valid time, or lies in the past.
+    pub fn end(&self) -> Done<Option<String>> {
+        let end = self.read()?;
+        if end.timestamp().is_some_and(|end| end <= now()) { Err(Refusal::BadEnd {}.into()) } else { Ok(end) }
+    }
+}
+
+/// The days from `--since` to `--until`.
+pub fn period(since: &Since, until: &Until) -> Done<Period> {
+    let day = |at: Option<String>| Some(zone().to_datetime(at?.parse().ok()?).date());
+    Ok(Period { since: day(since.read()?), until: day(until.read()?) })
+}
+
+/// Converts a typed time to RFC 3339 for the API.
+fn typed_time(option: &str, typed: Option<&str>, meaning: Meaning) -> Done<Option<String>> {
+    let Some(text) = typed else { return Ok(None) };
+    let day = typed::written(Type::Date, text, lang());
+    match time_text::parse_time(day.as_deref().unwrap_or(text), meaning, now(), zone()) {
+        Some(time) => Ok(Some(time_text::rfc3339(time))),
+        None => Err(CliError::usage(msg!("cli-bad-time", text, option))),
+    }
+}
+
+/// How a new home's passphrase is given.
+#[derive(Args)]
+pub struct NewPassphraseArgs {
+    #[arg(long, value_name = "FILE")]
+    passphrase_file: Option<PathBuf>,
+    #[arg(long, conflicts_with = "passphrase_file")]
+    pub no_passphrase: bool,
+}
+
+impl NewPassphraseArgs {
+    pub fn source(&self) -> Done<Option<Source>> {
+        Source::find_new(self.no_passphrase, self.passphrase_file.as_deref(), "--passphrase-file")
+    }
 }
 
 /// The options of a command that has only actions.

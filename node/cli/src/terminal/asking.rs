@@ -19,40 +19,76 @@ use allod_platform::{
     service, terminal,
 };
 use allod_protocol::model::refusal::Code;
+use tokio::task::spawn_blocking;
 use zeroize::Zeroizing;
 
 use super::{
     Session,
     error::{AtPath, CliError, Done},
-    screen::Screen,
+    screen::{is_json, note_lines, notice, print_lines, remark, still_read, translate},
 };
 
 /// The most that is read of a recovery phrase, far more than 24 words take.
-const PHRASE_MAX_BYTES: u64 = 4_096;
+const PHRASE_MAX_BYTES: usize = 4_096;
 
-/// How a command gets its confirmation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Consent {
-    /// `--yes`.
-    Given,
-    /// There is a person to ask.
-    Asked,
-    /// There is no `--yes` and no terminal. Other errors are reported first.
-    Missing,
+/// How a command gets its confirmation: from `--yes`, or else from a person at the terminal.
+#[derive(clap::Args, Clone, Copy, Default)]
+pub struct Consent {
+    #[arg(long, short)]
+    pub yes: bool,
 }
 
 impl Consent {
+    /// Counts as `--yes` if there is nothing to confirm, as in a dry run.
+    #[must_use]
+    pub fn or(self, is_harmless: bool) -> Self {
+        Self { yes: self.yes || is_harmless }
+    }
+
+    /// Whether a person will be asked.
+    #[must_use]
+    pub fn is_asked(self) -> bool {
+        !self.yes && has_terminal()
+    }
+
+    /// Whether there is neither `--yes` nor a person to ask. Other errors are reported first.
+    #[must_use]
+    pub fn is_missing(self) -> bool {
+        !self.yes && !has_terminal()
+    }
+
+    /// Whether a person reads the output, or will be asked to confirm.
+    #[must_use]
+    pub fn has_reader(self) -> bool {
+        self.is_asked() || !is_json()
+    }
+
     /// Fails if there is neither `--yes` nor a person to ask.
     pub fn required(self) -> Done<Self> {
-        if self == Self::Missing { Err(CliError::usage("cli-needs-yes")) } else { Ok(self) }
+        if self.is_missing() { Err(CliError::usage("cli-needs-yes")) } else { Ok(self) }
     }
 
     /// Like [`Consent::required`], but a node that is not running is reported first.
     pub async fn required_by_node(self, session: &Session) -> Done<Self> {
-        if self == Self::Missing {
+        if self.is_missing() {
             session.json(ShowStatus::new()).await?;
         }
         self.required()
+    }
+
+    /// Prints what is to be confirmed. With `--json` it goes to stderr, and only if a person will be asked.
+    pub fn preview(self, lines: &[String]) -> Done {
+        if !is_json() {
+            print_lines(lines)?;
+        } else if self.is_asked() {
+            note_lines(lines);
+        }
+        Ok(())
+    }
+
+    /// Like [`require_yes`], but asks nothing after `--yes`.
+    pub async fn confirm(self, question: impl Into<Message>) -> Done {
+        if self.required()?.yes { Ok(()) } else { require_yes(question).await }
     }
 }
 
@@ -81,54 +117,22 @@ pub fn prompt(question: String) -> Option<Prompt> {
     })
 }
 
-/// Whether `--yes` was given or a person can be asked.
-#[must_use]
-pub fn consent(yes: bool) -> Consent {
-    match (yes, has_terminal()) {
-        (true, _) => Consent::Given,
-        (false, true) => Consent::Asked,
-        (false, false) => Consent::Missing,
+/// Asks yes or no, and takes an empty answer as no. Fails without asking if the preceding output was not read.
+pub async fn ask_yes_no(message: impl Into<Message>) -> Done<bool> {
+    still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen"))?;
+    let question = format!("{} {} ", translate(message), translate("ask-yes-no"));
+    loop {
+        match line(question.clone()).await?.trim().to_lowercase().as_str() {
+            "" | "n" | "no" | "non" => return Ok(false),
+            "y" | "yes" | "o" | "oui" => return Ok(true),
+            _ => notice("ask-again"),
+        }
     }
 }
 
-impl Screen {
-    /// Asks yes or no, and takes an empty answer as no. Fails without asking if the preceding output was not read.
-    pub async fn confirm(&self, message: impl Into<Message>) -> Done<bool> {
-        self.still_read().map_err(|_| CliError::failed(Code::Failed, "cli-question-unseen"))?;
-        let question = format!("{} {} ", self.text(message), self.text("ask-yes-no"));
-        loop {
-            let answer = line(question.clone()).await?.trim().to_lowercase();
-            match answer.as_str() {
-                "" | "n" | "no" | "non" => return Ok(false),
-                "y" | "yes" | "o" | "oui" => return Ok(true),
-                _ => self.notice("ask-again"),
-            }
-        }
-    }
-
-    /// Like [`Self::confirm`], but asks nothing after `--yes`, and fails on a no.
-    pub async fn confirm_or_end(&self, consent: Consent, message: impl Into<Message>) -> Done {
-        if consent.required()? == Consent::Given || self.confirm(message).await? {
-            return Ok(());
-        }
-        Err(CliError::failed(Code::Declined, "cli-not-confirmed"))
-    }
-
-    /// Whether a person reads the output, or will be asked to confirm.
-    #[must_use]
-    pub fn has_reader(&self, consent: Consent) -> bool {
-        consent == Consent::Asked || !self.is_json()
-    }
-
-    /// Prints what is to be confirmed. With `--json` it goes to stderr, and only if a person will be asked.
-    pub fn preview(&self, consent: Consent, lines: &[String]) -> Done {
-        match (self.is_json(), consent) {
-            (false, _) => self.print_lines(lines)?,
-            (true, Consent::Asked) => self.note_lines(lines),
-            (true, _) => {}
-        }
-        Ok(())
-    }
+/// Like [`ask_yes_no`], but fails on a no.
+pub async fn require_yes(question: impl Into<Message>) -> Done {
+    if ask_yes_no(question).await? { Ok(()) } else { Err(CliError::failed(Code::Declined, "cli-not-confirmed")) }
 }
 
 /// Asks for a line, with echo.
@@ -136,7 +140,6 @@ pub async fn line(question: String) -> Done<String> {
     blocking(move || {
         // Stderr is not locked during the wait, since Ctrl-C prints to it too.
         write!(io::stderr(), "{question}")?;
-        io::stderr().flush()?;
         let mut answer = String::new();
         if io::stdin().lock().read_line(&mut answer)? == 0 {
             return Err(io::ErrorKind::Interrupted.into());
@@ -176,10 +179,10 @@ impl Source {
     }
 
     /// Reads the passphrase of an existing vault.
-    pub async fn read(&self, screen: &Screen, question: String) -> Done<Zeroizing<String>> {
+    pub async fn read(&self, question: String) -> Done<Zeroizing<String>> {
         match self {
             Self::File(path) => {
-                warn_of_open_file(screen, path);
+                warn_of_open_file(path);
                 Ok(read_file(path)?)
             }
             Self::Terminal => hidden(question).await,
@@ -191,19 +194,19 @@ impl Source {
 ///
 /// # Errors
 /// As [`Source::read`], and if the passphrase is invalid or the two entries differ.
-pub async fn new_passphrase(screen: &Screen, source: Option<&Source>) -> Done<Option<Zeroizing<String>>> {
+pub async fn new_passphrase(source: Option<&Source>) -> Done<Option<Zeroizing<String>>> {
     let Some(source) = source else { return Ok(None) };
-    let new = allod_home::passphrase::checked(source.read(screen, screen.text("ask-new-passphrase")).await?)?;
-    if matches!(source, Source::Terminal) && hidden(screen.text("ask-passphrase-again")).await? != new {
+    let new = allod_home::passphrase::checked(source.read(translate("ask-new-passphrase")).await?)?;
+    if matches!(source, Source::Terminal) && hidden(translate("ask-passphrase-again")).await? != new {
         return Err(CliError::failed(Code::Locked, "cli-passphrases-differ"));
     }
     Ok(Some(new))
 }
 
 /// Warns if other users can read this passphrase file.
-pub fn warn_of_open_file(screen: &Screen, path: &Path) {
+pub fn warn_of_open_file(path: &Path) {
     if others_can_read(path) {
-        screen.remark(msg!("passphrase-file-open", path = path.display()));
+        remark(msg!("passphrase-file-open", path = path.display()));
     }
 }
 
@@ -217,34 +220,36 @@ fn ask_unseen(question: &str) -> io::Result<String> {
 }
 
 /// Reads the 24 words from this file, or else from the terminal or a piped stdin.
-pub async fn phrase(session: &Session, file: Option<&Path>) -> Done<Zeroizing<String>> {
-    let read = |from: &mut dyn Read| {
-        // The buffer is allocated once, since growing would leave unwiped copies in memory.
-        let mut bytes = Zeroizing::new(Vec::with_capacity(PHRASE_MAX_BYTES as usize + 1));
-        from.take(PHRASE_MAX_BYTES).read_to_end(&mut bytes)?;
-        secret_text(&bytes).ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, "it is not UTF-8"))
-    };
+pub async fn phrase(file: Option<&Path>) -> Done<Zeroizing<String>> {
     if let Some(path) = file {
-        return File::open(path).and_then(|mut file| read(&mut file)).at_path(path);
+        return File::open(path).and_then(|file| read_secret(file, PHRASE_MAX_BYTES)).at_path(path);
     }
     if io::stdin().is_terminal() {
         if !io::stderr().is_terminal() {
             return Err(CliError::failed(Code::Locked, "cli-no-terminal"));
         }
-        let text = hidden(session.text("ask-phrase")).await?;
+        let text = hidden(translate("ask-phrase")).await?;
         // A typing mistake is reported before the person chooses a new passphrase.
         Phrase::parse(&text).map_err(NodeRefusal::bad_phrase)?;
         return Ok(text);
     }
-    Ok(read(&mut io::stdin().lock())?)
+    Ok(read_secret(io::stdin().lock(), PHRASE_MAX_BYTES)?)
+}
+
+/// Reads a secret text, or its beginning if it is longer.
+pub fn read_secret(from: impl Read, max_bytes: usize) -> io::Result<Zeroizing<String>> {
+    // The buffer is allocated once, since growing would leave unwiped copies in memory.
+    let mut bytes = Zeroizing::new(Vec::with_capacity(max_bytes + 1));
+    from.take(max_bytes as u64).read_to_end(&mut bytes)?;
+    secret_text(&bytes).ok_or_else(|| io::Error::new(io::ErrorKind::InvalidData, "it is not UTF-8"))
 }
 
 async fn blocking<T: Send + 'static>(ask: impl FnOnce() -> io::Result<T> + Send + 'static) -> Done<T> {
-    let asked = tokio::task::spawn_blocking(ask).await;
+    let asked = spawn_blocking(ask).await;
     Ok(asked.map_err(|_| CliError::Interrupted)??)
 }
 
 /// The prompt for the passphrase, which names the home.
 pub fn passphrase_question(session: &Session) -> String {
-    session.text(msg!("ask-passphrase", home = session.home.display()))
+    translate(msg!("ask-passphrase", home = session.home.display()))
 }

@@ -26,8 +26,8 @@ pub enum CliError {
     Failed(Box<Failure>),
     /// The command has printed its failures itself, and ends with this exit code.
     Reported(u8),
-    /// The answer was printed for `--json`, so nothing is put into words. The command has succeeded.
-    JsonPrinted,
+    /// The command has succeeded and has nothing more to print, as after the answer for `--json`.
+    Finished,
     /// Ctrl-C.
     Interrupted,
     /// A signal ended the command, with this exit code.
@@ -50,12 +50,6 @@ pub struct Failure {
 }
 
 impl Failure {
-    /// Creates a failure with this message.
-    #[must_use]
-    pub fn new(code: Code, id: impl Into<String>, facts: Facts) -> Self {
-        Self { code, id: id.into(), facts, sent: None, table: None }
-    }
-
     /// The failure that stands in a pairing's `error`.
     pub fn from_json(error: &Value) -> Done<Self> {
         ErrorBody::deserialize(error).map(Self::from).map_err(CliError::internal)
@@ -92,7 +86,7 @@ impl CliError {
     #[must_use]
     pub fn failed(code: Code, message: impl Into<Message>) -> Self {
         let Message { id, facts } = message.into();
-        Self::Failed(Box::new(Failure::new(code, id, facts)))
+        Failure { code, id, facts, sent: None, table: None }.into()
     }
 
     /// Wrong usage.
@@ -104,17 +98,16 @@ impl CliError {
     /// A file that could not be read or written.
     #[must_use]
     pub fn file(path: &Path, error: &io::Error) -> Self {
-        let facts = facts!(path = path.display());
-        match error.kind() {
-            io::ErrorKind::NotFound => Self::failed(Code::NotFound, msg!("cli-no-such-file", ..facts)),
+        let path = path.display().to_string();
+        let (code, message) = match error.kind() {
+            io::ErrorKind::NotFound => (Code::NotFound, msg!("cli-no-such-file", path)),
             // Windows says this of a pattern that no file fits.
-            io::ErrorKind::InvalidFilename if path.to_string_lossy().contains('*') => {
-                Self::failed(Code::NotFound, msg!("cli-no-such-file", ..facts))
-            }
-            io::ErrorKind::AlreadyExists => Self::failed(Code::AlreadyExists, msg!("cli-file-exists", ..facts)),
-            io::ErrorKind::StorageFull => Self::failed(Code::Failed, msg!("cli-no-space", ..facts)),
-            _ => Self::failed(Code::Failed, msg!("cli-file-failed", why = error.to_string(), ..facts)),
-        }
+            io::ErrorKind::InvalidFilename if path.contains('*') => (Code::NotFound, msg!("cli-no-such-file", path)),
+            io::ErrorKind::AlreadyExists => (Code::AlreadyExists, msg!("cli-file-exists", path)),
+            io::ErrorKind::StorageFull => (Code::Failed, msg!("cli-no-space", path)),
+            _ => (Code::Failed, msg!("cli-file-failed", path, why = error.to_string())),
+        };
+        Self::failed(code, message)
     }
 
     /// A fault of this program or of the system around it.
@@ -130,7 +123,7 @@ impl CliError {
             Self::Failed(failure) => failure.code.exit(),
             Self::Interrupted => 130,
             Self::Terminated(code) | Self::Reported(code) => *code,
-            Self::JsonPrinted | Self::PipeClosed => 0,
+            Self::Finished | Self::PipeClosed => 0,
         }
     }
 }
@@ -150,13 +143,13 @@ impl From<Failure> for CliError {
 
 impl From<Refusal> for CliError {
     fn from(refusal: Refusal) -> Self {
-        Failure::new(refusal.code(), refusal.id(), refusal.facts().into()).into()
+        Self::failed(refusal.code(), Message::new(refusal.id(), refusal.facts().into()))
     }
 }
 
 impl From<NodeFailure> for CliError {
     fn from(failure: NodeFailure) -> Self {
-        Failure::new(failure.code, failure.id, failure.facts.into()).into()
+        Self::failed(failure.code, Message::new(failure.id, failure.facts.into()))
     }
 }
 

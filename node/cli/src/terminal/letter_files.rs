@@ -11,20 +11,20 @@ use allod_messages::letter_format::{self, FORMATS};
 use super::{
     error::{AtPath, Done},
     new_file::{ExistingFile, NewFile},
-    screen::Screen,
+    screen::notice,
 };
 
 /// More letters of one name and day than anybody writes.
 const NUMBERED_MAX: u32 = 100;
 
 /// Writes the files that [`places`] names and returns their paths. No file is replaced.
-pub fn save(letter: &Letter, screen: &Screen, to: Option<&Path>, stem: &str, enclosed: &[Letter]) -> Done<Vec<String>> {
+pub fn save(letter: &Letter, to: Option<&Path>, stem: &str, enclosed: &[Letter]) -> Done<Vec<String>> {
     let mut written = Vec::new();
     for (format, path) in places(to, stem) {
         written.push(write_new(&path, &letter_format::file(letter, format, enclosed))?);
         let missing = letter_format::missing(letter);
         if format == "pdf" && !missing.is_empty() {
-            screen.notice(msg!("letter-font-lacks", letters = missing));
+            notice(msg!("letter-font-lacks", letters = missing));
         }
     }
     Ok(written)

@@ -6,70 +6,58 @@
 use std::marker::PhantomData;
 
 use allod_api::{Call, Listing, Request};
+use allod_formats::text::plain_json;
+use itertools::Itertools;
 use serde_json::Value;
 
 use super::{
-    Session,
+    Row, Session,
     answers::{Answer, read},
     arguments::PagingArgs,
     error::{CliError, Done},
-    screen::{Screen, Table},
+    row::table_of,
+    screen::{is_json, note_more, print, print_bytes, say, show_table, still_read},
 };
 
 /// The items in one request. This keeps requests few, and an answer to a few megabytes with values of the usual size.
 const PAGE_ITEMS: u32 = 500;
 
-/// The cells of one row, each with the message id of its column.
-pub type Row = Vec<(&'static str, String)>;
-
-impl Screen {
-    /// Items as a table. An item whose cells are all empty gets no row.
-    pub fn tabulate<T>(&self, items: impl IntoIterator<Item = T>, row: impl Fn(&Self, T) -> Row) -> Table {
-        self.table_of(items.into_iter().map(|item| row(self, item)).collect())
-    }
-
-    /// Prints items as a table on stdout, unless there are none.
-    pub fn print_table<T>(&self, items: impl IntoIterator<Item = T>, row: impl Fn(&Self, T) -> Row) -> Done {
-        self.table(self.tabulate(items, row))
-    }
-
-    fn table_of(&self, mut rows: Vec<Row>) -> Table {
-        rows.retain(|row| row.iter().any(|(_, cell)| !cell.is_empty()));
-        let headers = rows.first().into_iter().flatten().map(|(column, _)| self.text(column)).collect();
-        Table::of(headers, rows.into_iter().map(|row| row.into_iter().map(|(_, cell)| cell).collect()).collect())
-    }
-}
-
 /// Pages of a listing, one request each.
 pub struct Pages<'a, T>(RawPages<'a>, PhantomData<T>);
 
-impl<'a, T: Answer> Pages<'a, T> {
+impl Session {
     /// A listing that the node cuts into pages, by `limit` and `after`.
-    pub fn new(session: &'a Session, request: impl Request<Answer: Listing<Item = T>>, page: &PagingArgs) -> Self {
+    pub fn pages<T>(&self, request: impl Request<Answer: Listing<Item = T>>, page: &PagingArgs) -> Pages<'_, T> {
         let (call, PagingArgs { limit: wanted, after }) = (request.to_call().untyped(), page.clone());
-        Self(
-            RawPages { session, call, comes_whole: false, wanted, after, begun: false, about: Value::Null },
-            PhantomData,
-        )
+        let raw = RawPages { session: self, call, comes_whole: false, wanted, after, begun: false, about: Value::Null };
+        Pages(raw, PhantomData)
     }
 
     /// A short listing that comes whole and is cut here. Its cursor is the number of items to skip.
-    pub fn whole(session: &'a Session, request: impl Request<Answer: Listing<Item = T>>, page: &PagingArgs) -> Self {
-        Self(RawPages { comes_whole: true, ..Self::new(session, request, page).0 }, PhantomData)
+    pub fn list<T>(&self, request: impl Request<Answer: Listing<Item = T>>, page: &PagingArgs) -> Pages<'_, T> {
+        Pages(RawPages { comes_whole: true, ..self.pages(request, page).0 }, PhantomData)
     }
+}
 
+impl<T: Answer> Pages<'_, T> {
     /// Prints the listing as JSON or as a table. If it has no items, a person reads the message `empty`.
-    pub async fn show(self, row: impl Fn(&Screen, &T) -> Row, empty: &str) -> Done {
-        self.0.show_rows(&|screen, item| Ok(row(screen, &read(item)?)), empty).await
+    pub async fn show(self, empty: &str, row: impl Fn(&T) -> Row) -> Done {
+        self.0.show_rows(&|item| Ok(row(&read(item)?)), empty).await
     }
 
     /// Returns all items. With `--json` it prints the listing instead, and ends the command.
     pub async fn answer(&mut self) -> Done<Vec<T>> {
-        if self.0.session.is_json() {
+        if is_json() {
             self.0.json().await?;
-            return Err(CliError::JsonPrinted);
+            return Err(CliError::Finished);
         }
         self.all().await
+    }
+
+    /// Like [`Self::answer`], but if there are no items, says `empty` and ends the command.
+    pub async fn answer_or(&mut self, empty: &str) -> Done<Vec<T>> {
+        let items = self.answer().await?;
+        if items.is_empty() { say(empty).and(Err(CliError::Finished)) } else { Ok(items) }
     }
 
     /// The items of all pages that are left.
@@ -109,20 +97,20 @@ struct RawPages<'a> {
 }
 
 impl RawPages<'_> {
-    async fn show_rows(mut self, row: &dyn Fn(&Screen, &Value) -> Done<Row>, empty: &str) -> Done {
-        let (screen, mut any) = (&self.session.screen, false);
-        if screen.is_json() {
+    async fn show_rows(mut self, row: &dyn Fn(&Value) -> Done<Row>, empty: &str) -> Done {
+        let mut any = false;
+        if is_json() {
             return self.json().await;
         }
         while let Some(items) = self.next().await? {
             any |= !items.is_empty();
-            screen.table(screen.table_of(items.iter().map(|item| row(screen, item)).collect::<Done<_>>()?))?;
-            screen.still_read()?;
+            show_table(table_of(items.iter().map(row).try_collect()?))?;
+            still_read()?;
         }
         if !any && self.session.client.missing().all().is_empty() {
-            screen.say(empty)?;
+            say(empty)?;
         }
-        screen.note_more(self.after);
+        note_more(self.after);
         Ok(())
     }
 
@@ -131,17 +119,21 @@ impl RawPages<'_> {
         let (mut text, mut separator) = (String::from("{\"items\":["), "");
         while let Some(page) = self.next().await? {
             for item in page {
-                text.push_str(&format!("{separator}{}", allod_formats::text::plain_json(&item.to_string())));
+                text.extend([separator, &plain_json(&item.to_string())]);
                 separator = ",";
             }
-            self.session.write(std::mem::take(&mut text).as_bytes())?;
-            self.session.still_read()?;
+            print_bytes(std::mem::take(&mut text).as_bytes())?;
+            still_read()?;
         }
-        let next =
-            self.after.as_ref().map(|next| format!(",\"next\":{}", Value::from(next.as_str()))).unwrap_or_default();
-        let missing = Some(self.session.client.missing().all()).filter(|missing| !missing.is_empty());
-        let missing = missing.map(|missing| format!(",\"missing\":{}", Value::from(missing))).unwrap_or_default();
-        self.session.print(&format!("{text}]{next}{missing}}}"))
+        text.push(']');
+        if let Some(next) = self.after.as_deref() {
+            text += &format!(",\"next\":{}", Value::from(next));
+        }
+        let missing = self.session.client.missing().all();
+        if !missing.is_empty() {
+            text += &format!(",\"missing\":{}", Value::from(missing));
+        }
+        print(&(text + "}"))
     }
 
     async fn next(&mut self) -> Done<Option<Vec<Value>>> {
@@ -152,36 +144,35 @@ impl RawPages<'_> {
             return self.cut().await.map(Some);
         }
         let limit = self.wanted.unwrap_or(PAGE_ITEMS).min(PAGE_ITEMS);
-        let mut answer = self.session.json(self.call.to_call().page(limit as usize, self.after.as_deref())).await?;
-        self.begun = true;
-        let items = answer["items"].as_array_mut().map(std::mem::take).unwrap_or_default();
-        let next = answer["next"].as_str().map(str::to_owned);
+        let items = self.fetch(self.call.to_call().page(limit as usize, self.after.as_deref())).await?;
+        let next = self.about["next"].as_str().map(str::to_owned);
         // A node that repeats a cursor would otherwise cause an endless loop.
         self.after = next.filter(|next| Some(next) != self.after.as_ref() && !items.is_empty());
         if let Some(wanted) = &mut self.wanted {
             *wanted = wanted.saturating_sub(u32::try_from(items.len()).unwrap_or(u32::MAX));
         }
-        self.about = answer;
         Ok(Some(items))
+    }
+
+    /// Returns the items of an answer, and keeps its other members.
+    async fn fetch(&mut self, call: Call<Value>) -> Done<Vec<Value>> {
+        self.about = self.session.json(call).await?;
+        self.begun = true;
+        Ok(self.about["items"].as_array_mut().map(std::mem::take).unwrap_or_default())
     }
 
     /// Fetches the whole listing, and returns the requested part.
     async fn cut(&mut self) -> Done<Vec<Value>> {
-        let mut answer = self.session.json(&self.call).await?;
-        self.begun = true;
-        let items = answer["items"].as_array_mut().map(std::mem::take).unwrap_or_default();
+        let items = self.fetch(self.call.to_call()).await?;
         let first = match self.after.take() {
             None => 0,
             Some(cursor) => cursor.parse().map_err(|_| CliError::usage(msg!("cli-bad-cursor", cursor)))?,
         };
-        let end = match self.wanted {
-            Some(wanted) => usize::try_from(wanted).unwrap_or(usize::MAX).saturating_add(first).min(items.len()),
-            None => items.len(),
-        };
+        let end = self.wanted.map_or(usize::MAX, |wanted| (wanted as usize).saturating_add(first));
         if end < items.len() {
             self.after = Some(end.to_string());
         }
-        (self.wanted, self.about) = (Some(0), answer);
+        self.wanted = Some(0);
         Ok(items.into_iter().take(end).skip(first).collect())
     }
 }

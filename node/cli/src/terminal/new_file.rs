@@ -35,17 +35,18 @@ impl NewFile {
     /// # Errors
     /// The name is taken, or no file can be created in the directory.
     pub fn begin(to: &Path, existing: ExistingFile) -> Done<Self> {
-        let failed = |error: io::Error| CliError::file(to, &error);
+        let failed = |error| CliError::file(to, &error);
         confirm_not_ours(to)?;
         // A device or a directory is never replaced.
         let replaced = existing == ExistingFile::Replaced && to.is_file();
         if to.symlink_metadata().is_ok() && !replaced {
             return Err(failed(io::ErrorKind::AlreadyExists.into()));
         }
-        let directory = to.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-        let facts = facts!(path = directory.display());
+        let directory = directory_of(to);
         let file = NamedTempFile::new_in(directory).map_err(|error| match error.kind() {
-            io::ErrorKind::NotFound => CliError::failed(Code::NotFound, msg!("cli-no-such-directory", ..facts)),
+            io::ErrorKind::NotFound => {
+                CliError::failed(Code::NotFound, msg!("cli-no-such-directory", path = directory.display()))
+            }
             _ => failed(error),
         })?;
         // On Windows it has the rights of its folder so far. A disk without rights, such as a memory stick, may refuse.
@@ -67,6 +68,11 @@ impl NewFile {
     pub fn finish(self) -> Done {
         persist(self.file, &self.to, self.existing == ExistingFile::Replaced).at_path(&self.to)
     }
+}
+
+/// The directory that a file is in, even if the path is a bare name.
+pub fn directory_of(file: &Path) -> &Path {
+    file.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
 /// Refuses the path of a home's keys, settings or store, however it is spelled.

@@ -1,9 +1,8 @@
 //! Notes on a command for its help and errors, such as the JSON that it prints and an example.
 
+use itertools::Itertools;
 use serde_json::Value;
 use utoipa::ToSchema;
-
-use super::joined::Joined;
 
 /// Renders the keys of a type. It only runs when help is shown.
 type Shape = fn() -> String;
@@ -52,8 +51,8 @@ impl Notes {
 
     /// The keys as `--help` shows them, or an empty text if the command prints no JSON.
     pub fn json_keys(&self) -> String {
-        let shapes = self.shapes.iter().map(|(before, shape)| format!("{before} {}", shape()).trim().to_owned());
-        shapes.joined("; ")
+        let mut shapes = self.shapes.iter().map(|(before, shape)| format!("{before} {}", shape()).trim().to_owned());
+        shapes.join("; ")
     }
 }
 
@@ -78,11 +77,11 @@ fn shape(schema: &Value, named: &Value) -> String {
             let mark = if is_required { "" } else { "?" };
             format!("\"{key}\"{mark}:{}", shape(value, named)).trim_end_matches(':').to_owned()
         };
-        format!("{{{}}}", members.iter().map(member).joined(","))
+        format!("{{{}}}", members.iter().map(member).join(","))
     } else {
         let words = schema["description"].as_str().and_then(|text| text.strip_prefix('`'));
         let words = words.into_iter().flat_map(|text| text.split('`').step_by(2));
-        words.map(|word| format!("\"{word}\"")).joined("|")
+        words.map(|word| format!("\"{word}\"")).join("|")
     }
 }
 

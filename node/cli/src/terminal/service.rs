@@ -5,7 +5,10 @@ use std::{io, path::Path, time::Duration};
 use allod_api::{ShowStatus, Stop};
 use allod_home::config::Settings;
 use allod_platform::{
-    desktop::autostart::{Autostart, Manager},
+    desktop::{
+        self,
+        autostart::{Autostart, Manager},
+    },
     file::canonical,
 };
 use allod_protocol::model::refusal::Code;
@@ -17,6 +20,7 @@ use super::{
     arguments::{ActionArgs, ServiceAction},
     asking,
     error::{AtPath, CliError, Done},
+    screen::{end_if_json, is_json, say},
 };
 
 /// How long a started node may take to answer. After a power cut it reads its whole store.
@@ -41,11 +45,11 @@ pub async fn service(session: &Session, args: ActionArgs<ServiceAction>) -> Done
         Some(ServiceAction::Remove) => remove(session, &unit).await?,
         Some(ServiceAction::Status) | None => {}
     }
-    let (installed, runs) = (unit.is_installed(), is_running(session).await);
+    let (installed, running) = (unit.is_installed(), is_running(session).await);
     let file = unit.file.display().to_string();
-    session.end_if_json(&ServiceJson { installed, running: runs, file })?;
-    session.say(if installed { "service-installed" } else { "service-absent" })?;
-    session.say(if runs { "service-runs" } else { "service-rests" })
+    end_if_json(&ServiceJson { installed, running, file })?;
+    say(if installed { "service-installed" } else { "service-absent" })?;
+    say(if running { "service-runs" } else { "service-rests" })
 }
 
 async fn is_running(session: &Session) -> bool {
@@ -53,12 +57,12 @@ async fn is_running(session: &Session) -> bool {
 }
 
 async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&Path>) -> Done {
-    let file = passphrase_file.inspect(|file| asking::warn_of_open_file(session, file));
+    let file = passphrase_file.inspect(|file| asking::warn_of_open_file(file));
     let file = file.map(|file| canonical(file).at_path(file)).transpose()?;
     let refused = |error: io::Error| CliError::failed(Code::Failed, msg!("cli-no-autostart", why = error.to_string()));
     // An autostart entry is only read by a desktop.
-    if unit.manager == Manager::Xdg && !allod_platform::desktop::has_display() && !session.is_json() {
-        session.say("service-needs-desktop")?;
+    if unit.manager == Manager::Xdg && !desktop::has_display() && !is_json() {
+        say("service-needs-desktop")?;
     }
     unit.install(file.as_deref()).map_err(refused)?;
     // A node that already runs in a terminal keeps running there.
@@ -69,7 +73,7 @@ async fn install(session: &Session, unit: &Autostart, passphrase_file: Option<&P
         return Ok(());
     }
     let id = if unit.manager == Manager::Systemd { "cli-service-silent" } else { "cli-open-failed" };
-    Err(CliError::failed(Code::Failed, msg!(id, unit = unit.name.clone())))
+    Err(CliError::failed(Code::Failed, msg!(id, unit = &unit.name)))
 }
 
 async fn remove(session: &Session, unit: &Autostart) -> Done {

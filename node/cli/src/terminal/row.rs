@@ -1,0 +1,59 @@
+//! The rows of tables and the lines of properties, which `row!` makes of typed values.
+
+use allod_api::{Time, Word, Words};
+use allod_messages::{Message, plain};
+
+use super::{
+    error::Done,
+    forms::{safe_list, safe_text},
+    screen::{Table, local_time, show_table, translate},
+};
+
+/// The cells of one row, each with the message id of its column.
+pub type Row = Vec<(&'static str, String)>;
+
+/// A value that a table can show. A missing one gives an empty cell.
+pub trait Cell {
+    fn to_cell(&self) -> String;
+}
+
+macro_rules! cells {
+    ($([$($generics:tt)*] |$value:ident: $type:ty| $text:expr;)+) => {$(
+        impl<$($generics)*> Cell for $type {
+            fn to_cell(&self) -> String {
+                let $value = self;
+                $text
+            }
+        }
+    )+};
+}
+
+cells! {
+    [] |text: str| plain(text);
+    [] |text: String| plain(text);
+    [] |texts: Vec<String>| safe_list(texts);
+    [] |number: u64| number.to_string();
+    [] |number: usize| number.to_string();
+    [] |time: Time| local_time(time);
+    [] |message: Message| plain(&translate(message.clone()));
+    [T: Words] |word: Word<T>| safe_text(word);
+    [T: Cell] |value: Option<T>| value.as_ref().map(T::to_cell).unwrap_or_default();
+    [T: Cell + ?Sized] |value: &T| T::to_cell(value);
+}
+
+/// Items as a table. An item whose cells are all empty gets no row.
+pub fn tabulate<T>(items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Row) -> Table {
+    table_of(items.into_iter().map(row).collect())
+}
+
+/// Like [`tabulate`], for rows that are made already.
+pub fn table_of(mut rows: Vec<Row>) -> Table {
+    rows.retain(|row| row.iter().any(|(_, cell)| !cell.is_empty()));
+    let headers = rows.first().into_iter().flatten().map(|(column, _)| translate(column)).collect();
+    Table::of(headers, rows.into_iter().map(|row| row.into_iter().map(|(_, cell)| cell).collect()).collect())
+}
+
+/// Prints items as a table on stdout, unless there are none.
+pub fn print_table<T>(items: impl IntoIterator<Item = T>, row: impl Fn(T) -> Row) -> Done {
+    show_table(tabulate(items, row))
+}
