@@ -6,15 +6,14 @@ use allod_protocol::{
     model::limits::PREVIEW_MAX_VALUES,
     step::command::{AskState, Mode},
 };
-use axum::Router;
 use maud::{Markup, Render, html};
 
 use crate::{
     domain::identity,
     framework::{
-        Choice, Field, FormData, Handover, Item, Page, PageContext, PageResult, Rank, Section, Tab, TextArea,
-        back_to_company, bdi, get, get_post, go, lent_row, marked, mention_own, own_details, parts::*, post,
-        take_back_path, tally, texts, time,
+        Choice, Field, FormData, Handover, Item, PageContext, PageResult, Rank, Routes, Section, Tab, TextArea,
+        back_to_company, bdi, go, lent_row, mention_own, news, own_details, parts::*, take_back_path, tally, texts,
+        time,
     },
     terms,
 };
@@ -25,13 +24,13 @@ pub const NEEDS_SHOWN: usize = 3;
 /// The shorter loan that is offered beside the one that was asked for.
 const SHORTER_DAYS: i64 = 90;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/asks", get(all))
-        .route("/asks/{id}", get_post(one, lend))
-        .route("/asks/{id}/no", get_post(ask_why, say_no))
-        .route("/asks/{id}/why", post(decline))
-        .route("/asks/{id}/lent", get(lent))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/asks", all)
+        .get_post("/asks/{id}", one, lend)
+        .get_post("/asks/{id}/no", ask_why, say_no)
+        .post("/asks/{id}/why", decline)
+        .get("/asks/{id}/lent", lent)
 }
 
 /// Returns the things asked for, with their values and whether they are required. Required and optional fields are
@@ -50,9 +49,8 @@ pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
     let mut things = Vec::new();
     for needed in [true, false] {
         let asked = ask.selectors.iter().filter(|each| each.required == needed);
-        let asked: Vec<&str> = asked.map(|each| each.selector.as_str()).collect();
-        let values: Vec<_> = asked.iter().copied().map(value).collect();
-        let gathered = gather(&locale(), asked.into_iter().zip(values.iter().map(Option::as_ref)).collect());
+        let values = Vec::from_iter(asked.map(|each| (each.selector.as_str(), value(&each.selector))));
+        let gathered = gather(&locale(), values.iter().map(|(selector, value)| (*selector, value.as_ref())).collect());
         things.extend(gathered.into_iter().map(|thing| (thing, needed)));
     }
     things
@@ -61,23 +59,16 @@ pub fn things(ask: &AskJson, values: &[FieldJson]) -> Vec<(Thing, bool)> {
 async fn all(context: PageContext) -> PageResult {
     let asks = context.overview().await?.asks.clone();
     let title = msg!("page-asks-title", count = asks.len());
-    let content = html! {
+    context.screen(Tab::Companies, &title).show(html! {
         (back("/", "page-place-today"))
-        (headline(title.clone()))
+        (headline(title))
         (context.one_shard_note("page-shards-asks"))
-        ul.ledger {
-            @for ask in context.paged(&asks) {
-                li {
-                    div.row {
-                        h2.name { a href={ "/asks/" (ask.ask) } { (asks_title(ask)) } }
-                        p.end.until { (tally(things(ask, &[]).len())) (locale().moment(ask.at.0)) }
-                    }
-                }
-            }
-        }
+        (ledger(context.paged(&asks), |ask| {
+            let end = html! { (tally(things(ask, &[]).len())) (locale().moment(ask.at.0)) };
+            titled_row(link_to(format!("/asks/{}", ask.ask), asks_title(ask)), end)
+        }))
         (context.pager(asks.len()))
-    };
-    Ok(context.screen(Tab::Companies, title, &content))
+    })
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
@@ -86,12 +77,11 @@ async fn one(context: PageContext, id: String) -> PageResult {
     let view = context.peer(peer).await?;
     let context = context.about(peer).await;
     if ask.state != AskState::Open {
-        let content = html! {
+        return context.question(Tab::Companies, "page-ask-over").show(html! {
             (back_to_company(peer))
             (headline("page-ask-over"))
             (action_to("/", "page-back-today"))
-        };
-        return Ok(context.question(Tab::Companies, "page-ask-over", &content));
+        });
     }
     context.hand_over(Handover::Ask(&detail)).await?;
     if let Some(terms_first) = terms::before_ask(&detail) {
@@ -103,22 +93,21 @@ async fn one(context: PageContext, id: String) -> PageResult {
     let (uncomputed, missing): (Vec<_>, Vec<_>) = missing.into_iter().partition(|selector| is_answer(selector));
     let mine = own_details(&context).await?;
     let how_connected = if view.by_code { "page-ask-by-code" } else { "page-ask-words" };
-    let content = html! {
+    context.question(Tab::Companies, msg!("page-ask-title-plain", peer)).show(html! {
         (back("/", "page-place-today"))
         div.top {
             h1 { (asks_title(ask)) }
             p.lead {
                 (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose)))
-                @if let Some(reason) = ask.reason.as_deref().filter(|reason| !reason.is_empty()) {
-                    br; (msg!("page-ask-reason", reason))
-                }
+                @let reason = ask.reason.as_text();
+                @if !reason.is_empty() { br; (msg!("page-ask-reason", reason)) }
             }
             p.soft { (identity(&view)) " " (msg!(how_connected, day = locale().day(&view.since))) }
         }
         (crate::rules::flags(&detail.flags))
         (missing_fields(&context, &id, missing, &detail, &mine))
         (context.section(Section::Uncomputed(&uncomputed)).await?)
-        form.stack method="post" action=(context.to(format!("/asks/{id}"))) {
+        (context.form(format!("/asks/{id}"), html! {
             fieldset.part {
                 legend { (say_about("page-ask-exactly", peer)) }
                 (paragraph("page-ask-untick"))
@@ -141,33 +130,26 @@ async fn one(context: PageContext, id: String) -> PageResult {
                 }
                 (link_to("/", "page-ask-later"))
             }
-        }
-    };
-    Ok(context.question(Tab::Companies, msg!("page-ask-title-plain", peer), &content))
+        }))
+    })
 }
 
 /// Renders a thing's checkbox. It is ticked only if the thing is required, has a value and is not sensitive.
 fn item(ask: &AskJson, place: usize, thing: &Thing, needed: bool) -> Markup {
-    let (peer, has_value) = (&ask.peer, !thing.value.is_empty());
-    let label = html! {
-        span.what {
-            (bdi(&thing.label)) " "
-            @if needed { (bold("page-ask-needed")) } @else { span { (say("page-ask-choice")) } }
-        }
-        " "
-        span.value { (if has_value { marked(&thing.value) } else { soft("page-value-none") }) }
-        " "
-        span.stays {
-            (say_about(if needed { "page-ask-stays-needed" } else { "page-ask-stays" }, peer))
-            @if thing.is_delicate() { " " (say("page-ask-delicate")) }
-            @if let Some(benefit) = ask.benefit.as_deref().filter(|benefit| !needed && !benefit.is_empty()) {
-                " " (msg!("page-ask-benefit", peer, benefit))
-            }
-        }
+    let peer = &ask.peer;
+    let name = html! {
+        (bdi(&thing.label)) " "
+        @if needed { (bold("page-ask-needed")) } @else { span { (say("page-ask-choice")) } }
+    };
+    let unticked = html! {
+        (say_about(if needed { "page-ask-stays-needed" } else { "page-ask-stays" }, peer))
+        @if thing.is_delicate() { " " (say("page-ask-delicate")) }
+        @let benefit = ask.benefit.as_text();
+        @if !needed && !benefit.is_empty() { " " (msg!("page-ask-benefit", peer, benefit)) }
     };
     Choice::checkbox("lend", &format!("thing{place}"), &thing.selectors.join(" "))
-        .checked(needed && has_value && !thing.is_delicate())
-        .item(label)
+        .checked(needed && !thing.value.is_empty() && !thing.is_delicate())
+        .thing(name, marked_value(&thing.value), unticked)
 }
 
 /// Renders a form for requested fields that have no value yet. Saving it lends nothing. A similar value that is stored
@@ -186,20 +168,17 @@ fn missing_fields(
     let is_needed = |field: &&str| detail.ask.selectors.iter().any(|asked| asked.selector == *field && asked.required);
     let like = |field: &str| {
         let (kind, _, name) = parts(field);
-        let own_address = || mine.iter().find(|own| kind == "address" && parts(&own.path).2 == name);
+        let own_address = mine.iter().find(|own| kind == "address" && parts(&own.path).2 == name);
         let alike = detail.alike.iter().find(|like| like.selector == field);
-        alike.map(|like| &like.value).or_else(|| Some(&own_address()?.value))
+        alike.map(|like| &like.value).or(own_address.map(|own| &own.value)).map_or("", Text::as_text)
     };
     html! {
         details open[fields.iter().any(is_needed)] {
             summary { span { (msg!("page-ask-missing", things = mention_own(&fields))) } }
-            form.opened method="post" action=(context.to(format!("/set/again?then=/asks/{id}"))) {
-                @for field in fields {
-                    @let value = like(field).map_or("", Text::as_text);
-                    (Field::text(field, bdi(&selector_label(&locale(), field)), value))
-                }
+            (context.opened_form(format!("/set/again?then=/asks/{id}"), html! {
+                @for field in fields { (Field::text(field, bdi(&selector_label(&locale(), field)), like(field))) }
                 (submit("page-keep"))
-            }
+            }))
         }
     }
 }
@@ -232,9 +211,7 @@ fn until(ask: &AskJson) -> Markup {
                 }
             }
             @if ask.mode == Mode::Follow {
-                (Choice::checkbox("follow", "follow", "yes")
-                    .checked(true)
-                    .titled("page-ask-follow", say_about("page-ask-follow-how", peer)))
+                (follow_choice(peer, true))
             } @else {
                 (aside(if ask.mode == Mode::Once { "page-ask-once" } else { "page-ask-reference" }))
             }
@@ -242,8 +219,15 @@ fn until(ask: &AskJson) -> Markup {
     }
 }
 
+/// The checkbox that keeps a loan up to date.
+pub fn follow_choice(peer: &str, is_checked: bool) -> Markup {
+    Choice::checkbox("follow", "follow", "yes")
+        .checked(is_checked)
+        .titled("page-ask-follow", say_about("page-ask-follow-how", peer))
+}
+
 async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let only: Vec<&str> = sent.all("lend").into_iter().flat_map(|selectors| selectors.split(' ')).collect();
+    let only = sent.words("lend");
     let here = format!("/asks/{id}");
     if only.is_empty() {
         return Ok(context.tell(here, "page-ask-nothing-ticked"));
@@ -251,17 +235,17 @@ async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {
     let ask = context.call(ShowAsk::new(&id)).await?.ask;
     let mut answer = AnswerAsk::new(&id).only(Vec::from_iter(only.into_iter().map(str::to_owned)));
     // A day that was typed counts, also if its radio button was forgotten.
-    let day = sent.some("day").unwrap_or(sent.one("until"));
+    let day = sent.one_or("day", sent.one("until"));
     if let Some(until) = locale().end_of_day(day) {
         answer.until = Some(until);
     } else if sent.one("until") == "day" {
         return Ok(context.tell(here, "page-ask-no-day"));
     }
-    if ask.mode == Mode::Follow && sent.some("follow").is_none() {
+    if ask.mode == Mode::Follow && !sent.has("follow") {
         answer.mode = Some("once".to_owned());
     }
     if let Err(trouble) = context.call(answer.terms(sent.some("terms"))).await {
-        if sent.some("terms").is_some() || !terms::holds_back(&context.call(ShowAsk::new(&id)).await?) {
+        if sent.has("terms") || !terms::holds_back(&context.call(ShowAsk::new(&id)).await?) {
             return Err(trouble);
         }
         return Ok(context.tell(here, say_about("terms-page-held", &ask.peer)));
@@ -277,14 +261,13 @@ async fn lent(context: PageContext, id: String) -> PageResult {
     if let Some(answers) = &ask.answers_grant {
         selectors.extend(context.call(ShowGrant::new(answers)).await?.grant.selectors);
     }
-    let selectors = texts(&selectors);
     let peer = &ask.peer;
-    let values = context.preview(peer, &selectors).await?;
+    let values = context.preview(peer, &texts(&selectors)).await?;
     let context = context.about(peer).await;
-    let is_lent = |thing: &Thing| thing.selectors.iter().any(|selector| selectors.contains(&selector.as_str()));
+    let is_lent = |thing: &Thing| thing.selectors.iter().any(|selector| selectors.contains(selector));
     let (lent, stayed): (Vec<_>, Vec<_>) = things(&ask, &values).into_iter().map(|(thing, _)| thing).partition(is_lent);
     let (stayed, count, has_it) = (selectors_of(&stayed), lent.len(), grant.last_delivery.is_some());
-    let content = html! {
+    context.question(Tab::Companies, peer).show(html! {
         div.top {
             h1 { (msg!("page-lent-title", peer, until = locale().until(time(&grant.until)))) }
             p.lead aria-live="polite" {
@@ -302,8 +285,7 @@ async fn lent(context: PageContext, id: String) -> PageResult {
             (button_to("/", "page-back-today"))
             (link_to(take_back_path(peer, &[]), "page-lent-take-back"))
         }
-    };
-    Ok(context.question(Tab::Companies, peer, &content))
+    })
 }
 
 async fn say_no(_context: PageContext, id: String) -> PageResult {
@@ -314,15 +296,14 @@ async fn say_no(_context: PageContext, id: String) -> PageResult {
 async fn ask_why(context: PageContext, id: String) -> PageResult {
     let ask = context.call(ShowAsk::new(&id)).await?.ask;
     let peer = &ask.peer;
-    let content = html! {
+    context.question(Tab::Companies, "page-ask-no").show(html! {
         (back(format!("/asks/{id}"), "page-ask-back"))
         (heading(msg!("page-no-title", peer), msg!("page-no-learns", peer)))
-        form.part method="post" action=(context.to(format!("/asks/{id}/why"))) {
+        (context.part_form(format!("/asks/{id}/why"), html! {
             (TextArea::new("why", hinted("page-no-why", msg!("page-no-why-how", peer)), "").max_length(1000))
             (submit_or("page-ask-no", format!("/asks/{id}"), "page-ask-later"))
-        }
-    };
-    Ok(context.question(Tab::Companies, "page-ask-no", &content))
+        }))
+    })
 }
 
 async fn decline(context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -332,7 +313,7 @@ async fn decline(context: PageContext, id: String, sent: FormData) -> PageResult
 
 /// The first asks, and a link to all of them.
 pub fn needs(asks: &[AskJson]) -> Markup {
-    html! { ul.needs { @for item in ask_items(asks) { (item) } } (all_asks(asks)) }
+    html! { (news::list(&ask_items(asks))) (all_asks(asks)) }
 }
 
 pub fn all_asks(asks: &[AskJson]) -> Markup {

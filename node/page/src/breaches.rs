@@ -1,29 +1,26 @@
 //! The screen for a breach notice, and the form that asks a company about an unusual month.
 
-use allod_api::{
-    BreachJson, CloseBreach, GrantDirection, ListBreaches, ListGrants, RequestRight, RightWord, Url, UsedJson,
-};
+use allod_api::{BreachJson, CloseBreach, GrantJson, ListBreaches, RequestRight, RightWord, Url, UsedJson};
 use allod_client::ClientError;
 use allod_messages::things::purpose;
 use allod_protocol::step::command::GrantState;
-use axum::Router;
 use maud::{Markup, html};
 
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, Page, PageContext, PageResult, Rank, Reader, Tab, bdi, company_path, get_post, go, mention_own,
-        nothing_there, parts::*, post, take_back_path, texts, time,
+        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, company_path, go, mention_own,
+        nothing_there, parts::*, take_back_path, time,
     },
     rights::new::request_path,
 };
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/leaks/{id}", get_post(one, done)).route("/companies/{peer}/why", post(ask_why))
+pub fn routes() -> Routes {
+    Routes::new().get_post("/leaks/{id}", one, done).post("/companies/{peer}/why", ask_why)
 }
 
 fn things(breach: &BreachJson) -> Markup {
-    say(msg!("watching-things", things = mention_own(&texts(&breach.selectors))))
+    say(msg!("watching-things", things = mention_own(&breach.selectors)))
 }
 
 /// Returns a news item for each notice that the person has not dealt with.
@@ -45,10 +42,10 @@ async fn one(context: PageContext, id: String) -> PageResult {
     };
     let name = &breach.peer;
     let peer = context.peer(name).await?;
-    let mut loans = context.all(ListGrants::new().direction(GrantDirection::Given).peer(name)).await?;
+    let mut loans = context.given(Some(name)).await?;
     loans.retain(|loan| breach.grants.contains(&loan.grant));
     let about = |id: &str| msg!(id, peer = name);
-    let content = html! {
+    context.screen(Tab::Today, about("page-leak-title")).show(html! {
         (back("/", "page-place-today"))
         div.top {
             h1 { (about("page-leak-title")) }
@@ -58,28 +55,12 @@ async fn one(context: PageContext, id: String) -> PageResult {
                     " " (msg!("watching-since", day = breach.since))
                 }
             }
-            p { (msg!("page-leak-wrote", day = breach.at)) " " q { (bdi(&breach.text)) } }
+            p { (msg!("page-leak-wrote", day = breach.at)) " " (quoted(&breach.text)) }
             (aside(identity(&peer)))
         }
         section.part {
             (subheading("page-leak-loans"))
-            ul.ledger {
-                @for loan in &loans {
-                    li {
-                        div.row {
-                            @let purpose = purpose(&locale(), &loan.purpose);
-                            span { (msg!("page-leak-loan", day = loan.from, purpose)) }
-                            span.end.until {
-                                @if loan.state == GrantState::Active {
-                                    (locale().until(time(&loan.until)))
-                                } @else {
-                                    (say("rules-loan-over"))
-                                }
-                            }
-                        }
-                    }
-                }
-            }
+            (ledger(&loans, loan_row))
         }
         section.part {
             (subheading("page-leak-do"))
@@ -100,8 +81,12 @@ async fn one(context: PageContext, id: String) -> PageResult {
         @if !breach.done {
             (context.post_button("actions", "second", format!("/leaks/{id}"), about("page-leak-done")))
         }
-    };
-    Ok(context.screen(Tab::Today, about("page-leak-title"), &content))
+    })
+}
+
+fn loan_row(loan: &GrantJson) -> Markup {
+    let end = if loan.state == GrantState::Active { locale().until(time(&loan.until)) } else { say("rules-loan-over") };
+    dated_row(msg!("page-leak-loan", day = loan.from, purpose = purpose(&locale(), &loan.purpose)), end)
 }
 
 async fn done(context: PageContext, id: String) -> PageResult {
@@ -114,7 +99,7 @@ pub fn why_form(context: &PageContext, peer: &str, used: &[UsedJson]) -> Markup 
     let last = used.iter().rev().find_map(|report| Some((report, report.unusual.as_ref()?)));
     let Some((report, unusual)) = last else { return html! {} };
     // Months are counted in UTC, and the middle of one has the same name everywhere.
-    let middle = format!("{}-15T12:00:00Z", report.at.to_string().get(..7).unwrap_or_default());
+    let middle = format!("{:.7}-15T12:00:00Z", report.at.to_string());
     let month = time(&middle).map(|at| locale().month(at)).unwrap_or_default();
     let question = msg!("watching-question", month, count = unusual.count, usual = unusual.usual);
     let fields = html! {

@@ -35,13 +35,12 @@ mod shop;
 
 use allod_api::{CompanyJson, ListCompanies, PeerJson, ShowBackups};
 use allod_protocol::model::time::Timestamp;
-use axum::Router;
 use futures::FutureExt;
 use maud::Markup;
 
 use crate::{
     framework::{
-        Features, Handover, Page, PageContext, Reader, Section,
+        Features, Handover, PageContext, Reader, Routes, Section,
         features::{Added, CompanySections, OtherCompanies},
         frame::TabLink,
         news::Source,
@@ -55,32 +54,33 @@ use crate::{
 pub struct Computer;
 
 impl Features for Computer {
-    fn routes(&self) -> Router<Page> {
-        screens::routes()
-            .merge(answers::routes())
-            .merge(assistants::routes())
-            .merge(bills::routes())
-            .merge(buying::routes())
-            .merge(codes::routes())
-            .merge(collect::routes())
-            .merge(companies::routes())
-            .merge(customer::routes())
-            .merge(customer_list::routes())
-            .merge(customers::routes())
-            .merge(daily_backups::routes())
-            .merge(files::routes())
-            .merge(finding::routes())
-            .merge(first::routes())
-            .merge(importing::routes())
-            .merge(insights::routes())
-            .merge(letters::routes())
-            .merge(mail::routes())
-            .merge(mailboxes::routes())
-            .merge(moving::routes())
-            .merge(payments::routes())
-            .merge(restart::routes())
-            .merge(review::routes())
-            .merge(selling::routes())
+    fn routes(&self) -> Routes {
+        screens::routes().merge([
+            answers::routes,
+            assistants::routes,
+            bills::routes,
+            buying::routes,
+            codes::routes,
+            collect::routes,
+            companies::routes,
+            customer::routes,
+            customer_list::routes,
+            customers::routes,
+            daily_backups::routes,
+            files::routes,
+            finding::routes,
+            first::routes,
+            importing::routes,
+            insights::routes,
+            letters::routes,
+            mail::routes,
+            mailboxes::routes,
+            moving::routes,
+            payments::routes,
+            restart::routes,
+            review::routes,
+            selling::routes,
+        ])
     }
 
     fn tabs(&self, is_company: bool) -> &'static [TabLink] {

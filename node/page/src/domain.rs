@@ -4,15 +4,12 @@ use allod_api::{CheckDomain, DomainJson, DomainState, ListLostDomains, LostDomai
 use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_protocol::peer::petname::unadorned;
-use axum::Router;
 use maud::{Markup, html};
 
-use crate::framework::{
-    Item, Page, PageContext, PageError, PageResult, Rank, Reader, company_path, go, parts::*, post,
-};
+use crate::framework::{Item, PageContext, PageError, PageResult, Rank, Reader, Routes, company_path, go, parts::*};
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/companies/{peer}/check", post(check))
+pub fn routes() -> Routes {
+    Routes::new().post("/companies/{peer}/check", check)
 }
 
 /// Renders what a peer calls itself, and what was checked. Every screen with a decision about that peer must show it.
@@ -48,11 +45,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let lost = reader.items(ListLostDomains::new()).await?;
     let item = |LostDomainJson { peer, domain }| {
         let path = company_path(&peer);
-        let again = html! {
-            form method="post" action=(reader.to(format!("{path}/check"))) {
-                (second_button("page-domain-again"))
-            }
-        };
+        let again = reader.button(format!("{path}/check"), "page-domain-again");
         let title = msg!("page-domain-lost", peer = &peer);
         Item::new(Rank::Waits, title.clone(), path, sentence(&domain).unwrap_or_default())
             .actions(again)

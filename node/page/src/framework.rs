@@ -55,10 +55,7 @@ pub use self::{
     features::{Features, Handover, Section},
     form::{Choice, Field, Select, TextArea, search_form},
     form_data::{FormData, chosen},
-    frame::{
-        PageError, PageResult, Tab, back_to_company, bad_request_if, company, go, is_refusal, lent_row, nothing_there,
-        tally,
-    },
+    frame::{PageError, PageResult, Tab, back_to_company, company, go, is_refusal, lent_row, nothing_there, tally},
     happened::{mention, mention_own, mention_theirs},
     host::{Host, Visit},
     lent::{Holding, Lent, covers},
@@ -66,7 +63,7 @@ pub use self::{
     paging::LINES,
     places::{charges_path, company_path, company_places, customer_path, local, record_path, take_back_path},
     records::{indexed, own_detail, own_details, set_own_detail},
-    route::{get, get_post, post},
+    route::{Routes, get},
     shards::on_shard,
 };
 
@@ -93,7 +90,7 @@ impl Page {
 
     /// Routes all screens. Whoever serves them must refuse requests from other sites, and add the security headers.
     pub fn router(&self) -> Router {
-        let screens: Router = self.features().routes().fallback(nothing_there).with_state(self.clone());
+        let screens: Router = self.features().routes().0.fallback(nothing_there).with_state(self.clone());
         // As one service, the screens share a single layer.
         Router::new().fallback_service(screens).layer(from_fn_with_state(self.clone(), localised))
     }

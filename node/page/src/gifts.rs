@@ -5,14 +5,13 @@ use std::cmp::Reverse;
 use allod_api::{AcceptGift, FieldJson, GiftJson, ListGifts, RefuseGift, ShowGift, Url};
 use allod_client::ClientError;
 use allod_messages::things::{self, field_label, kind_label, parts};
-use axum::Router;
 use maud::{Markup, html};
 
 use crate::{
     domain::identity,
     framework::{
-        FormData, Item, Page, PageContext, PageResult, Rank, Reader, Tab, bdi, company_path, get_post, indexed,
-        parts::*, record_path,
+        FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, company_path, indexed, parts::*,
+        record_path,
     },
 };
 
@@ -21,8 +20,8 @@ const ASKED_AT_ONCE: usize = 3;
 /// Values that are shown of each example.
 const VALUES_SHOWN: usize = 6;
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/gifts/{peer}/{kind}", get_post(question, decide))
+pub fn routes() -> Routes {
+    Routes::new().get_post("/gifts/{peer}/{kind}", question, decide)
 }
 
 /// Returns the path of a gift's screen. It uses the giver's id, which survives a rename.
@@ -63,7 +62,7 @@ async fn question(context: PageContext, named: String) -> PageResult {
         (false, false) => "page-gifts-is-refused",
     };
     let (may_accept, may_refuse) = (!gift.accepted && !gift.is_reserved(), !gift.refused);
-    let content = html! {
+    context.question(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer)).show(html! {
         (back("/", "page-place-today"))
         div.top {
             h1 { (about_gift(title, &gift)) }
@@ -78,13 +77,12 @@ async fn question(context: PageContext, named: String) -> PageResult {
         }
         @if may_accept { p { (about_gift("page-gifts-if-yes", &gift)) } }
         @if may_refuse { p { (about_gift("page-gifts-if-no", &gift)) } }
-        form.actions method="post" action=(context.to(path(&gift))) {
+        (context.actions_form(path(&gift), html! {
             @if may_accept { (value_button("answer", "yes", "page-gifts-yes")) }
             @if may_refuse { (value_button("answer", "no", "page-gifts-no")) }
-        }
+        }))
         @if gift.records > 0 { (link_line(company_path(&gift.peer), "page-gifts-to-remove")) }
-    };
-    Ok(context.question(Tab::Today, msg!("page-gifts-notice", peer = &gift.peer), &content))
+    })
 }
 
 /// A record's first values in one line.

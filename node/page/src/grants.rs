@@ -2,23 +2,21 @@
 
 pub(crate) mod gift;
 
-use std::collections::BTreeSet;
-
 use allod_api::{
     FieldJson, GrantDirection, GrantJson, ListUses, ReadHistory, RevokePeer, ShowGrant, Text, Url, UsedJson,
 };
 use allod_messages::things::{gather, selectors_of, text_field};
 use allod_protocol::step::command::{Delivery, Purge};
-use axum::Router;
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::framework::{
-    FormData, LINES, Lent, Page, PageContext, PageError, PageResult, Tab, back_to_company, company_path,
-    concerns::unconfirmed, covers, get, get_post, go, mention, mention_own, parts::*, texts, time,
+    FormData, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, back_to_company, company_path,
+    concerns::unconfirmed, covers, go, mention, mention_own, parts::*, texts, time,
 };
 
-pub fn routes() -> Router<Page> {
-    gift::routes().route("/take-back", get_post(confirm, take_back)).route("/taken-back", get(taken_back))
+pub fn routes() -> Routes {
+    gift::routes().get_post("/take-back", confirm, take_back).get("/taken-back", taken_back)
 }
 
 /// Says what a company downloaded, if it did, and that the file may remain.
@@ -26,11 +24,11 @@ pub fn downloads<'u>(peer: &str, used: impl IntoIterator<Item = &'u UsedJson>) -
     let lines =
         Vec::from_iter(used.into_iter().filter(|used| used.downloaded && used.direction == GrantDirection::Given));
     let Some(last) = lines.last() else { return Markup::default() };
-    let paths = Vec::from_iter(BTreeSet::from_iter(lines.iter().map(|used| used.path.as_str())));
+    let paths = lines.iter().map(|used| &used.path).sorted().dedup().collect_vec();
     let downloaded = msg!("page-downloaded", peer, things = mention_own(&paths), day = locale().day(&last.to));
     html! {
         div.note #downloaded {
-            p { b { (downloaded) } }
+            (bold_line(downloaded))
             (paragraph("page-downloaded-remains"))
         }
     }
@@ -56,7 +54,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
         let mut grants = lent.grants.iter().filter(|grant| grant.is_gift() == is_gift);
         grants.any(|grant| texts(&grant.selectors).into_iter().any(is_taken))
     };
-    let content = html! {
+    context.question(Tab::Companies, "page-take-back").show(html! {
         (back_to_company(peer))
         div.top {
             h1 { (title) }
@@ -75,8 +73,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
             p { (msg!("page-take-back-keeps", peer, things = mention(&selectors_of(&kept)))) }
         }
         (context.confirm("/take-back", &hidden, "page-take-back-do", company_path(peer), "page-take-back-leave"))
-    };
-    Ok(context.question(Tab::Companies, "page-take-back", &content))
+    })
 }
 
 async fn take_back(context: PageContext, sent: FormData) -> PageResult {
@@ -110,9 +107,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
         (true, "page-taken-you", say(msg!("page-taken-you-at", at))),
         match heard {
             true => (true, "page-taken-heard", html! {}),
-            false if asked.some("kept").is_some() => {
-                (false, "page-markets-taken", say_about("page-markets-taken-how", peer))
-            }
+            false if asked.has("kept") => (false, "page-markets-taken", say_about("page-markets-taken-how", peer)),
             false => (false, "page-taken-unheard", say_about("page-taken-away", peer)),
         },
         if grants.iter().all(GrantJson::is_gift) && !grants.is_empty() {
@@ -123,7 +118,7 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
     ];
     let done = steps.iter().take_while(|(done, ..)| *done).count();
     let title = if what.is_empty() { "page-taken-title-all" } else { "page-taken-title" };
-    let content = html! {
+    context.question(Tab::Companies, "page-take-back").show(html! {
         (headline(msg!(title, things = mention_own(&what))))
         ol.way aria-live="polite" {
             @for (place, (_, id, more)) in steps.iter().enumerate() {
@@ -137,15 +132,14 @@ async fn taken_back(context: PageContext, asked: FormData) -> PageResult {
             a.button href=(company_path(peer)) { span { (say_about("page-back-company", peer)) } }
             @if !dropped { (link_to(context.here.to_string(), "page-look-again")) }
         }
-    };
-    Ok(context.question(Tab::Companies, "page-take-back", &content))
+    })
 }
 
 /// The values that a company has, with the selector under which it has them.
 pub async fn values(context: &PageContext, lent: &Lent) -> Result<Vec<(String, Option<FieldJson>)>, PageError> {
-    let selectors: Vec<String> = lent.by_company().into_iter().flat_map(|holding| holding.selectors).collect();
+    let selectors = lent.by_company().into_iter().flat_map(|holding| holding.selectors).collect_vec();
     let is_column = |selector: &str| selector.contains("/*/");
-    let single: Vec<&str> = selectors.iter().map(String::as_str).filter(|selector| !is_column(selector)).collect();
+    let single = selectors.iter().map(String::as_str).filter(|selector| !is_column(selector)).collect_vec();
     let mut fields = Vec::new();
     for some in single.chunks(LINES) {
         fields.extend(context.preview(&lent.grants[0].peer, some).await?);

@@ -1,19 +1,16 @@
 //! The screen under Settings that lists, adds and removes markets, and what other screens say about them.
 
-use allod_api::{
-    AddMarket, GrantDirection, ListGrants, ListMarkets, ListPeers, MarketJson, PeerJson, RemoveMarket, Url,
-};
+use allod_api::{AddMarket, ListMarkets, ListPeers, MarketJson, PeerJson, RemoveMarket, Url};
 use allod_messages::markets;
 use allod_protocol::model::market::{Category, MarketUrl};
-use axum::Router;
 use maud::{Markup, Render, html};
 
-use crate::framework::{Choice, Field, FormData, Page, PageContext, PageResult, Tab, get_post, late, parts::*, post};
+use crate::framework::{Choice, Field, FormData, PageContext, PageResult, Routes, Tab, late, parts::*};
 
 const HERE: &str = "/settings/markets";
 
-pub fn routes() -> Router<Page> {
-    Router::new().route(HERE, get_post(list, add)).route("/settings/markets/remove", post(remove))
+pub fn routes() -> Routes {
+    Routes::new().get_post(HERE, list, add).post("/settings/markets/remove", remove)
 }
 
 /// The entry on the Settings screen. `reach` is the word of `status`.
@@ -54,7 +51,7 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
     let peers = context.items(ListPeers::new()).await?;
     let by_invitation = markets::by_invitation(&markets, &peers);
     let none = if by_invitation.is_empty() { "page-markets-none" } else { "page-markets-none-own" };
-    let content = html! {
+    context.screen(Tab::Settings, "page-markets-title").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("page-markets-title", "page-markets-lead"))
         @if markets.is_empty() {
@@ -69,24 +66,19 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
             p { (msg!("page-markets-by-invitation", market, peers = some_of(names))) }
         }
         (form(&context, &given))
-    };
-    Ok(context.screen(Tab::Settings, "page-markets-title", &content))
-}
-
-fn some_of(names: &[String]) -> Markup {
-    locale().some_of(&Vec::from_iter(names.iter().map(Render::render)))
+    })
 }
 
 fn row(context: &PageContext, one: &MarketJson) -> Markup {
-    let sells: Vec<_> = one.sells.iter().map(|word| say(format!("wishes-category-{word}"))).collect();
-    let selling = msg!("page-markets-sells", things = locale().list(&sells), areas = html! { (one.areas.join(", ")) });
+    let things = all_of(one.sells.iter().map(|word| say(format!("wishes-category-{word}"))));
+    let selling = msg!("page-markets-sells", things, areas = one.areas.join(", ").render());
     html! {
         div.row {
             h3 { (one.market) }
             (context.remove_button("/settings/markets/remove", "market", &one.market, "page-markets-remove"))
         }
-        @if one.online { (paragraph("page-markets-answers")) } @else { p.late { (say("page-markets-silent")) } }
-        @if !sells.is_empty() { p { (selling) } }
+        @if one.online { (paragraph("page-markets-answers")) } @else { (late_line("page-markets-silent")) }
+        @if !one.sells.is_empty() { p { (selling) } }
         @if let Some(proxy) = &one.proxy { (aside(msg!("page-markets-through", proxy))) }
     }
 }
@@ -135,7 +127,7 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     // Afterwards nothing tells what the market was used for.
     let ours = context.items(ListMarkets::new()).await?;
     let peers = context.items(ListPeers::new()).await?;
-    let given = context.all(ListGrants::new().direction(GrantDirection::Given)).await?;
+    let given = context.given(None).await?;
     context.call_or_back(RemoveMarket::new(market), HERE).await?;
     let cut_off = markets::only_at(&peers, market);
     let holders = markets::holders(&cut_off, &peers, &given);

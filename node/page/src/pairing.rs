@@ -9,9 +9,8 @@ use allod_client::ClientError;
 use allod_formats::qr;
 use allod_protocol::{model::refusal::Code, step::command::PeerState};
 use axum::{
-    Router,
     body::Bytes,
-    extract::{DefaultBodyLimit, Multipart, State},
+    extract::{Multipart, State},
     http::{StatusCode, Uri},
     response::{IntoResponse, Response},
     routing,
@@ -21,25 +20,26 @@ use maud::{Markup, PreEscaped, html};
 use crate::{
     domain::{self, identity},
     framework::{
-        Choice, Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Tab, back_to_company,
-        bad_request_if, bdi, company_path, company_places, document::bare, get, go, locked, parts::*, post,
+        Choice, Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Routes, Tab, back_to_company,
+        bdi, company_path, company_places, document::bare, get, go, locked, parts::*,
     },
+    peers::untold::moved_path,
 };
 
 /// How many of this node's codes can be shown at once.
 const CODES_MAX: usize = 8;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
+pub fn routes() -> Routes {
+    Routes::new()
         .route("/connect", get(choose).post(read))
-        .route("/connect/show", post(show))
-        .route("/connect/{id}/stop", post(stop))
+        .post("/connect/show", show)
+        .post("/connect/{id}/stop", stop)
         .route("/connect/frame", routing::post(camera))
-        .route("/connect/{id}", get(stage))
-        .route("/connect/{id}/code", get(shown))
-        .route("/connect/{id}/words", post(words))
+        .get("/connect/{id}", stage)
+        .get("/connect/{id}/code", shown)
+        .post("/connect/{id}/words", words)
         .route("/link", routing::get(link))
-        .layer(DefaultBodyLimit::max(qr::PICTURE_SIZE_MAX_BYTES))
+        .body_limit(qr::PICTURE_SIZE_MAX_BYTES)
 }
 
 async fn choose(context: PageContext, given: FormData) -> PageResult {
@@ -66,17 +66,11 @@ fn code_fields(typed: &str) -> Markup {
 async fn missed(context: &PageContext, typed: &str) -> Result<Markup, PageError> {
     let mut missed = context.items(ListPeers::new()).await?;
     missed.retain(PeerJson::is_missed);
-    let link = |peer| {
-        Url::new("/connect").with("moved", peer).with_some("text", Some(typed).filter(|typed| !typed.is_empty()))
-    };
+    let link = |peer| moved_path(peer).with_some("text", Some(typed).filter(|typed| !typed.is_empty()));
     Ok(html! {
         @if !missed.is_empty() {
             div.note {
-                p {
-                    (bold("page-relocated-which"))
-                    " "
-                    (say("page-relocated-which-how"))
-                }
+                p { (bold("page-relocated-which")) " " (say("page-relocated-which-how")) }
                 @for one in missed.iter().take(LINES) {
                     (link_line(link(&one.peer), say_about("page-relocated-choose", &one.peer)))
                 }
@@ -88,7 +82,7 @@ async fn missed(context: &PageContext, typed: &str) -> Result<Markup, PageError>
 /// Asks for the new code of a known company, and explains what using it reveals.
 async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Option<String>) -> PageResult {
     let peer = &context.peer(peer).await?.peer;
-    let content = html! {
+    context.question(Tab::Companies, msg!("page-relocated-title", peer)).bad_request_if(wrong.is_some()).show(html! {
         (back_to_company(peer))
         (heading(msg!("page-relocated-title", peer), msg!("page-relocated-lead", peer)))
         @if let Some(wrong) = &wrong {
@@ -101,13 +95,9 @@ async fn moved_page(context: &PageContext, peer: &str, typed: &str, wrong: Optio
         form.part method="post" enctype="multipart/form-data" action=(context.to("/connect")) data-still {
             (hidden_field("moved", peer))
             (code_fields(typed))
-            div.actions {
-                button { span { (say_about("page-relocated-do", peer)) } }
-                (link_to(company_path(peer), "page-later"))
-            }
+            (submit_or(html! { span { (say_about("page-relocated-do", peer)) } }, company_path(peer), "page-later"))
         }
-    };
-    Ok(bad_request_if(wrong.is_some(), context.question(Tab::Companies, msg!("page-relocated-title", peer), &content)))
+    })
 }
 
 async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wrong: Option<String>) -> PageResult {
@@ -117,7 +107,7 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
     // A company has too many customers to list those that it can't reach.
     let missed = if context.is_company() { Markup::default() } else { missed(context, typed).await? };
     let status = context.call(ShowStatus::new().brief(true)).await?;
-    let content = html! {
+    context.screen(Tab::Companies, "page-connect-title").bad_request_if(wrong.is_some()).show(html! {
         div.top {
             h1 { (say("page-connect-title")) }
             (company_places("/connect"))
@@ -140,7 +130,7 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
             section.part {
                 (subheading("page-connect-ours"))
                 (paragraph("page-connect-ours-how"))
-                form.part method="post" action=(context.to("/connect/show")) {
+                (context.part_form("/connect/show", html! {
                     @if status.reach == NodeReach::None { p { (crate::markets::suggestion()) } }
                     @if status.reach == NodeReach::Market { (aside("invite-reach-market")) }
                     @if !status.is_reached() {
@@ -149,11 +139,10 @@ async fn choose_page(context: &PageContext, typed: &str, moved: Option<&str>, wr
                             .titled("page-connect-reach", "page-connect-reach-how"))
                     }
                     (second_submit("page-connect-show"))
-                }
+                }))
             }
         }
-    };
-    Ok(bad_request_if(wrong.is_some(), context.screen(Tab::Companies, "page-connect-title", &content)))
+    })
 }
 
 /// Accepts a code that was sent as a picture or as text.
@@ -174,7 +163,7 @@ async fn read(context: PageContext, form: Multipart) -> PageResult {
 fn markets_question(context: &PageContext, typed: &str, moved: Option<&str>, named: &str) -> Response {
     let markets = Vec::from_iter(named.split(", "));
     let title = say_text(msg!("page-markets-accept-title", count = markets.len()));
-    let content = html! {
+    context.question(Tab::Companies, &title).response(html! {
         (back("/connect", "page-connect-title"))
         div.top { h1 { (title) } (lead_line("page-markets-accept-lead")) }
         ul.terms { @for market in &markets { li { b { (market) } } } }
@@ -183,10 +172,9 @@ fn markets_question(context: &PageContext, typed: &str, moved: Option<&str>, nam
             (hidden_field("text", typed))
             @if let Some(peer) = moved { (hidden_field("moved", peer)) }
             @for market in &markets { (hidden_field("market", market)) }
-            button { (say("page-markets-accept-do")) } (link_to("/connect", "page-stop"))
+            (main_button("page-markets-accept-do")) (link_to("/connect", "page-stop"))
         }
-    };
-    context.question(Tab::Companies, &title, &content)
+    })
 }
 
 /// Pairs with a code, or looks for the company `moved` at its addresses. The person has agreed to these `markets`.
@@ -196,7 +184,7 @@ async fn accept(context: &PageContext, typed: &str, moved: Option<&str>, markets
         let found = client.call_within(ReportMove::new(peer, typed).markets(markets), PAIRING_DEADLINE).await;
         found.map(|_| context.done(company_path(peer), say_about("page-relocated-done", peer)))
     } else {
-        let client = client.clone().speaking(locale().lang());
+        let client = client.clone().speaking(lang());
         let begun = client.call_within(AcceptInvitation::new(typed).markets(markets), PAIRING_DEADLINE).await;
         begun.map(|view| go(format!("/connect/{}", view.id)))
     };
@@ -231,12 +219,12 @@ async fn show(context: PageContext, sent: FormData) -> PageResult {
         context.call(LetOthersReach::new()).await?;
     }
     let invited = context.call(Invite::new()).await?;
-    let id = &invited.id;
+    let screen = format!("/connect/{}/code", invited.id);
     let codes = context.page.kept::<Codes>();
     let mut codes = locked(&codes.0);
     codes.truncate(CODES_MAX - 1);
-    codes.insert(0, invited.clone());
-    Ok(go(format!("/connect/{id}/code")))
+    codes.insert(0, invited);
+    Ok(go(screen))
 }
 
 /// Cancels an invitation, so that its code stops working once it is no longer shown.
@@ -265,7 +253,7 @@ async fn shown(context: PageContext, id: String) -> PageResult {
         return Ok(go(format!("/connect/{id}")));
     }
     let invitation = &invited.invitation;
-    let content = html! {
+    context.question(Tab::Companies, "page-connect-title").show(html! {
         (back("/connect", "page-connect-title"))
         (heading("page-connect-scan", msg!("page-connect-until", time = locale().clock(invited.expires.0))))
         div.qr role="img" aria-label=(say_text("page-connect-code")) data-wait { (drawn(invitation)) }
@@ -274,8 +262,7 @@ async fn shown(context: PageContext, id: String) -> PageResult {
             (button_to(format!("/connect/{id}/code"), "page-look-again"))
             (context.post_button("", "plain", format!("/connect/{id}/stop"), "page-stop"))
         }
-    };
-    Ok(context.question(Tab::Companies, "page-connect-title", &content))
+    })
 }
 
 /// Returns a pairing's stage. The long poll is cut short, since a person is waiting for the page.
@@ -290,10 +277,10 @@ async fn poll(context: &PageContext, id: &str, seen: PairingState) -> Result<Pai
 async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResult {
     let mut view = poll(&context, &id, PairingState::Open).await?;
     if view.stage == PairingState::Waiting {
-        view = match poll(&context, &id, PairingState::Waiting).await? {
-            later if later.stage == PairingState::Waiting => view,
-            later => later,
-        };
+        let later = poll(&context, &id, PairingState::Waiting).await?;
+        if later.stage != PairingState::Waiting {
+            view = later;
+        }
     }
     let peer = renamed.some("name").unwrap_or_else(|| view.peer.as_text());
     let content = match view.stage.known() {
@@ -317,7 +304,7 @@ async fn stage(context: PageContext, id: String, renamed: FormData) -> PageResul
             }
         },
     };
-    Ok(context.question(Tab::Companies, "page-connect-title", &content))
+    context.question(Tab::Companies, "page-connect-title").show(content)
 }
 
 fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJson) -> Markup {
@@ -341,14 +328,14 @@ fn compare(context: &PageContext, id: &str, view: &PairingJson, company: &PeerJs
         @if others > 0 {
             div.note.bad role="alert" { p { (msg!("page-words-others", count = others)) } }
         }
-        form.part method="post" action=(context.to(format!("/connect/{id}/words"))) {
+        (context.part_form(format!("/connect/{id}/words"), html! {
             (hidden_field("peer", peer))
             (Field::text("name", label, peer))
             div.actions {
                 button name="same" value="yes" { (say(yes)) }
                 (value_button("same", "no", no))
             }
-        }
+        }))
     }
 }
 
@@ -360,7 +347,7 @@ async fn words(context: PageContext, id: String, sent: FormData) -> PageResult {
             return Ok(go(format!("/connect/{id}")));
         }
         let content = stopped("page-words-stopped", "page-words-stopped-why", false);
-        return Ok(context.question(Tab::Companies, "page-connect-title", &content));
+        return context.question(Tab::Companies, "page-connect-title").show(content);
     }
     let view = answer.map_err(|error| context.trouble(&error))?;
     let (known, wanted) = (view.peer.as_text(), sent.one("name"));
@@ -407,7 +394,7 @@ async fn link(State(page): State<Page>, uri: Uri) -> Response {
             (heading("page-link-title", "page-connect-lead"))
             form.actions method="get" action="/connect" {
                 (hidden_field("text", query.exact("to").trim_start_matches("web+allod:")))
-                button { (say("page-go-on")) }
+                (main_button("page-go-on"))
             }
         };
         bare(StatusCode::OK, "page-link-title", &content)

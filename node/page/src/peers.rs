@@ -3,13 +3,12 @@
 pub(crate) mod untold;
 
 use allod_api::{AcceptBackup, DoubtJson, PeerJson};
-use axum::Router;
 use maud::{Markup, html};
 
-use crate::framework::{Field, Page, PageContext, PageError, PageResult, company_path, parts::*, post};
+use crate::framework::{Field, PageContext, PageError, PageResult, Routes, company_path, parts::*};
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/companies/{peer}/accept-backup", post(accept_backup))
+pub fn routes() -> Routes {
+    Routes::new().post("/companies/{peer}/accept-backup", accept_backup)
 }
 
 /// The sentence of a company's first doubt, for lists.
@@ -33,10 +32,10 @@ pub fn notes(context: &PageContext, peer: &PeerJson) -> Markup {
             div.note {
                 p { (sentence(name, doubt)) }
                 @match doubt.id.as_str() {
-                    DoubtJson::PAUSED => { (yes("resume")) }
-                    DoubtJson::BACKUP_WAITS => { (yes("accept-backup")) }
+                    DoubtJson::PAUSED => (yes("resume")),
+                    DoubtJson::BACKUP_WAITS => (yes("accept-backup")),
                     "doubt-we-are-paused" | "doubt-we-are-connected" | "doubt-we-need-a-yes" => {}
-                    _ => { (link_line(path("end"), "page-doubt-end")) }
+                    _ => (link_line(path("end"), "page-doubt-end")),
                 }
             }
         }
@@ -48,7 +47,7 @@ pub async fn of_all(context: &PageContext) -> Result<Markup, PageError> {
     const SHOWN: usize = 3;
     let overview = context.overview().await?;
     let doubted = overview.companies.iter().filter(|(_, company)| company.is_doubted);
-    let names: Vec<&str> = doubted.map(|(name, _)| name.as_str()).take(SHOWN).collect();
+    let names = Vec::from_iter(doubted.map(|(name, _)| name.as_str()).take(SHOWN));
     let peers = views(context, &names).await?;
     Ok(html! { @for peer in &peers { (notes(context, peer)) } })
 }

@@ -3,14 +3,13 @@
 use allod_api::{ListPeers, OptionalWord, RequestRight, RightWord};
 use allod_messages::rights::path;
 use allod_protocol::step::command::{NodeKind, PeerState};
-use axum::Router;
 use futures::FutureExt;
 use maud::Markup;
 
 use crate::{
     framework::{
-        Features, FormData, Page, PageContext, PageResult, Reader, Tab, chosen, features::Added, frame::TabLink, get,
-        go, late, news::Source, post,
+        Features, FormData, PageContext, PageResult, Reader, Routes, Tab, chosen, features::Added, frame::TabLink, go,
+        late, news::Source,
     },
     rights::new::{choose_company, choose_right},
     screens, terms,
@@ -20,8 +19,8 @@ use crate::{
 pub struct Phone;
 
 impl Features for Phone {
-    fn routes(&self) -> Router<Page> {
-        screens::routes().route("/requests", post(send_request)).route("/requests/new", get(new_request))
+    fn routes(&self) -> Routes {
+        screens::routes().post("/requests", send_request).get("/requests/new", new_request)
     }
 
     fn tabs(&self, _: bool) -> &'static [TabLink] {

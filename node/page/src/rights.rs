@@ -10,23 +10,21 @@ use allod_messages::{
     rights::{last_day, path, standing, subject},
     things::{kind_label, parts},
 };
-use axum::Router;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Handover, Page, PageContext, PageResult, Section, Tab, bdi, company_places, get, go, mention_own, parts::*, post,
+    Handover, PageContext, PageResult, Routes, Section, Tab, bdi, company_places, go, mention_own, parts::*,
 };
 
 /// The most requests that the list loads.
 const LISTED_MAX: usize = 10_000;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/requests", get(all))
-        .route("/requests/{id}", get(one))
-        .route("/requests/{id}/withdraw", post(withdraw))
-        .merge(outcome::routes())
-        .merge(queue::routes())
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/requests", all)
+        .get("/requests/{id}", one)
+        .post("/requests/{id}/withdraw", withdraw)
+        .merge([outcome::routes, queue::routes])
 }
 
 async fn all(context: PageContext) -> PageResult {
@@ -42,7 +40,7 @@ async fn all(context: PageContext) -> PageResult {
     // Open requests come first, the most urgent on top.
     requests.sort_by_key(|request| (request.next.is_none(), request.next.as_ref().map(|next| next.on)));
     let open = requests.iter().filter(|request| request.next.is_some() && request.state != RequestState::Draft).count();
-    let content = html! {
+    context.screen(Tab::Companies, "page-requests").show(html! {
         div.top {
             h1 { (msg!("page-requests-title", count = open)) } (company_places("/requests"))
         }
@@ -52,7 +50,7 @@ async fn all(context: PageContext) -> PageResult {
                 @if group[0].next.is_none() { (subheading("letter-list-closed")) }
                 ul.ledger {
                     @for request in group {
-                        @let link = html! { a href=(path(&request.request)) { (subject(request, locale().lang())) } };
+                        @let link = html! { a href=(path(&request.request)) { (subject(request, lang())) } };
                         li {
                             @if request.next.is_some() { h2.name { (link) } } @else { p { (link) } }
                             p.late[request.state == RequestState::Overdue] { (standing(&locale(), request)) }
@@ -63,8 +61,7 @@ async fn all(context: PageContext) -> PageResult {
         }
         (context.pager(requests.len()))
         (action_to("/requests/new", "page-request-new"))
-    };
-    Ok(context.screen(Tab::Companies, "page-requests", &content))
+    })
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
@@ -77,16 +74,16 @@ async fn one(context: PageContext, id: String) -> PageResult {
     }
     let about = |id: &str| msg!(id, peer = &request.who, day = last_day(&locale(), &request));
     let day = |at: &Time| html! { span.soft { (locale().day(at)) } };
-    let quoted = |words: &str| html! { @if !words.is_empty() { p { q { (bdi(words)) } } } };
+    let quotation = |words: &str| html! { @if !words.is_empty() { p { (quoted(words)) } } };
     let explained = |one: &ExplanationJson| {
         html! {
-            (day(&one.at)) (quoted(&one.ground)) (quoted(&one.text))
+            (day(&one.at)) (quotation(&one.ground)) (quotation(&one.text))
             @if !one.passed_to.is_empty() {
                 p { (say("rights-column-passed")) " " (bdi(&one.passed_to.join(", "))) }
             }
         }
     };
-    let content = html! {
+    context.screen(Tab::Companies, say_text(request.right.message("right"))).show(html! {
         (back("/requests", "page-requests"))
         div.top {
             h1 { (standing(&locale(), &request)) }
@@ -96,7 +93,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
             }
         }
         ol.way {
-            li { b { (about("page-request-sent")) } (day(&request.asked)) (quoted(&request.text)) }
+            li { b { (about("page-request-sent")) } (day(&request.asked)) (quotation(&request.text)) }
             @if let Some(at) = &request.received { li { b { (about("page-request-received")) } (day(at)) } }
             @if let Some(extension) = &request.extension {
                 li { b { (about("page-request-longer")) } (explained(extension)) }
@@ -124,18 +121,16 @@ async fn one(context: PageContext, id: String) -> PageResult {
                 paragraph(about("page-request-withdraw-what")),
             ))
         }
-    };
-    Ok(context.screen(Tab::Companies, say_text(request.right.message("right")), &content))
+    })
 }
 
 /// Names the paths of the person's request in words.
 fn in_words(paths: &[String]) -> Markup {
-    let named = paths.iter().map(|path| match parts(path) {
+    all_of(paths.iter().map(|path| match parts(path) {
         (kind, "" | "*" | "me", "") => bdi(&kind_label(&locale(), kind)),
         (kind, id, "") => bdi(&format!("{} ({id})", kind_label(&locale(), kind))),
-        _ => mention_own(&[path.as_str()]),
-    });
-    locale().list(&named.collect::<Vec<_>>())
+        _ => mention_own(&[path]),
+    }))
 }
 
 async fn withdraw(context: PageContext, id: String) -> PageResult {

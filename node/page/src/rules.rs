@@ -7,14 +7,13 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_messages::things::{kind_label, purpose};
 use allod_protocol::{model::purpose::Purpose, step::command::PeerState, wire::body::NodeKind};
-use axum::Router;
 use maud::{Markup, html};
 
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Item, Page, PageContext, PageResult, Rank, Reader, Tab, bdi, company_path, company_places,
-        get_post, mention, mention_own, parts::*, post, take_back_path, texts, time,
+        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, company_path, company_places,
+        mention, mention_own, parts::*, take_back_path, texts, time,
     },
 };
 
@@ -24,11 +23,8 @@ const THINGS: [&str; 7] =
 /// The purposes that people call ads.
 const ADS: [&str; 2] = ["DirectMarketing", "TargetedAdvertising"];
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/rules", get_post(all, add))
-        .route("/rules/{id}/end", post(end))
-        .route("/rules/keep/{id}", post(keep))
+pub fn routes() -> Routes {
+    Routes::new().get_post("/rules", all, add).post("/rules/{id}/end", end).post("/rules/keep/{id}", keep)
 }
 
 async fn all(context: PageContext) -> PageResult {
@@ -43,7 +39,7 @@ async fn all(context: PageContext) -> PageResult {
         (0, 0) => say("rules-none"),
         (no, yes) => say(msg!("page-rules-title", no, yes)),
     };
-    let content = html! {
+    context.screen(Tab::Companies, "page-rules").show(html! {
         div.top { h1 { (title) } (company_places("/rules")) (lead_line("page-rules-lead")) }
         section.part {
             (subheading("rules-refuses")) (listed(&context, &refusing)) (refuse_form(&context, &peers))
@@ -54,8 +50,7 @@ async fn all(context: PageContext) -> PageResult {
             (aside(if lending.is_empty() && offered.is_empty() { "page-rules-lend-first" } else { "page-rules-today" }))
             @if !offered.is_empty() { (lend_form(&context, &offered)) }
         }
-    };
-    Ok(context.screen(Tab::Companies, "page-rules", &content))
+    })
 }
 
 fn thing(what: &str) -> Markup {
@@ -85,7 +80,7 @@ fn either(parts: impl Iterator<Item = Markup>) -> Markup {
 
 /// Names a rule, such as "Toits d’Avril" or "Whoever asks for your phone".
 fn name(rule: &RuleJson) -> Markup {
-    let (what, terms) = (texts(&rule.what), texts(&rule.purposes));
+    let (what, terms) = (&rule.what, texts(&rule.purposes));
     let things =
         if what.is_empty() { say("page-rules-something") } else { either(what.iter().map(|what| thing(what))) };
     let wish = html! { (things) " " (purposes(&terms)) };
@@ -99,18 +94,17 @@ fn name(rule: &RuleJson) -> Markup {
 
 fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
     let line = |rule: &&RuleJson| {
-        let (name, lends) = (name(rule), texts(&rule.selectors));
-        let day = rule.last;
+        let (name, lends, day) = (name(rule), &rule.selectors, rule.last);
         html! {
             div.row {
                 h3.name { (name) }
                 form.end method="post" action=(context.to(Url::new("/rules").part(&rule.rule).word("end"))) {
-                    button.second { (with_unseen("page-rules-end", name)) }
+                    (second_button(with_unseen("page-rules-end", name)))
                 }
             }
             p {
                 @if !lends.is_empty() {
-                    (msg!("page-rules-gets", things = mention(&lends))) " "
+                    (msg!("page-rules-gets", things = mention(lends))) " "
                 } @else if rule.action == RuleAction::Lend {
                     (say("page-rules-idle")) " "
                 }
@@ -118,7 +112,7 @@ fn listed(context: &PageContext, rules: &[&RuleJson]) -> Markup {
             }
             @for waiting in &rule.waiting {
                 @let ask = Url::new("/asks").part(&waiting.ask);
-                p { b { (say_about("page-rules-waiting", &waiting.peer)) } }
+                (bold_line(say_about("page-rules-waiting", &waiting.peer)))
                 @let decline = say_about("page-rules-waiting-no", &waiting.peer);
                 (context.confirm(ask.clone().word("why"), &[], decline, ask, "page-ask-see"))
             }
@@ -161,7 +155,7 @@ fn lend_form(context: &PageContext, offered: &[(&PeerJson, &[String])]) -> Marku
                 @for (peer, selectors) in offered {
                     @let id = &peer.id;
                     @let hint = html! {
-                        (msg!("page-rules-gets", things = mention(&texts(selectors)))) " "
+                        (msg!("page-rules-gets", things = mention(selectors))) " "
                         (identity(peer))
                     };
                     (Choice::radio("again", id, id).required(true).titled(bdi(&peer.peer), hint))
@@ -198,16 +192,14 @@ async fn keep(context: PageContext, id: String) -> PageResult {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let loans = reader.items(ListRuleLoans::new()).await?;
     let item = |loan: &RuleLoanJson| {
-        let (peer, selectors, grant) = (&loan.peer, texts(&loan.selectors), &loan.grant);
-        let (things, day) = (mention(&selectors), loan.at);
+        let (peer, grant) = (&loan.peer, &loan.grant);
+        let (things, day) = (mention(&loan.selectors), loan.at);
         let line = msg!("page-rules-lent-what", things, purpose = purpose(&locale(), &loan.purpose), day);
         let actions = html! {
             @if loan.active {
                 (button_to(take_back_path(peer, &loan.selectors), "page-rules-take-back"))
             }
-            form method="post" action=(reader.to(format!("/rules/keep/{grant}"))) {
-                (second_button("page-rules-keep"))
-            }
+            (reader.button(format!("/rules/keep/{grant}"), "page-rules-keep"))
             (link_to("/rules", "page-rules"))
         };
         let end = if loan.active { locale().until(time(&loan.until)) } else { say("rules-loan-over") };
@@ -227,8 +219,7 @@ pub fn flags(flags: &[AskFlagJson]) -> Markup {
             section.note {
                 (subheading("page-rules-flags"))
                 @for flag in flags {
-                    @let things = html! { b { (mention_own(&texts(&flag.selectors))) } };
-                    p { (msg!(format!("rules-beyond-{}", flag.beyond), things)) }
+                    p { (msg!(format!("rules-beyond-{}", flag.beyond), things = bold(mention_own(&flag.selectors)))) }
                 }
             }
         }

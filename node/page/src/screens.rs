@@ -11,29 +11,28 @@ pub mod news;
 pub mod settings;
 pub mod today;
 
-use axum::Router;
+use crate::framework::{Routes, happened, live};
 
-use crate::framework::{Page, happened, live};
-
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .merge(crate::asks::routes())
-        .merge(crate::breaches::routes())
-        .merge(crate::domain::routes())
-        .merge(crate::gifts::routes())
-        .merge(crate::grants::routes())
-        .merge(crate::markets::routes())
-        .merge(crate::pairing::routes())
-        .merge(crate::peers::routes())
-        .merge(crate::rights::routes())
-        .merge(crate::rules::routes())
-        .merge(crate::terms::routes())
-        .merge(today::routes())
-        .merge(happened::routes())
-        .merge(data::routes())
-        .merge(editing::routes())
-        .merge(companies::routes())
-        .merge(lending::routes())
-        .merge(settings::routes())
-        .merge(live::routes())
+pub fn routes() -> Routes {
+    Routes::new().merge([
+        crate::asks::routes,
+        crate::breaches::routes,
+        crate::domain::routes,
+        crate::gifts::routes,
+        crate::grants::routes,
+        crate::markets::routes,
+        crate::pairing::routes,
+        crate::peers::routes,
+        crate::rights::routes,
+        crate::rules::routes,
+        crate::terms::routes,
+        today::routes,
+        happened::routes,
+        data::routes,
+        editing::routes,
+        companies::routes,
+        lending::routes,
+        settings::routes,
+        live::routes,
+    ])
 }

@@ -15,14 +15,15 @@ use allod_protocol::{
     model::id::AskId,
     sharing::terms::{clauses::Ready, sets},
 };
-use axum::{Router, response::Response};
-use maud::{Markup, html};
+use axum::response::Response;
+use itertools::Itertools;
+use maud::{Markup, Render, html};
 
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Item, Page, PageContext, PageResult, Rank, Reader, Select, Tab, bdi, company_places, get,
-        get_post, go, marked, mention_own, parts::*, post, texts,
+        Choice, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Select, Tab, bdi, company_places, go,
+        marked, mention_own, parts::*,
     },
 };
 
@@ -33,13 +34,13 @@ const CHOSEN: &str = "my-terms";
 /// The clauses that the page offers on top of a ready set.
 const EXTRAS: [&str; 4] = ["no-ads", "drop-after-90-days", "no-ai-training", "human-decision"];
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/terms", get(mine))
-        .route("/terms/choose", get_post(choose, keep))
-        .route("/terms/propose", post(propose))
-        .route("/terms/{id}", get_post(one, answer))
-        .route("/receipts/{id}", get(download_receipt))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/terms", mine)
+        .get_post("/terms/choose", choose, keep)
+        .post("/terms/propose", propose)
+        .get_post("/terms/{id}", one, answer)
+        .get("/receipts/{id}", download_receipt)
 }
 
 /// The screen of a proposal.
@@ -49,13 +50,13 @@ pub fn path(id: &str) -> String {
 
 /// Renders a clause. A custom clause is quoted, since a company may have written it.
 fn sentence(clause: &ClauseJson) -> Markup {
-    let said = clause.said(locale().lang());
-    html! { @if clause.is_own() { q { (bdi(&said)) } } @else { (said) } }
+    let said = clause.said(lang());
+    html! { @if clause.is_own() { (quoted(&said)) } @else { (said) } }
 }
 
 /// Renders clauses as a numbered list.
 pub fn numbered(clauses: &[ClauseJson]) -> Markup {
-    html! { ol.terms { @for clause in clauses { li { span { (sentence(clause)) } } } } }
+    html! { ol.terms { @for clause in clauses { (term_item(sentence(clause))) } } }
 }
 
 fn standing(one: &ProposalJson) -> Message {
@@ -74,7 +75,7 @@ async fn mine(context: PageContext) -> PageResult {
     proposals.sort_by_key(|one| (one.answers.is_empty(), one.ended));
     let default = default_of(&sets);
     let companies = if default.is_some() { context.page.features().addressees(&context).await? } else { Vec::new() };
-    let content = html! {
+    context.screen(Tab::Companies, "terms-page").show(html! {
         div.top {
             h1 { (msg!("terms-page-title", count = default.map_or(0, |set| set.clauses.len()))) }
             (company_places("/terms"))
@@ -89,9 +90,9 @@ async fn mine(context: PageContext) -> PageResult {
                             h2.name { (sentence(clause)) }
                             p.end {
                                 @match clause.kept_by.known() {
-                                    Some(Enforcement::Software) => span.best { (kept) },
-                                    Some(Enforcement::Check) => b { (kept) },
-                                    _ => span.soft { (kept) },
+                                    Some(Enforcement::Software) => (succeeded(kept)),
+                                    Some(Enforcement::Check) => (bold(kept)),
+                                    _ => (soft(kept)),
                                 }
                             }
                         }
@@ -101,9 +102,7 @@ async fn mine(context: PageContext) -> PageResult {
             }
             @for other in sets.iter().filter(|other| other.terms != set.terms && !other.default_for.is_empty()) {
                 details {
-                    summary {
-                        span { (msg!("terms-page-other", name = title(&other.terms, locale().lang()))) }
-                    }
+                    summary { span { (msg!("terms-page-other", name = title(&other.terms, lang()))) } }
                     div.opened { (numbered(&other.clauses)) }
                 }
             }
@@ -114,21 +113,17 @@ async fn mine(context: PageContext) -> PageResult {
             @if proposals.is_empty() {
                 (paragraph("terms-no-agreements"))
             } @else {
-                ul.ledger {
-                    @for one in context.paged(&proposals) {
-                        li {
-                            div.row {
-                                (link_to(path(&one.proposal), standing(one)))
-                                span.end.until { b { (locale().day(&one.at)) } }
-                            }
-                        }
+                (ledger(context.paged(&proposals), |one| html! {
+                    div.row {
+                        (link_to(path(&one.proposal), standing(one)))
+                        span.end.until { b { (locale().day(&one.at)) } }
                     }
-                }
+                }))
                 (context.pager(proposals.len()))
             }
             @if let Some(set) = default.filter(|_| !companies.is_empty()) {
                 @let who = Select::new("who", hinted("terms-page-which", "terms-page-which-hint"))
-                    .options(companies.iter().map(|(handle, name)| (handle, html! { (name) })));
+                    .options(companies.iter().map(|(handle, name)| (handle, name.render())));
                 @let fields = html! { (hidden_field("terms", &set.terms)) (who) };
                 (context.folded_form("terms-page-propose", "/terms/propose", "terms-page-propose-do", fields))
             }
@@ -138,8 +133,7 @@ async fn mine(context: PageContext) -> PageResult {
                 (subheading("terms-page-rules")) (link_line("/rules", "terms-page-rules-see"))
             }
         }
-    };
-    Ok(context.screen(Tab::Companies, "terms-page", &content))
+    })
 }
 
 async fn choose(context: PageContext) -> PageResult {
@@ -154,12 +148,12 @@ async fn choose(context: PageContext) -> PageResult {
     };
     let added = now.iter().map(|clause| clause.clause.as_str()).filter(is_added);
     let own = now.iter().filter(|clause| clause.is_own());
-    let own: Vec<String> = own.map(|one| one.sentences.values().cloned().collect::<Vec<_>>().join(" | ")).collect();
-    let content = html! {
+    let own = own.map(|one| one.sentences.values().join(" | ")).collect_vec();
+    context.question(Tab::Companies, "terms-page-what").show(html! {
         (back("/terms", "terms-page"))
-        form.stack method="post" action=(context.to("/terms/choose")) {
+        (context.form("/terms/choose", html! {
             fieldset.part {
-                legend { h1 { (say("terms-page-what")) } }
+                (title_legend("terms-page-what"))
                 (paragraph("terms-page-what-lead"))
                 div.choices {
                     @for set in ready {
@@ -167,7 +161,7 @@ async fn choose(context: PageContext) -> PageResult {
                         (Choice::radio("set", &set.terms, &set.terms)
                             .checked(base.is_some_and(|base| base.terms == set.terms))
                             .required(true)
-                            .titled(bdi(&title(&set.terms, locale().lang())), hint))
+                            .titled(bdi(&title(&set.terms, lang())), hint))
                     }
                 }
             }
@@ -202,9 +196,8 @@ async fn choose(context: PageContext) -> PageResult {
                 }
             }
             (submit_or("terms-page-use", "/terms", "terms-page-leave"))
-        }
-    };
-    Ok(context.question(Tab::Companies, "terms-page-what", &content))
+        }))
+    })
 }
 
 async fn keep(context: PageContext, sent: FormData) -> PageResult {
@@ -235,10 +228,10 @@ async fn propose(context: PageContext, sent: FormData) -> PageResult {
 async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
     if id.starts_with(AskId::PREFIX) {
         let AskDetailJson { ask, under, .. } = context.call(ShowAsk::new(&id)).await?;
-        return Ok(match under.filter(|choice| choice.state == TermsState::Differs) {
-            Some(choice) => question(&context, &id, &ask.peer, &choice.changes, Some(&ask)).await?,
-            None => go(Url::new("/asks").part(&id)),
-        });
+        return match under.filter(|choice| choice.state == TermsState::Differs) {
+            Some(choice) => question(&context, &id, &ask.peer, &choice.changes, Some(&ask)).await,
+            None => Ok(go(Url::new("/asks").part(&id))),
+        };
     }
     let one = context.call(ShowProposal::new(&id)).await?;
     if one.direction == AskWay::Out && !one.answers.is_empty() {
@@ -250,17 +243,17 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
     }
     let mut loans = context.at_least(LISTED_MAX, ListGrants::new().peer(&one.who)).await?;
     loans.retain(|loan| one.hash.as_ref() == Some(&loan.agreement));
-    let content = html! {
+    context.screen(Tab::Companies, "terms-page").show(html! {
         (back("/terms", "terms-page"))
         div.top { h1 { (standing(&one)) } p.lead { (locale().day(&one.at)) } }
         (numbered(&one.clauses))
         @if let Some(day) = one.until { p { (msg!("terms-until", day)) } }
         (machine_lines(one.clauses.iter().collect()))
         @if !one.answers.is_empty() {
-            form.actions method="post" action=(context.to(path(&id))) {
+            (context.actions_form(path(&id), html! {
                 button name="answer" value="accept" { (say("terms-page-sign")) }
                 (value_button("answer", "decline", "page-ask-no"))
-            }
+            }))
         }
         @if !loans.is_empty() {
             section.part {
@@ -271,7 +264,7 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
                         @let file = format!("/receipts/{}", loan.grant);
                         li {
                             div.row {
-                                @let things = mention_own(&texts(&loan.selectors));
+                                @let things = mention_own(&loan.selectors);
                                 (link_to(&file, msg!("terms-page-receipt", day = loan.from, things)))
                                 a.end href={ (file) "?format=iso27560" } { (say("terms-page-receipt-data")) }
                             }
@@ -281,17 +274,13 @@ async fn one(context: PageContext, id: String, wanted: FormData) -> PageResult {
                 (context.pager(loans.len()))
             }
         }
-    };
-    Ok(context.screen(Tab::Companies, "terms-page", &content))
+    })
 }
 
 fn machine_lines(clauses: Vec<&ClauseJson>) -> Markup {
     html! {
         @if !clauses.is_empty() {
-            details {
-                (summary_line("terms-page-machine"))
-                div.opened { @for clause in clauses { p.soft { (bdi(&clause.machine)) } } }
-            }
+            (folded("terms-page-machine", html! { @for clause in clauses { p.soft { (bdi(&clause.machine)) } } }))
         }
     }
 }
@@ -315,13 +304,13 @@ async fn question(
         (None, _) => say("terms-page-added"),
         (_, None) => say("terms-page-dropped"),
     };
-    let asked: Vec<&str> = ask.iter().flat_map(|ask| &ask.selectors).map(|one| one.selector.as_str()).collect();
-    let content = html! {
+    context.question(Tab::Companies, msg!("terms-is-countered-out", peer)).show(html! {
         (back("/terms", "terms-page"))
         div.top {
             h1 { (about("terms-page-differs")) }
             @if let Some(ask) = ask {
                 p.lead {
+                    @let asked = ask.selectors.iter().map(|one| &one.selector).collect_vec();
                     (msg!("terms-page-asks", things = marked(mention_own(&asked)))) " "
                     (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose)))
                 }
@@ -338,25 +327,19 @@ async fn question(
             }
         }
         (machine_lines(changes.iter().filter_map(|change| change.company.as_ref()).collect()))
-        form.stack method="post" action=(context.to(path(id))) {
+        (context.form(path(id), html! {
             (hidden_field("ask", ask.map_or("", |ask| &ask.ask)))
-            fieldset.part {
-                (legend("terms-page-answer"))
-                div.choices {
-                    @for answer in ["accept", "decline"].into_iter().chain(ask.map(|_| "no")) {
-                        @let id = format!("terms-page-{answer}");
-                        (Choice::radio("answer", answer, answer)
-                            .required(true)
-                            .titled(about(&id), about(&format!("{id}-hint"))))
-                    }
+            (choice_group("terms-page-answer", html! {
+                @for answer in ["accept", "decline"].into_iter().chain(ask.map(|_| "no")) {
+                    @let id = format!("terms-page-{answer}");
+                    (Choice::radio("answer", answer, answer)
+                        .required(true)
+                        .titled(about(&id), about(&format!("{id}-hint"))))
                 }
-            }
-            div.actions {
-                button { span { (about("terms-page-answer-do")) } } (link_to("/", "page-ask-later"))
-            }
-        }
-    };
-    Ok(context.question(Tab::Companies, msg!("terms-is-countered-out", peer), &content))
+            }))
+            (submit_or(html! { span { (about("terms-page-answer-do")) } }, "/", "page-ask-later"))
+        }))
+    })
 }
 
 async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -366,14 +349,14 @@ async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult 
     }
     let Some(answer) = TermsAnswerWord::parse(sent.one("answer")) else { return one(context, id, sent).await };
     let proposal = context.call(AnswerProposal::new(id, answer)).await?;
-    Ok(if sent.one("ask").is_empty() { go(path(&proposal.proposal)) } else { go(ask) })
+    Ok(if sent.has("ask") { go(ask) } else { go(path(&proposal.proposal)) })
 }
 
 async fn download_receipt(context: PageContext, id: String, wanted: FormData) -> PageResult {
     let data = context.call(ShowReceipt::new(&id)).await?;
     let (kind, extension, body) = match wanted.one("format") {
         "iso27560" => ("application/ld+json", "jsonld", format!("{data:#}\n")),
-        _ => ("text/plain; charset=utf-8", "txt", receipt_text(&data, locale().lang())),
+        _ => ("text/plain; charset=utf-8", "txt", receipt_text(&data, lang())),
     };
     Ok(letter_format::attachment(&format!("{}.{extension}", receipt_id(&data)), kind, body))
 }
@@ -402,7 +385,7 @@ pub fn going_with(under: &TermsChoiceJson, peer: &str) -> Markup {
         section.part {
             (subheading("terms-page-go-with"))
             (numbered(&under.clauses))
-            p { b { (msg!(under.standing(), peer)) } }
+            (bold_line(msg!(under.standing(), peer)))
             @if is_unsigned(under) {
                 (Choice::checkbox("terms", sets::BUILT_IN, sets::BUILT_IN)
                     .titled(msg!("terms-page-anyway", peer), msg!("terms-hint-built-in", peer)))

@@ -12,8 +12,8 @@ use allod_tests::process::{Engine, Node, World, has_tool, http::Http, pair, root
 
 /// Every route that the page's source declares, so that a new screen is tested without being named here.
 fn routes() -> Vec<String> {
-    let found =
-        Command::new("grep").args(["-rhzoP", r#"\.route\(\s*"\K[^"]+"#]).arg(root().join("node/page/src")).output();
+    let declared = r#"\.(route|get|post|get_post)\(\s*"\K/[^"]*"#;
+    let found = Command::new("grep").args(["-rhzoP", declared]).arg(root().join("node/page/src")).output();
     let found = String::from_utf8(found.unwrap().stdout).unwrap().replace("{kind}", "contact").replace("{id}", "me");
     let routes: Vec<String> = found.split_terminator('\0').map(|route| route.replace(['{', '}'], "")).collect();
     assert!(routes.len() > 40, "{routes:?}");

@@ -7,40 +7,38 @@ use allod_messages::{
     things::ME,
 };
 use allod_protocol::model::market::ComputedAnswer;
-use axum::Router;
 use jiff::civil::Date;
 use maud::{Markup, html};
 
 use crate::{
     computer::places::data_places,
     framework::{
-        Lent, Page, PageContext, PageResult, Tab, company, get, indexed, marked, mention_own, parts::*, record_path,
+        Lent, PageContext, PageResult, Routes, Tab, company, indexed, marked, mention_own, parts::*, record_path,
         take_back_path,
     },
 };
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/answers", get(all))
+pub fn routes() -> Routes {
+    Routes::new().get("/answers", all)
 }
 
 async fn all(context: PageContext) -> PageResult {
     let listed = indexed(&context, ListComputedAnswers::new()).await?;
     let lent = Lent::all(&context).await?;
     let first: Date = listed.items.first().and_then(|item| item.as_of.parse().ok()).unwrap_or_default();
-    let content = html! {
+    context.screen(Tab::Data, "answers-page-title").show(html! {
         div.top {
             h1 { (say("answers-page-title")) }
             (data_places("/answers"))
             (lead_line("answers-page-lead"))
-            p { (msg!("answers-as-of", day = long_date(first, locale().lang()))) }
+            p { (msg!("answers-as-of", day = long_date(first, lang()))) }
         }
         ul.ledger {
             @for item in &listed.items {
                 @if let Some(answer) = ComputedAnswer::parse(&item.path) { (one(answer, item, &lent, first)) }
             }
         }
-    };
-    Ok(context.screen(Tab::Data, "answers-page-title", &content))
+    })
 }
 
 fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Date) -> Markup {
@@ -49,12 +47,9 @@ fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Da
     let is_held = item.fixed && loans.iter().any(|grant| lent_in(grant.from) == first);
     html! {
         li {
-            div.row {
-                h2.name { (answers::label(locale().lang(), answer)) }
-                p.end.until { (msg!("page-have", count = lent.holders(&item.path).len())) }
-            }
+            (titled_row(answers::label(lang(), answer), msg!("page-have", count = lent.holders(&item.path).len())))
             @if let Some(value) = &item.value {
-                @let value = answers::json_value(locale().lang(), answer, value);
+                @let value = answers::json_value(lang(), answer, value);
                 p.yours { @if is_held { (marked(&value)) } @else { (value) } }
                 p.small.soft {
                     (say(format!("answers-from-{}", answers::key(answer))))
@@ -66,7 +61,7 @@ fn one(answer: ComputedAnswer, item: &ComputedAnswerJson, lent: &Lent, first: Da
             }
             @for grant in loans {
                 @let month = lent_in(grant.from);
-                @let month = format!("{} {}", month_name(month, locale().lang()), month.year());
+                @let month = format!("{} {}", month_name(month, lang()), month.year());
                 p.small {
                     (msg!("answers-page-holder", peer = company(&grant.peer), month))
                     " "

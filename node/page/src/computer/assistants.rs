@@ -18,28 +18,28 @@ use allod_protocol::{
     model::time::Timestamp,
     step::command::{AskState, GrantState},
 };
-use axum::{Router, response::Response};
+use axum::response::Response;
 use maud::{Markup, html};
 
 use self::shown::{goes_to, may_keep, passphrase, path, when, wrong};
 use crate::{
     framework::{
-        Choice, Field, FormData, Page, PageContext, PageError, PageResult, Tab, bdi, company_path, get, get_post, go,
-        marked, mention_own, parts::*, post, time,
+        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, go, marked,
+        mention_own, parts::*, time,
     },
     server::auth::ASSISTANTS,
 };
 
 const WEEK: Duration = Duration::from_secs(7 * 86_400);
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route(ASSISTANTS, get_post(new, add))
-        .route("/assistants/{name}", get(one))
-        .route("/assistants/{name}/lines", get(lines))
-        .route("/assistants/{name}/take-back", post(take_back))
-        .route("/assistants/{name}/end", post(end))
-        .route("/assistant-asks/{id}", post(question::lend))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post(ASSISTANTS, new, add)
+        .get("/assistants/{name}", one)
+        .get("/assistants/{name}/lines", lines)
+        .post("/assistants/{name}/take-back", take_back)
+        .post("/assistants/{name}/end", end)
+        .post("/assistant-asks/{id}", question::lend)
 }
 
 pub async fn all(context: &PageContext) -> Result<Vec<AgentJson>, PageError> {
@@ -93,7 +93,7 @@ impl Week {
                 None => return None,
             };
             let things = Vec::from_iter(paths.into_iter().map(|path| mention_own(&[path])));
-            let said = msg!(id, things = locale().list(&things), count);
+            let said = msg!(id, things = all_of(&things), count);
             let reason = msg!("agent-quoted", reason = ask.reason.as_text());
             let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
             Some((at, html! { (said) " " span.soft { (reason) } }))
@@ -147,17 +147,16 @@ async fn new(context: PageContext) -> PageResult {
     let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
         return Ok(form(&context, &FormData::of(&[("name", &name)]), None));
     };
-    let content = html! {
+    context.question(Tab::Companies, "agent-connect").show(html! {
         (back("/companies", "page-place-companies"))
         (heading("agent-not-yet", wrong(&context, &error)?))
         (action_to("/settings", "page-place-settings"))
-    };
-    Ok(context.question(Tab::Companies, "agent-connect", &content))
+    })
 }
 
 fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> Response {
     let place = |place| Choice::radio("where", place, place).required(true).checked(sent.one("where") == place);
-    let content = html! {
+    context.question(Tab::Companies, "agent-connect").response(html! {
         (back("/companies", "page-place-companies"))
         form.stack data-still method="post" action=(context.to(ASSISTANTS)) {
             div.part {
@@ -179,8 +178,7 @@ fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> Resp
             }
             (submit_or("page-go-on", "/companies", "page-not-now"))
         }
-    };
-    context.question(Tab::Companies, "agent-connect", &content)
+    })
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
@@ -198,22 +196,18 @@ async fn lines(context: PageContext, name: String) -> PageResult {
     let agent = named(&context, &name).await?;
     let [file, code, claude, codex] = allod_messages::assistants::setup::snippets(&agent);
     let block = |lines: &str| html! { pre.code tabindex="0" { (lines) } };
-    let content = html! {
+    context.question(Tab::Companies, "agent-lines").show(html! {
         (back(path(&name, ""), bdi(&name)))
         (heading("agent-lines", "agent-lines-lead"))
         section.part {
             (subheading("agent-lines-file"))
             (block(&file))
-            details {
-                (summary_line("agent-lines-where"))
-                div.opened {
-                    (paragraph("agent-lines-where-is")) (paragraph("agent-lines-code")) (block(&code))
-                }
-            }
-            details {
-                (summary_line("agent-lines-typed"))
-                div.opened { (paragraph("agent-lines-terminal")) (block(&claude)) (block(&codex)) }
-            }
+            (folded("agent-lines-where", html! {
+                (paragraph("agent-lines-where-is")) (paragraph("agent-lines-code")) (block(&code))
+            }))
+            (folded("agent-lines-typed", html! {
+                (paragraph("agent-lines-terminal")) (block(&claude)) (block(&codex))
+            }))
         }
         ol.way aria-live="polite" {
             li {
@@ -237,8 +231,7 @@ async fn lines(context: PageContext, name: String) -> PageResult {
                 (link_to(path(&name, ""), "page-not-now"))
             }
         }
-    };
-    Ok(context.question(Tab::Companies, "agent-lines", &content))
+    })
 }
 
 async fn one(context: PageContext, name: String) -> PageResult {
@@ -249,7 +242,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let has = Vec::from_iter(week.has.iter().map(String::as_str));
     let values = if has.is_empty() { Vec::new() } else { context.preview(&agent.id, &has).await? };
     let days = week.days(&asks);
-    let content = html! {
+    context.screen(Tab::Companies, &name).show(html! {
         (back("/companies", "page-place-companies"))
         div.top {
             h1 { (msg!("agent-read", peer = &name, count = week.things_read())) }
@@ -275,9 +268,9 @@ async fn one(context: PageContext, name: String) -> PageResult {
                         }
                     }
                 }
-                form.actions method="post" action=(context.to(path(&name, "/take-back"))) {
+                (context.actions_form(path(&name, "/take-back"), html! {
                     button.second { (msg!("agent-take-back", count = week.has.len())) }
-                }
+                }))
             }
         }
         @if !days.is_empty() {
@@ -296,8 +289,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
             p { (say("agent-end-means")) " " (may_keep(&agent.runs_at)) }
             (context.post_button("", "second", path(&name, "/end"), "agent-end-do"))
         }
-    };
-    Ok(context.screen(Tab::Companies, &name, &content))
+    })
 }
 
 async fn take_back(context: PageContext, name: String) -> PageResult {

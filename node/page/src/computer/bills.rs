@@ -10,36 +10,36 @@ use allod_messages::{
     bills::{Worded, as_taken, id_of},
     things::parts,
 };
-use axum::{Router, response::Response};
+use axum::response::Response;
 use maud::{Markup, Render, html};
 
 use crate::{
     computer::{files, places::data_places},
     framework::{
-        Field, FormData, Lent, Page, PageContext, PageError, PageResult, Select, Tab, bdi, company_path, get, get_post,
-        indexed, late, parts::*, post, record_path, search_form,
+        Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Select, Tab, bdi, company_path, indexed,
+        late, parts::*, record_path, search_form,
     },
 };
 
 /// How many of a company's documents its screen shows.
 const OF_COMPANY_SHOWN: usize = 5;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/documents", get_post(list, accept))
-        .route("/documents/{id}", get(one))
-        .route("/documents/{id}/correct", post(correct))
-        .route("/documents/{id}/paid", post(paid))
-        .route("/documents/{id}/confirm", post(confirm))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post("/documents", list, accept)
+        .get("/documents/{id}", one)
+        .post("/documents/{id}/correct", correct)
+        .post("/documents/{id}/paid", paid)
+        .post("/documents/{id}/confirm", confirm)
 }
 
 async fn list(context: PageContext, wanted: FormData) -> PageResult {
-    let is_due = wanted.some("due").is_some();
+    let is_due = wanted.has("due");
     let request = ListDocuments::new().q(wanted.some("q")).company(wanted.some("company"));
     let mut all = indexed(&context, request).await?.items;
     let due = all.iter().filter(|one| one.state == BillState::Due).count();
     let waiting = all.iter().filter(|one| one.waiting).count();
-    let is_waiting = wanted.some("waiting").is_some() && waiting > 0;
+    let is_waiting = wanted.has("waiting") && waiting > 0;
     all.retain(|one| (!is_due || one.state == BillState::Due) && (!is_waiting || one.waiting));
     if is_due {
         all.sort_by_key(DocumentJson::due_day);
@@ -53,7 +53,7 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
         None => msg!("documents-title", count),
     };
     let consent = if is_waiting { consent(&context, context.paged(&all)).await? } else { Markup::default() };
-    let content = html! {
+    context.screen(Tab::Data, "documents-place").show(html! {
         div.top {
             h1 { (title) }
             (data_places("/documents"))
@@ -82,8 +82,7 @@ async fn list(context: PageContext, wanted: FormData) -> PageResult {
         (document_list(context.paged(&all)))
         (context.pager(all.len()))
         (consent)
-    };
-    Ok(context.screen(Tab::Data, "documents-place", &content))
+    })
 }
 
 fn document_list(documents: &[DocumentJson]) -> Markup {
@@ -140,7 +139,7 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData,
     let locale = locale();
     let one = Worded::new(one, &locale);
     let is_shown = |name: &&str| *name != "payable" || one.payable != one.amount;
-    let content = html! {
+    context.screen(Tab::Data, allod_messages::plain(&one.title)).response(html! {
         (back("/documents", "documents-place"))
         div.top {
             h1 { (one.heading()) }
@@ -171,12 +170,11 @@ fn screen(context: &PageContext, one: &DocumentJson, refused: Option<(&FormData,
             (link_to(Url::new("/remove").with("path", &one.document), "page-remove-do"))
         }
         @if one.confirmed {
-            form.actions method="post" action=(context.to(format!("{}/confirm", one.path()))) {
+            (context.actions_form(format!("{}/confirm", one.path()), html! {
                 (value_button("undo", "true", "documents-confirm-undo"))
-            }
+            }))
         }
-    };
-    context.screen(Tab::Data, allod_messages::plain(&one.title), &content)
+    })
 }
 
 fn row(name: &str, value: impl Render) -> Markup {
@@ -248,7 +246,7 @@ fn correction(context: &PageContext, one: Worded<'_>, refused: Option<(&FormData
     html! {
         details #correct open[has_guesses || refused.is_some()] {
             (summary_line("documents-correct"))
-            form.opened method="post" action=(context.to(format!("{}/correct", one.path()))) {
+            (context.opened_form(format!("{}/correct", one.path()), html! {
                 @if let Some((_, why)) = &refused { p role="alert" { (late(why)) } }
                 @if has_guesses { (paragraph("documents-correct-guessed")) }
                 div.filters {
@@ -263,7 +261,7 @@ fn correction(context: &PageContext, one: Worded<'_>, refused: Option<(&FormData
                 }
                 (Field::text("iban", label("iban"), &value("iban")))
                 (submit("documents-correct-do"))
-            }
+            }))
         }
     }
 }
@@ -283,7 +281,7 @@ async fn correct(context: PageContext, id: String, sent: FormData) -> PageResult
 }
 
 async fn paid(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let undo = sent.some("undo").is_some();
+    let undo = sent.has("undo");
     let one = context.call(PayDocument::new(id_of(&id)).payment(sent.some("payment")).undo(undo)).await?;
     let locale = locale();
     let one = Worded::new(&one, &locale);
@@ -292,7 +290,7 @@ async fn paid(context: PageContext, id: String, sent: FormData) -> PageResult {
 }
 
 async fn confirm(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let undo = sent.some("undo").is_some();
+    let undo = sent.has("undo");
     let one = context.call(ConfirmDocument::new(id_of(&id)).undo(undo)).await?;
     let locale = locale();
     let one = Worded::new(&one, &locale);

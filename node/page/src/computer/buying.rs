@@ -13,41 +13,37 @@ mod tariff;
 mod visits;
 
 use allod_api::{CancelChoice, CloseWish, ListWishes, ShowWish};
-use axum::Router;
 use maud::html;
 
 use self::parts::{category_and_end, path, standing};
-use crate::framework::{Page, PageContext, PageResult, Tab, bdi, get, get_post, parts::*, post};
+use crate::framework::{PageContext, PageResult, Routes, Tab, bdi, parts::*};
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/buy", get(all))
-        .route("/buy/new", get_post(new::form, new::keep))
-        .route("/buy/sources", get(sources::all))
-        .route("/buy/sources/block", get_post(sources::block_first, sources::block))
-        .route("/buy/sources/follow", post(sources::follow))
-        .route("/buy/{id}", get(comparison::screen))
-        .route("/buy/{id}/hours", post(tariff::keep_hours))
-        .route("/buy/{id}/tariff", get_post(tariff::form, tariff::keep))
-        .route("/buy/{id}/remove", post(tariff::remove))
-        .route("/buy/{id}/tell", get_post(publishing::form, publishing::step))
-        .route("/buy/{id}/choose", get_post(choosing::question, choosing::choose))
-        .route("/buy/{id}/cancel", post(cancel))
-        .route("/buy/{id}/close", get_post(close_first, close))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/buy", all)
+        .get_post("/buy/new", new::form, new::keep)
+        .get("/buy/sources", sources::all)
+        .get_post("/buy/sources/block", sources::block_first, sources::block)
+        .post("/buy/sources/follow", sources::follow)
+        .get("/buy/{id}", comparison::screen)
+        .post("/buy/{id}/hours", tariff::keep_hours)
+        .get_post("/buy/{id}/tariff", tariff::form, tariff::keep)
+        .post("/buy/{id}/remove", tariff::remove)
+        .get_post("/buy/{id}/tell", publishing::form, publishing::step)
+        .get_post("/buy/{id}/choose", choosing::question, choosing::choose)
+        .post("/buy/{id}/cancel", cancel)
+        .get_post("/buy/{id}/close", close_first, close)
 }
 
 async fn all(context: PageContext) -> PageResult {
     let mut wishes = context.items(ListWishes::new()).await?;
     wishes.sort_by_key(|wish| !wish.is_open());
     let open = wishes.iter().filter(|wish| wish.is_open()).count();
-    let content = html! {
+    context.screen(Tab::Buy, "page-place-buy").show(html! {
         (heading(msg!("wishes-page-title", count = open), "wishes-page-lead"))
         @if !wishes.is_empty() {
             (ledger(context.paged(&wishes), |wish| html! {
-                div.row {
-                    h2.name { (name_link(path(&wish.intent), &wish.text)) }
-                    p.end.until { (category_and_end(wish)) }
-                }
+                (titled_row(name_link(path(&wish.intent), &wish.text), category_and_end(wish)))
                 p { (standing(wish)) }
             }))
         }
@@ -56,8 +52,7 @@ async fn all(context: PageContext) -> PageResult {
             (button_to("/buy/new", "wishes-page-new"))
             (link_to("/buy/sources", "wishes-page-sources"))
         }
-    };
-    Ok(context.screen(Tab::Buy, "page-place-buy", &content))
+    })
 }
 
 async fn cancel(context: PageContext, id: String) -> PageResult {
@@ -67,7 +62,7 @@ async fn cancel(context: PageContext, id: String) -> PageResult {
 
 async fn close_first(context: PageContext, id: String) -> PageResult {
     let (wish, home) = (context.call(ShowWish::new(&id)).await?, path(&id));
-    let content = html! {
+    context.question(Tab::Buy, "wishes-page-close-title").show(html! {
         (back(&home, bdi(&wish.text)))
         div.top {
             h1 { (say("wishes-page-close-title")) }
@@ -76,8 +71,7 @@ async fn close_first(context: PageContext, id: String) -> PageResult {
             @if wish.is_waiting() { (bold_line("wishes-page-close-choice")) }
         }
         (context.confirm(path(&id).word("close"), &[], "wishes-page-close", home, "page-not-now"))
-    };
-    Ok(context.question(Tab::Buy, "wishes-page-close-title", &content))
+    })
 }
 
 async fn close(context: PageContext, id: String) -> PageResult {

@@ -2,14 +2,14 @@
 
 use allod_api::{AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PlannedAskJson, RemoveCode, ShowStatus, Url};
 use allod_messages::customers::labels;
-use axum::{Router, response::Response};
+use axum::response::Response;
 use maud::{Markup, html};
 
 use crate::{
     framework::{
-        FormData, Page, PageContext, PageError, PageResult, Tab,
+        FormData, PageContext, PageError, PageResult, Routes, Tab,
         ask_form::{self, Wish},
-        bad_request_if, bdi, company_places, get, get_post, go, nothing_there,
+        bdi, company_places, go, nothing_there,
         parts::*,
         time,
     },
@@ -18,12 +18,12 @@ use crate::{
 
 const DAY_S: u64 = 86_400;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/code", get(list))
-        .route("/code/new", get_post(new, add))
-        .route("/code/{id}", get(sheet))
-        .route("/code/{id}/withdraw", get_post(ask_to_withdraw, withdraw))
+pub fn routes() -> Routes {
+    Routes::new().get("/code", list).get_post("/code/new", new, add).get("/code/{id}", sheet).get_post(
+        "/code/{id}/withdraw",
+        ask_to_withdraw,
+        withdraw,
+    )
 }
 
 async fn one(context: &PageContext, id: &str) -> Result<Option<CodeJson>, PageError> {
@@ -42,7 +42,7 @@ async fn list(context: PageContext) -> PageResult {
     if codes.is_empty() {
         return Ok(form(&context, &FormData::default(), None));
     }
-    let content = html! {
+    context.screen(Tab::Customers, "page-place-code").show(html! {
         div.top {
             h1 { (say("page-code-title")) }
             (company_places("/code"))
@@ -66,8 +66,7 @@ async fn list(context: PageContext) -> PageResult {
             (paragraph("page-code-accounts"))
             (second_action_to("/code/new", "page-code-another"))
         }
-    };
-    Ok(context.screen(Tab::Customers, "page-place-code", &content))
+    })
 }
 
 fn picture(code: &CodeJson) -> Markup {
@@ -91,9 +90,7 @@ fn warning(code: &CodeJson) -> Markup {
 /// Says what the code asks for.
 fn request(ask: Option<&PlannedAskJson>) -> Markup {
     let Some(ask) = ask else { return paragraph("page-code-asks-nothing") };
-    let named = |selectors: &[String]| {
-        locale().list(&Vec::from_iter(labels(&locale(), selectors).iter().map(|label| bdi(label))))
-    };
+    let named = |selectors: &[String]| all_of(labels(&locale(), selectors).iter().map(|label| bdi(label)));
     let purpose = format!("purpose-{}", ask.purpose);
     let lasts = match (ask.lasts_s, time(&ask.until)) {
         (_, Some(until)) => locale().until(Some(until)),
@@ -115,7 +112,7 @@ async fn new(context: PageContext) -> PageResult {
 }
 
 fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> Response {
-    let content = html! {
+    context.screen(Tab::Customers, "page-code-new-title").bad_request_if(wrong.is_some()).response(html! {
         div.top {
             h1 { (say("page-code-new-title")) }
             (company_places("/code"))
@@ -126,8 +123,7 @@ fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> Respon
             (ask_form::fields(sent))
             (submit("page-code-make"))
         }
-    };
-    bad_request_if(wrong.is_some(), context.screen(Tab::Customers, "page-code-new-title", &content))
+    })
 }
 
 async fn add(context: PageContext, sent: FormData) -> PageResult {
@@ -147,7 +143,7 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
 async fn sheet(context: PageContext, id: String) -> PageResult {
     let Some(code) = one(&context, &id).await? else { return Ok(nothing_there(context).await) };
     let status = context.call(ShowStatus::new().brief(true)).await?;
-    let content = html! {
+    context.question(Tab::Customers, "page-place-code").show(html! {
         (back("/code", "page-place-code"))
         div.top.unprinted {
             h1 { (say("page-code-print-title")) }
@@ -161,19 +157,17 @@ async fn sheet(context: PageContext, id: String) -> PageResult {
             (paragraph("page-code-sheet-yours"))
             p.code { (code.code) }
         }
-    };
-    Ok(context.question(Tab::Customers, "page-place-code", &content))
+    })
 }
 
 async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
     let Some(code) = one(&context, &id).await? else { return Ok(nothing_there(context).await) };
-    let content = html! {
+    context.question(Tab::Customers, "page-code-withdraw-title").show(html! {
         (back("/code", "page-place-code"))
         (heading("page-code-withdraw-title", "page-code-withdraw-how"))
         (request(code.ask.as_ref()))
         (context.confirm(path(&code).word("withdraw"), &[], "page-code-withdraw", "/code", "page-code-keep"))
-    };
-    Ok(context.question(Tab::Customers, "page-code-withdraw-title", &content))
+    })
 }
 
 async fn withdraw(context: PageContext, id: String) -> PageResult {

@@ -5,11 +5,10 @@ use std::path::PathBuf;
 use allod_api::{AddFolder, CollectWaitingJson, CollectedJson, ListFolders, RemoveFolder, RetryFile};
 use allod_client::{ClientError, Typed};
 use allod_platform::{file::canonical, shell::typed_path};
-use axum::Router;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, FormData, Item, Page, PageContext, PageError, PageResult, Rank, Reader, bdi, go, parts::*, post,
+    Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, bdi, go, parts::*,
 };
 
 /// A browser cannot tell a page the path of a folder, so the usual ones are offered where they exist.
@@ -25,11 +24,8 @@ const USUAL: [(&str, &str); 9] = [
     ("Maildir", "page-collect-mail"),
 ];
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/collect", post(add))
-        .route("/collect/remove", post(remove))
-        .route("/collect/retry", post(retry))
+pub fn routes() -> Routes {
+    Routes::new().post("/collect", add).post("/collect/remove", remove).post("/collect/retry", retry)
 }
 
 fn last_part(path: &str) -> &str {
@@ -58,15 +54,15 @@ pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
                 div.opened {
                     @if is_for_mail { (paragraph("page-mailbox-thunderbird-folder")) }
                     @for (path, id) in offered {
-                        form.actions method="post" action=(context.to("/collect")) {
+                        (context.actions_form("/collect", html! {
                             (value_button("folder", path, *id))
                             span.soft.small { (format!("~/{path}").replace('/', std::path::MAIN_SEPARATOR_STR)) }
-                        }
+                        }))
                     }
-                    form.part method="post" action=(context.to("/collect")) {
+                    (context.part_form("/collect", html! {
                         (Field::text("folder", "page-collect-which", ""))
                         (submit("page-collect-do"))
-                    }
+                    }))
                 }
             }
         }
@@ -86,11 +82,11 @@ fn row(context: &PageContext, folder: &CollectedJson) -> Markup {
             @let advice = if waiting.why.is_given_up() { "page-collect-given-up" } else { "page-collect-by-hand" };
             p { b { (why(waiting)) } " " (say(advice)) }
             @if waiting.why.is_given_up() {
-                form.actions method="post" action=(context.to("/collect/retry")) {
+                (context.actions_form("/collect/retry", html! {
                     button.second name="file" value=(waiting.file) {
                         (with_unseen("page-collect-retry", last_part(&waiting.file)))
                     }
-                }
+                }))
             }
         }
     }

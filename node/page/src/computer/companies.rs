@@ -18,33 +18,32 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_formats::time_text::{self, parse_rfc3339};
 use allod_messages::things::{is_mine, selector_label, yours};
-use axum::Router;
 use maud::{Markup, html};
 
 use self::{holdings::holdings, suggestions::suggestions};
 use crate::{
     computer::places::back_to_companies,
     framework::{
-        FormData, Item, Lent, Page, PageContext, PageError, PageResult, Rank, Reader, Tab, bdi, company, company_path,
-        get_post, go, marked, parts::*, post,
+        FormData, Item, Lent, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, company,
+        company_path, go, marked, parts::*,
     },
 };
 
 /// A company counts as new for this long after its first mail or payment: a week, plus a bank's booking delay.
 const NEW_FOR: Duration = Duration::from_secs(9 * 86_400);
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/correct", get_post(correct::one, correct::save))
-        .route("/correct/unknown", get_post(unknown::ask, unknown::save))
-        .route("/corrections", get_post(correct::all, correct::undo))
-        .route("/companies/{peer}/note", post(add_note))
-        .route("/companies/{peer}/remove", post(remove))
-        .route("/companies/{peer}/same", get_post(same::choose, same::merge))
-        .route("/companies/{peer}/reset", post(same::reset))
-        .route("/companies/{peer}/recipient", post(choices::choose_recipient))
-        .route("/companies/{peer}/country", post(choices::say_country))
-        .route("/companies/{peer}/unsubscribe", post(newsletters::unsubscribe))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post("/correct", correct::one, correct::save)
+        .get_post("/correct/unknown", unknown::ask, unknown::save)
+        .get_post("/corrections", correct::all, correct::undo)
+        .post("/companies/{peer}/note", add_note)
+        .post("/companies/{peer}/remove", remove)
+        .get_post("/companies/{peer}/same", same::choose, same::merge)
+        .post("/companies/{peer}/reset", same::reset)
+        .post("/companies/{peer}/recipient", choices::choose_recipient)
+        .post("/companies/{peer}/country", choices::say_country)
+        .post("/companies/{peer}/unsubscribe", newsletters::unsubscribe)
 }
 
 /// The companies that are not connected: contracts first and shops last.
@@ -101,10 +100,10 @@ pub fn summary(one: &CompanyJson) -> Markup {
     let sentence = |id: &str, sure| {
         let names = one.holds.iter().filter(|hold| hold.sure == sure).map(|hold| bdi(&in_sentence(&hold.what)));
         let names: Vec<_> = names.map(|name| if sure { marked(name) } else { name }).collect();
-        html! { @if !names.is_empty() { (msg!(id, things = locale().some_of(&names))) " " } }
+        html! { @if !names.is_empty() { (msg!(id, things = some_of(&names))) " " } }
     };
     html! {
-        @if !counts.is_empty() { (locale().list(&counts)) ". " }
+        @if !counts.is_empty() { (all_of(&counts)) ". " }
         (sentence("page-register-has", true)) (sentence("page-register-may-have", false))
     }
 }
@@ -187,7 +186,7 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     let name = in_sentence(if is_path(what) { what } else { thing(what) });
     let (id, count) = if count == 0 { ("page-having-maybe-title", all.len()) } else { ("page-having-title", count) };
     let title = say_text(msg!(id, count, thing = name));
-    let content = html! {
+    context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
         div.top {
             h1 { (title) }
@@ -198,7 +197,7 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
             }
         }
         @if !sure.is_empty() { section.part { (subheading("page-having-sure")) (company_list(sure, &[])) } }
-        @if !others.is_empty() { p { (msg!("page-having-others", names = locale().list(&others))) } }
+        @if !others.is_empty() { p { (msg!("page-having-others", names = all_of(&others))) } }
         @if !maybe.is_empty() {
             section.part {
                 (subheading("page-having-maybe"))
@@ -209,8 +208,7 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
         (context.pager(all.len()))
         @if what == "address" { (link_line("/move", "page-move-link")) }
         (link_line("/companies/find", "page-register-find"))
-    };
-    Ok(context.screen(Tab::Companies, &title, &content))
+    })
 }
 
 pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, PageError> {
@@ -238,7 +236,7 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<RequestJso
     };
     let (new, held) = (Url::new("/requests/new").with("who", &who.handle), holdings(context, &one).await?);
     let newsletters = newsletters::section(context, &one).await?;
-    let content = html! {
+    context.screen(Tab::Companies, name).show(html! {
         (back_to_companies())
         div.top {
             h1 { (msg!(title, name, count = sure, more = one.holds.len() - sure)) }
@@ -277,13 +275,12 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<RequestJso
         (same::section(context, &one))
         details {
             (summary_line("page-register-not-mine"))
-            form.opened method="post" action=(context.to(format!("{}/remove", company_path(&who.handle)))) {
+            (context.opened_form(format!("{}/remove", company_path(&who.handle)), html! {
                 (paragraph(if is_typed { "page-register-remove-how" } else { "page-register-hide-how" }))
                 (second_submit("page-register-remove"))
-            }
+            }))
         }
-    };
-    Ok(context.screen(Tab::Companies, name, &content))
+    })
 }
 
 /// Renders the links to what the user paid a company, and to the salaries that it paid.
@@ -355,7 +352,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
         _ => {
             let names: Vec<_> = new.iter().map(|one| link(one)).collect();
             let title = msg!("page-register-news", count = new.len());
-            Item::new(Rank::NewCompany, title, "/companies", html! { (locale().some_of(&names)) "." })
+            Item::new(Rank::NewCompany, title, "/companies", html! { (some_of(&names)) "." })
         }
     };
     // The notification names no company. Others may see it, and a clinic's name would reveal too much.

@@ -23,15 +23,15 @@ use allod_messages::{
     things::{self, kind_label, of_fields, parts},
 };
 use allod_protocol::step::command::{AskState, GrantState, Mode, NodeKind, PeerState, Purge, Via};
-use axum::{Router, response::Response};
+use axum::response::Response;
 use maud::{Markup, html};
 
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Tab, bdi, company_path, concerns,
-        covers, customer_path, get, get_post, go, lent::is_running, lent_row, marked, mention_theirs, parts::*,
-        record_path, take_back_path, texts, time,
+        Choice, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, concerns,
+        covers, customer_path, go, lent::is_running, lent_row, marked, mention_theirs, parts::*, record_path,
+        take_back_path, texts, time,
     },
     peers,
 };
@@ -41,16 +41,15 @@ const VALUES_SHOWN: usize = 200;
 /// How many values of one of the company's own records are shown in its line.
 const RECORD_VALUES_SHOWN: usize = 5;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/customers/{id}", get(one))
-        .route("/customers/{id}/values", get_post(to_customer, show_values))
-        .merge(asking::routes())
-        .merge(domain::routes())
-        .merge(invoice::routes())
-        .merge(labels::routes())
-        .merge(leak::routes())
-        .merge(terms::routes())
+pub fn routes() -> Routes {
+    Routes::new().get("/customers/{id}", one).get_post("/customers/{id}/values", to_customer, show_values).merge([
+        asking::routes,
+        domain::routes,
+        invoice::routes,
+        labels::routes,
+        leak::routes,
+        terms::routes,
+    ])
 }
 
 /// On a company's page, redirects from `/companies/NAME` to that customer. Another company keeps its screen.
@@ -160,7 +159,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
     let lent = BTreeSet::from_iter(loans.iter().flat_map(|loan| texts(&loan.selectors)));
     let count = things::of_selectors(&locale(), &Vec::from_iter(lent)).len();
     let heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
-    let content = html! {
+    context.screen(Tab::Customers, name).show(html! {
         (back("/customers", "page-place-customers"))
         div.top {
             h1 { (msg!("page-serve-title", peer = name, count)) }
@@ -183,8 +182,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
         (records(&dealings, &grants))
         (given(&peer, &grants))
         (labels::section(&context, &peer, dealings.sharing_number))
-    };
-    Ok(context.screen(Tab::Customers, name, &content))
+    })
 }
 
 /// Describes the relationship's state if it is unusual. That a customer is offline is not.
@@ -238,15 +236,12 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
             section.part #lent {
                 (subheading("page-serve-lends"))
                 (ledger(loans.iter().take(LINES), |loan| html! {
-                    div.row {
-                        span { (marked(mention_theirs(&texts(&loan.selectors)))) }
-                        span.end.until {
+                    (dated_row(marked(mention_theirs(&loan.selectors)), html! {
                             @match time(&loan.until) {
                                 None => (say("page-serve-no-end")),
                                 until => (locale().until(until)),
                             }
-                        }
-                    }
+                        }))
                     p.soft {
                         (purpose(&loan.purpose)) ". "
                         (say(format!("page-serve-mode-{}", loan.mode)))
@@ -256,7 +251,7 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
                     }
                 }))
                 @if !purposes.is_empty() {
-                    form.part method="post" action=(context.to(below(peer, "values"))) {
+                    (context.part_form(below(peer, "values"), html! {
                         fieldset {
                             legend.label { (say("page-serve-show-for")) }
                             @for one in &purposes {
@@ -270,7 +265,7 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
                             input #reason type="text" name="reason" autocomplete="off" maxlength="60";
                         }
                         (submit("page-serve-show"))
-                    }
+                    }))
                 }
             }
         }
@@ -295,7 +290,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         fields.push(FieldJson { path: one.path, r#type: one.r#type, value: one.value, ..FieldJson::default() });
     }
     let things = of_fields(&locale(), &things::in_order(&fields));
-    let content = html! {
+    context.question(Tab::Customers, &peer.peer).show(html! {
         (back_to(&peer))
         div.top data-still {
             h1 { (say_about("page-serve-values", &peer.peer)) }
@@ -306,16 +301,15 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
         } @else {
             dl.record { @for thing in &things { (lent_row(&thing.label, &things::shortened(&thing.value))) } }
             @for (at, paths) in &lent_once {
-                p { (msg!("page-serve-values-as-of", things = mention_theirs(&texts(paths)), day = *at)) }
+                p { (msg!("page-serve-values-as-of", things = mention_theirs(paths), day = *at)) }
             }
             @if fields.iter().any(|field| parts(&field.path).0 == "answer") { (paragraph("answers-held")) }
             p { (say_about("page-serve-values-counted", &peer.peer)) }
         }
         @if is_cut { (paragraph("page-serve-values-cut")) }
-        @if !live.is_empty() { p { (msg!("page-serve-values-live", things = mention_theirs(&texts(&live)))) } }
+        @if !live.is_empty() { p { (msg!("page-serve-values-live", things = mention_theirs(&live))) } }
         div.actions { a.button href=(here) { span { (say_about("page-back-company", &peer.peer)) } } }
-    };
-    Ok(context.question(Tab::Customers, &peer.peer, &content))
+    })
 }
 
 /// What was taken back or has run out, and whether the customer was told that the copies are dropped.
@@ -334,10 +328,7 @@ fn ended(name: &str, held: &[&GrantJson], waits_for: &[String]) -> Markup {
                         _ if grant.given_back => "page-serve-given-back",
                         _ => "page-serve-taken-back",
                     };
-                    div.row {
-                        span { (mention_theirs(&texts(gone))) }
-                        span.end.until { (locale().day(&grant.ended_at)) }
-                    }
+                    (dated_row(mention_theirs(gone), locale().day(&grant.ended_at)))
                     p.soft {
                         (purpose(&grant.purpose)) ". " (say(how)) " "
                         @match grant.purge.known() {
@@ -364,7 +355,7 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
                 (ledger(&ours, |ask| html! {
                     @let selectors = Vec::from_iter(ask.selectors.iter().map(|one| one.selector.as_str()));
                     @let things = mention_theirs(&selectors);
-                    div.row { span { (things) } span.end.until { (locale().day(&ask.at)) } }
+                    (dated_row(&things, locale().day(&ask.at)))
                     p.soft {
                         (purpose(&ask.purpose)) ". "
                         (say(format!("page-serve-ask-{}", ask.state)))

@@ -8,26 +8,25 @@ use allod_messages::{
     record_text::{record_title, telling_values},
     things,
 };
-use axum::Router;
 use maud::{Markup, html};
 
 use crate::{
     domain::identity,
     framework::{
-        Field, FormData, LINES, Locale, Page, PageContext, PageError, PageResult, Tab, bdi, company_places,
-        customer_path, get, get_post, go, indexed, parts::*, post, record_path, search_form,
+        Field, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, company_places,
+        customer_path, go, indexed, parts::*, record_path, search_form,
     },
 };
 
 const LIST: &str = "/customer-list";
 const LINK: &str = "/customer-list/link";
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route(LIST, get(list))
-        .route(LINK, get_post(confirm, link))
-        .route("/customer-list/link-all", post(link_all))
-        .route("/customer-list/unlink", post(unlink))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get(LIST, list)
+        .get_post(LINK, confirm, link)
+        .post("/customer-list/link-all", link_all)
+        .post("/customer-list/unlink", unlink)
 }
 
 /// One sentence about how a record stands, with a link to its customer.
@@ -61,15 +60,15 @@ async fn list(context: PageContext, asked: FormData) -> PageResult {
         all => say(msg!("customer-list-title", count = linked, all)),
     };
     let sides = [(false, LIST, "unlinked", unlinked), (true, "/customer-list?show=linked", "linked", linked)];
-    let content = html! {
+    context.screen(Tab::Customers, "page-place-customer-list").show(html! {
         div.top { h1 { (title) } (company_places(LIST)) (lead_line("customer-list-lead")) }
         (context.shard_places("page-shards-list", LIST))
         div.actions { a.button.second[linked + unlinked > 0] href="/import" { (say("customer-list-bring")) } }
         @if unlinked > 0 {
-            form.part method="post" action=(context.to("/customer-list/link-all")) {
+            (context.part_form("/customer-list/link-all", html! {
                 (paragraph("customer-list-later"))
                 (submit("customer-list-link-all"))
-            }
+            }))
         }
         @if linked + unlinked > 0 {
             (search_form("/data", ["customer-list-search", "customer-list-search-for"], ""))
@@ -91,8 +90,7 @@ async fn list(context: PageContext, asked: FormData) -> PageResult {
                 (context.pager((if are_linked { linked } else { unlinked }) as usize))
             }
         }
-    };
-    Ok(context.screen(Tab::Customers, "page-place-customer-list", &content))
+    })
 }
 
 async fn link_all(context: PageContext) -> PageResult {
@@ -141,7 +139,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
     }
     let peer = context.call_or_back(ShowPeer::new(who), &up).await?;
     let values = Vec::from_iter(things::in_order(&fields).iter().map(|field| things::value(&locale(), field)));
-    let content = html! {
+    context.question(Tab::Data, "customer-list-choose").show(html! {
         (back(&up, "customer-list-back"))
         div.top {
             h1 { (say_about("customer-list-confirm", &peer.peer)) }
@@ -162,8 +160,7 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
             &up,
             "page-not-now",
         ))
-    };
-    Ok(context.question(Tab::Data, "customer-list-choose", &content))
+    })
 }
 
 async fn link(context: PageContext, sent: FormData) -> PageResult {

@@ -13,25 +13,25 @@ use allod_messages::{
     things,
 };
 use allod_protocol::step::command::PeerState;
-use axum::{Router, http::StatusCode, response::IntoResponse};
+use axum::{http::StatusCode, response::IntoResponse};
 use maud::{Markup, Render, html};
 
 use self::news::{deeds, gone_button, why_to_delete};
 use crate::framework::{
-    FormData, LINES, Page, PageContext, PageResult, Select, Tab, bdi, company_places, customer_path, get, get_post, go,
-    marked, parts::*, post, time,
+    FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places, customer_path, go, marked,
+    parts::*, time,
 };
 
 /// Loans of one customer in the table, and things of each. The customer's own screen has them all.
 const LOANS_SHOWN: usize = 4;
 const THINGS_SHOWN: usize = 8;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/customers", get(table))
-        .route("/activity", get(activity))
-        .route("/downloads", get_post(downloads, download))
-        .route("/downloads/{id}/gone", post(gone))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/customers", table)
+        .get("/activity", activity)
+        .get_post("/downloads", downloads, download)
+        .post("/downloads/{id}/gone", gone)
 }
 
 async fn table(context: PageContext, asked: FormData) -> PageResult {
@@ -53,7 +53,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
     };
     let title = context.counted(count, title);
     let is_empty = count == 0 && search.is_none() && purpose.is_none() && context.is_complete();
-    let content = html! {
+    context.screen(Tab::Customers, "page-place-customers").show(html! {
         // Each showing of values is counted, so such a screen does not refresh by itself.
         div.top data-still[purpose.is_some()] { h1 { (title) } (company_places("/customers")) }
         @if is_empty {
@@ -80,8 +80,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
         }
         (context.pager(count))
         @if count > 0 { (download_form(&context, count, search, purpose)) }
-    };
-    Ok(context.screen(Tab::Customers, "page-place-customers", &content))
+    })
 }
 
 fn search_form(purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Markup {
@@ -97,7 +96,7 @@ fn search_form(purposes: &[String], search: Option<&str>, chosen: Option<&str>) 
                 .option("", "customers-no-purpose")
                 .options(purposes.map(|purpose| (purpose, purpose_name(&locale(), purpose).render())))
                 .selected(chosen.unwrap_or_default()))
-            button { (say("customers-show")) }
+            (main_button("customers-show"))
         }
     }
 }
@@ -196,7 +195,7 @@ async fn downloads(context: PageContext) -> PageResult {
     let all = context.items(ListDownloads::new()).await?;
     let due = all.iter().filter(|download| !download.delete_for.is_empty()).count();
     let title = msg!("downloads-title", due, count = all.len());
-    let content = html! {
+    context.screen(Tab::Customers, "page-place-downloads").show(html! {
         div.top {
             h1 { (context.counted(due, title)) }
             (company_places("/downloads"))
@@ -215,15 +214,14 @@ async fn downloads(context: PageContext) -> PageResult {
                         }
                     }
                     @if !one.delete_for.is_empty() {
-                        p { span.late { (say("downloads-due")) } " " (why_to_delete(one)) }
+                        p { (failed("downloads-due")) " " (why_to_delete(one)) }
                     }
                     (gone_button(&context.to(format!("/downloads/{}/gone?then=/downloads", one.download)), one))
                 }
             }
         }
         (context.pager(all.len()))
-    };
-    Ok(context.screen(Tab::Customers, "page-place-downloads", &content))
+    })
 }
 
 async fn gone(context: PageContext, id: String) -> PageResult {
@@ -234,13 +232,12 @@ async fn gone(context: PageContext, id: String) -> PageResult {
 
 async fn activity(context: PageContext) -> PageResult {
     let news = context.call(ShowCustomerNews::new()).await?;
-    let content = html! {
+    context.screen(Tab::Today, "customers-deeds").show(html! {
         (back("/", "page-place-today"))
         (heading("customers-deeds", "customers-deeds-kept"))
         (deeds(context.paged(&news.deeds)))
         (context.pager(news.deeds.len()))
-    };
-    Ok(context.screen(Tab::Today, "customers-deeds", &content))
+    })
 }
 
 /// A customer's name as a link to their screen.

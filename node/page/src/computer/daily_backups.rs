@@ -7,17 +7,16 @@ use allod_client::ClientError;
 use allod_formats::time_text;
 use allod_platform::shell::typed_path;
 use allod_protocol::model::time::Timestamp;
-use axum::Router;
 use maud::{Markup, Render, html};
 
-use crate::framework::{Field, FormData, Item, Page, PageContext, PageResult, Rank, Reader, go, parts::*, post, time};
+use crate::framework::{Field, FormData, Item, PageContext, PageResult, Rank, Reader, Routes, go, parts::*, time};
 
 const HERE: &str = "/settings#copies";
 /// A disk that is only sometimes plugged in is no news for this many days.
 const QUIET_DAYS: u32 = 3;
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/settings/copies", post(set)).route("/settings/copies/stop", post(stop))
+pub fn routes() -> Routes {
+    Routes::new().post("/settings/copies", set).post("/settings/copies/stop", stop)
 }
 
 fn problem(backups: &BackupsJson) -> Option<Markup> {

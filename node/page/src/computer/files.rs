@@ -2,15 +2,14 @@
 
 use allod_api::{DownloadFile, Url};
 use axum::{
-    Router,
     http::header::{CONTENT_DISPOSITION, CONTENT_LENGTH, CONTENT_TYPE},
     response::IntoResponse,
 };
 
-use crate::framework::{Page, PageContext, PageResult, get};
+use crate::framework::{PageContext, PageResult, Routes};
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/files/{id}", get(download))
+pub fn routes() -> Routes {
+    Routes::new().get("/files/{id}", download)
 }
 
 /// The address on the page that downloads this file.

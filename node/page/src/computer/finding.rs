@@ -7,7 +7,6 @@ use allod_api::{
 use allod_client::{ClientError, imports::survey::send_survey};
 use allod_protocol::model::refusal::Code;
 use axum::{
-    Router,
     extract::{DefaultBodyLimit, Request},
     response::Response,
 };
@@ -17,8 +16,8 @@ use super::importing::Brought;
 use crate::{
     computer::{companies, places::back_to_companies, search::hits},
     framework::{
-        Choice, Field, FormData, Page, PageContext, PageResult, Tab, TextArea, bdi, company_path, get, get_post, go,
-        late, locked, own_detail, own_details, parts::*, set_own_detail,
+        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, company_path, get, go, late,
+        locked, own_detail, own_details, parts::*, set_own_detail,
     },
     server::Upload,
 };
@@ -26,19 +25,19 @@ use crate::{
 /// How many paid companies are shown above the form for the others.
 const PAID_SHOWN: usize = 8;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
+pub fn routes() -> Routes {
+    Routes::new()
         .route("/companies/find", get(find).post(read_mail).layer(DefaultBodyLimit::disable()))
-        .route("/companies/found", get_post(found, keep))
-        .route("/companies/search", get_post(search, update))
-        .route("/companies/add", get_post(add_first, add))
+        .get_post("/companies/found", found, keep)
+        .get_post("/companies/search", search, update)
+        .get_post("/companies/add", add_first, add)
 }
 
 async fn find(context: PageContext) -> PageResult {
     let kinds = context.items(ListKinds::new()).await?;
     let payments = kinds.iter().find(|kind| kind.kind == "transaction").map_or(0, |kind| kind.records);
     let title = say_text("page-find-title");
-    let content = html! {
+    context.question(Tab::Companies, &title).show(html! {
         (back_to_companies())
         form.stack method="post" enctype="multipart/form-data" action=(context.to("/companies/find")) {
             div.part {
@@ -60,8 +59,7 @@ async fn find(context: PageContext) -> PageResult {
             }
             (submit_or("page-find-do", "/companies/search", "page-find-by-name"))
         }
-    };
-    Ok(context.question(Tab::Companies, &title, &content))
+    })
 }
 
 async fn read_mail(context: PageContext, form: Request) -> PageResult {
@@ -73,7 +71,7 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
         context.say_next(msg!("companies-mail-read", count = survey.mails));
         *locked(&context.page.kept::<Brought>().people) = survey.people;
     } else if !files.is_empty() && stopped.is_empty() {
-        return Ok(context.tell("/companies/find", late(say("page-find-no-mail"))));
+        return Ok(context.tell("/companies/find", failed("page-find-no-mail")));
     }
     if let Some((name, why)) = stopped.first() {
         return Ok(context.tell("/companies/find", late(locale().stopped(name, *why))));
@@ -91,7 +89,7 @@ async fn found(context: PageContext) -> PageResult {
     writing.sort_by_key(|one| std::cmp::Reverse(one.mails()));
     let people = locked(&context.page.kept::<Brought>().people).clone();
     let title = say_text(msg!("page-found-companies", count));
-    let content = html! {
+    context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
         div.top {
             h1 { (title) }
@@ -111,7 +109,7 @@ async fn found(context: PageContext) -> PageResult {
             }
         }
         @if !context.paged(&writing).is_empty() {
-            form.stack method="post" action=(context.to("/companies/found")) {
+            (context.form("/companies/found", html! {
                 fieldset.part {
                     (legend("page-found-writing"))
                     (paragraph("page-found-untick"))
@@ -128,10 +126,10 @@ async fn found(context: PageContext) -> PageResult {
                     (hidden_field("skipped", context.skipped()))
                 }
                 div.actions {
-                    button { (say("page-found-keep")) }
+                    (main_button("page-found-keep"))
                     (value_button("none", "true", "page-found-keep-none"))
                 }
-            }
+            }))
         }
         (context.pager(writing.len()))
         @if !people.is_empty() {
@@ -143,8 +141,7 @@ async fn found(context: PageContext) -> PageResult {
                 }
             }
         }
-    };
-    Ok(context.screen(Tab::Companies, &title, &content))
+    })
 }
 
 async fn keep(context: PageContext, sent: FormData) -> PageResult {
@@ -175,14 +172,14 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
     let card = own_details(&context).await?;
     let country = own_detail(&card, "country");
     let may_be_french = country.is_empty() || allod_core::country::code(country) == Some("fr");
-    let content = html! {
+    context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
         (headline(title.render()))
         @if lists.lost.contains(&true) { p.note { (say("page-directory-lost-why")) } }
         @if listed > 0 {
             form.search role="search" {
                 input type="search" name="q" value=(words) aria-label=(say_text("page-companies-search"));
-                button { (say("page-search")) }
+                (main_button("page-search"))
                 (hidden_field("name", name))
             }
         }
@@ -208,7 +205,7 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
             }
         }
         (context.pager(list.items.len()))
-        form.part method="post" action=(context.to(with_search(&context, "/companies/search"))) {
+        (context.part_form(with_search(&context, "/companies/search"), html! {
             @if listed > 0 {
                 (aside(msg!("companies-updated", count = listed, day)))
             }
@@ -229,10 +226,9 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
                     (value_button("from", CNIL, id))
                 }
             }
-        }
+        }))
         (link_line(with_search(&context, "/companies/add"), "page-directory-by-hand"))
-    };
-    Ok(context.screen(Tab::Companies, &title, &content))
+    })
 }
 
 async fn update(context: PageContext, sent: FormData) -> PageResult {
@@ -271,14 +267,14 @@ async fn add_first(context: PageContext, wanted: FormData) -> PageResult {
 fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> Response {
     let known = sent.one("known");
     let field = |name, id, kind| Field { kind, ..Field::text(name, id, sent.one(name)) }.checked(name == wrong);
-    let shown = sent.some("name").unwrap_or(known);
+    let shown = sent.one_or("name", known);
     let (title, up) = match known {
         "" => (say_text("page-register-add-title"), "/companies".to_owned()),
         name => (say_text(msg!("page-register-write", name = shown)), company_path(name)),
     };
-    let content = html! {
+    context.question(Tab::Companies, &title).response(html! {
         (back(&up, if known.is_empty() { say("page-place-companies") } else { bdi(shown) }))
-        form.stack method="post" action=(context.to("/companies/add")) {
+        (context.form("/companies/add", html! {
             div.part {
                 (headline(title.render()))
                 @if known.is_empty() {
@@ -300,9 +296,8 @@ fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> Response {
             (submit_or(if known.is_empty() { "page-register-add-do" } else { "page-save" }, &up, "page-not-now"))
             (hidden_field("known", known))
             @if !known.is_empty() { (hidden_field("name", shown)) }
-        }
-    };
-    context.question(Tab::Companies, &title, &content)
+        }))
+    })
 }
 
 async fn add(mut context: PageContext, sent: FormData) -> PageResult {

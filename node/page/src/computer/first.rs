@@ -16,7 +16,6 @@ use allod_messages::{Lang, Messages};
 use allod_protocol::step::command::NodeKind;
 use allod_store::EngineName;
 use axum::{
-    Router,
     extract::{DefaultBodyLimit, Multipart},
     http::StatusCode,
     response::Response,
@@ -29,7 +28,7 @@ use zeroize::Zeroizing;
 use crate::{
     computer::daily_backups,
     framework::{
-        Field, FormData, Locale, Page, PageContext, PageResult, document::bare, get, get_post, go, late, parts::*, post,
+        Field, FormData, Locale, Page, PageContext, PageResult, Routes, document::bare, get, go, late, parts::*,
     },
     screens::settings::words_field,
     server::first_visit::Stage,
@@ -38,17 +37,17 @@ use crate::{
 /// The largest backup that can be uploaded here.
 const BACKUP_MAX_BYTES: usize = 512 * 1024 * 1024;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/first", get_post(language, speak))
-        .route("/first/who", get_post(who, answered))
-        .route("/first/name", get_post(name, named))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post("/first", language, speak)
+        .get_post("/first/who", who, answered)
+        .get_post("/first/name", name, named)
         .route("/first/try", get(trial::show).post(trial::read).layer(DefaultBodyLimit::disable()))
-        .route("/first/try/drop", post(trial::drop_file))
-        .route("/first/passphrase", get_post(passphrase, chosen))
-        .route("/first/words", get(words))
-        .route("/first/check", get_post(check, checked))
-        .route("/first/details", get(details))
+        .post("/first/try/drop", trial::drop_file)
+        .get_post("/first/passphrase", passphrase, chosen)
+        .get("/first/words", words)
+        .get_post("/first/check", check, checked)
+        .get("/first/details", details)
         .route("/first/restore", get(restore_first).post(restore).layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)))
 }
 
@@ -160,7 +159,7 @@ async fn name(context: PageContext) -> Response {
     let content = html! {
         (back("/first/who", "page-first-who"))
         (context.said_first())
-        form.stack method="post" action=(context.to("/first/name")) {
+        (context.form("/first/name", html! {
             div.part {
                 div.top { (step(1)) h1 { label for="name" { (say("page-first-name")) } } }
                 div.field {
@@ -179,7 +178,7 @@ async fn name(context: PageContext) -> Response {
                     p { button.second name="try" value="yes" { (say("page-first-try-do")) } }
                 }
             }
-        }
+        }))
     };
     screen("page-first-name", &content)
 }
@@ -192,7 +191,7 @@ async fn named(context: PageContext, sent: FormData) -> Response {
         (Stage::Asking { .. }, None) => return context.tell("/first/name", "page-first-name-none"),
         _ => {}
     }
-    go(if sent.some("try").is_some() { "/first/try" } else { "/first/passphrase" })
+    go(if sent.has("try") { "/first/try" } else { "/first/passphrase" })
 }
 
 async fn passphrase(context: PageContext) -> Response {
@@ -202,7 +201,7 @@ async fn passphrase(context: PageContext) -> Response {
     let content = html! {
         (back("/first/name", "page-first-your-name"))
         (context.said_first())
-        form.stack method="post" action=(context.to("/first/passphrase")) {
+        (context.form("/first/passphrase", html! {
             div.part {
                 (step_heading(2, "page-first-passphrase", "page-first-passphrase-how"))
                 (Field::new_passphrase("page-passphrase", context.said.is_some()))
@@ -213,7 +212,7 @@ async fn passphrase(context: PageContext) -> Response {
                 (super::restart::choice(false))
             }
             (submit("page-go-on"))
-        }
+        }))
     };
     screen("page-first-passphrase", &content)
 }
@@ -274,7 +273,7 @@ async fn words(context: PageContext) -> Response {
         (step_heading(3, "page-first-words", "page-first-words-why"))
         ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } }
         (note("page-first-words-once", "page-first-words-care"))
-        form.actions action="/first/check" { button { (say("page-first-words-done")) } }
+        form.actions action="/first/check" { (main_button("page-first-words-done")) }
     };
     screen("page-first-words", &content)
 }
@@ -289,7 +288,7 @@ async fn check(context: PageContext) -> Response {
     let content = html! {
         (back("/first/words", "page-first-words-again"))
         (context.said_first())
-        form.stack method="post" action=(context.to("/first/check")) {
+        (context.form("/first/check", html! {
             div.part {
                 (step_heading(4, msg!("page-first-check", one, two, three), "page-first-check-why"))
                 @for place in asked {
@@ -308,7 +307,7 @@ async fn check(context: PageContext) -> Response {
                 (Field::text("folder", "backups-first-which", &folder))
             }
             (submit("page-check"))
-        }
+        }))
     };
     screen("page-words-word", &content)
 }
@@ -369,7 +368,7 @@ async fn details(context: PageContext) -> PageResult {
     let field = |name, id, kind, complete, value| Field { name, label: say(id), kind, complete, value };
     let content = html! {
         (context.said_first())
-        form.stack method="post" action=(context.to("/me")) {
+        (context.form("/me", html! {
             div.part {
                 (step_heading(5, "page-first-details", "page-first-details-why"))
                 (field("name", "page-field-name", "text", "name", &name))
@@ -378,7 +377,7 @@ async fn details(context: PageContext) -> PageResult {
                 (field("email", "page-field-email", "email", "email", ""))
             }
             (submit_or("page-first-details-keep", "/", "page-later"))
-        }
+        }))
     };
     Ok(screen("page-first-details", &content))
 }

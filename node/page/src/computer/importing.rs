@@ -15,7 +15,6 @@ use allod_client::{Body, ClientError, imports::survey::send_survey};
 use allod_formats::import::{EXPORTS, Format, Member, Understood};
 use allod_messages::{Facts, things};
 use axum::{
-    Router,
     body::Bytes,
     extract::{DefaultBodyLimit, Request},
 };
@@ -26,8 +25,8 @@ use serde_json::Value;
 use crate::{
     computer::{collect, mailboxes, places::data_places},
     framework::{
-        Choice, FormData, Page, PageContext, PageResult, Select, Tab, bdi, get, get_post, go, is_refusal, locked,
-        marked, parts::*, post,
+        Choice, FormData, PageContext, PageResult, Routes, Select, Tab, bdi, get, go, is_refusal, locked, marked,
+        parts::*,
     },
     server::Upload,
 };
@@ -41,16 +40,16 @@ const CORRECTED_MAX_BYTES: usize = 16 * 1024 * 1024;
 /// The kinds that are offered for a file that Allod does not recognise.
 const KINDS: [&str; 5] = ["transaction", "contact", "consumption", "measurement", "document"];
 
-pub fn routes() -> Router<Page> {
-    Router::new()
+pub fn routes() -> Routes {
+    Routes::new()
         .route("/import", get(choose).post(read).layer(DefaultBodyLimit::disable()))
-        .route("/import/done", get(done))
-        .route("/import/list/{place}", post(list::answer))
-        .route("/import/table/{place}", get_post(table::ask, table::answer))
-        .route("/import/table/{place}/check", get_post(table::check, table::confirm))
-        .route("/import/how/{export}", get(how))
-        .route("/import/held", get_post(held, choose_values))
-        .route("/import/{id}/undo", get_post(undo::ask, undo::undo))
+        .get("/import/done", done)
+        .post("/import/list/{place}", list::answer)
+        .get_post("/import/table/{place}", table::ask, table::answer)
+        .get_post("/import/table/{place}/check", table::check, table::confirm)
+        .get("/import/how/{export}", how)
+        .get_post("/import/held", held, choose_values)
+        .get_post("/import/{id}/undo", undo::ask, undo::undo)
 }
 
 /// The results of the most recent upload.
@@ -97,7 +96,7 @@ async fn choose(context: PageContext) -> PageResult {
     brought.retain(|import| import.new + import.changed > 0 && import.from_mailbox.is_none());
     let folders = collect::section(&context).await?;
     let mailboxes = mailboxes::section(&context).await?;
-    let content = html! {
+    context.screen(Tab::Data, "page-import-title").show(html! {
         div.top {
             h1 { (say("page-import-title")) }
             (data_places("/import"))
@@ -139,8 +138,7 @@ async fn choose(context: PageContext) -> PageResult {
                 }))
             }
         }
-    };
-    Ok(context.screen(Tab::Data, "page-import-title", &content))
+    })
 }
 
 /// How to get one export, step by step.
@@ -149,7 +147,7 @@ async fn how(context: PageContext, export: String) -> PageResult {
         return Ok(go("/import"));
     }
     let (title, steps) = (say_text(format!("import-from-{export}")), say_text(format!("import-how-{export}")));
-    let content = html! {
+    context.question(Tab::Data, &title).show(html! {
         (back("/import", "page-import-title"))
         div.top { h1 { (title) } }
         ol.way {
@@ -159,8 +157,7 @@ async fn how(context: PageContext, export: String) -> PageResult {
         }
         @if export == "mail" && !context.is_company() { (action_to("/mail", "page-mailbox-add")) }
         (file_form(&context))
-    };
-    Ok(context.question(Tab::Data, &title, &content))
+    })
 }
 
 fn file_form(context: &PageContext) -> Markup {
@@ -308,10 +305,10 @@ async fn held(context: PageContext) -> PageResult {
     let all = waiting(&outcomes);
     let Some(first) = all.first() else { return Ok(go("/import")) };
     let peers = Vec::from_iter(BTreeSet::from_iter(all.iter().flat_map(|held| &held.peers).copied()));
-    let content = html! {
+    context.question(Tab::Data, "page-import-title").show(html! {
         (back("/import/done", "page-import-title"))
         (heading(locale().about_all("page-held-title", &peers), msg!("page-held-lead", file = first.file)))
-        form.stack method="post" action=(context.to("/import/held")) {
+        (context.form("/import/held", html! {
             @for (place, held) in all.iter().enumerate() {
                 fieldset.part {
                     legend { (things::selector_label(&locale(), held.path)) }
@@ -325,9 +322,8 @@ async fn held(context: PageContext) -> PageResult {
                 (paragraph("page-held-until"))
                 (submit_or("page-held-keep", "/import/done", "page-ask-later"))
             }
-        }
-    };
-    Ok(context.question(Tab::Data, "page-import-title", &content))
+        }))
+    })
 }
 
 /// One of two values to choose from. The current one is preselected.
@@ -394,7 +390,7 @@ async fn done(context: PageContext) -> PageResult {
     } else {
         headline(title)
     };
-    let content = html! {
+    context.screen(Tab::Data, "page-import-title").show(html! {
         (back("/import", "page-import-title"))
         (top)
         @for (place, outcome) in &shown { (outcome_section(*place, outcome)) }
@@ -419,8 +415,7 @@ async fn done(context: PageContext) -> PageResult {
                 }
             }
         }
-    };
-    Ok(context.screen(Tab::Data, "page-import-title", &content))
+    })
 }
 
 fn outcome_section(place: usize, outcome: &Outcome) -> Markup {
@@ -462,7 +457,7 @@ fn file(answer: &ImportedJson) -> Markup {
         }
         let kind = first.split_once('/').filter(|_| state == Some(BroughtState::New));
         html! {
-            @if !names.is_empty() { p.yours { (locale().list(&names)) } }
+            @if !names.is_empty() { p.yours { (all_of(&names)) } }
             @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(&locale(), kind)) } }
         }
     };

@@ -21,7 +21,6 @@ use allod_messages::insights::{
     found::{Found, RISE_DAYS},
     period::{Period, opens, used},
 };
-use axum::Router;
 use maud::{Markup, Render, html};
 
 use self::{
@@ -35,21 +34,20 @@ use crate::{
         places::{data_places, payee_path},
     },
     framework::{
-        FormData, Item, Page, PageContext, PageResult, Tab, bdi, charges_path, company_path, get, get_post, indexed,
-        parts::*,
+        FormData, Item, PageContext, PageResult, Routes, Tab, bdi, charges_path, company_path, indexed, parts::*,
     },
 };
 
 /// How many days the list of contracts looks ahead for renewals.
 const AHEAD: i64 = 61;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/insights", get(year))
-        .route("/insights/renews", get_post(renews, keep))
-        .route("/insights/energy", get(energy))
-        .route(health::HERE, get(health::show))
-        .route("/insights/{name}", get(charges))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/insights", year)
+        .get_post("/insights/renews", renews, keep)
+        .get("/insights/energy", energy)
+        .get(health::HERE, health::show)
+        .get("/insights/{name}", charges)
 }
 
 fn titles(columns: &[&str]) -> Vec<String> {
@@ -66,7 +64,7 @@ async fn year(context: PageContext) -> PageResult {
     let unknown = unknown_payees(&context).await?;
     let rises = news::rises(&context, &contracts, RISE_DAYS);
     let dearer = rises.len();
-    let content = html! {
+    context.screen(Tab::Data, "insights-place").show(html! {
         div.top {
             h1 { (say("insights-title")) }
             (data_places("/insights"))
@@ -90,8 +88,7 @@ async fn year(context: PageContext) -> PageResult {
         } @else {
             p.soft { (say("insights-missing")) " " (link_to("/import", "page-data-import")) }
         }
-    };
-    Ok(context.screen(Tab::Data, "insights-place", &content))
+    })
 }
 
 fn became_dearer(rises: Vec<Item>) -> Markup {
@@ -152,7 +149,7 @@ async fn renews(context: PageContext) -> PageResult {
             (not_a_contract_button(&context, contract))
         }
     };
-    let content = html! {
+    context.screen(Tab::Data, &title).show(html! {
         (back("/insights", "insights-place"))
         (heading(title.render(), "insights-renews-lead"))
         @if !soon.is_empty() {
@@ -167,8 +164,7 @@ async fn renews(context: PageContext) -> PageResult {
         } @else {
             (nothing_yet("insights-none-renews"))
         }
-    };
-    Ok(context.screen(Tab::Data, &title, &content))
+    })
 }
 
 fn all_contracts(context: &PageContext, found: &Found<'_>) -> Markup {
@@ -220,10 +216,10 @@ async fn charges(context: PageContext, name: String) -> PageResult {
     };
     let totals: Vec<Markup> = all.iter().map(total).collect();
     let since = paid.first().map(|sum| day(&sum.from).year().to_string()).unwrap_or_default();
-    let content = html! {
+    context.screen(Tab::Data, &name).show(html! {
         (back("/insights/renews", "insights-all-title"))
         div.top {
-            h1 { (msg!("insights-charged", name = &name, amount = locale().list(&totals), year = since)) }
+            h1 { (msg!("insights-charged", name = &name, amount = all_of(&totals), year = since)) }
             (regular(&context, &contracts, paid.iter().map(|sum| sum.count).sum::<u64>()))
         }
         @for series in Series::by_group(&paid) { section.part { (by_year(&series, &contracts)) } }
@@ -245,8 +241,7 @@ async fn charges(context: PageContext, name: String) -> PageResult {
                 }
             }
         }
-    };
-    Ok(context.screen(Tab::Data, &name, &content))
+    })
 }
 
 /// Renders a payee's contracts, and says so if they are only some of its `count` payments.
@@ -303,7 +298,7 @@ fn by_year(series: &Series<'_>, contracts: &[ContractJson]) -> Markup {
 async fn energy(context: PageContext) -> PageResult {
     let InsightsJson { meters, skipped, .. } = indexed(&context, ShowInsights::new()).await?;
     let measured = context.items(ListSums::new().of("energy")).await?;
-    let content = html! {
+    context.screen(Tab::Data, "page-kind-consumption").show(html! {
         (back("/insights", "insights-place"))
         @if measured.is_empty() {
             (headline("page-kind-consumption")) (nothing_yet("insights-no-readings"))
@@ -317,8 +312,7 @@ async fn energy(context: PageContext) -> PageResult {
             }
         }
         (too_many(skipped))
-    };
-    Ok(context.screen(Tab::Data, "page-kind-consumption", &content))
+    })
 }
 
 fn two_years(series: &Series<'_>, meter: &MeterJson) -> Markup {

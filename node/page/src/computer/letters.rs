@@ -23,7 +23,6 @@ use allod_messages::{
     rights::path,
 };
 use axum::{
-    Router,
     extract::{DefaultBodyLimit, Multipart, Path},
     response::Response,
     routing,
@@ -32,8 +31,8 @@ use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Choice, Field, FormData, Page, PageContext, PageError, PageResult, Tab, bdi, chosen, get, go, late,
-        nothing_there, parts::*, post,
+        Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, chosen, go, nothing_there,
+        parts::*,
     },
     rights::new::request_path,
 };
@@ -41,17 +40,17 @@ use crate::{
 /// The limit for all files of one answer together.
 const FILES_MAX_BYTES: usize = 256 * 1024 * 1024;
 
-pub fn routes() -> Router<Page> {
+pub fn routes() -> Routes {
     writing::routes()
-        .merge(mail::routes())
-        .route("/requests", post(choosing::send))
-        .route("/requests/new", get(choosing::new))
-        .route("/terms/letter", get(terms::by_letter))
-        .route(notice::PATH, post(notice::send))
-        .route("/requests/{id}/step", post(step))
+        .merge([mail::routes])
+        .post("/requests", choosing::send)
+        .get("/requests/new", choosing::new)
+        .get("/terms/letter", terms::by_letter)
+        .post(notice::PATH, notice::send)
+        .post("/requests/{id}/step", step)
         .route("/requests/{id}/answer", routing::post(file_answer).layer(DefaultBodyLimit::max(FILES_MAX_BYTES)))
-        .route("/requests/{id}/calendar", get(calendar))
-        .route("/requests/file/{id}", get(kept_file))
+        .get("/requests/{id}/calendar", calendar)
+        .get("/requests/file/{id}", kept_file)
 }
 
 async fn load(context: &PageContext, id: &str) -> Result<LetterJson, PageError> {
@@ -110,7 +109,7 @@ async fn step(context: PageContext, id: String, sent: FormData) -> PageResult {
 
 async fn file_answer(context: PageContext, Path(id): Path<String>, form: Multipart) -> PageResult {
     let view = load(&context, &id).await?;
-    let broken = |_| context.tell(path(&id), late(say("letter-upload-failed")));
+    let broken = |_| context.tell(path(&id), failed("letter-upload-failed"));
     let (sent, files) = FormData::with_files(form).await.map_err(broken)?;
     let step = step_of(&id, &sent);
     let filed = letters::file(context.page.client(), &view.proceeding, step, files).await;
@@ -163,7 +162,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
     } else {
         wording::title(view, lang)
     };
-    let content = html! {
+    context.screen(Tab::Companies, &title).response(html! {
         (back("/requests", "page-requests"))
         div.top { h1 { (title) } p.lead { (wording::subject(view, lang)) } }
         (mail::mishap(context, view))
@@ -212,8 +211,7 @@ pub fn one(context: &PageContext, view: &LetterJson) -> Response {
         } @else if state != RequestState::Withdrawn {
             details { summary { (worded("letter-answered-again")) } div.opened { (answer_form(context, view)) } }
         }
-    };
-    context.screen(Tab::Companies, &title, &content)
+    })
 }
 
 /// The last day of a cancelled contract, with the forms that correct it.

@@ -4,19 +4,19 @@ use std::time::Duration;
 
 use allod_api::{MailNewJson, MailSyncedJson, SyncMail};
 use allod_client::IMPORT_DEADLINE;
-use axum::{Router, response::Response};
+use axum::response::Response;
 use maud::html;
 
 use crate::{
     computer::mailboxes::HERE,
-    framework::{FormData, Page, PageContext, go, parts::*, post},
+    framework::{FormData, PageContext, Routes, go, parts::*},
 };
 
 /// How long the page waits for a reading. A longer one goes on, and a later screen says what it brought.
 const AWAITED: Duration = Duration::from_secs(5);
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/mail/check", post(check))
+pub fn routes() -> Routes {
+    Routes::new().post("/mail/check", check)
 }
 
 async fn check(context: PageContext, sent: FormData) -> Response {

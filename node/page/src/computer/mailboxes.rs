@@ -9,21 +9,21 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_mail::{Server, Service};
 use allod_protocol::model::{refusal::Code, time::Timestamp};
-use axum::{Router, response::Response};
+use axum::response::Response;
 use maud::{Markup, html};
 
 use crate::framework::{
-    Field, FormData, Item, Page, PageContext, PageError, PageResult, Rank, Reader, Tab, TextArea, bdi, get_post, go,
-    late, parts::*, post, time,
+    Field, FormData, Item, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, TextArea, bdi, go, late,
+    parts::*, time,
 };
 
 pub const HERE: &str = "/mail";
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route(HERE, get_post(list, look_up))
-        .route("/mail/connect", get_post(|_| async { go(HERE) }, connect))
-        .route("/mail/remove", post(remove))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post(HERE, list, look_up)
+        .get_post("/mail/connect", |_| async { go(HERE) }, connect)
+        .post("/mail/remove", remove)
 }
 
 /// The entry on the import screen.
@@ -37,7 +37,7 @@ pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
                 (paragraph("page-mailbox-lead"))
                 (second_action_to(HERE, "page-mailbox-add"))
             } @else {
-                p { (msg!("page-mailbox-connected", mailboxes = locale().list(&names))) }
+                p { (msg!("page-mailbox-connected", mailboxes = all_of(&names))) }
                 (link_line(HERE, "page-mailbox-see"))
             }
         }
@@ -58,29 +58,29 @@ async fn listed(context: &PageContext, typed: &str, wrong: Option<Markup>) -> Pa
     } else {
         ("page-mailbox-lead-after", "page-mailbox-another")
     };
-    let content = html! {
+    context.screen(Tab::Data, "page-mailbox-title").show(html! {
         (back("/import", "page-data-import"))
         (heading("page-mailbox-title", lead))
         @if !mailboxes.is_empty() { (ledger(&mailboxes, |one| row(context, one))) }
-        form.part method="post" action=(context.to(HERE)) {
+        (context.part_form(HERE, html! {
             (subheading(add))
             @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
             (address.checked(wrong.is_some()))
             (aside("page-mailbox-looks-up"))
             (submit("page-mailbox-next"))
-        }
-    };
-    Ok(context.screen(Tab::Data, "page-mailbox-title", &content))
+        }))
+    })
 }
 
 fn row(context: &PageContext, one: &MailboxJson) -> Markup {
     let address = &one.mailbox;
     let button = |to, label| {
-        html! {
-            form.actions method="post" action=(context.to(to)) {
+        context.actions_form(
+            to,
+            html! {
                 button.second name="mailbox" value=(address) { (with_unseen(label, address)) }
-            }
-        }
+            },
+        )
     };
     html! {
         div.row {
@@ -113,7 +113,7 @@ fn refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageErr
     let why = context.refusal(error)?;
     let has = |code: Code| matches!(error, ClientError::Answered(error) if error.code == code);
     Ok(html! {
-        @if has(Code::LoginRefused) { p { (bold("page-mailbox-mistyped")) } }
+        @if has(Code::LoginRefused) { (bold_line("page-mailbox-mistyped")) }
         p { (late(why)) }
         @if has(Code::NeedsOauth) {
             (paragraph("page-mailbox-thunderbird-folder"))
@@ -140,7 +140,7 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
     let is_known = named[0].is_some();
     let mut hosts: Vec<_> = named.into_iter().flatten().map(|server| server.host).collect();
     hosts.dedup();
-    let hosts = locale().list(&Vec::from_iter(hosts.iter().map(|host| bold(bdi(host)))));
+    let hosts = all_of(hosts.iter().map(|host| bold(bdi(host))));
     let label = say(if servers.app_password { "page-mailbox-app-password" } else { "page-mailbox-password" });
     let password = Field { name: "password", label, kind: "password", complete: "off", value: "" };
     let settings = html! {
@@ -149,7 +149,7 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
         (Field::text("user", "page-mailbox-user", &servers.user))
     };
     let authority = TextArea::new("ca", "page-mailbox-ca", ca).rows(3);
-    let content = html! {
+    context.question(Tab::Data, "page-mailbox-add").response(html! {
         (back(HERE, "page-mailbox-title"))
         div.top {
             h1 { (msg!("page-mailbox-connect-title", mailbox = &servers.mailbox)) }
@@ -161,7 +161,7 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
                 (paragraph("page-mailbox-unknown"))
             }
         }
-        form.part method="post" action=(context.to("/mail/connect")) {
+        (context.part_form("/mail/connect", html! {
             @if let Some(wrong) = &wrong { div.note.bad #said role="alert" { (wrong) } }
             (hidden_field("mailbox", &servers.mailbox))
             @if servers.app_password { (hidden_field("app", "yes")) }
@@ -172,9 +172,8 @@ fn ask_password(context: &PageContext, servers: &MailServersJson, ca: &str, wron
             (folded("page-mailbox-settings", html! { @if is_known { (settings) } (authority) }))
             (paragraph("mailbox-promise"))
             (submit_or("page-mailbox-do", HERE, "page-mailbox-no"))
-        }
-    };
-    context.question(Tab::Data, "page-mailbox-add", &content)
+        }))
+    })
 }
 
 async fn connect(context: PageContext, sent: FormData) -> PageResult {
@@ -198,7 +197,7 @@ async fn connect(context: PageContext, sent: FormData) -> PageResult {
         imap: imap.into(),
         smtp: sent.some("smtp").map(str::to_owned),
         user: sent.one("user").into(),
-        app_password: sent.some("app").is_some(),
+        app_password: sent.has("app"),
         connected,
     };
     Ok(ask_password(&context, &typed, sent.one("ca"), Some(refusal(&context, &error)?)))

@@ -5,14 +5,13 @@ use allod_messages::{
     rights::correct_path,
     things::{self, ME, of_fields},
 };
-use axum::Router;
 use maud::{Markup, html};
 
 use crate::{
     computer::letters::moving,
     framework::{
-        FormData, Holding, Lent, Page, PageContext, PageError, PageResult, Tab, bdi, company, covers, get, get_post,
-        go, own_details, parts::*, take_back_path, texts, time,
+        FormData, Holding, Lent, PageContext, PageError, PageResult, Routes, Tab, bdi, company, covers, go,
+        own_details, parts::*, take_back_path, texts, time,
     },
     screens::{editing::write, today::address_fields},
 };
@@ -20,8 +19,8 @@ use crate::{
 /// What a move changes.
 const FIELDS: [&str; 3] = ["street", "postcode", "city"];
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/move", get_post(first, change)).route("/move/sent", get(sent))
+pub fn routes() -> Routes {
+    Routes::new().get_post("/move", first, change).get("/move/sent", sent)
 }
 
 fn paths() -> [String; 3] {
@@ -72,7 +71,7 @@ async fn form(context: &PageContext, sent: &FormData) -> PageResult {
     let (now, holders) = (address(&mine), holders(&lent.following(), &paths));
     let following: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
     let by_letter = moving::choices(context, &following, country(&mine), sent).await?;
-    let content = html! {
+    context.question(Tab::Today, "page-move-title").show(html! {
         (back("/", "page-place-today"))
         div.top {
             h1 { (say("page-move-title")) }
@@ -81,14 +80,14 @@ async fn form(context: &PageContext, sent: &FormData) -> PageResult {
                 @if holders.is_empty() { span.yours { (now) } } @else { mark.yours { (now) } }
             }
         }
-        form.stack method="post" action=(context.to("/move")) {
+        (context.form("/move", html! {
             div.part { (address_fields(FIELDS.map(|name| sent.one(name)))) (moving::day(sent)) }
             section.part hidden[self::holders(&lent, &paths).is_empty()] {
                 h2 { (msg!("page-move-who", count = holders.len())) }
                 ul.ledger {
                     @for holding in context.paged(&holders) {
                         li {
-                            div.row { span { (bdi(&holding.peer)) } span.end.until { (locale().until(holding.until)) } }
+                            (dated_row(bdi(&holding.peer), locale().until(holding.until)))
                         }
                     }
                 }
@@ -105,9 +104,8 @@ async fn form(context: &PageContext, sent: &FormData) -> PageResult {
             }
             (by_letter)
             (submit_or("page-move-do", "/", "page-not-now"))
-        }
-    };
-    Ok(context.question(Tab::Today, "page-move-title", &content))
+        }))
+    })
 }
 
 async fn change(mut context: PageContext, sent: FormData) -> PageResult {
@@ -143,7 +141,7 @@ async fn sent(context: PageContext) -> PageResult {
     // No event reports that a company has received a value.
     let is_on_its_way = peers.iter().any(|peer| !has_it(peer) && peer.is_within_reach());
     let have = peers.iter().filter(|peer| has_it(peer)).count();
-    let content = html! {
+    context.question(Tab::Today, "page-move-title").show(html! {
         div.top {
             @if holders.is_empty() && !by_letter.is_empty() {
                 h1 { (msg!("letter-move-title", count = by_letter.len())) }
@@ -180,6 +178,5 @@ async fn sent(context: PageContext) -> PageResult {
             (button_to("/", "page-back-today"))
             @if have < names.len() { (link_to("/move/sent", "page-look-again")) }
         }
-    };
-    Ok(context.question(Tab::Today, "page-move-title", &content))
+    })
 }

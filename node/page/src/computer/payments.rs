@@ -13,7 +13,6 @@ use allod_messages::{
     },
     record_text::text_in,
 };
-use axum::Router;
 use jiff::civil::Date;
 use maud::{Markup, Render, html};
 
@@ -21,15 +20,15 @@ use self::table::{ROWS, table};
 use crate::{
     computer::{corrections::correct_link, insights::amounts::unsigned_list, places::payee_path},
     framework::{
-        Field, Page, PageContext, PageError, PageResult, Select, Tab, charges_path, get, indexed, late, parts::*,
+        Field, PageContext, PageError, PageResult, Routes, Select, Tab, charges_path, indexed, late, parts::*,
     },
 };
 
 /// The parts of the address that choose payments, besides the days.
 const CHOICES: [&str; 5] = ["company", "payee", "contract", "category", "currency"];
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/payments", get(payments))
+pub fn routes() -> Routes {
+    Routes::new().get("/payments", payments)
 }
 
 /// Returns the URL with the screen's own choices and this period.
@@ -52,7 +51,7 @@ async fn payments(context: PageContext) -> PageResult {
     let lines = found.totals.iter().map(|total| total.count + total.refunds).sum::<u64>();
     let category = query.some("category").filter(|_| refusal.is_none());
     let payees = &found.payees;
-    let content = html! {
+    context.screen(Tab::Data, "insights-column-payments").show(html! {
         (back(period.insights(), "insights-place"))
         div.top {
             h1 { (title(&found.totals, category, period)) }
@@ -64,7 +63,7 @@ async fn payments(context: PageContext) -> PageResult {
                     span.yours { (some_names(payees)) }
                 }
             }
-            @if query.some("contract").is_some() && !found.items.is_empty() {
+            @if query.has("contract") && !found.items.is_empty() {
                 (paragraph("payments-of-contract"))
             }
             (neighbours(&context, period))
@@ -78,8 +77,7 @@ async fn payments(context: PageContext) -> PageResult {
         }
         @if let [payee] = &payees[..] { (about(&context, payee, category, !found.items.is_empty())) }
         (choice(&context, found.items.is_empty()))
-    };
-    Ok(context.screen(Tab::Data, "insights-column-payments", &content))
+    })
 }
 
 fn title(totals: &[PaymentsTotalJson], category: Option<&str>, period: Period) -> Markup {
@@ -143,7 +141,7 @@ fn choice(context: &PageContext, is_open: bool) -> Markup {
         .option("", "payments-all-spending")
         .options(categories().map(|category| (category, group_name(&locale(), category).render())))
         .selected(query.one("category"));
-    let who = if query.some("company").is_some() { "company" } else { "payee" };
+    let who = if query.has("company") { "company" } else { "payee" };
     html! {
         details open[is_open] {
             (summary_line("payments-choose"))

@@ -2,17 +2,16 @@
 
 use allod_api::{Secret, Unlock};
 use allod_client::ClientError;
-use axum::Router;
 use maud::{Markup, html};
 use zeroize::Zeroizing;
 
 use crate::{
-    framework::{Choice, Field, FormData, Page, PageContext, PageResult, parts::*, post},
+    framework::{Choice, Field, FormData, PageContext, PageResult, Routes, parts::*},
     screens::settings,
 };
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/settings/restart", post(change))
+pub fn routes() -> Routes {
+    Routes::new().post("/settings/restart", change)
 }
 
 /// Renders the checkbox with its explanation.

@@ -4,15 +4,14 @@ use allod_api::{ApproveReview, RemoveCode, RemoveKey, Request, ShowReview};
 use allod_client::ClientError;
 use allod_messages::Message;
 use allod_protocol::{operations::review::SYSTEMS, sharing::api_keys::KeyId};
-use axum::Router;
 use maud::{Markup, html};
 
-use crate::framework::{FormData, Item, Page, PageContext, PageResult, Rank, Reader, Tab, bdi, get_post, parts::*};
+use crate::framework::{FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, parts::*};
 
 const HERE: &str = "/review";
 
-pub fn routes() -> Router<Page> {
-    Router::new().route(HERE, get_post(show, approve))
+pub fn routes() -> Routes {
+    Routes::new().get_post(HERE, show, approve)
 }
 
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
@@ -28,23 +27,23 @@ async fn show(context: PageContext) -> PageResult {
             li { div.part {
                 h2.name { (title) }
                 p { (line) }
-                form.actions method="post" action=(context.to(HERE)) {
+                (context.actions_form(HERE, html! {
                     @let action = if id == SYSTEMS { "review-page-complete" } else { "review-page-turn-on" };
                     (value_button("id", id, action))
                     @if id != SYSTEMS { button.plain name="remove" value=(id) { (say("review-page-remove")) } }
-                }
+                }))
             } }
         }
     };
     let title = if waiting.is_empty() { "review-done" } else { "review-title" };
-    let content = html! {
+    context.screen(Tab::Today, title).show(html! {
         div.top { h1 { (say(title)) } @if !waiting.is_empty() { (lead_line("review-why")) } }
         @if waiting.is_empty() {
             (action_to("/", "page-place-today"))
         } @else {
             ul.ledger {
                 @if let Some(systems) = &waiting.systems {
-                    @let names = locale().list(&Vec::from_iter(systems.iter().map(|name| bdi(name))));
+                    @let names = all_of(systems.iter().map(|name| bdi(name)));
                     @let line = msg!("review-page-systems-how", count = systems.len(), systems = names);
                     (row("review-page-systems".into(), line, SYSTEMS))
                 }
@@ -59,8 +58,7 @@ async fn show(context: PageContext) -> PageResult {
                 }
             }
         }
-    };
-    Ok(context.screen(Tab::Today, title, &content))
+    })
 }
 
 /// Says on the screen of the counter codes that some are off.

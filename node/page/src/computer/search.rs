@@ -34,7 +34,7 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
     let has_payments = !context.is_company() && found.iter().any(|field| parts(&field.path).0 == "transaction");
     let paid = if has_payments { payments::of_search(context, words).await } else { Markup::default() };
     let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);
-    let content = html! {
+    context.screen(Tab::Data, words.to_owned()).show(html! {
         (back("/data", "page-place-data"))
         (headline(msg!(if is_all { "page-found-title" } else { "page-found-many" }, count, words)))
         (context.shard_places("page-shards-records", Url::new("/data").with("q", words).as_str()))
@@ -72,8 +72,7 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
             }
         }
         (aside("page-found-not"))
-    };
-    Ok(context.screen(Tab::Data, words.to_owned(), &content))
+    })
 }
 
 /// The text with what was searched for in bold.
@@ -94,11 +93,10 @@ pub fn hits(value: &str, words: &str) -> Markup {
 pub async fn money(context: &PageContext, records: &[SortedRecordJson]) -> PageResult {
     let title = kind_label(&locale(), "transaction");
     let table = payments::of_records(context, &records[..records.len().min(ROWS)]).await?;
-    let content = html! {
+    context.screen(Tab::Data, &title).show(html! {
         (back("/data", "page-place-data"))
         div.top { h1 { (title) } (link_line("/insights", "page-import-spending")) }
         (search_box(""))
         div.part { (table) (context.pager_by(context.skipped() + records.len(), ROWS)) }
-    };
-    Ok(context.screen(Tab::Data, &title, &content))
+    })
 }

@@ -16,7 +16,7 @@ use allod_messages::{
     selling, things,
 };
 use allod_protocol::model::market::{Category, ComputedAnswer};
-use axum::{Router, response::Response};
+use axum::response::Response;
 use maud::{Markup, Render, html};
 
 use self::{
@@ -29,8 +29,8 @@ use crate::{
         offer_file::{Criterion, OfferFile},
     },
     framework::{
-        Choice, FormData, LINES, Page, PageContext, PageError, PageResult, Tab, bad_request_if, bdi, get, get_post, go,
-        local, nothing_there, parts::*, post, time,
+        Choice, FormData, LINES, PageContext, PageError, PageResult, Routes, Tab, bdi, go, local, nothing_there,
+        parts::*, time,
     },
 };
 
@@ -38,17 +38,17 @@ const OFFERS: &str = "/shop/offers";
 const WISHES: &str = "/shop/wishes";
 const ALL: &str = "/shop/all-offers";
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route(OFFERS, get(standing))
-        .route(ALL, get(all))
-        .route("/shop/offers/new", get_post(new, add))
-        .route("/shop/offers/{id}", get(one))
-        .route("/shop/offers/{id}/change", get_post(edit, change))
-        .route("/shop/offers/{id}/withdraw", get_post(ask_to_withdraw, withdraw))
-        .route(WISHES, get(wishes::list))
-        .route("/shop/wishes/{id}", get_post(wishes::one, wishes::answer))
-        .route("/shop/wishes/{id}/reuse", post(wishes::reuse))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get(OFFERS, standing)
+        .get(ALL, all)
+        .get_post("/shop/offers/new", new, add)
+        .get("/shop/offers/{id}", one)
+        .get_post("/shop/offers/{id}/change", edit, change)
+        .get_post("/shop/offers/{id}/withdraw", ask_to_withdraw, withdraw)
+        .get(WISHES, wishes::list)
+        .get_post("/shop/wishes/{id}", wishes::one, wishes::answer)
+        .post("/shop/wishes/{id}/reuse", wishes::reuse)
 }
 
 fn places(here: &str) -> Markup {
@@ -74,7 +74,7 @@ fn category_of(offer: &OwnOfferJson) -> Category {
 
 async fn standing(context: PageContext) -> PageResult {
     let selling = selling(&context).await?;
-    let content = html! {
+    context.screen(Tab::Offers, "offers-place").show(html! {
         div.top {
             h1 { (msg!("offers-title", count = selling.standing.len())) }
             (places(OFFERS))
@@ -87,8 +87,7 @@ async fn standing(context: PageContext) -> PageResult {
             p { (msg!("offers-reach-followers", count = selling.followers)) }
             (markets(&selling))
         }
-    };
-    Ok(context.screen(Tab::Offers, "offers-place", &content))
+    })
 }
 
 /// Says at which markets the company sells, or what it needs for that.
@@ -109,13 +108,10 @@ fn markets(selling: &SellingJson) -> Markup {
 fn row(offer: &OwnOfferJson) -> Markup {
     let lang = lang();
     html! {
-        div.row {
-            h2.name { (name_link(path(&offer.offer), &offer.name)) }
-            p.end.until {
+        (titled_row(name_link(path(&offer.offer), &offer.name), html! {
                 (selling::state(lang, offer))
                 @if offer.ended.is_none() { ", " (locale().until(time(&offer.until))) }
-            }
-        }
+            }))
         p { (selling::category(lang, category_of(offer).as_str())) " · " (selling::price(lang, &offer.file)) }
         @match (&offer.peer, &offer.intent) {
             (Some(peer), _) => (aside(say_about("offers-for-customer", peer))),
@@ -131,7 +127,7 @@ fn row(offer: &OwnOfferJson) -> Markup {
 async fn all(context: PageContext, asked: FormData) -> PageResult {
     let request = ListOwnOffers::new().limit(LINES).after(asked.some("after"));
     let page = context.call(request).await?;
-    let content = html! {
+    context.screen(Tab::Offers, "offers-place-all").show(html! {
         div.top {
             h1 { (say(if page.items.is_empty() { "offers-all-none" } else { "offers-all-title" })) }
             (places(ALL))
@@ -141,15 +137,14 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
         @if let Some(next) = &page.next {
             p { a rel="next" href=(Url::new(ALL).with("after", next).as_str()) { (say("page-more")) } }
         }
-    };
-    Ok(context.screen(Tab::Offers, "offers-place-all", &content))
+    })
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
     let offer = fetch(&context, &id).await?;
     let (here, is_standing) = (|| path(&offer.offer), offer.followers.is_some());
     let is_untried = offer.markets.iter().any(|place| place.state == OfferDelivery::Queued && place.problem.is_none());
-    let content = html! {
+    context.screen(Tab::Offers, &offer.name).show(html! {
         @if is_standing { (back(OFFERS, "offers-place-standing")) }
         @else { (back(ALL, "offers-place-all")) }
         div.top {
@@ -177,8 +172,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
                 (link_to(here().word("withdraw"), "offers-withdraw"))
             }
         }
-    };
-    Ok(context.screen(Tab::Offers, &offer.name, &content))
+    })
 }
 
 /// All that an offer says.
@@ -221,7 +215,7 @@ fn criterion(one: &Criterion) -> Markup {
         .map(|(bound, number)| (bound, things::money(&locale(), &number.into())))
         .chain(one.is.iter().map(|is| ("is", things::read(&locale(), is))))
         .map(|(bound, value)| say(msg!(format!("offers-bound-{bound}"), value)));
-    let (label, bounds) = (answers::label(lang(), answer), locale().list(&Vec::from_iter(bounds)));
+    let (label, bounds) = (answers::label(lang(), answer), all_of(bounds));
     let unit = format!("offers-unit-{}", answers::key(answer));
     html! {
         (msg!("offers-criterion", label, bounds))
@@ -235,11 +229,11 @@ async fn new(context: PageContext, asked: FormData) -> PageResult {
     if let Some(category) = Category::parse(asked.one("category")) {
         return Ok(writing(&context, None, category, &form::empty(&selling, ""), None));
     }
-    let content = html! {
+    context.question(Tab::Offers, "offers-write").show(html! {
         (back(OFFERS, "offers-place-standing"))
         form.part action="/shop/offers/new" {
             fieldset {
-                legend { h1 { (say("offers-which-category")) } }
+                (title_legend("offers-which-category"))
                 @for word in Category::ALL.map(Category::as_str) {
                     (Choice::radio("category", word, word).required(true)
                         .label(html! { (selling::category(lang(), word)) }))
@@ -247,8 +241,7 @@ async fn new(context: PageContext, asked: FormData) -> PageResult {
             }
             (submit("offers-go-on"))
         }
-    };
-    Ok(context.question(Tab::Offers, "offers-write", &content))
+    })
 }
 
 /// The form of a standing offer. `former` is the one that it changes.
@@ -264,7 +257,7 @@ fn writing(
         Some(former) => ("offers-change", path(&former.offer).word("change")),
         None => ("offers-write", path("new")),
     };
-    let content = html! {
+    context.question(Tab::Offers, title).bad_request_if(wrong.is_some()).response(html! {
         (back(OFFERS, "offers-place-standing"))
         div.top { p.soft { (selling::category(lang(), category.as_str())) } h1 { (say(title)) } }
         (form.alert())
@@ -276,8 +269,7 @@ fn writing(
                 (submit("offers-publish"))
             }
         }
-    };
-    bad_request_if(wrong.is_some(), context.question(Tab::Offers, title, &content))
+    })
 }
 
 fn rest_of(former: Option<&OwnOfferJson>) -> Rest {
@@ -332,12 +324,11 @@ async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
     let here = path(&offer.offer);
     let is_strangers = offer.intent.is_some() && offer.peer.is_none();
     let how = if is_strangers { "offers-withdraw-quote-how" } else { "offers-withdraw-how" };
-    let content = html! {
+    context.question(Tab::Offers, "offers-withdraw").show(html! {
         (back(&here, bdi(&offer.name)))
         (heading(msg!("offers-withdraw-title", name = &offer.name), how))
         (context.confirm(path(&offer.offer).word("withdraw"), &[], "offers-withdraw", &here, "offers-keep"))
-    };
-    Ok(context.question(Tab::Offers, "offers-withdraw", &content))
+    })
 }
 
 async fn withdraw(context: PageContext, id: String) -> PageResult {

@@ -43,7 +43,7 @@ pub async fn today(context: &PageContext) -> PageResult {
     let count = items.len() + doubted.len() + known.others + known.requests - known.due.len();
     let is_new = known.connected == 0 && known.deeds.is_empty() && count == 0 && selling.is_none();
     let is_new = is_new && context.is_complete();
-    let content = html! {
+    context.screen(Tab::Today, "page-place-today").show(html! {
         div.top {
             @if is_new {
                 p.soft { (locale().today()) }
@@ -92,8 +92,7 @@ pub async fn today(context: &PageContext) -> PageResult {
                 }
             }
         }
-    };
-    Ok(context.screen(Tab::Today, "page-place-today", &content))
+    })
 }
 
 /// Fetches what has this id, with its shard if that is another than this node's.

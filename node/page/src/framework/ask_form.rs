@@ -27,7 +27,8 @@ const THINGS: [(&str, &[&str]); 6] = [
 
 /// Everything that can be asked for, each with its name in the form and its selectors. Computed answers come last.
 pub fn offered() -> Vec<(String, Vec<String>)> {
-    let things = THINGS.iter().map(|(name, fields)| ((*name).to_owned(), selectors(fields)));
+    let selectors = |fields: &[&str]| fields.iter().map(|field| format!("{ME}/{field}")).collect();
+    let things = THINGS.into_iter().map(|(name, fields)| (name.to_owned(), selectors(fields)));
     things.chain(ComputedAnswer::ALL.map(|one| (answers::key(one), vec![one.as_str().to_owned()]))).collect()
 }
 
@@ -92,10 +93,6 @@ impl Wish {
     }
 }
 
-fn selectors(fields: &[&str]) -> Vec<String> {
-    fields.iter().map(|field| format!("{ME}/{field}")).collect()
-}
-
 /// Renders the questions, filled in as `sent` says. With an empty `sent` nothing is asked for.
 #[must_use]
 pub fn fields(sent: &FormData) -> Markup {
@@ -126,29 +123,25 @@ pub fn fields(sent: &FormData) -> Markup {
                     value=(sent.one("reason"));
             }
         }
-        fieldset.part {
-            (legend("page-asking-days"))
-            div.choices {
-                @for days in DAYS {
-                    @let (id, value) = (format!("days{days}"), days.to_string());
-                    (Choice::radio("days", &id, &value)
-                        .checked(sent.some("days").unwrap_or(USUAL_DAYS) == value)
-                        .label(say(format!("page-asking-days-{days}"))))
-                }
+        (choice_group("page-asking-days", html! {
+            @for days in DAYS {
+                @let (id, value) = (format!("days{days}"), days.to_string());
+                (Choice::radio("days", &id, &value)
+                    .checked(sent.one_or("days", USUAL_DAYS) == value)
+                    .label(say(format!("page-asking-days-{days}"))))
             }
-        }
+        }))
     }
 }
 
 fn thing(sent: &FormData, name: &str, selectors: &[String]) -> Markup {
-    let things = of_selectors(&locale(), selectors);
     html! {
         fieldset {
-            legend.label { @for thing in &things { (thing.label) } }
+            legend.label { @for thing in of_selectors(&locale(), selectors) { (thing.label) } }
             div {
                 @for answer in ["no", "needed", "optional"] {
                     (Choice::radio(name, &format!("{name}_{answer}"), answer)
-                        .checked(sent.some(name).unwrap_or("no") == answer)
+                        .checked(sent.one_or(name, "no") == answer)
                         .label(say(format!("page-asking-is-{answer}"))))
                 }
             }

@@ -1,7 +1,10 @@
 //! A screen's calls to the control API. An error becomes the screen that explains it, but the `try_` calls and
 //! `call_proved` return it.
 
-use allod_api::{FieldJson, Items, OptionalWord, PeerJson, PreviewGrant, ReadFields, Request, ShowPeer};
+use allod_api::{
+    FieldJson, GrantDirection, GrantJson, Items, ListGrants, OptionalWord, PeerJson, PreviewGrant, ReadFields, Request,
+    ShowPeer,
+};
 use allod_client::{Client, ClientError, Pending, Typed, read};
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use serde::de::DeserializeOwned;
@@ -86,6 +89,11 @@ impl PageContext {
 
     pub async fn peer(&self, name: &str) -> Result<PeerJson, PageError> {
         self.call(ShowPeer::new(name)).await
+    }
+
+    /// The grants that were given to this peer, or to all, in any state.
+    pub async fn given(&self, peer: Option<&str>) -> Result<Vec<GrantJson>, PageError> {
+        self.all(ListGrants::new().direction(GrantDirection::Given).peer(peer)).await
     }
 
     /// Adapts the context to a screen about this peer, so that a person is not called "it".

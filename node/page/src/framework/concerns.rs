@@ -2,17 +2,18 @@
 
 use allod_api::{GrantJson, PeerJson};
 use allod_protocol::step::command::{PeerState, Unconfirmed};
-use maud::{Markup, html};
+use itertools::Itertools;
+use maud::{Markup, Render};
 
 use super::parts::*;
 
 /// Renders a company's problems that do not stop the relationship.
 pub fn about(peer: &PeerJson) -> Option<Markup> {
-    let sentences = peer
+    let mut sentences = peer
         .concerns
         .iter()
         .filter_map(|concern| locale().terminal(msg!(concern.id, count = concern.count, peer = &peer.peer)));
-    (!peer.concerns.is_empty()).then(|| html! { (sentences.collect::<Vec<_>>().join(" ")) })
+    (!peer.concerns.is_empty()).then(|| sentences.join(" ").render())
 }
 
 /// Explains why the company has not confirmed a purge of one of these grants, unless it simply was not reached.
@@ -22,7 +23,7 @@ pub fn unconfirmed(grants: &[GrantJson]) -> Option<Markup> {
         Unconfirmed::Lost => Some(("purge-unconfirmed-lost", grant)),
         Unconfirmed::Untold => None,
     })?;
-    Some(html! { (locale().terminal(msg!(id, peer = &grant.peer))?) })
+    Some(locale().terminal(msg!(id, peer = &grant.peer))?.render())
 }
 
 /// Describes a relationship that is frozen, paused, ended or not yet confirmed. Of any other, it says `otherwise`.

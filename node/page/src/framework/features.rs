@@ -2,12 +2,11 @@
 
 use allod_api::{AskDetailJson, CompanyJson, LetterJson, PeerJson, SortedRecordJson};
 use allod_protocol::model::time::Timestamp;
-use axum::Router;
 use futures::future::BoxFuture;
 use maud::Markup;
 
 use super::{
-    Page,
+    Routes,
     context::PageContext,
     frame::{PageError, TabLink},
     news::{Reader, Source},
@@ -19,7 +18,7 @@ pub type Added<'c, T> = BoxFuture<'c, Result<T, PageError>>;
 /// The features of one kind of device. A method with a default adds nothing.
 pub trait Features: Sync {
     /// All screens, with the shared ones.
-    fn routes(&self) -> Router<Page>;
+    fn routes(&self) -> Routes;
 
     fn tabs(&self, is_company: bool) -> &'static [TabLink];
 

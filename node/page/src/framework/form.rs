@@ -10,7 +10,7 @@ pub fn search_form(path: &str, [label, example]: [&str; 2], value: &str) -> Mark
         form.search role="search" action=(path) {
             input type="search" name="q" value=(value) aria-label=(say_text(label))
                 placeholder=(say_text(example));
-            button { (say("page-search")) }
+            (main_button("page-search"))
         }
     }
 }
@@ -194,6 +194,11 @@ impl<'c> Choice<'c> {
         self.with_class("item", label)
     }
 
+    /// Renders it as a thing that can be lent: its name, its value, and what is said while it is not ticked.
+    pub fn thing(self, name: impl Render, value: Markup, unticked: impl Phrase) -> Markup {
+        self.item(html! { span.what { (name) } " " span.value { (value) } " " span.stays { (unticked.markup()) } })
+    }
+
     fn with_class(self, class: &str, label: impl Phrase) -> Markup {
         html! {
             div class=(class) {
@@ -205,11 +210,35 @@ impl<'c> Choice<'c> {
     }
 
     pub fn titled(self, title: impl Phrase, hint: impl Phrase) -> Markup {
-        self.label(hinted(html! { b { (title.markup()) } }, hint))
+        self.label(hinted(bold(title), hint))
     }
 }
 
 impl PageContext {
+    /// Renders a form of several parts.
+    pub fn form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+        self.form_of_class("stack", action.as_ref(), content)
+    }
+
+    /// Renders a form that is one part of a screen.
+    pub fn part_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+        self.form_of_class("part", action.as_ref(), content)
+    }
+
+    /// Renders a form that is a row of buttons.
+    pub fn actions_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+        self.form_of_class("actions", action.as_ref(), content)
+    }
+
+    /// Renders a form that a `details` unfolds.
+    pub fn opened_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+        self.form_of_class("opened", action.as_ref(), content)
+    }
+
+    fn form_of_class(&self, class: &str, action: &str, content: Markup) -> Markup {
+        html! { form class=(class) method="post" action=(self.to(action)) { (content) } }
+    }
+
     /// Renders a form of one button. An empty class is left out.
     pub fn post_button(
         &self,
@@ -226,7 +255,7 @@ impl PageContext {
     pub fn remove_button(&self, action: &str, name: &str, value: &str, text: impl Phrase) -> Markup {
         html! {
             form.end method="post" action=(self.to(action)) {
-                button.plain name=(name) value=(value) { (text.markup()) span.unseen { " " (value) } }
+                button.plain name=(name) value=(value) { (with_unseen(text, value)) }
             }
         }
     }
@@ -236,9 +265,7 @@ impl PageContext {
         html! {
             details {
                 summary.button.second { (summary.markup()) }
-                form.opened method="post" action=(self.to(action)) {
-                    (fields) (submit(button))
-                }
+                (self.opened_form(action, html! { (fields) (submit(button)) }))
             }
         }
     }
@@ -254,7 +281,7 @@ impl PageContext {
         html! {
             details {
                 (summary_line(summary))
-                form.opened method="post" action=(self.to(action)) { (fields) (submit(button)) }
+                (self.opened_form(action, html! { (fields) (submit(button)) }))
             }
         }
     }
@@ -268,11 +295,12 @@ impl PageContext {
         back: impl AsRef<str>,
         no: impl Phrase,
     ) -> Markup {
-        html! {
-            form.actions method="post" action=(self.to(action)) {
+        self.actions_form(
+            action,
+            html! {
                 @for (name, value) in hidden { (hidden_field(name, value)) }
-                button { (yes.markup()) } (link_to(back, no))
-            }
-        }
+                (main_button(yes)) (link_to(back, no))
+            },
+        )
     }
 }

@@ -1,6 +1,6 @@
 //! The fields that a form or a query sent.
 
-use allod_api::Url;
+use allod_api::{Secret, Url};
 use allod_client::ClientError;
 use allod_core::failure::NodeRefusal;
 use allod_messages::{Lang, failure::error_json};
@@ -53,6 +53,11 @@ impl FormData {
         Some(self.one(name)).filter(|value| !value.is_empty())
     }
 
+    /// The value of a field, or `usual` if it is empty.
+    pub fn one_or<'f>(&'f self, name: &str, usual: &'f str) -> &'f str {
+        self.some(name).unwrap_or(usual)
+    }
+
     /// Whether a field is filled in or ticked.
     pub fn has(&self, name: &str) -> bool {
         self.some(name).is_some()
@@ -68,6 +73,11 @@ impl FormData {
     #[must_use]
     pub fn exact(&self, name: &str) -> &str {
         self.0.iter().find(|(known, _)| known == name).map_or("", |(_, value)| value)
+    }
+
+    /// A passphrase as it was typed, unless its field is empty.
+    pub fn secret(&self, name: &str) -> Option<Secret> {
+        Some(self.exact(name)).filter(|typed| !typed.is_empty()).map(Secret::new)
     }
 
     /// The new passphrase that was typed twice.
@@ -92,6 +102,11 @@ impl FormData {
     #[must_use]
     pub fn all(&self, name: &str) -> Vec<&str> {
         self.0.iter().filter(|(known, _)| known == name).map(|(_, value)| value.as_str()).collect()
+    }
+
+    /// All values of a name, split at spaces, since one checkbox may stand for several selectors.
+    pub fn words(&self, name: &str) -> Vec<&str> {
+        self.all(name).into_iter().flat_map(|value| value.split(' ')).collect()
     }
 
     /// The fields that were filled in, with `prefix` before each name.

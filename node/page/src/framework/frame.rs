@@ -66,54 +66,79 @@ pub type PageResult = Result<Response, PageError>;
 
 /// Renders the "not found" screen.
 pub async fn nothing_there(context: PageContext) -> Response {
-    let content = html! {
+    context.screen(Tab::Today, "page-nothing-there").status(StatusCode::NOT_FOUND).response(html! {
         (headline("page-nothing-there"))
         (action_to("/", "page-back-today"))
-    };
-    (StatusCode::NOT_FOUND, context.screen(Tab::Today, "page-nothing-there", &content)).into_response()
+    })
 }
 
-impl PageContext {
-    fn framed(&self, room: Tab, class: &str, title: String, content: &Markup) -> Response {
-        let tabs = self.page.features().tabs(self.is_company());
-        let room = match room {
-            _ if !self.is_company() => room,
-            Tab::Companies if self.here.path().starts_with("/requests") => Tab::Requests,
+/// A screen with its tab and title, which still needs its content.
+#[must_use]
+pub struct Screen<'c> {
+    context: &'c PageContext,
+    tab: Tab,
+    title: String,
+    class: &'static str,
+    status: StatusCode,
+}
+
+impl Screen<'_> {
+    pub fn status(self, status: StatusCode) -> Self {
+        Self { status, ..self }
+    }
+
+    /// Gives a form's screen the status 400 if it shows a mistake.
+    pub fn bad_request_if(self, is_wrong: bool) -> Self {
+        if is_wrong { self.status(StatusCode::BAD_REQUEST) } else { self }
+    }
+
+    /// Renders the screen as the result of its function.
+    pub fn show(self, content: Markup) -> PageResult {
+        Ok(self.response(content))
+    }
+
+    pub fn response(self, content: Markup) -> Response {
+        let context = self.context;
+        let current = match self.tab {
+            tab if !context.is_company() => tab,
+            Tab::Companies if context.here.path().starts_with("/requests") => Tab::Requests,
             Tab::Companies => Tab::Customers,
-            _ => room,
+            tab => tab,
         };
         let body = html! {
             header.rail {
                 a.brand href="/" aria-label=(say_text("page-home")) { (PreEscaped(LOGO)) "Allod" }
                 nav.places aria-label=(say_text("page-places")) {
                     ul {
-                        @for &(each, path, id) in tabs {
-                            li { (nav_link(path, each == room, say(id))) }
+                        @for &(tab, path, id) in context.page.features().tabs(context.is_company()) {
+                            li { (nav_link(path, tab == current, say(id))) }
                         }
                     }
                 }
-                @if !self.page.host().is_of_shard() { (self.post_button("lock", "plain", "/lock", "page-lock")) }
+                @if !context.page.host().is_of_shard() { (context.post_button("lock", "plain", "/lock", "page-lock")) }
             }
             main #page tabindex="-1" data-stopped=(say_text("page-stopped")) {
-                @if let Some(said) = &self.said { div.said #said role="status" { (said) } }
-                (self.missing_note())
-                (leading_to(self.shard, content))
+                @if let Some(said) = &context.said { div.said #said role="status" { (said) } }
+                (context.missing_note())
+                (leading_to(context.shard, &content))
             }
             script src="/page.js" {}
         };
         // This makes the browser leave the screen when the session times out, even with scripts off.
-        let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, self.opening());
-        ([(REFRESH, closes)], document(StatusCode::OK, title, class, &body)).into_response()
+        let closes = format!("{}; url={}", IDLE_MAX.as_secs() + 5, context.opening());
+        ([(REFRESH, closes)], document(self.status, self.title, self.class, &body)).into_response()
+    }
+}
+
+impl PageContext {
+    /// Begins a screen with the main navigation.
+    pub fn screen(&self, tab: Tab, title: impl Title) -> Screen<'_> {
+        Screen { context: self, tab, title: title.text(), class: "frame", status: StatusCode::OK }
     }
 
-    /// Renders a screen with the main navigation.
-    pub fn screen(&self, room: Tab, title: impl Title, content: &Markup) -> Response {
-        self.framed(room, "frame", title.text(), content)
-    }
-
-    /// Renders a screen that asks one thing. On a phone, the navigation is hidden.
-    pub fn question(&self, room: Tab, title: impl Title, content: &Markup) -> Response {
-        self.framed(room, "frame asking", title.text(), content)
+    /// Begins a screen that asks one thing. On a phone, the navigation is hidden.
+    pub fn question(&self, tab: Tab, title: impl Title) -> Screen<'_> {
+        Screen { class: "frame asking", ..self.screen(tab, title) }
     }
 
     /// Returns a form's action, with the session's token that every change requires.
@@ -171,7 +196,7 @@ impl PageContext {
             }
             (action_to("/", "page-back-today"))
         };
-        (status, self.screen(Tab::Today, id, &content)).into_response().into()
+        self.screen(Tab::Today, id).status(status).response(content).into()
     }
 
     /// Renders the screen of a customer whose shard does not answer. It looks again by itself.
@@ -187,8 +212,7 @@ impl PageContext {
             }
             (action_to("/customers", "customers-see"))
         };
-        let screen = self.screen(Tab::Customers, "page-shards-away", &content);
-        (StatusCode::SERVICE_UNAVAILABLE, screen).into_response().into()
+        self.screen(Tab::Customers, "page-shards-away").status(StatusCode::SERVICE_UNAVAILABLE).response(content).into()
     }
 
     /// Returns the first of the terminal's two error lines, which says what happened.
@@ -223,11 +247,6 @@ fn may_have_changed(error: &ErrorBody) -> bool {
         error.id.as_str(),
         "node-outcome-unknown" | "node-import-cut-short" | "node-engine-fault" | "node-stopping" | "damaged"
     )
-}
-
-/// Gives a form's screen the status 400 if it shows a mistake.
-pub fn bad_request_if(is_wrong: bool, screen: Response) -> Response {
-    (if is_wrong { StatusCode::BAD_REQUEST } else { StatusCode::OK }, screen).into_response()
 }
 
 /// Redirects to a screen.

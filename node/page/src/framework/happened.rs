@@ -8,25 +8,23 @@ use allod_messages::{
     things::{self, Thing, texts},
 };
 use allod_protocol::model::market::ComputedAnswer;
-use axum::Router;
 use maud::{Markup, Render, html};
 
 use super::{
-    Page,
+    Routes,
     context::PageContext,
     form::search_form,
     form_data::FormData,
-    frame::{PageError, PageResult, Tab},
+    frame::{PageError, PageResult, Tab, back_to_company},
     overview::LATEST,
     paging::LINES,
     parts::*,
     places::company_path,
-    route::get,
     usual,
 };
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/happened", get(all))
+pub fn routes() -> Routes {
+    Routes::new().get("/happened", all)
 }
 
 /// One thing that happened.
@@ -43,19 +41,18 @@ pub async fn of_late(context: &PageContext, peer: Option<&str>, most: usize) -> 
         Some(_) => context.latest(peer, 0, LINES).await?,
         None => context.overview().await?.latest.clone(),
     };
-    let mut events: Vec<Event> = events(&entries).take(most).collect();
+    let mut events = Vec::from_iter(events(&entries).take(most));
     // A company's own page already shows unusual use beside its chart.
-    let mut judged: Vec<String> = peer.map(str::to_owned).into_iter().collect();
+    let mut judged = Vec::from_iter(peer.map(str::to_owned));
     let uses = name_downloads(context, &mut events).await?;
     for event in &mut events {
         let Some(peer) = event.used_by.take() else { continue };
-        let used = &uses[&peer];
-        if let Some(usual) = usual::exceeded(used).filter(|_| !judged.contains(&peer)) {
+        if let Some(usual) = usual::exceeded(&uses[&peer]).filter(|_| !judged.contains(&peer)) {
             event.said = html! {
                 (event.said) br;
                 span.small {
                     (msg!("page-used-unusual", count = usual)) " "
-                    a href={ (company_path(&peer)) "#used" } { (say("page-used-see")) }
+                    (link_to(company_path(&peer) + "#used", "page-used-see"))
                 }
             };
         }
@@ -92,7 +89,7 @@ fn events(entries: &[std::sync::Arc<EntryJson>]) -> impl Iterator<Item = Event> 
     })
 }
 
-/// Words an entry as a sentence. Returns `None` for entries that only concern the nodes.
+/// Describes a log entry in a sentence. Returns `None` for entries that only concern the nodes.
 fn tell(entry: &EntryJson) -> Option<Markup> {
     let ours = entry.direction == "sent";
     let facts = &entry.summary_of.facts;
@@ -130,10 +127,8 @@ fn tell(entry: &EntryJson) -> Option<Markup> {
         (_, false) if entry.kind == "RightRequested" => "page-happened-requested",
         _ => return None,
     };
-    let selectors = match texts(&entry.selectors) {
-        none if none.is_empty() => fact("selectors").split(", ").filter(|text| !text.is_empty()).collect(),
-        some => some,
-    };
+    let listed = |name| Vec::from_iter(fact(name).split(", ").filter(|text| !text.is_empty()));
+    let selectors = if entry.selectors.is_empty() { listed("selectors") } else { texts(&entry.selectors) };
     // An older copy of a home hears of uses under loans that it does not know.
     let is_use = matches!(id, "page-happened-used" | "page-happened-read" | "page-happened-kept");
     let id = if is_use && selectors.is_empty() { "page-happened-used-unknown" } else { id };
@@ -149,7 +144,7 @@ fn tell(entry: &EntryJson) -> Option<Markup> {
     } else if id == "page-happened-gift" && selectors.iter().all(|selector| things::parts(selector).1 == "*") {
         // A standing gift names each column of a kind.
         let kinds = BTreeSet::from_iter(selectors.iter().map(|selector| things::parts(selector).0));
-        locale().some_of(&Vec::from_iter(kinds.into_iter().map(|kind| bdi(&things::kind_label(&locale(), kind)))))
+        some_of(kinds.into_iter().map(|kind| bdi(&things::kind_label(&locale(), kind))))
     } else {
         mention_own(&selectors)
     };
@@ -159,34 +154,33 @@ fn tell(entry: &EntryJson) -> Option<Markup> {
     let count = (facts.get("count").and_then(serde_json::Value::as_u64).unwrap_or_default()
         / selectors.len().max(1) as u64)
         .max(1);
-    let peer = &entry.peer;
-    let kept = Vec::from_iter(fact("kept").split(", ").filter(|text| is_use && !text.is_empty()));
+    let (peer, kept) = (&entry.peer, listed("kept"));
     Some(html! {
         (msg!(id, peer, things, purpose, count, text = fact("text")))
-        @if !kept.is_empty() { " " (msg!("page-happened-kept", peer, things = mention(&kept))) }
+        @if is_use && !kept.is_empty() { " " (msg!("page-happened-kept", peer, things = mention(&kept))) }
     })
 }
 
 /// Names things that a company has, highlighted, such as "your address and your name".
 #[must_use]
-pub fn mention(selectors: &[&str]) -> Markup {
+pub fn mention(selectors: &[impl AsRef<str>]) -> Markup {
     list_things(selectors, |thing| marked(own_name(thing)))
 }
 
 /// Works like [`mention`], without the highlight.
 #[must_use]
-pub fn mention_own(selectors: &[&str]) -> Markup {
+pub fn mention_own(selectors: &[impl AsRef<str>]) -> Markup {
     list_things(selectors, own_name)
 }
 
 /// Names the other side's things, such as "Phone and Address".
 #[must_use]
-pub fn mention_theirs(selectors: &[&str]) -> Markup {
+pub fn mention_theirs(selectors: &[impl AsRef<str>]) -> Markup {
     list_things(selectors, |thing| bdi(&thing.label))
 }
 
-fn list_things(selectors: &[&str], name: fn(&Thing) -> Markup) -> Markup {
-    locale().some_of(&Vec::from_iter(things::of_selectors(&locale(), selectors).iter().map(name)))
+fn list_things(selectors: &[impl AsRef<str>], name: fn(&Thing) -> Markup) -> Markup {
+    some_of(things::of_selectors(&locale(), selectors).iter().map(name))
 }
 
 fn is_own(thing: &Thing) -> bool {
@@ -216,9 +210,9 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
     let (skipped, overview) = (context.skipped(), context.overview().await?);
     let words = asked.one("q").to_lowercase();
     let (mut shown, lines): (Vec<Event>, usize) = if !words.is_empty() {
-        let escaped = html! { (words) }.0;
-        let found: Vec<Event> =
-            events(&overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)).collect();
+        let escaped = words.render().0;
+        let found =
+            Vec::from_iter(events(&overview.latest).filter(|event| without_tags(&event.said).contains(&escaped)));
         let lines = found.len();
         (found.into_iter().skip(skipped).take(LINES).collect(), lines)
     } else if peer.is_none() && skipped + LINES < LATEST {
@@ -229,8 +223,8 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
     };
     name_downloads(&context, &mut shown).await?;
     let month = |event: &Event| locale().month(event.at.0);
-    let content = html! {
-        (peer.map_or_else(|| back("/", "page-place-today"), |peer| back(company_path(peer), bdi(peer))))
+    context.screen(Tab::Today, "page-happened-title").show(html! {
+        (peer.map_or_else(|| back("/", "page-place-today"), back_to_company))
         (heading("page-happened-title", "page-happened-same"))
         (search_form("/happened", ["page-happened-search", "page-happened-search-for"], asked.exact("q")))
         @if shown.is_empty() && words.is_empty() {
@@ -243,8 +237,7 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
         }
         (context.pager(lines))
         @if !words.is_empty() && overview.latest.len() == LATEST { (aside("page-happened-searched")) }
-    };
-    Ok(context.screen(Tab::Today, "page-happened-title", &content))
+    })
 }
 
 /// Returns the text of a sentence in lowercase, still escaped.

@@ -1,18 +1,20 @@
 //! The active and suspended grants, grouped by company.
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::sync::Arc;
 
-use allod_api::{GrantDirection, GrantJson, ListGrants};
+use allod_api::GrantJson;
 use allod_messages::{locale::time, things::parts};
 use allod_protocol::{
     model::time::Timestamp,
     step::command::{GrantState, Mode},
 };
+use itertools::Itertools;
 
 use super::{context::PageContext, frame::PageError};
 
 /// What is lent to whom now.
 pub struct Lent {
+    /// In the order of their companies' names.
     pub grants: Vec<Arc<GrantJson>>,
 }
 
@@ -33,14 +35,13 @@ impl Lent {
         }
         let overview = context.overview().await?;
         let grants = overview.companies.values().flat_map(|company| &company.grants);
-        let running = grants.filter(|grant| is_running(grant));
-        Ok(Self { grants: running.cloned().collect() })
+        Ok(Self { grants: grants.filter(|grant| is_running(grant)).cloned().collect() })
     }
 
     /// All that is lent to one company.
     pub async fn to(context: &PageContext, peer: &str) -> Result<Self, PageError> {
         if context.is_company() {
-            let grants = context.all(ListGrants::new().direction(GrantDirection::Given).peer(peer)).await?.into_iter();
+            let grants = context.given(Some(peer)).await?.into_iter();
             return Ok(Self { grants: grants.filter(is_running).map(Arc::new).collect() });
         }
         let mut lent = Self::all(context).await?;
@@ -67,38 +68,26 @@ impl Lent {
     /// Groups the grants by company, in order of name.
     #[must_use]
     pub fn by_company(&self) -> Vec<Holding> {
-        let mut holdings: BTreeMap<&str, Holding> = BTreeMap::new();
-        for grant in &self.grants {
-            let (peer, until) = (grant.peer.as_str(), time(&grant.until));
-            let holding = holdings.entry(peer);
-            let holding = holding.and_modify(|known| known.until = known.until.zip(until).map(|(a, b)| a.max(b)));
-            let holding = holding.or_insert_with(|| Holding { peer: peer.to_owned(), selectors: Vec::new(), until });
-            for selector in &grant.selectors {
-                if !holding.selectors.contains(selector) {
-                    holding.selectors.push(selector.to_owned());
-                }
-            }
-        }
-        holdings.into_values().collect()
+        let holding = |grants: &[Arc<GrantJson>]| Holding {
+            peer: grants[0].peer.clone(),
+            selectors: grants.iter().flat_map(|grant| &grant.selectors).unique().cloned().collect(),
+            until: last_end(grants),
+        };
+        self.grants.chunk_by(|one, next| one.peer == next.peer).map(holding).collect()
     }
 
     /// Who has this field, and until when.
     #[must_use]
     pub fn holders(&self, path: &str) -> Vec<(&str, Option<Timestamp>)> {
-        let mut holders: Vec<(&str, Option<Timestamp>)> = Vec::new();
-        for grant in &self.grants {
-            if !grant.selectors.iter().any(|selector| covers(selector, path)) {
-                continue;
-            }
-            let (peer, until) = (grant.peer.as_str(), time(&grant.until));
-            // The grants of one company are adjacent.
-            match holders.last_mut().filter(|(known, _)| *known == peer) {
-                Some((_, known)) => *known = known.zip(until).map(|(a, b)| a.max(b)),
-                None => holders.push((peer, until)),
-            }
-        }
-        holders
+        let covering = self.grants.iter().filter(|grant| grant.selectors.iter().any(|one| covers(one, path)));
+        let by_peer = covering.chunk_by(|grant| grant.peer.as_str());
+        by_peer.into_iter().map(|(peer, grants)| (peer, last_end(grants))).collect()
     }
+}
+
+/// The latest end of these grants, or `None` if one has no end.
+fn last_end<'g>(grants: impl IntoIterator<Item = &'g Arc<GrantJson>>) -> Option<Timestamp> {
+    grants.into_iter().map(|grant| time(&grant.until)).max_by_key(|end| (end.is_none(), *end))?
 }
 
 /// Whether a grant has not ended.

@@ -3,7 +3,6 @@
 use std::{convert::Infallible, time::Duration};
 
 use axum::{
-    Router,
     extract::State,
     http::HeaderMap,
     response::{
@@ -14,13 +13,13 @@ use axum::{
 };
 use futures::{Stream, StreamExt, future::ready, stream};
 
-use super::{Page, document::come_in_first};
+use super::{Page, Routes, document::come_in_first};
 
 /// How often an open page looks at the other shards, whose events do not come here.
 const SHARDS_EVERY: Duration = Duration::from_secs(4);
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/live", get(live))
+pub fn routes() -> Routes {
+    Routes::new().route("/live", get(live))
 }
 
 async fn live(State(page): State<Page>, headers: HeaderMap) -> Response {

@@ -98,6 +98,11 @@ impl Render for Item {
     }
 }
 
+/// Renders items as a list.
+pub fn list(items: &[Item]) -> Markup {
+    html! { ul.needs { @for item in items { (item) } } }
+}
+
 /// Context of a news source. Notifications are made without a browser, so it has less than a [`PageContext`].
 pub struct Reader {
     page: Page,
@@ -138,6 +143,11 @@ impl Reader {
         request: impl Request<Answer = Items<T>>,
     ) -> Result<Vec<T>, ClientError> {
         super::calls::all(&self.client, request.to_call(), usize::MAX).await
+    }
+
+    /// Renders a form of one button.
+    pub fn button(&self, action: impl AsRef<str>, text: impl Phrase) -> Markup {
+        html! { form method="post" action=(self.to(action)) { (second_button(text)) } }
     }
 
     /// Where a form is sent, with its token.

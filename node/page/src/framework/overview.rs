@@ -5,10 +5,7 @@
 
 use std::{collections::BTreeMap, sync::Arc};
 
-use allod_api::{
-    AskJson, AskWay, EntryJson, GrantDirection, GrantJson, ListAsks, ListChanges, ListGrants, ListPeers, PeerJson,
-    ReadLatest,
-};
+use allod_api::{AskJson, AskWay, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers, PeerJson, ReadLatest};
 use allod_messages::things::texts;
 use allod_protocol::step::command::{AskState, PeerState};
 use tokio::sync::Mutex;
@@ -32,12 +29,12 @@ pub struct Company {
 impl Company {
     fn of(peer: &PeerJson) -> (String, Self) {
         let company = Self {
-            id: peer.id.to_owned(),
+            id: peer.id.clone(),
             is_closed: peer.state == PeerState::Closed,
             is_doubted: is_news(peer),
             grants: Vec::new(),
         };
-        (peer.peer.to_owned(), company)
+        (peer.peer.clone(), company)
     }
 }
 
@@ -126,7 +123,7 @@ impl Overview {
 
     /// Adds the grants and the newest entries of one company, or of all.
     async fn add(&mut self, context: &PageContext, peer: Option<&str>) -> Result<(), PageError> {
-        for grant in context.all(ListGrants::new().direction(GrantDirection::Given).peer(peer)).await? {
+        for grant in context.given(peer).await? {
             if let Some(company) = self.companies.get_mut(&grant.peer) {
                 company.grants.push(Arc::new(grant));
             }

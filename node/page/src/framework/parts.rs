@@ -3,7 +3,10 @@
 //! A `msg!` renders itself. A part takes a [`Phrase`] wherever it shows a sentence.
 
 pub use allod_messages::locale::locale;
-use allod_messages::{Lang, Message, locale::bdi};
+use allod_messages::{
+    Lang, Message,
+    locale::{bdi, late, marked},
+};
 use maud::{Markup, Render, html};
 
 /// A message, the id of one without arguments, or finished markup.
@@ -45,6 +48,12 @@ impl Title for &'static str {
 impl Title for Message {
     fn text(self) -> String {
         say_text(self)
+    }
+}
+
+impl Title for &Message {
+    fn text(self) -> String {
+        say_text(self.clone())
     }
 }
 
@@ -118,6 +127,11 @@ pub fn succeeded(text: impl Phrase) -> Markup {
     html! { span.best { (text.markup()) } }
 }
 
+/// A sentence that says what failed.
+pub fn failed(text: impl Phrase) -> Markup {
+    late(text.markup())
+}
+
 /// A note with a title, such as a warning above a form's button.
 pub fn note(title: impl Phrase, text: impl Phrase) -> Markup {
     html! { section.note { (subheading(title)) (paragraph(text)) } }
@@ -166,6 +180,26 @@ pub fn ledger<T>(items: impl IntoIterator<Item = T>, mut line: impl FnMut(T) -> 
     html! { ul.ledger { @for item in items { li { (line(item)) } } } }
 }
 
+/// The first row of a ledger's line, with a title and, at its end, a day or a state.
+pub fn titled_row(title: impl Render, end: impl Render) -> Markup {
+    html! { div.row { h2.name { (title) } p.end.until { (end) } } }
+}
+
+/// A row of plain text, with a day or a state at its end.
+pub fn dated_row(text: impl Render, end: impl Render) -> Markup {
+    html! { div.row { span { (text) } span.end.until { (end) } } }
+}
+
+/// A part of a form with radio buttons or checkboxes.
+pub fn choice_group(question: impl Phrase, choices: Markup) -> Markup {
+    html! { fieldset.part { (legend(question)) div.choices { (choices) } } }
+}
+
+/// A value that a company has or would get, or the words for a missing one.
+pub fn marked_value(value: &str) -> Markup {
+    if value.is_empty() { soft("page-value-none") } else { marked(value) }
+}
+
 /// A row of a `dl.record`.
 pub fn detail(label: impl Phrase, value: impl Render) -> Markup {
     html! { div { dt { (label.markup()) } dd { (value) } } }
@@ -182,12 +216,12 @@ pub fn hidden_field(name: &str, value: impl Render) -> Markup {
 
 /// A form's only button.
 pub fn submit(button: impl Phrase) -> Markup {
-    html! { div.actions { button { (button.markup()) } } }
+    html! { div.actions { (main_button(button)) } }
 }
 
 /// A form's button, beside a link that leaves the form.
 pub fn submit_or(button: impl Phrase, path: impl AsRef<str>, leave: impl Phrase) -> Markup {
-    html! { div.actions { button { (button.markup()) } (link_to(path, leave)) } }
+    html! { div.actions { (main_button(button)) (link_to(path, leave)) } }
 }
 
 pub fn bold(text: impl Phrase) -> Markup {
@@ -203,6 +237,16 @@ pub fn legend(text: impl Phrase) -> Markup {
     html! { legend { (text.markup()) } }
 }
 
+/// A legend that is also the screen's title.
+pub fn title_legend(text: impl Phrase) -> Markup {
+    html! { legend { h1 { (text.markup()) } } }
+}
+
+/// The head of a table's column.
+pub fn column_head(text: impl Phrase) -> Markup {
+    html! { th scope="col" { (text.markup()) } }
+}
+
 /// Content that is hidden until its summary is clicked.
 pub fn folded(summary: impl Phrase, content: impl Render) -> Markup {
     html! { details { (summary_line(summary)) div.opened { (content) } } }
@@ -213,9 +257,19 @@ pub fn name_link(path: impl AsRef<str>, name: &str) -> Markup {
     link_to(path, bdi(name))
 }
 
+/// Joins parts as in "a, b and c".
+pub fn all_of(parts: impl IntoIterator<Item = impl Render>) -> Markup {
+    locale().list(&Vec::from_iter(parts.into_iter().map(|part| part.render())))
+}
+
+/// Works like [`all_of`], but a long list ends with the number of the others.
+pub fn some_of(parts: impl IntoIterator<Item = impl Render>) -> Markup {
+    locale().some_of(&Vec::from_iter(parts.into_iter().map(|part| part.render())))
+}
+
 /// Lists names in a sentence. A long list ends with the number of the others.
 pub fn some_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Markup {
-    locale().some_of(&names.into_iter().map(|name| bdi(name.as_ref())).collect::<Vec<_>>())
+    some_of(names.into_iter().map(|name| bdi(name.as_ref())))
 }
 
 /// The text of a control that repeats in a list, with its subject for screen readers.
@@ -231,6 +285,10 @@ pub fn footnote(text: impl Phrase) -> Markup {
 /// A link in a navigation, which may lead to the screen that shows it.
 pub fn nav_link(path: impl AsRef<str>, is_current: bool, text: impl Render) -> Markup {
     html! { a href=(path.as_ref()) aria-current=[is_current.then_some("page")] { (text) } }
+}
+
+pub fn main_button(text: impl Phrase) -> Markup {
+    html! { button { (text.markup()) } }
 }
 
 pub fn second_button(text: impl Phrase) -> Markup {
@@ -254,7 +312,7 @@ pub fn lang() -> Lang {
 
 /// Lists names in a sentence, however many they are.
 pub fn all_names(names: impl IntoIterator<Item = impl AsRef<str>>) -> Markup {
-    locale().list(&Vec::from_iter(names.into_iter().map(|name| bdi(name.as_ref()))))
+    all_of(names.into_iter().map(|name| bdi(name.as_ref())))
 }
 
 /// Somebody's own words, in quotation marks.

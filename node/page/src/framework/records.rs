@@ -26,7 +26,7 @@ pub async fn indexed<R: Typed>(context: &PageContext, request: R) -> Result<R::A
                 (link_to(record_path(ME), "page-about-me"))
             }
         };
-        Err(context.screen(Tab::Data, "page-place-data", &content).into())
+        Err(context.screen(Tab::Data, "page-place-data").response(content).into())
     })
 }
 

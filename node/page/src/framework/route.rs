@@ -1,4 +1,4 @@
-//! Turns a screen's function into a route.
+//! Routes addresses to the functions of screens.
 //!
 //! All screens share one axum handler, because axum compiles a tower of services for each. The function takes a
 //! [`PageContext`], then optionally a `String` with the path's parameters joined by `/`, then optionally [`FormData`].
@@ -6,7 +6,8 @@
 use std::sync::Arc;
 
 use axum::{
-    extract::RawPathParams,
+    Router,
+    extract::{DefaultBodyLimit, RawPathParams},
     response::{IntoResponse, Response},
     routing::{MethodFilter, MethodRouter, on},
 };
@@ -16,13 +17,13 @@ use super::{Page, context::PageContext, form_data::FormData, frame::go, places::
 
 type Erased = Arc<dyn Fn(PageContext, String, FormData) -> BoxFuture<'static, Response> + Send + Sync>;
 
-pub trait Screen<Arguments> {
+pub trait Handler<Arguments> {
     fn erase(self) -> Erased;
 }
 
 macro_rules! screen {
     (|$named:pat_param, $sent:pat_param| $($argument:ident: $type:ty),*) => {
-        impl<F, R> Screen<($($type,)*)> for F
+        impl<F, R> Handler<($($type,)*)> for F
         where
             F: Fn(PageContext, $($type),*) -> R + Send + Sync + 'static,
             R: Future<Output: IntoResponse> + Send + 'static,
@@ -41,17 +42,47 @@ screen!(|named, _| named: String);
 screen!(|_, sent| sent: FormData);
 screen!(|named, sent| named: String, sent: FormData);
 
-pub fn get<A>(screen: impl Screen<A>) -> MethodRouter<Page> {
+/// The addresses of a feature's screens.
+#[derive(Default)]
+#[must_use]
+pub struct Routes(pub(super) Router<Page>);
+
+impl Routes {
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    pub fn get<A>(self, path: &str, screen: impl Handler<A>) -> Self {
+        self.route(path, get(screen))
+    }
+
+    pub fn post<A>(self, path: &str, screen: impl Handler<A>) -> Self {
+        self.route(path, route(MethodFilter::POST, screen.erase()))
+    }
+
+    /// Adds a screen with a form, and the function that receives that form.
+    pub fn get_post<A, B>(self, path: &str, shown: impl Handler<A>, sent: impl Handler<B>) -> Self {
+        self.get(path, shown).post(path, sent)
+    }
+
+    /// Adds handlers that need axum's own extractors or layers.
+    pub fn route(self, path: &str, handlers: MethodRouter<Page>) -> Self {
+        Self(self.0.route(path, handlers))
+    }
+
+    /// Adds the routes of other modules.
+    pub fn merge<const N: usize>(self, others: [fn() -> Self; N]) -> Self {
+        Self(others.iter().fold(self.0, |all, routes| all.merge(routes().0)))
+    }
+
+    /// Sets the largest body that the routes added so far accept.
+    pub fn body_limit(self, bytes: usize) -> Self {
+        Self(self.0.layer(DefaultBodyLimit::max(bytes)))
+    }
+}
+
+pub fn get<A>(screen: impl Handler<A>) -> MethodRouter<Page> {
     route(MethodFilter::GET, screen.erase())
-}
-
-pub fn post<A>(screen: impl Screen<A>) -> MethodRouter<Page> {
-    route(MethodFilter::POST, screen.erase())
-}
-
-/// A screen with a form, and the function that receives that form.
-pub fn get_post<A, B>(shown: impl Screen<A>, sent: impl Screen<B>) -> MethodRouter<Page> {
-    get(shown).merge(post(sent))
 }
 
 fn route(method: MethodFilter, screen: Erased) -> MethodRouter<Page> {

@@ -5,32 +5,29 @@ use std::collections::BTreeSet;
 use allod_api::{GiveBack, GrantJson, ShowGrant, Url};
 use allod_messages::things::parts;
 use allod_protocol::step::command::GrantState;
-use axum::Router;
 use maud::{Markup, html};
 
 use crate::framework::{
-    FormData, Page, PageContext, PageResult, Tab, back_to_company, company_path, get_post, go, mention_theirs,
-    parts::*, texts,
+    FormData, PageContext, PageResult, Routes, Tab, back_to_company, company_path, go, mention_theirs, parts::*,
 };
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/give-back/{grant}", get_post(confirm, give_back))
+pub fn routes() -> Routes {
+    Routes::new().get_post("/give-back/{grant}", confirm, give_back)
 }
 
 /// The part of a company's page that lists its gifts and its running loans.
 pub fn held(grants: &[GrantJson]) -> Markup {
-    let shown: Vec<&GrantJson> = grants.iter().filter(|grant| grant.is_gift() || is_active(grant)).collect();
+    let shown = Vec::from_iter(grants.iter().filter(|grant| grant.is_gift() || is_active(grant)));
     html! { @if !shown.is_empty() { section.part { (subheading("page-gifts-title")) (ledger(shown, row)) } } }
 }
 
 fn row(grant: &GrantJson) -> Markup {
-    let selectors = texts(&grant.selectors);
-    let kinds = BTreeSet::from_iter(selectors.iter().map(|selector| parts(selector).0));
+    let kinds = BTreeSet::from_iter(grant.selectors.iter().map(|selector| parts(selector).0));
     let (state, action) = words(grant);
     html! {
         div.row {
             span {
-                (mention_theirs(&selectors)) br; (soft(state))
+                (mention_theirs(&grant.selectors)) br; (soft(state))
                 @if grant.is_gift() {
                     @for kind in kinds {
                         " " (link_to(Url::new("/data").part(kind), "page-gift-see"))
@@ -52,23 +49,22 @@ async fn confirm(context: PageContext, id: String) -> PageResult {
         (true, false) => ("page-gift-remove-title", "page-gift-remove-what"),
         (false, _) => ("page-give-back-title", "page-give-back-what"),
     };
-    let content = html! {
+    context.question(Tab::Companies, action).show(html! {
         (back_to_company(peer))
-        (heading(say_about(title, peer), mention_theirs(&texts(&grant.selectors))))
+        (heading(say_about(title, peer), mention_theirs(&grant.selectors)))
         (paragraph(outcome))
-        form.actions method="post" action=(context.to(path(&grant))) {
+        (context.actions_form(path(&grant), html! {
             @if !grant.is_gift() {
-                button { (say(action)) }
+                (main_button(action))
             } @else if is_active(&grant) {
-                button { (say("page-refuse-keep")) }
+                (main_button("page-refuse-keep"))
                 (value_button("remove", "yes", "page-refuse-remove"))
             } @else {
                 button name="remove" value="yes" { (say(action)) }
             }
             (link_to(company_path(peer), "page-give-back-leave"))
-        }
-    };
-    Ok(context.question(Tab::Companies, action, &content))
+        }))
+    })
 }
 
 async fn give_back(context: PageContext, id: String, sent: FormData) -> PageResult {

@@ -7,7 +7,7 @@ use allod_client::ClientError;
 use allod_formats::time_text;
 use maud::{Markup, html};
 
-use crate::framework::{Item, LINES, Rank, Reader, company_path, mention, mention_own, parts::*, texts, time};
+use crate::framework::{Item, LINES, Rank, Reader, company_path, mention, mention_own, parts::*, time};
 
 /// How long Today keeps showing it after the peer's time to read has run out.
 const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
@@ -17,8 +17,8 @@ fn access(untold: &UntoldJson) -> CopyAccess {
 }
 
 fn title(peer: &str, untold: &UntoldJson) -> Markup {
-    let selectors = texts(&untold.selectors);
-    let things = if access(untold) == CopyAccess::Over { mention_own(&selectors) } else { mention(&selectors) };
+    let selectors = &untold.selectors;
+    let things = if access(untold) == CopyAccess::Over { mention_own(selectors) } else { mention(selectors) };
     say(msg!("page-untold-title", peer, things))
 }
 
@@ -28,9 +28,8 @@ fn line(peer: &str, untold: &UntoldJson) -> Markup {
 }
 
 /// The screen that looks for a peer at the addresses of a new code.
-#[must_use]
-pub fn moved_path(peer: &str) -> String {
-    Url::new("/connect").with("moved", peer).as_str().to_owned()
+pub fn moved_path(peer: &str) -> Url {
+    Url::new("/connect").with("moved", peer)
 }
 
 /// Renders the sentence for lists, if a revocation has not reached the peer.
@@ -43,7 +42,7 @@ pub fn note(peer: &PeerJson) -> Option<Markup> {
     let (name, untold) = (&peer.peer, peer.untold.as_ref()?);
     Some(html! {
         div.note #untold {
-            p { b { (title(name, untold)) } }
+            (bold_line(title(name, untold)))
             p { (line(name, untold)) }
             p { (say_about("page-untold-do", name)) }
             (link_line(moved_path(name), say_about("page-relocated-link", name)))

@@ -17,7 +17,7 @@ pub fn request_path(who: &str, right: &str) -> Url {
 
 pub async fn choose_company(context: &PageContext) -> PageResult {
     let companies = context.page.features().addressees(context).await?;
-    let content = html! {
+    context.question(Tab::Companies, "page-request-new").show(html! {
         (back("/requests", "page-requests"))
         (headline("page-request-who"))
         form.part action="/requests/new" {
@@ -30,8 +30,7 @@ pub async fn choose_company(context: &PageContext) -> PageResult {
             }
         }
         (context.pager(companies.len()))
-    };
-    Ok(context.question(Tab::Companies, "page-request-new", &content))
+    })
 }
 
 /// The request goes to `peer`. Without one, `otherwise` has the fields of another way to send it.
@@ -47,19 +46,19 @@ pub fn choose_right(
             div.choices {
                 @for right in rights {
                     (Choice::radio("right", right, right)
-                        .checked(*right == chosen.some("right").unwrap_or("access"))
+                        .checked(*right == chosen.one_or("right", "access"))
                         .titled(say(format!("right-{right}")), say(format!("letter-hint-{right}"))))
                 }
             }
         }
     };
-    let content = html! {
+    context.question(Tab::Companies, "page-request-new").response(html! {
         (back("/requests", "page-requests"))
         form.stack method="post" action=(context.to("/requests")) data-still {
             (hidden_field("who", addressee))
             (hidden(chosen, &["draft", "path", "on"]))
             fieldset.part {
-                legend { h1 { (say_about("page-request-what", who)) } }
+                (title_legend(say_about("page-request-what", who)))
                 @if chosen.one("right") != "undo" { (paragraph("page-request-law")) }
                 (choices(&["access", "rectify", "erase", "object", "restrict", "port", "review"]))
             }
@@ -79,8 +78,7 @@ pub fn choose_right(
             @let send = if peer.is_some() { "page-request-send" } else { "letter-show" };
             (submit_or(send, "/requests/new", "page-request-other"))
         }
-    };
-    context.question(Tab::Companies, "page-request-new", &content)
+    })
 }
 
 pub fn hidden(chosen: &FormData, names: &[&str]) -> Markup {

@@ -17,15 +17,15 @@ use allod_protocol::{
     step::command::PeerState,
     wire::body::NodeKind,
 };
-use axum::Router;
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use super::new::request_path;
 use crate::{
     domain::identity,
     framework::{
-        Choice, FormData, Page, PageContext, PageError, PageResult, Tab, bdi, company_path, get_post, go, marked,
-        parts::*, record_path,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, go, marked, parts::*,
+        record_path,
     },
 };
 
@@ -36,10 +36,12 @@ const SAMPLES: usize = 8;
 /// How long such a loan lasts unless the person chooses another day.
 const LENT_DAYS: i64 = 90;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/requests/correct", get_post(choose_corrections, correct))
-        .route("/requests/{id}/lend", get_post(choose_loan, lend))
+pub fn routes() -> Routes {
+    Routes::new().get_post("/requests/correct", choose_corrections, correct).get_post(
+        "/requests/{id}/lend",
+        choose_loan,
+        lend,
+    )
 }
 
 /// A list of what was given, erased, corrected or kept.
@@ -54,13 +56,13 @@ pub fn tallies(heading: &str, tallies: &[RightTallyJson]) -> Markup {
 
 fn tally_row(RightTallyJson { kind, fields, lent, records, .. }: &RightTallyJson) -> Markup {
     let fields = fields.iter().filter(|field| !field.ends_with(CONCLUDED));
-    let labels = Vec::from_iter(fields.map(|field| field_label(&locale(), kind, field)));
+    let labels = fields.map(|field| field_label(&locale(), kind, field)).join(", ");
     html! {
         div.row {
             b { (bdi(&kind_label(&locale(), kind))) @if *lent { " " (say("page-answer-lent")) } }
             span.end { (msg!("page-answer-records", count = *records)) }
         }
-        @if !is_annex(kind) { (aside(bdi(&labels.join(", ")))) }
+        @if !is_annex(kind) { (aside(bdi(&labels))) }
     }
 }
 
@@ -107,8 +109,8 @@ pub async fn outcome(context: &PageContext, request: &RequestJson) -> Result<Mar
         @if let Some(id) = request.copies_message() { section.note { p { (msg!(id, peer)) } } }
         @if !values.is_empty() { (received(context, request, &values)) }
         @for (heading, list) in lists { (tallies(heading, list)) }
-        @if let Some(at) = &outcome.kept_until { p { b { (msg!("rights-kept-until", until = locale().day(at))) } } }
-        @if outcome.keeps_without_end() { p { b { (msg!("rights-kept-no-end", peer)) } } }
+        @if let Some(at) = &outcome.kept_until { (bold_line(msg!("rights-kept-until", until = locale().day(at)))) }
+        @if outcome.keeps_without_end() { (bold_line(msg!("rights-kept-no-end", peer))) }
         @if outcome.erased.is_some() { (paragraph("rights-connection-stays")) }
         (systems(&outcome.systems, &[]))
         @if !values.is_empty() {
@@ -152,15 +154,13 @@ fn kind_of(fields: &[FieldJson]) -> &str {
 /// Renders the values that came with an answer.
 fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) -> Markup {
     let peer = &request.who;
-    let by_path: BTreeMap<&str, &FieldJson> = values.iter().map(|one| (one.path.as_str(), one)).collect();
-    let concluded: Vec<_> =
-        values.iter().filter_map(|why| Some((*by_path.get(why.path.strip_suffix(CONCLUDED)?)?, why))).collect();
+    let by_path = BTreeMap::from_iter(values.iter().map(|one| (one.path.as_str(), one)));
+    let concluded =
+        values.iter().filter_map(|why| Some((*by_path.get(why.path.strip_suffix(CONCLUDED)?)?, why))).collect_vec();
     let (annexes, mut records): (Vec<_>, Vec<_>) = values
         .chunk_by(|one, next| record_of(one) == record_of(next))
         .partition(|fields| is_annex(kind_of(fields)) && kind_of(fields) != LENT_COPY);
     records.sort_by_key(|fields| kind_of(fields) == LENT_COPY);
-    let mut annexes: Vec<&str> = annexes.into_iter().map(kind_of).collect();
-    annexes.dedup();
     html! {
         @if !concluded.is_empty() {
             section.part {
@@ -171,7 +171,7 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
                         div {
                             dt { (bdi(&field_label(&locale(), kind, field))) }
                             dd.value { (marked(bdi(&written(one)))) }
-                            dd { (say("page-answer-criteria")) " " q { (bdi(&things::value(&locale(), why))) } }
+                            dd { (say("page-answer-criteria")) " " (quoted(&things::value(&locale(), why))) }
                         }
                     }
                 }
@@ -205,7 +205,9 @@ fn received(context: &PageContext, request: &RequestJson, values: &[FieldJson]) 
                         }
                     }
                 }
-                @for kind in annexes { li { a href={ "/data/" (kind) } { (kind_label(&locale(), kind)) } } }
+                @for kind in annexes.into_iter().map(kind_of).dedup() {
+                    li { a href={ "/data/" (kind) } { (kind_label(&locale(), kind)) } }
+                }
             }
             (context.pager(records.len()))
         }
@@ -219,19 +221,18 @@ fn column_of(field: &FieldJson) -> String {
 
 /// Renders the checkbox for one thing that can be sent.
 fn tick(value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
-    Choice::checkbox("what", &value.replace(' ', "+"), value).checked(is_ticked).item(html! {
-        span.what { (bdi(label)) } " " span.value { (marked(bdi(shown))) } " " span.stays { (say("page-ask-stays")) }
-    })
+    let id = value.replace(' ', "+");
+    Choice::checkbox("what", &id, value).checked(is_ticked).thing(bdi(label), marked(bdi(shown)), "page-ask-stays")
 }
 
 /// Renders the checkbox for a column, with its first values. A sensitive one is not ticked.
 fn tick_column(column: &str, fields: &[FieldJson]) -> Markup {
     let (kind, _, name) = parts(column);
     let more = (fields.len() > SAMPLES).then(|| say_text(msg!("page-answer-more", count = fields.len() - SAMPLES)));
-    let shown = Vec::from_iter(fields.iter().take(SAMPLES).map(written).chain(more));
+    let shown = fields.iter().take(SAMPLES).map(written).chain(more).join(" · ");
     let is_delicate = fields.iter().flat_map(|one| one.path.parse::<Selector>()).any(|one| one.is_delicate());
     let label = format!("{} ({})", field_label(&locale(), kind, name), kind_label(&locale(), kind));
-    tick(column, &label, &shown.join(" · "), !is_delicate)
+    tick(column, &label, &shown, !is_delicate)
 }
 
 async fn choose_loan(context: PageContext, id: String) -> PageResult {
@@ -239,42 +240,33 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
     let mut others = context.items(ListPeers::new()).await?;
     let here = Url::new("/requests").part(&id);
     others.retain(|peer| peer.kind.is(NodeKind::Vendor) && peer.state == PeerState::Paired && peer.peer != request.who);
-    let mut columns: BTreeMap<String, Vec<FieldJson>> = BTreeMap::new();
-    for one in lendable(values(&context, &id).await?) {
-        columns.entry(column_of(&one)).or_default().push(one);
-    }
-    let content = html! {
+    let columns = BTreeMap::from_iter(lendable(values(&context, &id).await?).into_iter().into_group_map_by(column_of));
+    context.question(Tab::Companies, "page-answer-lend").show(html! {
         (back(&here, "page-answer-back"))
         (headline(say_about("page-answer-lend-title", &request.who)))
         @if others.is_empty() {
             (link_line("/connect", "page-answer-lend-nobody"))
         } @else {
-            form.stack method="post" action=(context.to(here.clone().word("lend"))) {
-                fieldset.part {
-                    (legend("page-answer-lend-to"))
-                    div.choices {
-                        @for peer in &others {
-                            (Choice::radio("peer", &peer.id, &peer.peer)
-                                .required(true)
-                                .titled(bdi(&peer.peer), identity(peer)))
-                        }
+            (context.form(here.clone().word("lend"), html! {
+                (choice_group("page-answer-lend-to", html! {
+                    @for peer in &others {
+                        (Choice::radio("peer", &peer.id, &peer.peer)
+                            .required(true)
+                            .titled(bdi(&peer.peer), identity(peer)))
                     }
-                }
+                }))
                 fieldset.part {
                     (legend("page-answer-lend-what"))
                     (paragraph("page-answer-lend-stays"))
                     div.asked { @for (column, fields) in &columns { (tick_column(column, fields)) } }
                 }
-                fieldset.part {
-                    (legend("page-answer-lend-for"))
-                    div.choices {
-                        @for purpose in PURPOSES {
-                            (Choice::radio("purpose", purpose, purpose)
-                                .checked(purpose == PURPOSES[0])
-                                .label(bold(say(format!("purpose-{purpose}")))))
-                        }
+                (choice_group("page-answer-lend-for", html! {
+                    @for purpose in PURPOSES {
+                        (Choice::radio("purpose", purpose, purpose)
+                            .checked(purpose == PURPOSES[0])
+                            .label(bold(say(format!("purpose-{purpose}")))))
                     }
-                }
+                }))
                 div.field {
                     label for="day" { (say("page-ask-until")) }
                     input #day type="date" name="day" required min=(locale().day_ahead(0))
@@ -285,16 +277,14 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
                     p { (say("page-ask-once")) " " (say("page-may-remember")) }
                 }
                 (submit_or("page-ask-lend", &here, "page-not-now"))
-            }
+            }))
         }
-    };
-    Ok(context.question(Tab::Companies, "page-answer-lend", &content))
+    })
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let (all, ticked, peer) = (lendable(values(&context, &id).await?), sent.all("what"), sent.one("peer"));
-    let paths: Vec<&str> =
-        all.iter().filter(|one| ticked.contains(&column_of(one).as_str())).map(|one| one.path.as_str()).collect();
+    let paths = all.iter().filter(|one| ticked.contains(&column_of(one).as_str())).map(|one| &one.path).collect_vec();
     let Some(until) = locale().end_of_day(sent.one("day")).filter(|_| !paths.is_empty()) else {
         context.said = Some(say(if paths.is_empty() { "page-answer-tick-one" } else { "page-ask-no-day" }));
         return choose_loan(context, id).await;
@@ -306,18 +296,18 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
 }
 
 async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult {
-    let (who, record) = (sent.one("who"), sent.some("record").unwrap_or(ME));
+    let (who, record) = (sent.one("who"), sent.one_or("record", ME));
     let peer = context.peer(who).await?;
     let mut fields = things::in_order(&context.items(ReadFields::new([record])).await?);
     fields.retain(|field| !["/their_id", CONCLUDED].iter().any(|end| field.path.ends_with(end)));
     let all = of_fields(&locale(), &fields);
-    let content = html! {
+    context.question(Tab::Companies, "right-rectify").show(html! {
         (back("/requests", "page-requests"))
-        form.stack method="post" action=(context.to("/requests/correct")) {
+        (context.form("/requests/correct", html! {
             (hidden_field("who", who))
             (hidden_field("record", record))
             fieldset.part {
-                legend { h1 { (say_about("page-correct-title", who)) } }
+                (title_legend(say_about("page-correct-title", who)))
                 (aside(identity(&peer)))
                 p {
                     (say_about("page-correct-how", who)) " "
@@ -333,24 +323,22 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
             }
             (note("page-ask-cannot-undo", msg!("page-correct-keeps", peer = who)))
             (submit_or("page-request-send", "/requests", "page-not-now"))
-        }
-    };
-    Ok(context.question(Tab::Companies, "right-rectify", &content))
+        }))
+    })
 }
 
 async fn correct(context: PageContext, sent: FormData) -> PageResult {
-    let paths: Vec<&str> = sent.all("what").into_iter().flat_map(|paths| paths.split(' ')).collect();
-    if paths.is_empty() && sent.one("text").is_empty() {
-        let form = correct_path(sent.one("who"), sent.one("record"));
-        return Ok(context.tell(&form, "page-answer-tick-one"));
+    let paths = sent.words("what");
+    if paths.is_empty() && !sent.has("text") {
+        return Ok(context.tell(correct_path(sent.one("who"), sent.one("record")), "page-answer-tick-one"));
     }
     let who = context.peer(sent.one("who")).await?.id;
     let new = RequestRight::new(who, RightWord::Rectify).paths(paths).text(sent.one("text"));
     let answer = match context.try_call(&new).await {
         Err(ClientError::Answered(error)) if error.id == "peer-too-old" => {
             context.say_next(say_about("letter-too-old", sent.one("who")));
-            let lang = locale().lang().as_str();
-            context.call(WriteLetter::new(new.who, new.right).paths(new.paths).text(new.text).lang(lang)).await?
+            let letter = WriteLetter::new(new.who, new.right).paths(new.paths).text(new.text);
+            context.call(letter.lang(lang().as_str())).await?
         }
         other => other.map_err(|error| context.trouble(&error))?,
     };

@@ -6,9 +6,9 @@ use maud::{Markup, html};
 
 use crate::framework::{Choice, FormData, bdi, parts::*, record_path};
 
-/// Nothing is ticked, unless `typed` is a form in which the company ticked it.
-pub fn fieldset(right: RightWord, guesses: &GuessesJson, typed: Option<&FormData>) -> Markup {
-    let (ticked, words) = typed.map_or((Vec::new(), ""), |sent| (sent.all("include"), sent.one("q")));
+/// Nothing is ticked, unless the company ticked it in the form that it `sent`.
+pub fn fieldset(right: RightWord, guesses: &GuessesJson, sent: &FormData) -> Markup {
+    let (ticked, words) = (sent.all("include"), sent.one("q"));
     let GuessesJson { probable, more, found } = guesses;
     let list = |name: &str, records: &[UnlinkedJson]| {
         html! {

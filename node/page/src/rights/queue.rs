@@ -12,8 +12,7 @@ use allod_messages::{
     rights::{last_day, path},
     things::{self, kind_label},
 };
-use axum::Router;
-use maud::{Markup, html};
+use maud::{Markup, Render, html};
 use serde_json::Value;
 
 use super::{
@@ -21,8 +20,8 @@ use super::{
     probable,
 };
 use crate::framework::{
-    Choice, Field, FormData, Item, NEAR, Page, PageContext, PageError, PageResult, Rank, Reader, Tab, bdi, chosen,
-    customer_path, get, go, indexed, on_shard, parts::*, post,
+    Choice, Field, FormData, Item, NEAR, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, chosen,
+    customer_path, go, indexed, on_shard, parts::*,
 };
 
 const QUEUE: &str = "/requests/received";
@@ -30,8 +29,8 @@ const EARLIER: &str = "/requests/earlier";
 /// The most requests that a list loads.
 const LISTED_MAX: usize = 10_000;
 
-pub fn routes() -> Router<Page> {
-    Router::new().route(QUEUE, get(queue)).route(EARLIER, get(earlier)).route("/requests/{id}/reply", post(reply))
+pub fn routes() -> Routes {
+    Routes::new().get(QUEUE, queue).get(EARLIER, earlier).post("/requests/{id}/reply", reply)
 }
 
 fn title(requests: &[RequestJson]) -> Markup {
@@ -70,12 +69,11 @@ pub fn standing(request: &RequestJson) -> Markup {
 /// Lists the requests that wait for the company's answer, the most urgent first.
 pub async fn queue(context: PageContext) -> PageResult {
     let requests = context.at_least(LISTED_MAX, ListRights::new().waiting(true)).await?;
-    let content = html! {
+    context.screen(Tab::Requests, "page-queue").show(html! {
         (heading(context.counted(requests.len(), title(&requests)), "page-queue-lead"))
         (listed(&context, &requests))
         (link_line(EARLIER, "page-queue-earlier"))
-    };
-    Ok(context.screen(Tab::Requests, "page-queue", &content))
+    })
 }
 
 async fn earlier(context: PageContext) -> PageResult {
@@ -83,12 +81,11 @@ async fn earlier(context: PageContext) -> PageResult {
     requests.retain(|request| request.next.is_none());
     requests.reverse();
     let title = if requests.is_empty() { "page-queue-no-earlier" } else { "page-queue-earlier" };
-    let content = html! {
+    context.screen(Tab::Requests, "page-queue-earlier").show(html! {
         (back(QUEUE, "page-queue"))
         (headline(context.counted(requests.len(), title)))
         (listed(&context, &requests))
-    };
-    Ok(context.screen(Tab::Requests, "page-queue-earlier", &content))
+    })
 }
 
 fn listed(context: &PageContext, requests: &[RequestJson]) -> Markup {
@@ -119,9 +116,8 @@ async fn preview(context: &PageContext, id: &str, typed: Option<&FormData>) -> R
 pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&FormData>) -> PageResult {
     let is_open = request.next.is_some();
     let preview = preview(context, &request.request, typed).await?;
-    let outcome = outcome(context, request).await?;
     let value = |value: &Value| bdi(&things::shortened(&things::read(&locale(), value)));
-    let content = html! {
+    context.screen(Tab::Requests, say_text(request.right.message("right"))).show(html! {
         (back(QUEUE, "page-queue"))
         div.top {
             h1 { (standing(request)) }
@@ -129,7 +125,7 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Fo
             @if !request.paths.is_empty() && preview.corrections.is_empty() {
                 p { (msg!("rights-only", paths = request.paths.join(", "))) }
             }
-            @if !request.text.is_empty() { p { q { (bdi(&request.text)) } } }
+            @if !request.text.is_empty() { p { (quoted(&request.text)) } }
             p {
                 @if let Some(number) = &preview.customer { (msg!("page-queue-number", number)) " " }
                 @if preview.unidentified { (bold("page-queue-unidentified")) " " }
@@ -148,15 +144,15 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Fo
                 @if !words.is_empty() { p { (bold(label)) br; (bdi(words)) } }
             }
         }
-        (outcome)
+        (outcome(context, request).await?)
         @if !preview.corrections.is_empty() {
             table {
                 caption { (say("rights-would-rectify")) }
                 thead {
                     tr {
-                        @for id in ["column-what", "rights-column-old", "rights-column-new"] {
-                            th scope="col" { (say(id)) }
-                        }
+                        (column_head("column-what"))
+                        (column_head("rights-column-old"))
+                        (column_head("rights-column-new"))
                     }
                 }
                 tbody {
@@ -172,24 +168,22 @@ pub async fn one(context: &PageContext, request: &RequestJson, typed: Option<&Fo
         } @else if let Some(touches) = &preview.touches {
             (tallies(&request.right.message("rights-would"), touches))
             @if request.right == RightWord::Erase && touches.iter().any(|one| one.kind == "invoice") {
-                p { (bold("rights-mind-invoices")) }
+                (bold_line("rights-mind-invoices"))
             }
         }
         (systems(&preview.systems, &preview.waiting_for))
-        @if preview.is_partial() { p { (bold("rights-system-makes-partial")) } }
-        @if is_open { (context.one_shard_note("page-shards-request")) (form(context, request, &preview, typed)) }
-    };
-    Ok(context.screen(Tab::Requests, say_text(request.right.message("right")), &content))
+        @if preview.is_partial() { (bold_line("rights-system-makes-partial")) }
+        @if is_open {
+            (context.one_shard_note("page-shards-request"))
+            (form(context, request, &preview, typed.unwrap_or(&FormData::default())))
+        }
+    })
 }
 
-fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson, typed: Option<&FormData>) -> Markup {
-    let field = |name, kind| {
-        let (label, value) = (say(format!("page-queue-{name}")), typed.map_or("", |sent| sent.one(name)));
-        Field { name, label, kind, complete: "off", value }
-    };
+fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson, sent: &FormData) -> Markup {
+    let field = |name, kind| Field { kind, ..Field::text(name, say(format!("page-queue-{name}")), sent.one(name)) };
     let choice = |kind: &str, name: &str, value: &str, label: Markup| {
-        let is_checked = typed.is_some_and(|sent| sent.all(name).contains(&value));
-        let id = format!("{name}-{value}");
+        let (id, is_checked) = (format!("{name}-{value}"), sent.all(name).contains(&value));
         Choice::new(kind, name, &id, value).required(kind == "radio").checked(is_checked).label(label)
     };
     let can_extend =
@@ -197,10 +191,11 @@ fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson
     let outcomes = ["done", "partly", "refuse"].into_iter().chain(can_extend.then_some("extend"));
     let kinds = preview.touches.iter().flatten().map(|tally| tally.kind.as_str());
     let kinds: BTreeSet<&str> = kinds.filter(|kind| !is_annex(kind)).collect();
-    html! {
-        form.stack method="post" action=(context.to(format!("/requests/{}/reply", request.request))) {
+    context.form(
+        format!("/requests/{}/reply", request.request),
+        html! {
             @if let Some(guesses) = &preview.unlinked {
-                (probable::fieldset(request.right, guesses, typed))
+                (probable::fieldset(request.right, guesses, sent))
             }
             fieldset.part {
                 (legend("page-queue-answer"))
@@ -228,12 +223,12 @@ fn form(context: &PageContext, request: &RequestJson, preview: &RightPreviewJson
             }
             (note("page-ask-cannot-undo", "page-queue-final"))
             (submit_or("page-queue-send", QUEUE, "page-not-now"))
-        }
-    }
+        },
+    )
 }
 
 async fn reply(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    if sent.some("search").is_none() {
+    if !sent.has("search") {
         match sign(&context, &id, &sent).await? {
             Ok(0) => return Ok(go(path(&id))),
             Ok(count) => return Ok(context.tell(path(&id), msg!("page-probable-left", count))),
@@ -248,7 +243,7 @@ async fn reply(mut context: PageContext, id: String, sent: FormData) -> PageResu
 async fn sign(context: &PageContext, id: &str, sent: &FormData) -> Result<Result<u64, Markup>, PageError> {
     let outcome = match chosen(sent.one("outcome")) {
         Ok(outcome) => outcome,
-        Err(error) => return Ok(Err(html! { (context.refusal(&error)?) })),
+        Err(error) => return Ok(Err(context.refusal(&error)?.render())),
     };
     let (is_yes, by_hand) = (matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly), sent.one("by_hand") == "yes");
     if is_yes {
@@ -257,7 +252,7 @@ async fn sign(context: &PageContext, id: &str, sent: &FormData) -> Result<Result
             return Ok(Err(say("page-probable-new")));
         }
     }
-    let told: Vec<&str> = sent.one("told").split(',').map(str::trim).filter(|name| !name.is_empty()).collect();
+    let told = Vec::from_iter(sent.one("told").split(',').map(str::trim).filter(|name| !name.is_empty()));
     let include = if is_yes && !by_hand { sent.all("include") } else { Vec::new() };
     let answer = AnswerRight::new(id, outcome)
         .ground(sent.one("ground"))
@@ -269,7 +264,7 @@ async fn sign(context: &PageContext, id: &str, sent: &FormData) -> Result<Result
         .include(include);
     match context.try_call(answer).await {
         Ok(answered) => Ok(Ok(answered.left_out.len() as u64 + answered.left_out_more.unwrap_or(0))),
-        Err(ClientError::Answered(error)) => Ok(Err(html! { (context.reason(&error)) })),
+        Err(ClientError::Answered(error)) => Ok(Err(context.reason(&error).render())),
         Err(error) => Err(context.trouble(&error)),
     }
 }

@@ -3,20 +3,20 @@
 use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{
-    AskJson, FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, ListUses, OptionalWord, PeerJson,
-    ReadFields, RenamePeer, ResumePeer, ShowPeer, Text, Time, Url, UsedJson,
+    FieldJson, ForgetPeer, GrantDirection, GrantJson, ListGrants, ListUses, OptionalWord, PeerJson, ReadFields,
+    RenamePeer, ResumePeer, ShowPeer, Text, Time, Url, UsedJson,
 };
 use allod_messages::things::{self, Thing, gather, of_fields, of_selectors};
 use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState, Purge, Unconfirmed};
-use axum::Router;
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
     asks::{needs, things as asked_things},
     framework::{
-        FormData, Handover, Holding, LINES, Lent, Page, PageContext, PageError, PageResult, Tab, bdi, company,
-        company_path, company_places, concerns, covers, get, get_post, go, happened, lent::is_running, marked,
-        mention_own, nothing_there, parts::*, post, search_form, take_back_path, tally, texts, time, usual,
+        FormData, Handover, Holding, LINES, Lent, PageContext, PageError, PageResult, Routes, Tab, back_to_company,
+        bdi, company, company_path, company_places, concerns, covers, go, happened, lent::is_running, mention_own,
+        nothing_there, parts::*, search_form, take_back_path, tally, texts, time, usual,
     },
     grants::values,
     peers::{untold, views},
@@ -25,13 +25,13 @@ use crate::{
 /// How many of one company's values its page shows.
 const VALUES_SHOWN: usize = 200;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/companies", get(all))
-        .route("/companies/{peer}", get(one))
-        .route("/companies/{peer}/name", post(rename))
-        .route("/companies/{peer}/resume", post(resume))
-        .route("/companies/{peer}/end", get_post(end_first, end))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/companies", all)
+        .get("/companies/{peer}", one)
+        .post("/companies/{peer}/name", rename)
+        .post("/companies/{peer}/resume", resume)
+        .get_post("/companies/{peer}/end", end_first, end)
 }
 
 fn count_things(holding: &Holding) -> usize {
@@ -54,10 +54,9 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     }
     let (overview, lent) = (context.overview().await?, Lent::all(&context).await?);
     let (asks, words) = (&overview.asks, wanted.one("q").to_lowercase());
-    let holdings: BTreeMap<String, Holding> =
-        lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)).collect();
-    let mut names: Vec<&str> =
-        overview.companies.iter().filter(|(_, company)| !company.is_closed).map(|(name, _)| name.as_str()).collect();
+    let holdings = BTreeMap::from_iter(lent.by_company().into_iter().map(|holding| (holding.peer.clone(), holding)));
+    let open = overview.companies.iter().filter(|(_, company)| !company.is_closed);
+    let mut names = open.map(|(name, _)| name.as_str()).collect_vec();
     let others = context.page.features().other_companies(&context, wanted.one("q")).await?;
     names.retain(|name| others.peers.iter().all(|peer| peer != name));
     let lent_to = holdings.len() - others.peers.iter().filter(|peer| holdings.contains_key(*peer)).count();
@@ -75,7 +74,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
     } else {
         msg!("page-companies-title", count = lent_to)
     };
-    let content = html! {
+    context.screen(Tab::Companies, "page-place-companies").show(html! {
         div.top {
             h1 { (title) }
             (company_places("/companies"))
@@ -91,13 +90,9 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
                 @for peer in &peers {
                     @let name = &peer.peer;
                     li {
-                        div.row {
-                            h2.name { (company(name)) }
-                            p.end.until {
-                                (holdings.get(name).map_or_else(|| say("page-has-nothing"), things_until))
-                            }
-                        }
-                        @for ask in asks.iter().filter(|ask| ask.peer == *name).take(1) {
+                        @let holds = holdings.get(name).map_or_else(|| say("page-has-nothing"), things_until);
+                        (titled_row(company(name), holds))
+                        @if let Some(ask) = asks.iter().find(|ask| ask.peer == *name) {
                             p {
                                 @let count = asked_things(ask, &[]).len();
                                 b { (msg!("page-company-it-asks", count)) } " "
@@ -120,8 +115,7 @@ async fn all(context: PageContext, wanted: FormData) -> PageResult {
         (context.pager(names.len().max(others.found)))
         @if known > 0 { (action_to("/connect", "page-connect-title")) }
         (others.last)
-    };
-    Ok(context.screen(Tab::Companies, "page-place-companies", &content))
+    })
 }
 
 /// Describes a company's state if it is unusual.
@@ -150,7 +144,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let events = happened::of_late(&context, Some(&name), 8).await?;
     let overview = context.overview().await?;
     let given = overview.companies.get(&name).map_or(&[][..], |company| &company.grants);
-    let asks: Vec<AskJson> = overview.asks.iter().filter(|ask| ask.peer == name).cloned().collect();
+    let asks = overview.asks.iter().filter(|ask| ask.peer == name).cloned().collect_vec();
     let mut used = context.all(ListUses::new().peer(&name)).await?;
     // That a system keeps something is said only while it is lent.
     let is_lent = |used: &UsedJson| lent.grants.iter().any(|grant| grant.grant == used.grant);
@@ -169,7 +163,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let (count, here) = (values.len(), company_path(&name));
     let heard = locale().when(&peer.last_seen);
     let state = standing(&peer).filter(|_| peer.untold.is_none() || peer.state != PeerState::Paired);
-    let content = html! {
+    context.screen(Tab::Companies, &name).show(html! {
         (back("/companies", "page-place-companies"))
         div.top {
             h1 { (msg!("page-company-title", peer = &name, count)) }
@@ -237,45 +231,30 @@ async fn one(context: PageContext, name: String) -> PageResult {
             p { (msg!("page-end-what", peer = &name, count)) }
             (link_line(format!("{here}/end"), "page-end-link"))
         }
-    };
-    Ok(context.screen(Tab::Companies, &name, &content))
+    })
 }
 
 /// Reports the loans that a clock running ahead has ended, unless they were renewed.
 fn ended_early(peer: &str, given: &[Arc<GrantJson>], holding: Option<&Holding>) -> Option<Markup> {
-    let mut ended: Vec<&str> =
-        given.iter().filter(|grant| grant.ended_early).flat_map(|grant| texts(&grant.selectors)).collect();
-    ended.retain(|selector| holding.is_none_or(|holding| holding.selectors.iter().all(|lent| lent != selector)));
-    let things = mention_own(&ended);
-    (!ended.is_empty()).then(|| say(msg!("page-ended-early", peer, things)))
+    let is_renewed = |selector| holding.is_some_and(|holding| holding.selectors.contains(selector));
+    let selectors = given.iter().filter(|grant| grant.ended_early).flat_map(|grant| &grant.selectors);
+    let ended = selectors.filter(|selector| !is_renewed(*selector)).collect_vec();
+    (!ended.is_empty()).then(|| say(msg!("page-ended-early", peer, things = mention_own(&ended))))
 }
 
 /// Says what the company knows to be taken back, while it has not confirmed that its copies are dropped.
 fn unconfirmed(peer: &str, given: &[Arc<GrantJson>]) -> Option<Markup> {
-    let mut taken: Vec<&str> = Vec::new();
-    for grant in given.iter().filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard))
-    {
-        let ended = grant.selectors.iter().filter(|_| !is_running(grant));
-        for selector in ended.chain(&grant.taken_back) {
-            if !taken.contains(&selector.as_str()) {
-                taken.push(selector);
-            }
-        }
-    }
-    let things = mention_own(&taken);
-    (!taken.is_empty()).then(|| say(msg!("page-company-unconfirmed", peer, things)))
+    let heard = given.iter().filter(|grant| grant.purge == Purge::Awaited && grant.unconfirmed.is(Unconfirmed::Heard));
+    let taken = heard.flat_map(|grant| grant.selectors.iter().filter(|_| !is_running(grant)).chain(&grant.taken_back));
+    let taken = taken.unique().collect_vec();
+    (!taken.is_empty()).then(|| say(msg!("page-company-unconfirmed", peer, things = mention_own(&taken))))
 }
 
 /// Renders until when and for what purposes the company has its loans.
 fn why(lent: &Lent, holding: &Holding) -> Markup {
-    let mut purposes: Vec<Markup> = Vec::new();
-    for purpose in lent.grants.iter().map(|grant| things::purpose(&locale(), &grant.purpose)) {
-        if !purposes.iter().any(|known| known.0 == purpose.0) {
-            purposes.push(purpose);
-        }
-    }
-    let until = locale().until(holding.until);
-    say(msg!("page-company-why", until, purposes = locale().list(&purposes)))
+    let purposes = lent.grants.iter().map(|grant| things::purpose(&locale(), &grant.purpose));
+    let purposes = all_of(purposes.unique_by(|purpose| purpose.0.clone()));
+    say(msg!("page-company-why", until = locale().until(holding.until), purposes))
 }
 
 /// Gathers the values, but never joins the current part of an address with a part that was lent once.
@@ -313,13 +292,7 @@ fn values_list(peer: &str, things: &[Thing], used: &[UsedJson]) -> Markup {
                     used.iter().any(|used| used.kept && thing.selectors.iter().any(|one| covers(one, &used.path)));
                 div {
                     dt { (bdi(&thing.label)) }
-                    dd.value {
-                        @if thing.value.is_empty() {
-                            (soft("page-value-none"))
-                        } @else {
-                            (marked(&thing.value))
-                        }
-                    }
+                    dd.value { (marked_value(&thing.value)) }
                     dd.row.small {
                         span.soft {
                             @if times > 0 || !is_kept { (msg!("page-used-month", count = times)) }
@@ -347,20 +320,19 @@ fn uses(peer: &str, used: &[UsedJson]) -> Markup {
         *rows.entry((&use_of.path, &use_of.purpose, use_of.reason.as_text())).or_default() += usual::count(use_of);
     }
     let month_name = |month| allod_messages::letter_format::month_name(month, lang());
-    let shown: Vec<_> = months.iter().rev().take(11).map(|(month, times)| (*month, *times)).collect();
-    let most = shown.iter().map(|(_, times)| *times).max().unwrap_or(1).max(1);
+    let shown = months.into_iter().tail(11).collect_vec();
+    let most = shown.iter().map(|(_, times)| *times).fold(1, u64::max);
     let step = 100.0 / 11.0;
-    let title = msg!("page-used-title", count = times, month = month_name(newest));
     html! {
         section.part #used {
-            h2 { (title) }
+            h2 { (msg!("page-used-title", count = times, month = month_name(newest))) }
             @if let Some(usual) = usual::exceeded(used) {
                 p { (msg!("page-used-unusual", count = usual)) }
             }
             @if shown.len() > 1 {
                 figure.chart {
                     svg height="150" role="img" aria-label=(say_text("page-used-chart")) {
-                        @for (place, (month, times)) in shown.iter().rev().enumerate() {
+                        @for (place, (month, times)) in shown.iter().enumerate() {
                             @let height = (*times * 100).div_ceil(most);
                             @let x = step * (place + 11 - shown.len()) as f64;
                             rect.bar.now[place + 1 == shown.len()] x=(format!("{:.2}%", x + 1.5)) y=(126 - height)
@@ -383,8 +355,8 @@ fn uses(peer: &str, used: &[UsedJson]) -> Markup {
                         caption { (msg!("page-used-caption", month = month_name(newest))) }
                         thead {
                             tr {
-                                th scope="col" { (say("page-used-what")) }
-                                th scope="col" { (say("page-used-for")) }
+                                (column_head("page-used-what"))
+                                (column_head("page-used-for"))
                                 th.number scope="col" { (say("page-used-times")) }
                             }
                         }
@@ -413,7 +385,7 @@ async fn told_us(context: &PageContext, peer: &str, held: &[GrantJson]) -> Resul
         grant.state == GrantState::Active && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Once))
     });
     let records = active.flat_map(|grant| texts(&grant.selectors)).filter(|selector| !selector.contains("/*/"));
-    let paths: Vec<&str> = records.take(50).collect();
+    let paths = records.take(50).collect_vec();
     let mut told = Vec::new();
     for path in paths {
         // A value that has not arrived yet is left out.
@@ -444,8 +416,8 @@ async fn end_first(context: PageContext, name: String) -> PageResult {
     let count = lent.by_company().first().map_or(0, count_things);
     let company = company_path(&name);
     let yes = html! { span { (say_about("page-end-do", &name)) } };
-    let content = html! {
-        (back(&company, bdi(&name)))
+    context.question(Tab::Companies, msg!("page-end-title", peer = &name)).show(html! {
+        (back_to_company(&name))
         (headline(say_about("page-end-title", &name)))
         ul.terms {
             (term_item(msg!("page-end-takes", peer = &name, count)))
@@ -454,8 +426,7 @@ async fn end_first(context: PageContext, name: String) -> PageResult {
             (term_item("page-may-remember"))
         }
         (context.confirm(format!("{company}/end"), &[], yes, &company, "page-end-not"))
-    };
-    Ok(context.question(Tab::Companies, msg!("page-end-title", peer = &name), &content))
+    })
 }
 
 async fn end(context: PageContext, name: String) -> PageResult {

@@ -7,14 +7,13 @@ use allod_messages::{
     things::{self, ME, field_label, kind_label, of_fields, parts},
 };
 use allod_protocol::model::value::Type;
-use axum::Router;
 use futures::future::try_join_all;
 use maud::{Markup, Render, html};
 
 use crate::{
     framework::{
-        Field, FormData, Handover, LINES, Lent, Page, PageContext, PageError, PageResult, Section, Select, Tab, bdi,
-        beside, company, get, go, indexed, marked, own_details, parts::*, record_path, take_back_path, tally,
+        Field, FormData, Handover, LINES, Lent, PageContext, PageError, PageResult, Routes, Section, Select, Tab, bdi,
+        beside, company, go, indexed, marked, own_details, parts::*, record_path, take_back_path, tally,
     },
     screens::holders::{Holders, holders_among},
 };
@@ -37,8 +36,8 @@ const OWN_SCREENS: [(&str, &str, &str); 4] = [
     ("rule", "/rules", "page-rules"),
 ];
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/data", get(all)).route("/data/{kind}", get(of_kind)).route("/data/{kind}/{id}", get(record))
+pub fn routes() -> Routes {
+    Routes::new().get("/data", all).get("/data/{kind}", of_kind).get("/data/{kind}/{id}", record)
 }
 
 /// Returns the path and title of the screen that replaces the raw records of this kind or path.
@@ -62,7 +61,7 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
     let addable =
         ADDED.into_iter().filter(|(kind, _)| !context.is_company() || !matches!(*kind, "identity" | "preference"));
     let addable = Vec::from_iter(addable.map(|(kind, _)| (kind, say(format!("page-add-{kind}")))));
-    let content = html! {
+    context.screen(Tab::Data, "page-place-data").show(html! {
         div.top { h1 { (say("page-place-data")) } (context.section(Section::DataPlaces).await?) }
         (context.shard_places("page-shards-records", "/data"))
         (context.section(Section::AboveRecords).await?)
@@ -105,8 +104,7 @@ async fn all(context: PageContext, asked: FormData) -> PageResult {
                 (submit("page-go-on"))
             }
         }
-    };
-    Ok(context.screen(Tab::Data, "page-place-data", &content))
+    })
 }
 
 /// Renders "4 companies have some of it", or that it is not lent.
@@ -127,7 +125,7 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
         return Ok(go("/data"));
     }
     context.hand_over(Handover::Kind(&kind, &records)).await?;
-    let content = html! {
+    context.screen(Tab::Data, kind_label(&locale(), &kind)).show(html! {
         (back("/data", "page-place-data"))
         div.top { h1 { (kind_label(&locale(), &kind)) } (context.one_shard_note("page-shards-records")) }
         (context.section(Section::AboveRecords).await?)
@@ -143,8 +141,7 @@ async fn of_kind(context: PageContext, kind: String) -> PageResult {
             }
         }
         (context.pager(context.skipped() + records.len()))
-    };
-    Ok(context.screen(Tab::Data, kind_label(&locale(), &kind), &content))
+    })
 }
 
 /// A record's name in the list of its kind, and what stands beside it.
@@ -177,7 +174,7 @@ async fn record(context: PageContext, path: String) -> PageResult {
     if let Some((screen, _)) = own_screen(&path) {
         return Ok(go(screen));
     }
-    let kind = parts(&path).0.to_owned();
+    let kind = parts(&path).0;
     let fields = if path == ME {
         own_details(&context).await?
     } else {
@@ -191,9 +188,9 @@ async fn record(context: PageContext, path: String) -> PageResult {
     let (up, up_name) = if path == ME || fields.is_empty() {
         ("/data".to_owned(), say_text("page-place-data"))
     } else {
-        (format!("/data/{kind}"), kind_label(&locale(), &kind))
+        (format!("/data/{kind}"), kind_label(&locale(), kind))
     };
-    let content = html! {
+    context.screen(Tab::Data, &title).show(html! {
         (back(up, up_name.render()))
         div.top { h1 { (bdi(&title)) } (paragraph("page-record-marked")) }
         (context.section(Section::AboveFields { path: &path, title: &title, is_empty: fields.is_empty() }).await?)
@@ -207,26 +204,25 @@ async fn record(context: PageContext, path: String) -> PageResult {
         (context.section(Section::BelowFields(&path)).await?)
         details open[fields.is_empty()] {
             summary.button.second { (say("page-add-line")) }
-            form.opened method="post" action=(context.to("/set")) {
+            (context.opened_form("/set", html! {
                 (hidden_field("record", &path))
                 div.field {
                     label for="what" { (say("page-add-what")) }
                     input #what name="what" list="known" required;
                     datalist #known {
-                        @for field in things::schema(&kind).iter().flat_map(|schema| &schema.fields) {
-                            option value=(field_label(&locale(), &kind, field.name.as_str())) {}
+                        @for field in things::schema(kind).iter().flat_map(|schema| &schema.fields) {
+                            option value=(field_label(&locale(), kind, field.name.as_str())) {}
                         }
                     }
                 }
                 (Field::text("is", "page-write-down", ""))
                 (submit("page-keep"))
-            }
+            }))
         }
         @if path != ME && !fields.is_empty() {
             (link_line(Url::new("/remove").with("path", &path), "page-remove-record"))
         }
-    };
-    Ok(context.screen(Tab::Data, &title, &content))
+    })
 }
 
 pub fn title_of(record: &str, fields: &[FieldJson]) -> String {
@@ -274,16 +270,17 @@ fn one_field(
     let (group, input) = (format!("field{place}"), format!("value{place}"));
     let is_long = value.len() > 80 || field.value.as_text().contains('\n');
     let written = stored(field);
+    let count = holders.len() + sure;
     let all_holders = Url::new("/companies").with("has", path);
     let having = html! {
         details name=(group) {
             summary {
-                @if holders.len() + sure == 0 && maybe > 0 {
+                @if count == 0 && maybe > 0 {
                     (msg!("page-having-may", count = maybe))
-                } @else if holders.len() + sure == 0 && earlier > 0 {
+                } @else if count == 0 && earlier > 0 {
                     (msg!("page-having-earlier", count = earlier))
                 } @else {
-                    (msg!("page-have", count = holders.len() + sure))
+                    (msg!("page-have", count))
                 }
             }
             div.opened {
@@ -302,8 +299,7 @@ fn one_field(
                             span.end.until {
                                 (locale().until(*until)) " "
                                 a href=(take_back_path(peer, &[path.to_owned()])) {
-                                    (say("page-take-back"))
-                                    span.unseen { " " (say_about("page-from", peer)) }
+                                    (with_unseen("page-take-back", say_about("page-from", peer)))
                                 }
                             }
                         }
@@ -315,12 +311,12 @@ fn one_field(
     html! {
         div {
             dt { (label) }
-            dd.value { @if holders.len() + sure == 0 { (value) } @else { (marked(&value)) } }
+            dd.value { @if count == 0 { (value) } @else { (marked(&value)) } }
             dd.drawers {
                 @if field.r#type != Type::Bytes {
                     details name=(group) {
                         summary { (with_unseen("page-change", &label)) }
-                        form.opened method="post" action=(context.to("/set")) {
+                        (context.opened_form("/set", html! {
                             (hidden_field("path", path))
                             div.field {
                                 label for=(input) {
@@ -339,7 +335,7 @@ fn one_field(
                                 }
                             }
                             (submit_or("page-save", Url::new("/remove").with("path", path), "page-remove"))
-                        }
+                        }))
                     }
                 }
                 @if !context.is_company() { (having) }
@@ -369,10 +365,7 @@ fn one_field(
 fn source(field: &FieldJson) -> Markup {
     match field.source.as_str() {
         "typed" => say("page-source-typed"),
-        source => {
-            let name = source.split_once(':').map_or(source, |(_, name)| name);
-            say(msg!("page-source-file", file = name))
-        }
+        source => say(msg!("page-source-file", file = source.split_once(':').map_or(source, |(_, name)| name))),
     }
 }
 

@@ -4,27 +4,27 @@ use allod_api::{ErrorBody, ReadFields, RemovePath, SetFields, SetItemJson, Url, 
 use allod_client::ClientError;
 use allod_messages::things::{self, ME, field_label, parts};
 use allod_protocol::{model::value::Type, step::command::Delivery};
-use axum::{Router, response::Response};
+use axum::response::Response;
 use maud::{Markup, Render, html};
 
 use super::data::{ADDED, title_of};
 use crate::framework::{
-    Field, FormData, Lent, Page, PageContext, PageError, PageResult, Section, Tab, covers, get_post, go, is_refusal,
-    parts::*, post, record_path,
+    Field, FormData, Lent, PageContext, PageError, PageResult, Routes, Section, Tab, covers, go, is_refusal, parts::*,
+    record_path,
 };
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/add", get_post(add, added))
-        .route("/set", post(set))
-        .route("/set/again", post(set_again))
-        .route("/remove", get_post(remove_first, remove))
-        .route("/me", post(me))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post("/add", add, added)
+        .post("/set", set)
+        .post("/set/again", set_again)
+        .get_post("/remove", remove_first, remove)
+        .post("/me", me)
 }
 
 /// Writes fields. If a value is refused, the person gets the form back.
 pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str) -> Result<WrittenJson, PageError> {
-    let items: Vec<_> = fields.iter().map(|(path, value)| SetItemJson::new(path, *value)).collect();
+    let items = Vec::from_iter(fields.iter().map(|(path, value)| SetItemJson::new(path, *value)));
     context.try_call(SetFields::new(items)).await.map_err(|error| match error {
         ClientError::Answered(error) if is_refusal(&error) => not_kept(context, fields, &error, then).into(),
         error => context.trouble(&error),
@@ -34,15 +34,15 @@ pub async fn write(context: &PageContext, fields: &[(String, &str)], then: &str)
 /// Renders a confirmation such as "Saved. Clairval has the new one."
 #[must_use]
 fn saved(answer: &WrittenJson) -> Markup {
-    let told = |state: Delivery| -> Vec<&str> {
-        answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()).collect()
+    let sentence = |state: Delivery, id| {
+        let told = Vec::from_iter(answer.told.iter().filter(|told| told.state == state).map(|told| told.peer.as_str()));
+        html! { @if !told.is_empty() { " " (locale().about_all(id, &told)) } }
     };
-    let (have, wait, kept) = (told(Delivery::Delivered), told(Delivery::Queued), told(Delivery::Kept));
     html! {
         (succeeded("page-saved"))
-        @if !have.is_empty() { " " (locale().about_all("page-saved-have", &have)) }
-        @if !wait.is_empty() { " " (locale().about_all("page-saved-wait", &wait)) }
-        @if !kept.is_empty() { " " (locale().about_all("markets-told-kept", &kept)) }
+        (sentence(Delivery::Delivered, "page-saved-have"))
+        (sentence(Delivery::Queued, "page-saved-wait"))
+        (sentence(Delivery::Kept, "markets-told-kept"))
     }
 }
 
@@ -70,18 +70,17 @@ fn not_kept(context: &PageContext, fields: &[(String, &str)], error: &ErrorBody,
     let title = say_text(msg!("page-not-kept", thing = label(&fields[wrong].0)));
     let example = format!("page-write-{}", error.fact("expected"));
     let why = if locale().has(&example) { say_text(&example) } else { context.reason(error) };
-    let content = html! {
+    context.question(Tab::Data, &title).response(html! {
         (back("/data", "page-place-data"))
         div.top { h1 { (title) } }
         div.note.bad role="alert" { p { (say("page-trouble-safe")) " " b #said { (why) } } }
-        form.part method="post" action=(context.to(Url::new("/set/again").with("then", then))) {
+        (context.part_form(Url::new("/set/again").with("then", then), html! {
             @for (place, (path, value)) in fields.iter().enumerate() {
                 (Field::text(path, label(path).render(), value).checked(place == wrong))
             }
             (submit("page-try-again"))
-        }
-    };
-    context.question(Tab::Data, &title, &content)
+        }))
+    })
 }
 
 async fn set_again(context: PageContext, sent: FormData) -> PageResult {
@@ -105,22 +104,21 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
     let schema = things::schema(kind);
     let fields = asked.iter().filter_map(|name| schema?.fields.iter().find(|field| field.name.as_str() == *name));
     let title = say_text(format!("page-add-{kind}"));
-    let content = html! {
+    context.question(Tab::Data, &title).show(html! {
         (back("/data", "page-place-data"))
-        form.stack method="post" action=(context.to("/add")) {
+        (context.form("/add", html! {
             (hidden_field("kind", kind))
             div.part {
                 (heading(title.render(), "page-add-lead"))
                 @for field in fields {
-                    @let (name, label) = (field.name.as_str(), field_label(&locale(), kind, field.name.as_str()));
+                    @let name = field.name.as_str();
                     @let input = if field.value_type == Type::Date { "date" } else { "text" };
-                    (Field { kind: input, ..Field::text(name, label.render(), "") })
+                    (Field { kind: input, ..Field::text(name, field_label(&locale(), kind, name).render(), "") })
                 }
             }
             (submit_or("page-keep", "/data", "page-not-now"))
-        }
-    };
-    Ok(context.question(Tab::Data, &title, &content))
+        }))
+    })
 }
 
 async fn added(context: PageContext, sent: FormData) -> PageResult {
@@ -131,7 +129,7 @@ async fn added(context: PageContext, sent: FormData) -> PageResult {
         return Ok(context.tell(format!("/add?kind={kind}"), "page-add-nothing"));
     };
     let record = format!("{kind}/{}", free_id(&context, kind, first).await?);
-    let fields: Vec<_> = typed.iter().map(|(name, value)| (format!("{record}/{name}"), *value)).collect();
+    let fields = Vec::from_iter(typed.iter().map(|(name, value)| (format!("{record}/{name}"), *value)));
     save(&context, &fields, &record_path(&record)).await
 }
 
@@ -153,15 +151,14 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
     let lent = Lent::all(&context).await?;
     let (kind, id, name) = parts(path);
     let what = if name.is_empty() {
-        let fields = context.items(ReadFields::new([path])).await?;
-        title_of(path, &fields)
+        title_of(path, &context.items(ReadFields::new([path])).await?)
     } else {
         field_label(&locale(), kind, name)
     };
     let record = format!("{kind}/{id}/");
     let holders = lent.having(|selector| covers(selector, path) || (name.is_empty() && selector.starts_with(&record)));
-    let holders: Vec<&str> = holders.iter().map(|holding| holding.peer.as_str()).collect();
-    let content = html! {
+    let holders = Vec::from_iter(holders.iter().map(|holding| holding.peer.as_str()));
+    context.question(Tab::Data, &what).show(html! {
         (back(record_path(path), "page-place-data"))
         (headline(msg!("page-remove-title", thing = &what)))
         ul.terms {
@@ -171,8 +168,7 @@ async fn remove_first(context: PageContext, sent: FormData) -> PageResult {
             @if !holders.is_empty() { (term_item(locale().about_all("page-remove-told", &holders))) }
         }
         (context.confirm("/remove", &[("path", path)], "page-remove-do", record_path(path), "page-remove-not"))
-    };
-    Ok(context.question(Tab::Data, &what, &content))
+    })
 }
 
 async fn remove(context: PageContext, sent: FormData) -> PageResult {

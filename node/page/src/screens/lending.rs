@@ -2,31 +2,30 @@
 //!
 //! The purpose is chosen first, because the terms depend on it and the user must see them before lending.
 
-use allod_api::{
-    GrantDirection, Lend, ListGrants, PeerJson, RequestState, ShowDealings, ShowLoanTerms, TermsState, Url,
-};
+use allod_api::{Lend, PeerJson, RequestState, ShowDealings, ShowLoanTerms, TermsState, Url};
 use allod_messages::{
     rights,
     things::{ME, Thing, of_fields, purpose, selectors_of, shortened},
 };
 use allod_protocol::step::command::{Delivery, GrantState, Mode};
-use axum::Router;
 use maud::{Markup, html};
 
 use crate::{
+    asks::follow_choice,
     domain::{checked, identity},
     framework::{
-        Choice, FormData, Page, PageContext, PageError, PageResult, Tab, ask_form::PURPOSES, back_to_company, bdi,
-        company_path, get_post, late, marked, mention_own, own_details, parts::*, record_path, texts,
+        Choice, FormData, PageContext, PageError, PageResult, Routes, Tab, ask_form::PURPOSES, back_to_company, bdi,
+        company_path, late, marked, mention_own, own_details, parts::*, record_path,
     },
+    rights::new::request_path,
     terms,
 };
 
 /// The lengths of a loan that are offered, in days. The first is chosen beforehand.
 const DAYS: [i64; 2] = [90, 365];
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/companies/{peer}/lend", get_post(choose, lend))
+pub fn routes() -> Routes {
+    Routes::new().get_post("/companies/{peer}/lend", choose, lend)
 }
 
 /// The screen that lends to the company with this id.
@@ -39,7 +38,6 @@ pub async fn requests(context: &PageContext, peer: &PeerJson) -> Result<Markup, 
     const SHOWN: usize = 5;
     let dealings = context.call(ShowDealings::new(&peer.id)).await?;
     let ours = dealings.requests.iter().filter(|one| one.is_ours());
-    let new = |right| Url::new("/requests/new").with("who", &peer.id).with("right", right);
     Ok(html! {
         section.part #requests {
             h2 { (say_about("page-lend-requests", &peer.peer)) }
@@ -48,9 +46,9 @@ pub async fn requests(context: &PageContext, peer: &PeerJson) -> Result<Markup, 
                 p.late[request.state == RequestState::Overdue] { (bdi(&rights::standing(&locale(), request))) }
             }))
             div.actions {
-                (second_button_to(new("access"), "page-lend-see"))
+                (second_button_to(request_path(&peer.id, "access"), "page-lend-see"))
                 (second_button_to(rights::correct_path(&peer.peer, ME), "page-lend-correct"))
-                (second_button_to(new("erase"), "page-lend-erase"))
+                (second_button_to(request_path(&peer.id, "erase"), "page-lend-erase"))
             }
         }
     })
@@ -61,11 +59,11 @@ async fn choose(context: PageContext, id: String, wanted: FormData) -> PageResul
     if PURPOSES.contains(&wanted.one("purpose")) {
         return form(&context, &peer, &wanted, &[]).await;
     }
-    let content = html! {
+    context.question(Tab::Companies, "page-lend-link").show(html! {
         (back_to_company(&peer.peer))
         form.stack action=(path(&peer.id)) {
             fieldset.part {
-                legend { h1 { (say_about("page-lend-for", &peer.peer)) } }
+                (title_legend(say_about("page-lend-for", &peer.peer)))
                 p { (say_about("page-lend-for-only", &peer.peer)) }
                 (aside(identity(&peer)))
                 div.choices {
@@ -76,13 +74,12 @@ async fn choose(context: PageContext, id: String, wanted: FormData) -> PageResul
             }
             (submit("page-go-on"))
         }
-    };
-    Ok(context.question(Tab::Companies, "page-lend-link", &content))
+    })
 }
 
 /// The person's own details that the company does not have for this purpose, and those that it has.
 async fn offered(context: &PageContext, peer: &PeerJson, purpose: &str) -> Result<(Vec<Thing>, Vec<Thing>), PageError> {
-    let mut loans = context.all(ListGrants::new().direction(GrantDirection::Given).peer(&peer.id)).await?;
+    let mut loans = context.given(Some(&peer.id)).await?;
     loans.retain(|loan| loan.state == GrantState::Active && loan.mode == Mode::Follow && loan.purpose == purpose);
     let details = own_details(context).await?;
     let (lent, new): (Vec<_>, Vec<_>) =
@@ -95,7 +92,7 @@ async fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, ticked: &
     let (name, wanted) = (&peer.peer, sent.one("purpose"));
     let (things, lent) = offered(context, peer, wanted).await?;
     let under = context.call(ShowLoanTerms::new(&peer.id, wanted)).await?;
-    let content = html! {
+    context.question(Tab::Companies, "page-lend-link").show(html! {
         (back(path(&peer.id), "page-lend-other-purpose"))
         div.top {
             h1 { (say_about("page-lend-title", name)) }
@@ -108,7 +105,7 @@ async fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, ticked: &
         @if things.is_empty() {
             (link_line(record_path(ME), "page-lend-nothing"))
         } @else {
-            form.stack method="post" action=(context.to(path(&peer.id))) {
+            (context.form(path(&peer.id), html! {
                 (hidden_field("purpose", wanted))
                 fieldset.part {
                     legend { (say_about("page-ask-exactly", name)) }
@@ -127,32 +124,22 @@ async fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, ticked: &
                     button.counts { (say("page-ask-lend")) }
                     (link_to(company_path(name), "page-not-now"))
                 }
-            }
+            }))
         }
-    };
-    Ok(context.question(Tab::Companies, "page-lend-link", &content))
+    })
 }
 
 fn item(place: usize, thing: &Thing, ticked: &[&str]) -> Markup {
     let (id, value) = (format!("thing{place}"), thing.selectors.join(" "));
-    html! {
-        div.item {
-            input type="checkbox" id=(id) name="lend" value=(value) checked[ticked.contains(&value.as_str())];
-            label for=(id) {
-                span.what { (bdi(&thing.label)) } " "
-                span.value { (marked(bdi(&shortened(&thing.value)))) } " "
-                span.stays {
-                    (say("page-ask-stays")) @if thing.is_delicate() { " " (say("page-ask-delicate")) }
-                }
-            }
-        }
-    }
+    let unticked = html! { (say("page-ask-stays")) @if thing.is_delicate() { " " (say("page-ask-delicate")) } };
+    let choice = Choice::checkbox("lend", &id, &value).checked(ticked.contains(&value.as_str()));
+    choice.thing(bdi(&thing.label), marked(bdi(&shortened(&thing.value))), unticked)
 }
 
 fn until(name: &str, sent: &FormData) -> Markup {
     let days = DAYS.map(|days| locale().day_ahead(days));
     let first = days[0].to_string();
-    let chosen = sent.some("until").unwrap_or(&first);
+    let chosen = sent.one_or("until", &first);
     html! {
         fieldset.part {
             (legend("page-ask-until"))
@@ -170,41 +157,38 @@ fn until(name: &str, sent: &FormData) -> Markup {
                     input #other type="radio" name="until" value="day" checked[chosen == "day"];
                     div.field {
                         label for="other" { (bold("page-ask-until-other")) }
-                        input type="date" name="day" min=(locale().day_ahead(0).to_string()) value=(sent.one("day"))
+                        input type="date" name="day" min=(locale().day_ahead(0)) value=(sent.one("day"))
                             aria-label=(say_text("page-ask-until-which"));
                     }
                 }
             }
-            (Choice::checkbox("follow", "follow", "yes")
-                .checked(sent.some("until").is_none() || sent.some("follow").is_some())
-                .titled("page-ask-follow", say_about("page-ask-follow-how", name)))
+            (follow_choice(name, !sent.has("until") || sent.has("follow")))
         }
     }
 }
 
 async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (peer, ticked) = (context.peer(&id).await?, sent.all("lend"));
-    let selectors = Vec::from_iter(ticked.iter().flat_map(|selectors| selectors.split(' ')));
+    let (peer, selectors) = (context.peer(&id).await?, sent.words("lend"));
     // A day that was typed counts, also if its radio button was forgotten.
-    let day = sent.some("day").unwrap_or(sent.one("until"));
+    let day = sent.one_or("day", sent.one("until"));
     let until = locale().end_of_day(day).filter(|_| day != "never");
     let why = if selectors.is_empty() {
-        late(say("page-lend-nothing-ticked"))
+        failed("page-lend-nothing-ticked")
     } else if until.is_none() && day != "never" {
-        late(say("page-ask-no-day"))
+        failed("page-ask-no-day")
     } else {
-        let mode = if sent.some("follow").is_some() { Mode::Follow } else { Mode::Once };
+        let mode = if sent.has("follow") { Mode::Follow } else { Mode::Once };
         let loan = Lend::new(&peer.id, selectors, sent.one("purpose")).until(until).mode(mode.as_str());
         match context.try_call(loan.terms(sent.some("terms"))).await {
             Err(error) => late(context.refusal(&error)?),
             Ok(lent) => {
                 let has_it = lent.told.iter().all(|told| told.state == Delivery::Delivered);
-                let things = mention_own(&texts(&lent.selectors));
+                let things = mention_own(&lent.selectors);
                 let id = if has_it { "page-lend-done" } else { "page-lend-queued" };
                 return Ok(context.done(company_path(&peer.peer), msg!(id, peer = &peer.peer, things)));
             }
         }
     };
     context.said = Some(why);
-    form(&context, &peer, &sent, &ticked).await
+    form(&context, &peer, &sent, &sent.all("lend")).await
 }

@@ -12,7 +12,6 @@ use allod_formats::{
 use allod_messages::{Facts, Lang};
 use allod_protocol::model::refusal::Code;
 use axum::{
-    Router,
     body::Body,
     http::{StatusCode, header::CONTENT_LENGTH},
     response::{IntoResponse, Response},
@@ -22,20 +21,20 @@ use maud::{Markup, Render, html};
 use serde_json::json;
 
 use crate::framework::{
-    Field, FormData, Handover, Page, PageContext, PageResult, Section, Tab, chosen, context::Sleeper, document::bare,
-    get, go, late, parts::*, post,
+    Field, FormData, Handover, PageContext, PageResult, Routes, Section, Tab, chosen, context::Sleeper, document::bare,
+    go, late, parts::*,
 };
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/settings", get(settings))
-        .route("/settings/check", get(check))
-        .route("/settings/copy", post(copy))
-        .route("/settings/everything", get(everything))
-        .route("/settings/passphrase", post(passphrase))
-        .route("/settings/words", post(words))
-        .route("/settings/language", post(language))
-        .route("/lock", post(lock))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/settings", settings)
+        .get("/settings/check", check)
+        .post("/settings/copy", copy)
+        .get("/settings/everything", everything)
+        .post("/settings/passphrase", passphrase)
+        .post("/settings/words", words)
+        .post("/settings/language", language)
+        .post("/lock", lock)
         .route("/open", routing::get(ask_first).post(open))
 }
 
@@ -59,7 +58,7 @@ async fn settings(context: PageContext) -> PageResult {
         (true, false) => say("page-no"),
     };
     let copied = copied.map_or_else(|| say("page-never"), |at| locale().moment(at).render());
-    let content = html! {
+    context.screen(Tab::Settings, "page-place-settings").show(html! {
         div.top {
             h1 {
                 @if problem.is_some() {
@@ -72,14 +71,12 @@ async fn settings(context: PageContext) -> PageResult {
             }
             @if is_out_of_reach { (lead_line("page-markets-needed-shop")) }
             @if is_old {
-                p.lead {
-                    @match days {
-                        Some(days) => (msg!("page-copy-days", count = days)),
-                        None => (say("page-copy-never")),
-                    }
+                @match days {
+                    Some(count) => (lead_line(msg!("page-copy-days", count))),
+                    None => (lead_line("page-copy-never")),
                 }
                 form.actions method="post" action=(context.to("/settings/copy")) data-download {
-                    button { (say("page-copy-do")) }
+                    (main_button("page-copy-do"))
                 }
             }
         }
@@ -109,7 +106,7 @@ async fn settings(context: PageContext) -> PageResult {
                 }
             }
         }
-        form.part method="post" action=(context.to("/settings/language")) {
+        (context.part_form("/settings/language", html! {
             fieldset {
                 (legend("page-first-language-word"))
                 div.choices {
@@ -123,7 +120,7 @@ async fn settings(context: PageContext) -> PageResult {
                 }
             }
             (second_submit("page-language-use"))
-        }
+        }))
         section.part #copies {
             (subheading("page-copy-title"))
             (paragraph("page-copy-what"))
@@ -148,8 +145,7 @@ async fn settings(context: PageContext) -> PageResult {
                 p { a href={ "/settings/everything?format=" (wanted) } { (say(id)) } }
             }
         }
-    };
-    Ok(context.screen(Tab::Settings, "page-place-settings", &content))
+    })
 }
 
 fn status_row(label: impl Phrase, value: Markup, is_late: bool) -> Markup {
@@ -174,8 +170,7 @@ fn words_form(context: &PageContext) -> Markup {
 
 async fn passphrase(context: PageContext, sent: FormData) -> PageResult {
     let new = sent.new_passphrase().map_err(|wrong| context.tell("/settings", late(say(wrong))))?;
-    let old = Some(sent.exact("old")).filter(|old| !old.is_empty());
-    match context.try_call(ChangePassphrase::new().old(old.map(Secret::new)).next(Secret::new(new))).await {
+    match context.try_call(ChangePassphrase::new().old(sent.secret("old")).next(Secret::new(new))).await {
         Ok(_) => Ok(context.done("/settings", "page-passphrase-changed")),
         Err(ClientError::Answered(error)) => Ok(context.tell("/settings", late(context.reason(&error)))),
         Err(error) => Err(context.trouble(&error)),
@@ -199,7 +194,7 @@ pub fn words_field(typed: &str, is_wrong: bool) -> Markup {
 async fn words(context: PageContext, sent: FormData) -> PageResult {
     match context.try_call(Unlock::new().phrase(Secret::new(sent.one("words")))).await {
         Ok(_) => Ok(context.done("/settings", "page-words-right")),
-        Err(ClientError::Answered(_)) => Ok(context.tell("/settings", late(say("page-locked-wrong-words")))),
+        Err(ClientError::Answered(_)) => Ok(context.tell("/settings", failed("page-locked-wrong-words"))),
         Err(error) => Err(context.trouble(&error)),
     }
 }
@@ -211,15 +206,14 @@ async fn language(context: PageContext, sent: FormData) -> Response {
 
 /// Runs the doctor's checks. They read the whole store, which can take a while.
 async fn check(context: PageContext) -> PageResult {
-    let answer = context.call(RunDoctor::new()).await?;
-    let checks = &answer.checks;
+    let checks = context.call(RunDoctor::new()).await?.checks;
     let bad = checks.iter().filter(|check| check.needs_action()).count();
     let gaps = Vec::from_iter(checks.iter().filter(|check| check.is_gap()));
     let said = |check: &CheckJson| {
         locale().terminal(msg!(check.id, ..Facts::of_map(&check.facts))).unwrap_or_else(|| check.detail.clone())
     };
     let title = if bad == 0 && !gaps.is_empty() { "page-checked-but-gaps" } else { "page-checked-title" };
-    let content = html! {
+    context.screen(Tab::Settings, "page-place-settings").show(html! {
         (back("/settings", "page-place-settings"))
         div.top data-still { h1 { (msg!(title, count = bad)) } }
         ul.ledger {
@@ -236,13 +230,12 @@ async fn check(context: PageContext) -> PageResult {
                 ul.ledger { @for gap in &gaps { li { p { (said(gap)) } } } }
             }
         }
-    };
-    Ok(context.screen(Tab::Settings, "page-place-settings", &content))
+    })
 }
 
 pub fn attached(name: &str, kind: &'static str, body: Body) -> Response {
-    let day = time_text::rfc3339(time_text::now()).get(..10).unwrap_or_default().to_owned();
-    allod_messages::letter_format::attachment(&format!("allod-{day}.{name}"), kind, body)
+    let now = time_text::rfc3339(time_text::now());
+    allod_messages::letter_format::attachment(&format!("allod-{now:.10}.{name}"), kind, body)
 }
 
 /// A backup, which the 24 words open.
@@ -258,7 +251,7 @@ async fn copy(context: PageContext) -> PageResult {
 async fn everything(context: PageContext, wanted: FormData) -> PageResult {
     context.hand_over(Handover::Export(wanted.one("format"))).await?;
     let format: ExportFormat =
-        chosen(wanted.some("format").unwrap_or("json")).map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
+        chosen(wanted.one_or("format", "json")).map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
     let request = || ExportRecords::new().limit(500).kind(wanted.some("kind").or(format.kind()));
     let ExportPageJson { exported, mut page } = context.call(request()).await?;
     let broken = |_| context.trouble(&ClientError::Broken(String::new()));
@@ -328,9 +321,9 @@ async fn ask(context: &PageContext, words: &str, wrong: Option<&str>) -> Respons
 }
 
 async fn open(Sleeper(context): Sleeper, sent: FormData) -> PageResult {
-    let (pass, words) = (Some(sent.exact("pass")).filter(|pass| !pass.is_empty()), sent.one("words"));
+    let words = sent.one("words");
     let (unlock, wrong) = match sent.new_passphrase() {
-        _ if words.is_empty() => (Unlock::new().passphrase(pass.map(Secret::new)), "page-locked-wrong"),
+        _ if words.is_empty() => (Unlock::new().passphrase(sent.secret("pass")), "page-locked-wrong"),
         Ok(_) => (Unlock::new().phrase(Secret::new(words)), "page-locked-wrong-words"),
         Err(wrong) => return Ok(ask(&context, words, Some(wrong)).await),
     };

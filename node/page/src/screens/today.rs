@@ -2,7 +2,7 @@
 
 use allod_api::{ShowStatus, Text};
 use allod_messages::things::ME;
-use axum::{Router, routing};
+use axum::routing;
 use futures::future::join_all;
 use maud::{Markup, html};
 
@@ -10,8 +10,8 @@ use super::companies::things_until;
 use crate::{
     asks::{NEEDS_SHOWN, all_asks, ask_items},
     framework::{
-        Field, Handover, Item, Lent, Page, PageContext, PageError, PageResult, Reader, Section, Tab, bdi, company,
-        frame, get, happened, own_details, parts::*,
+        Field, Handover, Item, Lent, PageContext, PageError, PageResult, Reader, Routes, Section, Tab, bdi, company,
+        frame, happened, news, own_details, parts::*,
     },
 };
 
@@ -20,9 +20,9 @@ const NEWS_AWAITED: std::time::Duration = std::time::Duration::from_secs(2);
 const HAPPENED_SHOWN: usize = 5;
 const HOLDERS_SHOWN: usize = 8;
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/", get(today))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/", today)
         .route("/style.css", routing::get(frame::asset))
         .route("/page.js", routing::get(frame::asset))
         .route("/icon.svg", routing::get(frame::asset))
@@ -35,7 +35,7 @@ async fn today(context: PageContext) -> PageResult {
     let name = find("given_name").or_else(|| find("name")).map(|field| field.value.as_text()).unwrap_or_default();
     let status = if name.is_empty() { Some(context.call(ShowStatus::new()).await?) } else { None };
     let name = status.as_ref().map_or(name, |status| &status.name);
-    let first_name = name.split_whitespace().next().unwrap_or_default().to_owned();
+    let first_name = name.split_whitespace().next().unwrap_or_default();
     let asks = context.overview().await?.asks.clone();
     let lent = Lent::all(&context).await?;
     let events = happened::of_late(&context, None, HAPPENED_SHOWN).await?;
@@ -51,13 +51,13 @@ async fn today(context: PageContext) -> PageResult {
     let notes = context.section(Section::BelowNews).await?;
     if is_alone && doubts.0.is_empty() && news.is_empty() && is_complete {
         let ways = html! { (ways) (notes) };
-        let content = if has_address { what_now(&first_name, &ways) } else { begin(&context, &first_name, &ways) };
-        return Ok(context.screen(Tab::Today, "page-place-today", &content));
+        let content = if has_address { what_now(first_name, &ways) } else { begin(&context, first_name, &ways) };
+        return context.screen(Tab::Today, "page-place-today").show(content);
     }
     let greeting = msg!(
         "page-today-title",
         part = locale().part_of_day().to_owned(),
-        name = bdi(&first_name),
+        name = bdi(first_name),
         named = u64::from(!first_name.is_empty()),
         count = pressing,
         news = news.len()
@@ -78,7 +78,7 @@ async fn today(context: PageContext) -> PageResult {
             p.soft { (say("page-today-incomplete")) " " (link_to("/", "page-look-again")) }
         }
     };
-    let content = html! {
+    context.screen(Tab::Today, "page-place-today").show(html! {
         div.top { p.soft { (locale().today()) } h1 { (greeting) } }
         @if is_alone {
             (first)
@@ -108,19 +108,18 @@ async fn today(context: PageContext) -> PageResult {
                 }
             }
         }
-    };
-    Ok(context.screen(Tab::Today, "page-place-today", &content))
+    })
 }
 
 /// Renders the first items, and folds the rest away.
 pub fn listed(items: &[Item], most: usize) -> Markup {
     let (shown, rest) = items.split_at(items.len().min(most));
     html! {
-        @if !shown.is_empty() { ul.needs { @for item in shown { (item) } } }
+        @if !shown.is_empty() { (news::list(shown)) }
         @if !rest.is_empty() {
             details {
                 summary { (msg!("page-today-more", count = rest.len())) }
-                ul.needs { @for item in rest { (item) } }
+                (news::list(rest))
             }
         }
     }
@@ -146,10 +145,10 @@ fn begin(context: &PageContext, name: &str, ways: &Markup) -> Markup {
             h1 { (msg!("page-begin-title", name, named = u64::from(!name.is_empty()))) }
             (lead_line("page-begin-lead"))
         }
-        form.part method="post" action=(context.to("/me")) {
+        (context.part_form("/me", html! {
             (address_fields(["", "", ""]))
             (submit("page-begin-keep"))
-        }
+        }))
         section.part { (subheading("page-begin-other")) (ways) }
     }
 }

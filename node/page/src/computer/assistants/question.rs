@@ -49,10 +49,10 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Form
     let paths = Vec::from_iter(ask.selectors.iter().map(|each| each.selector.as_str()));
     let minutes = span.as_secs() / 60;
     let title = msg!("agent-asks", peer = &ask.peer, count = paths.len(), minutes);
-    let content = html! {
+    context.question(Tab::Companies, &title).response(html! {
         (back("/", "page-place-today"))
-        (heading(title.clone(), goes_to(runs_at)))
-        form.stack method="post" action=(context.to(format!("/assistant-asks/{id}"))) {
+        (heading(title, goes_to(runs_at)))
+        (context.form(format!("/assistant-asks/{id}"), html! {
             fieldset.part {
                 (legend("agent-exactly"))
                 (paragraph("page-ask-untick"))
@@ -89,19 +89,16 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Form
                     p { (msg!("page-ask-purpose", purpose = purpose(&locale(), &ask.purpose))) }
                 }
             }
-            fieldset.part {
-                (legend("agent-how-long"))
-                div.choices {
-                    @let until = locale().clock(time_text::now().after(span));
-                    @let hour = msg!("agent-hour", minutes, until);
-                    (Choice::radio("span", "u1", "").checked(true).titled(hour, "agent-hour-then"))
-                    @if let Some(end) = longer(detail) {
-                        @let how = if wished(detail) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" };
-                        @let until = msg!(how, until = when(end));
-                        (Choice::radio("span", "u2", "longer").titled(until, "agent-longer-then"))
-                    }
+            (choice_group("agent-how-long", html! {
+                @let until = locale().clock(time_text::now().after(span));
+                @let hour = msg!("agent-hour", minutes, until);
+                (Choice::radio("span", "u1", "").checked(true).titled(hour, "agent-hour-then"))
+                @if let Some(end) = longer(detail) {
+                    @let how = if wished(detail) > AGENT_LOAN { "agent-as-asked" } else { "agent-tonight" };
+                    @let until = msg!(how, until = when(end));
+                    (Choice::radio("span", "u2", "longer").titled(until, "agent-longer-then"))
                 }
-            }
+            }))
             section.note {
                 (subheading("page-ask-cannot-undo"))
                 p { (say("agent-any-time")) " " (may_keep(runs_at)) }
@@ -114,9 +111,8 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Form
                     (link_to("/", "page-ask-later"))
                 }
             }
-        }
-    };
-    context.question(Tab::Companies, title, &content)
+        }))
+    })
 }
 
 /// Renders the second confirmation, which a loan of more than an hour needs. Nothing is lent yet.
@@ -129,22 +125,21 @@ fn once_more(
 ) -> Response {
     let (ask, id) = (&detail.ask, &detail.ask.ask);
     let title = msg!("agent-longer-ask", peer = &ask.peer, until = when(end));
-    let content = html! {
+    context.question(Tab::Companies, &title).response(html! {
         (back(format!("/asks/{id}"), "agent-back"))
-        (heading(title.clone(), goes_to(runs_at(detail))))
+        (heading(title, goes_to(runs_at(detail))))
         dl.record {
             @for path in sent.all("lend") {
                 (lent_row(&selector_label(&locale(), path), &value(detail, path).unwrap_or_default()))
             }
         }
-        form.part method="post" action=(context.to(format!("/assistant-asks/{id}"))) {
+        (context.part_form(format!("/assistant-asks/{id}"), html! {
             @for path in sent.all("lend") { (hidden_field("lend", path)) }
             (hidden_field("until", time_text::rfc3339(end)))
             (passphrase("page-passphrase", mistake))
             (submit_or("agent-longer-do", format!("/asks/{id}"), "page-not-now"))
-        }
-    };
-    context.question(Tab::Companies, title, &content)
+        }))
+    })
 }
 
 pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResult {

@@ -161,7 +161,7 @@ pub fn criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
     wanted.extend(one.max.iter().map(|max| bound("wishes-needs-max", max)));
     wanted.extend(one.is.iter().map(|is| bdi(&buying::answer(lang(), &one.answer, is).1)));
     let label = buying::answer(lang(), &one.answer, &Value::Null).0;
-    html! { (bdi(&label)) (say("label-colon")) (locale().list(&wanted)) }
+    html! { (bdi(&label)) (say("label-colon")) (all_of(&wanted)) }
 }
 
 fn criteria(offer: &ComparedJson) -> Markup {
@@ -176,7 +176,7 @@ fn criteria(offer: &ComparedJson) -> Markup {
                 @match one.because.as_deref() {
                     None => (succeeded("wishes-page-met")),
                     Some(why) => {
-                        span.late { (say("wishes-page-not-met")) } " "
+                        (failed("wishes-page-not-met")) " "
                         @match why {
                             "missing" => (link_to("/answers", "wishes-page-answer-missing")),
                             "unknown" => (say("wishes-page-answer-unknown")),
@@ -222,7 +222,7 @@ pub fn origin(offer: &ComparedJson) -> Markup {
         _ => "wishes-offer-by-market",
     };
     html! {
-        @if offer.checked_by.is_some() { p { b { (bdi(&offer.from)) } } }
+        @if offer.checked_by.is_some() { (bold_line(bdi(&offer.from))) }
         p.small {
             (say_about(id, seller(offer)))
             @if let Some(valid) = offer.valid {

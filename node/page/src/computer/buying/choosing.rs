@@ -53,7 +53,7 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
     let preview = context.try_call(PreviewChoice::new(wanted.one("offer"), request(&id, &wanted))).await;
     let preview = preview.map_err(|error| refused(&context, &id, error))?;
     let (offer, from) = (&preview.offer, seller(&preview.offer));
-    let content = html! {
+    context.question(Tab::Buy, msg!("wishes-page-choose-title", peer = from)).show(html! {
         (back(&home, "wishes-page-back"))
         // What the user agrees to must not change while they read it.
         div.top data-still {
@@ -104,8 +104,7 @@ pub async fn question(context: PageContext, id: String, wanted: FormData) -> Pag
                 (second_button_to(&home, "wishes-page-back"))
             }
         }
-    };
-    Ok(context.question(Tab::Buy, msg!("wishes-page-choose-title", peer = from), &content))
+    })
 }
 
 fn what_for(preview: &ChoicePreviewJson) -> Markup {
@@ -195,11 +194,11 @@ fn missing(context: &PageContext, preview: &ChoicePreviewJson, here: &Url) -> Ma
                 }
             }
             @if !typed.is_empty() {
-                form.part method="post" action=(context.to(Url::new("/set/again").with("then", here.as_str()))) {
+                (context.part_form(Url::new("/set/again").with("then", here.as_str()), html! {
                     (paragraph("wishes-page-missing-how"))
                     @for path in typed { (Field::text(path, bdi(&selector_label(&locale(), path)), "")) }
                     (submit("page-save"))
-                }
+                }))
             }
         }
     }

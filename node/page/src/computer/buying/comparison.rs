@@ -35,7 +35,7 @@ pub async fn screen(context: PageContext, id: String) -> PageResult {
     let uses_meter = items.iter().flat_map(|offer| &offer.tariff.rates).any(TariffRateJson::is_by_meter);
     let hours = if uses_meter { tariff::hours(&context).await? } else { String::new() };
     let companies = sources::for_a_wish(&context, wish).await?;
-    let content = html! {
+    context.screen(Tab::Buy, &wish.text).show(html! {
         (back("/buy", "page-place-buy"))
         div.top {
             p.soft { span.yours { (bdi(&wish.text)) } " · " (category_and_end(wish)) }
@@ -61,8 +61,7 @@ pub async fn screen(context: PageContext, id: String) -> PageResult {
         @if let Some(chart) = months::section(&context, &comparison, shown) { (chart) }
         @if wish.is_open() { (ways(&comparison, companies)) }
         @if wish.is_open() || wish.is_waiting() { (link_line(path(&id).word("close"), "wishes-page-close")) }
-    };
-    Ok(context.screen(Tab::Buy, &wish.text, &content))
+    })
 }
 
 /// Puts the user's choice first and what can't be chosen last, and keeps the best of the offers that say the same.

@@ -32,7 +32,7 @@ pub async fn form(context: PageContext, wanted: FormData) -> PageResult {
         ("from", from),
         ("guessed", from),
         ("area", &area),
-        ("currency", wanted.some("currency").unwrap_or(usual_currency(&area))),
+        ("currency", wanted.one_or("currency", usual_currency(&area))),
     ]);
     screen(context, &typed, None).await
 }
@@ -46,14 +46,14 @@ async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mist
     categories.extend(Category::ALL.map(|one| (one.as_str(), buying::category(lang, one.as_str()))));
     let mut terms = vec![("", say_text("wishes-page-terms-usual"))];
     terms.extend(sets.iter().map(|set| (set.terms.as_str(), title(&set.terms, lang))));
-    let content = html! {
+    context.question(Tab::Buy, "wishes-page-new-title").show(html! {
         (back("/buy", "page-place-buy"))
         div.top {
             h1 { (say("wishes-page-new-title")) }
             (lead_line("wishes-page-new-lead"))
             @if typed.has("guessed") { (paragraph("wishes-page-guessed")) }
         }
-        form.stack method="post" action=(context.to("/buy/new")) {
+        (context.form("/buy/new", html! {
             (form.hidden(&["guessed"]))
             div.part {
                 (form.text("text", "wishes-page-text"))
@@ -72,9 +72,8 @@ async fn screen(mut context: PageContext, typed: &FormData, mistake: Option<Mist
                 (aside("wishes-page-new-markets"))
             }
             (submit_or("wishes-page-keep", "/buy", "page-not-now"))
-        }
-    };
-    Ok(context.question(Tab::Buy, "wishes-page-new-title", &content))
+        }))
+    })
 }
 
 fn request(sent: &FormData) -> Result<AddWish, Mistake> {

@@ -37,7 +37,7 @@ async fn first_step(mut context: PageContext, id: &str, typed: &FormData, mistak
     let form = Form::new(&mut context, typed, mistake);
     let home = path(id);
     let title = if is_public { "wishes-page-publish-title" } else { "wishes-page-ask-title" };
-    let content = html! {
+    context.question(Tab::Buy, title).show(html! {
         (back(&home, bdi(&comparison.wish.text)))
         (heading(title, msg!(format!("{title}-lead"), area = &comparison.wish.area)))
         @if is_public && comparison.markets.iter().all(|market| market.problem.is_some()) {
@@ -47,7 +47,7 @@ async fn first_step(mut context: PageContext, id: &str, typed: &FormData, mistak
                 (action_to("/settings/markets", "wishes-page-market-add"))
             }
         } @else {
-            form.stack method="post" action=(context.to(path(id).word("tell"))) {
+            (context.form(path(id).word("tell"), html! {
                 (form.hidden(&["public"]))
                 @if !is_public { (whom(&form, &companies)) }
                 (what(&form, &answers))
@@ -56,10 +56,9 @@ async fn first_step(mut context: PageContext, id: &str, typed: &FormData, mistak
                     button name="step" value="look" { (say("wishes-page-look")) }
                     (link_to(&home, "page-not-now"))
                 }
-            }
+            }))
         }
-    };
-    Ok(context.question(Tab::Buy, title, &content))
+    })
 }
 
 fn whom(form: &Form<'_>, companies: &[CompanyJson]) -> Markup {
@@ -164,14 +163,14 @@ async fn send(context: &PageContext, id: &str, body: TellRequest, step: &str) ->
 
 async fn second_step(mut context: PageContext, id: &str, sent: &FormData, preview: &WishPreviewJson) -> PageResult {
     let to = preview.to.as_deref().unwrap_or_default();
-    let who = sent.some("other").unwrap_or(sent.one("who"));
+    let who = sent.one_or("other", sent.one("who"));
     let is_guessed = preview.letter.is_some() && companies::read(&context, who).await.is_ok_and(|one| one.who.guessed);
     let form = Form::new(&mut context, sent, None);
     let title = format!("wishes-page-leaves-{}", preview.via);
     let button = |step: &str, id: &str, is_second: bool| {
         html! { button.second[is_second] name="step" value=(step) { (say_about(id, to)) } }
     };
-    let content = html! {
+    context.question(Tab::Buy, msg!(title, peer = to)).show(html! {
         (back(path(id), "wishes-page-back"))
         (headline(say_about(&title, to)))
         @if let Some(letter) = &preview.letter {
@@ -181,7 +180,7 @@ async fn second_step(mut context: PageContext, id: &str, sent: &FormData, previe
         } @else {
             (leaving(preview))
         }
-        form.actions method="post" action=(context.to(path(id).word("tell"))) {
+        (context.actions_form(path(id).word("tell"), html! {
             (form.hidden(&PASSED_ON))
             (hidden_field("digest", &preview.digest))
             @match preview.via.known() {
@@ -193,9 +192,8 @@ async fn second_step(mut context: PageContext, id: &str, sent: &FormData, previe
             }
             (button("change", "wishes-page-change", true))
             (link_to(path(id), "wishes-page-back"))
-        }
-    };
-    Ok(context.question(Tab::Buy, msg!(title, peer = to), &content))
+        }))
+    })
 }
 
 /// All that leaves, where it goes, and what stays.

@@ -18,7 +18,7 @@ const BLOCK: &str = "/buy/sources/block";
 const FOLLOW: &str = "/buy/sources/follow";
 
 fn categories(words: &[String]) -> Markup {
-    locale().list(&Vec::from_iter(words.iter().map(|word| buying::category(lang(), word).render())))
+    all_of(words.iter().map(|word| buying::category(lang(), word).render()))
 }
 
 pub async fn all(context: PageContext) -> PageResult {
@@ -33,7 +33,7 @@ pub async fn all(context: PageContext) -> PageResult {
             }
         }
     };
-    let content = html! {
+    context.screen(Tab::Buy, "wishes-page-sources").show(html! {
         (back("/buy", "page-place-buy"))
         (headline("wishes-page-sources"))
         section.part {
@@ -62,18 +62,16 @@ pub async fn all(context: PageContext) -> PageResult {
                 }
             }
         }
-    };
-    Ok(context.screen(Tab::Buy, "wishes-page-sources", &content))
+    })
 }
 
 pub async fn block_first(context: PageContext, wanted: FormData) -> PageResult {
     let (domain, then) = (wanted.one("domain"), wanted.then());
-    let content = html! {
+    context.question(Tab::Buy, "wishes-page-block").show(html! {
         (back(&then, "wishes-page-back"))
         (heading(msg!("wishes-page-block-title", peer = domain), "wishes-page-block-what"))
         (context.confirm(BLOCK, &[("domain", domain), ("then", &then)], "wishes-page-block", &then, "page-not-now"))
-    };
-    Ok(context.question(Tab::Buy, "wishes-page-block", &content))
+    })
 }
 
 pub async fn block(context: PageContext, sent: FormData) -> PageResult {
@@ -119,13 +117,13 @@ pub async fn for_a_wish(context: &PageContext, wish: &WishJson) -> Result<Markup
             li {
                 h3.name { (say("wishes-page-way-follow")) }
                 (paragraph("wishes-page-way-follow-how"))
-                form.actions method="post" action=(context.to(FOLLOW)) {
+                (context.actions_form(FOLLOW, html! {
                     (hidden_field("also", wish.category.as_str()))
                     (hidden_field("then", path(&wish.intent).as_str()))
                     @for PeerJson { peer, .. } in peers.iter().take(LINES) {
                         button.plain name="peer" value=(peer) { span { (say_about("wishes-page-follow", peer)) } }
                     }
-                }
+                }))
             }
         }
     })

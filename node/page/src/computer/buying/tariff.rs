@@ -10,7 +10,7 @@ use maud::{Markup, html};
 use super::parts::{Form, Mistake, offers_here, path, typed_currency, typed_price, usual_currency};
 use crate::{
     computer::offer_file::{OfferFile, Price, Rate},
-    framework::{Choice, Field, FormData, PageContext, PageError, PageResult, Tab, bdi, late, parts::*},
+    framework::{Choice, Field, FormData, PageContext, PageError, PageResult, Tab, bdi, parts::*},
 };
 
 const OFF_PEAK: &str = "preference/energy/off_peak";
@@ -61,10 +61,10 @@ async fn screen(mut context: PageContext, id: &str, typed: &FormData, mistake: O
     let (home, is_current) = (path(id), typed.has("current"));
     let title = if is_current { "wishes-page-current-title" } else { "wishes-page-type-title" };
     let has_off_peak = typed.has("off_peak") || typed.has("hours");
-    let content = html! {
+    context.question(Tab::Buy, title).show(html! {
         (back(&home, bdi(&wish.text)))
         (heading(title, "wishes-page-type-lead"))
-        form.stack method="post" action=(context.to(path(id).word("tariff"))) {
+        (context.form(path(id).word("tariff"), html! {
             (form.hidden(&["offer"]))
             div.part {
                 (form.text("from", "wishes-page-from"))
@@ -88,9 +88,8 @@ async fn screen(mut context: PageContext, id: &str, typed: &FormData, mistake: O
                     .label(label_with_hint("wishes-page-is-current", "hint")))
             }
             (submit_or("wishes-page-compare", &home, "page-not-now"))
-        }
-    };
-    Ok(context.question(Tab::Buy, title, &content))
+        }))
+    })
 }
 
 /// The form as an offer's file.
@@ -118,7 +117,7 @@ fn file(sent: &FormData) -> Result<OfferFile, Mistake> {
     }
     let zone = sent.some("zone").map(str::to_owned).filter(|_| !rates.is_empty());
     let price = Price { currency: typed_currency(sent)?, once, monthly, kwh, zone, rates };
-    Ok(OfferFile { name: Some(sent.some("name").unwrap_or(from).to_owned()), price, ..OfferFile::default() })
+    Ok(OfferFile { name: Some(sent.one_or("name", from).to_owned()), price, ..OfferFile::default() })
 }
 
 /// Keeps the offer. One that is changed is removed only when its new form is there.
@@ -165,10 +164,10 @@ pub fn hours_form(context: &PageContext, id: &str, hours: &str, is_needed: bool)
                     span { (msg!("wishes-page-meter-known", hours)) }
                 }
             }
-            form.opened method="post" action=(context.to(path(id).word("hours"))) {
+            (context.opened_form(path(id).word("hours"), html! {
                 (Field::text("hours", label, hours))
                 (second_submit("page-save"))
-            }
+            }))
         }
     }
 }
@@ -180,7 +179,7 @@ pub async fn hours(context: &PageContext) -> Result<String, PageError> {
 
 pub async fn keep_hours(context: PageContext, id: String, sent: FormData) -> PageResult {
     let Some(ranges) = HourRange::parse_all(sent.one("hours")) else {
-        return Ok(context.tell(path(&id), late(say("wishes-page-hours-wrong"))));
+        return Ok(context.tell(path(&id), failed("wishes-page-hours-wrong")));
     };
     let text = Vec::from_iter(ranges.iter().map(HourRange::to_string)).join(", ");
     context.call(SetFields::new(vec![SetItemJson::new(OFF_PEAK, text)])).await?;

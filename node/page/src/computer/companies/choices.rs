@@ -52,12 +52,11 @@ pub async fn which<P: AsRef<str>>(context: &PageContext, error: &ClientError, pa
         fits.push(html! { h2.name { (name_link(path(id), &one.who.company)) } (portrait) });
     }
     let title = say_text(msg!("page-which-title", name = several.fact("name")));
-    let content = html! {
+    context.question(Tab::Companies, &title).show(html! {
         (back_to_companies())
         (heading(title.render(), "page-which-lead"))
         (ledger(fits, |line| line))
-    };
-    Ok(context.question(Tab::Companies, &title, &content))
+    })
 }
 
 /// Renders Allod's guesses as unticked choices. Each value is an email address, a space and a postal address.
@@ -105,12 +104,12 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
         section.part {
             (subheading("page-register-where"))
             @if !guesses.0.is_empty() {
-                form.part method="post" action=(context.to(format!("{here}/recipient"))) {
+                (context.part_form(format!("{here}/recipient"), html! {
                     (guesses)
                     @if who.guessed || who.claims.iter().any(|claim| claim.email.is_some()) {
                         (second_submit("page-guess-do"))
                     }
-                }
+                }))
             } @else { p {
                 @for line in [&who.legal_name, &who.email, &who.address, &who.web].into_iter().flatten() {
                     (bdi(&line.replace('\n', ", "))) br;
@@ -124,11 +123,11 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
                 @if let Some(line) = line { p { span.soft { (say(id)) } br; (bdi(&line.replace('\n', ", "))) } }
             }
             @if who.needs_country {
-                form.part method="post" action=(context.to(format!("{here}/country"))) {
+                (context.part_form(format!("{here}/country"), html! {
                     (paragraph("page-register-country-why"))
                     (Field::country("page-register-country"))
                     (second_submit("page-save"))
-                }
+                }))
             }
             p.actions {
                 @let action = if who.guessed { "page-register-confirm" } else { "page-register-say-where" };

@@ -20,7 +20,7 @@ use crate::{
 
 /// The screen of this Allod that the query's `back` names, or else `usual`.
 pub(super) fn way_back(context: &PageContext, usual: &str) -> String {
-    FormData::of(&[("then", context.query.some("back").unwrap_or(usual))]).then()
+    FormData::of(&[("then", context.query.one_or("back", usual))]).then()
 }
 
 fn undo_button(context: &PageContext, made: &[CorrectionJson], then: &str, label: Markup) -> Markup {
@@ -143,7 +143,7 @@ pub async fn one(context: PageContext, wanted: FormData) -> PageResult {
     let one = context.call(ShowPayee::new(payee)).await?;
     let from = way_back(&context, "/companies");
     let (name, then) = (&one.who.company, correct_path(&one.who.id, &from));
-    let content = html! {
+    context.screen(Tab::Companies, msg!("corrections-one-title", name)).show(html! {
         (back(&from, "corrections-back"))
         div.top {
             h1 { (msg!("corrections-one-title", name)) }
@@ -166,8 +166,7 @@ pub async fn one(context: PageContext, wanted: FormData) -> PageResult {
             }
             (context.pager(one.corrections.len()))
         }
-    };
-    Ok(context.screen(Tab::Companies, msg!("corrections-one-title", name), &content))
+    })
 }
 
 /// Renders the payee and the category of the record at `path`, with their control. It is empty for other records.
@@ -241,13 +240,12 @@ async fn list_again(context: &PageContext, payee: &str, then: &str) -> PageResul
 pub async fn all(context: PageContext) -> PageResult {
     let all = context.items(ListCorrections::new()).await?;
     let title = say_text("corrections-title");
-    let content = html! {
+    context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
         (heading(title.render(), if all.is_empty() { "corrections-none" } else { "corrections-lead" }))
         (correction_list(&context, context.paged(&all)))
         (context.pager(all.len()))
-    };
-    Ok(context.screen(Tab::Companies, &title, &content))
+    })
 }
 
 pub async fn undo(context: PageContext, sent: FormData) -> PageResult {

@@ -59,7 +59,7 @@ pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result
                         }
                         @if !hold.sure || hold.by == KnownBy::Typed {
                             dd.small {
-                                form.actions method="post" action=(context.to(&action)) {
+                                (context.actions_form(&action, html! {
                                     (hidden_field("what", &hold.what))
                                     @if is_former { input type="hidden" name="since" value=[hold.since.as_deref()]; }
                                     @if !hold.sure {
@@ -68,7 +68,7 @@ pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result
                                     button.plain name="not" value="true" {
                                         (with_unseen("page-register-no", &label))
                                     }
-                                }
+                                }))
                             }
                         }
                     }

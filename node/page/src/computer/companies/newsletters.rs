@@ -43,7 +43,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
             @if has_no_way { p { (msg!("unsubscribe-not-offered", name = &one.who.company)) } }
             @if has_no_way || is_ignored { div.actions { (objection(&one.who.id)) } }
             @if !lists.is_empty() {
-                form.part method="post" action=(context.to(format!("{}/unsubscribe", company_path(&one.who.id)))) {
+                (context.part_form(format!("{}/unsubscribe", company_path(&one.who.id)), html! {
                     p {
                         @for list in &lists {
                             (msg!("unsubscribe-list", sender = &list.sender, host = &list.host)) " "
@@ -56,7 +56,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
                         (second_button("unsubscribe-do"))
                         @if !is_ignored { (objection(&one.who.id)) }
                     }
-                }
+                }))
             }
         }
     })

@@ -52,13 +52,13 @@ pub fn section(context: &PageContext, one: &CompanyJson) -> Markup {
         section.part {
             (subheading(if parts.is_empty() { "page-same-twice" } else { "page-same-one" }))
             @if !parts.is_empty() { p { (msg!("page-same-parts", names = all_names(parts))) } }
-            form.actions method="post" action=(context.to(format!("{}/reset", company_path(&one.who.id)))) {
+            (context.actions_form(format!("{}/reset", company_path(&one.who.id)), html! {
                 (link_to(same_path(&one.who.id), "page-same-link"))
                 @if one.who.peer.is_some() && one.bank.is_some() {
                     (correct_link(&one.who.company, &context.here.to_string()))
                 }
                 @if !parts.is_empty() { button.plain { (say("page-same-part")) } }
-            }
+            }))
         }
     }
 }
@@ -83,7 +83,7 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     let shared = |name: &str| key(name).chars().zip(own.chars()).take_while(|(one, other)| one == other).count();
     others.sort_by_cached_key(|other| std::cmp::Reverse(shared(&other.who.company).max(1)));
     let title = say_text(msg!("page-same-title", name = &one.who.company));
-    let content = html! {
+    context.question(Tab::Companies, &title).show(html! {
         (back(screen_of(&one), bdi(&one.who.company)))
         div.top {
             h1 { (title) }
@@ -97,8 +97,7 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
             }))
         }
         (context.pager(others.len()))
-    };
-    Ok(context.question(Tab::Companies, &title, &content))
+    })
 }
 
 async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageResult {
@@ -110,7 +109,7 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageRe
     let merged = context.call_or_back(MergeCompany::new(id, &other.who.id).dry_run(true), same_path(id)).await?;
     let both = [(one, portrait(context, one).await?), (&other, portrait(context, &other).await?)];
     let title = say_text("page-same-ask");
-    let content = html! {
+    context.question(Tab::Companies, &title).show(html! {
         (back(same_path(id), "page-same-link"))
         (headline(title.render()))
         (ledger(&both, |(company, portrait)| html! { h2.name { (bdi(&company.who.company)) } (portrait) }))
@@ -120,8 +119,7 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageRe
             (paragraph("page-same-undo"))
         }
         (context.confirm(same_path(id), &[("into", &other.who.id)], "page-same-do", screen_of(one), "page-same-not"))
-    };
-    Ok(context.question(Tab::Companies, &title, &content))
+    })
 }
 
 pub async fn merge(context: PageContext, who: String, sent: FormData) -> PageResult {

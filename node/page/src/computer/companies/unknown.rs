@@ -17,7 +17,7 @@ pub async fn ask(context: PageContext) -> PageResult {
     let unknown = context.call(ListUnknownPayees::new()).await?;
     let from = way_back(&context, "/insights");
     let (here, options) = (context.here.to_string(), category_options());
-    let content = html! {
+    context.question(Tab::Data, "corrections-unknown-do").show(html! {
         (back(&from, "corrections-back"))
         @if unknown.items.is_empty() {
             (headline("corrections-unknown-none"))
@@ -46,8 +46,7 @@ pub async fn ask(context: PageContext) -> PageResult {
             }
         }
         (link_line("/corrections", "corrections-title"))
-    };
-    Ok(context.question(Tab::Data, "corrections-unknown-do", &content))
+    })
 }
 
 pub async fn save(context: PageContext, sent: FormData) -> PageResult {

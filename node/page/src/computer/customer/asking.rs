@@ -1,25 +1,23 @@
 //! Screens on which a company asks one customer or all of them for something, or withdraws an ask.
 
 use allod_api::{AskDelivery, AskEverybody, PeerJson, RoundJson, RoundState, SendAsk, ShowAskRound, Text, WithdrawAsk};
-use axum::Router;
 use maud::{Markup, html};
 
 use super::{Step, back_to, below, for_a_company, open, purpose, who};
 use crate::framework::{
-    FormData, Page, PageContext, PageResult, Tab,
+    FormData, PageContext, PageResult, Routes, Tab,
     ask_form::{self, Wish},
-    company_places, customer_path, get_post, go, late, mention_theirs,
+    company_places, customer_path, go, late, mention_theirs,
     parts::*,
-    post, texts,
 };
 
 const ALL: &str = "/ask-all";
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/customers/{id}/ask", get_post(one, ask_one))
-        .route("/customers/{id}/withdraw", post(withdraw))
-        .route(ALL, get_post(all, ask_all))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post("/customers/{id}/ask", one, ask_one)
+        .post("/customers/{id}/withdraw", withdraw)
+        .get_post(ALL, all, ask_all)
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
@@ -28,15 +26,14 @@ async fn one(context: PageContext, id: String) -> PageResult {
 }
 
 fn form_for_one(context: &PageContext, peer: &PeerJson, sent: &FormData) -> PageResult {
-    let content = html! {
+    context.question(Tab::Customers, "page-serve-ask").show(html! {
         (back_to(peer))
         div.top { h1 { (say_about("page-serve-ask-title", &peer.peer)) } p.soft { (who(peer)) } }
-        form.stack method="post" action=(context.to(below(peer, "ask"))) {
+        (context.form(below(peer, "ask"), html! {
             (ask_form::fields(sent))
             (submit_or("page-request-send", customer_path(&peer.id), "page-not-now"))
-        }
-    };
-    Ok(context.question(Tab::Customers, "page-serve-ask", &content))
+        }))
+    })
 }
 
 async fn ask_one(mut context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -73,7 +70,7 @@ async fn all(context: PageContext) -> PageResult {
 /// What a round asks for, and who is left out.
 fn summary(round: &RoundJson) -> Markup {
     html! {
-        p { (mention_theirs(&texts(&round.selectors))) " · " (purpose(round.purpose.as_text())) }
+        p { (mention_theirs(&round.selectors)) " · " (purpose(round.purpose.as_text())) }
         @for (id, count) in round.passed_over() { (aside(msg!(id, count))) }
     }
 }
@@ -82,7 +79,7 @@ fn summary(round: &RoundJson) -> Markup {
 async fn form_for_all(context: &PageContext, sent: &FormData) -> PageResult {
     let round = context.call(ShowAskRound::new()).await?;
     let (count, is_running) = (round.asked, round.state == RoundState::Running);
-    let content = html! {
+    context.screen(Tab::Customers, "page-serve-all").show(html! {
         div.top { h1 { (say("page-serve-all")) } (company_places(ALL)) }
         @if round.state != RoundState::None {
             section.part #round aria-live="polite" data-wait[is_running] {
@@ -98,13 +95,12 @@ async fn form_for_all(context: &PageContext, sent: &FormData) -> PageResult {
             }
         }
         @if !is_running {
-            form.stack method="post" action=(context.to(ALL)) {
+            (context.form(ALL, html! {
                 (ask_form::fields(sent))
                 (submit("page-serve-all-count"))
-            }
+            }))
         }
-    };
-    Ok(context.screen(Tab::Customers, "page-serve-all", &content))
+    })
 }
 
 /// Counts first. Only the confirmation, with `step=send`, asks anybody.
@@ -120,7 +116,7 @@ async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
             match context.try_call(ask.optional(wish.optional).reason(wish.reason).dry_run(!sends)).await {
                 Err(error) => Some(late(context.refusal(&error)?)),
                 Ok(_) if sends && context.is_complete() => return Ok(go(ALL)),
-                Ok(_) if sends => return Ok(context.tell(ALL, late(say("page-shards-not-asked")))),
+                Ok(_) if sends => return Ok(context.tell(ALL, failed("page-shards-not-asked"))),
                 Ok(counted) => return confirm(&context, &sent, &counted),
             }
         }
@@ -131,7 +127,7 @@ async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
 fn confirm(context: &PageContext, sent: &FormData, counted: &RoundJson) -> PageResult {
     let count = counted.asked;
     let title = msg!("page-serve-all-confirm", count);
-    let content = html! {
+    context.question(Tab::Customers, "page-serve-all").show(html! {
         (back(ALL, "page-serve-all"))
         (headline(context.counted(count as usize, title)))
         div.tight {
@@ -139,10 +135,9 @@ fn confirm(context: &PageContext, sent: &FormData, counted: &RoundJson) -> PageR
             @if let Some(reason) = sent.some("reason") { p { (quoted(reason)) } }
         }
         @if count > 0 { (paragraph("page-serve-all-then")) }
-        form.actions method="post" action=(context.to(ALL)) {
+        (context.actions_form(ALL, html! {
             (ask_form::hidden(sent))
             (Step::buttons("page-serve-all-send", count as usize))
-        }
-    };
-    Ok(context.question(Tab::Customers, "page-serve-all", &content))
+        }))
+    })
 }

@@ -3,23 +3,20 @@
 use allod_api::{DomainState, OwnDomainJson, ProveDomain, RemoveDomain, ShowDomain};
 use allod_client::ClientError;
 use allod_messages::letter_format::attachment;
-use axum::Router;
 use maud::{Markup, html};
 
 use super::for_a_company;
-use crate::framework::{
-    Field, FormData, Page, PageContext, PageError, PageResult, Tab, bdi, get, get_post, go, late, parts::*, post,
-};
+use crate::framework::{Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, go, late, parts::*};
 
 const HERE: &str = "/shop/domain";
 const FILE: &str = "/shop/domain/allod.json";
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route(HERE, get_post(show, name))
-        .route(FILE, get(download))
-        .route("/shop/domain/check", post(check))
-        .route("/shop/domain/remove", post(remove))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post(HERE, show, name)
+        .get(FILE, download)
+        .post("/shop/domain/check", check)
+        .post("/shop/domain/remove", remove)
 }
 
 /// Our domain, if one is named. The web site is not asked, since it may take seconds to answer.
@@ -40,7 +37,7 @@ async fn screen(context: &PageContext, typed: &str) -> PageResult {
     let own = own(context).await?;
     let label = hinted("page-serve-site-name", "page-serve-site-name-how");
     let input = Field::text("site", label, typed).checked(context.said.is_some() && !typed.is_empty());
-    let content = html! {
+    context.screen(Tab::Settings, "page-serve-site").show(html! {
         (back("/settings", "page-place-settings"))
         div.top data-still {
             h1 { (say("page-serve-site")) }
@@ -54,14 +51,13 @@ async fn screen(context: &PageContext, typed: &str) -> PageResult {
                 (context.drawer("page-serve-site-remove", "/shop/domain/remove", "page-serve-site-remove", warning))
             }
         } @else {
-            form.part method="post" action=(context.to(HERE)) {
+            (context.part_form(HERE, html! {
                 (input)
                 (paragraph("page-serve-site-warns"))
                 (submit("page-go-on"))
-            }
+            }))
         }
-    };
-    Ok(context.screen(Tab::Settings, "page-serve-site", &content))
+    })
 }
 
 fn steps(context: &PageContext, own: &OwnDomainJson) -> Markup {

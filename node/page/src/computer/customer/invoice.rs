@@ -6,21 +6,20 @@ use allod_protocol::{
     model::value::{Type, Value},
     step::command::Delivery,
 };
-use axum::Router;
 use maud::html;
 use serde_json::Map;
 
 use super::{back_to, below, open, who};
 use crate::framework::{
-    Field, FormData, Page, PageContext, PageResult, Tab, TextArea, customer_path, get_post, late, parts::*,
+    Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, customer_path, late, parts::*,
 };
 
 const KIND: &str = "invoice";
 /// The longest number, in characters.
 const NUMBER_MAX: usize = 40;
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/customers/{id}/invoice", get_post(new, give))
+pub fn routes() -> Routes {
+    Routes::new().get_post("/customers/{id}/invoice", new, give)
 }
 
 async fn new(context: PageContext, id: String) -> PageResult {
@@ -32,10 +31,10 @@ async fn new(context: PageContext, id: String) -> PageResult {
 fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) -> PageResult {
     let label = |name: &str| html! { (field_label(&locale(), KIND, name)) };
     let input = |name, kind| Field { kind, ..Field::text(name, label(name), sent.one(name)) }.checked(name == wrong);
-    let content = html! {
+    context.question(Tab::Customers, "page-serve-invoice").show(html! {
         (back_to(peer))
         div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } p.soft { (who(peer)) } }
-        form.stack method="post" action=(context.to(below(peer, "invoice"))) {
+        (context.form(below(peer, "invoice"), html! {
             div.part {
                 (input("number", "text")) (input("date", "date")) (input("total", "text")) (input("currency", "text"))
                 @let label = hinted(label("text"), "page-serve-invoice-text");
@@ -43,9 +42,8 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
             }
             (note("page-ask-cannot-undo", msg!("page-serve-invoice-keeps", peer = &peer.peer)))
             (submit_or("page-serve-invoice-do", customer_path(&peer.id), "page-not-now"))
-        }
-    };
-    Ok(context.question(Tab::Customers, "page-serve-invoice", &content))
+        }))
+    })
 }
 
 /// Reads the form as the id and the fields of a record.

@@ -2,23 +2,20 @@
 
 use allod_api::{ForgetPeer, PeerJson, RenamePeer, SetPeerCustomer, Text};
 use allod_protocol::step::command::PeerState;
-use axum::Router;
 use maud::{Markup, html};
 
 use super::{back_to, below, open, who};
 use crate::{
-    framework::{
-        Choice, Field, FormData, Page, PageContext, PageResult, Tab, customer_path, get_post, go, late, parts::*, post,
-    },
+    framework::{Choice, Field, FormData, PageContext, PageResult, Routes, Tab, customer_path, go, late, parts::*},
     peers::name_field,
 };
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/customers/{id}/number", get_post(ask_number, link))
-        .route("/customers/{id}/unlink", post(unlink))
-        .route("/customers/{id}/name", post(rename))
-        .route("/customers/{id}/end", get_post(end_first, end))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get_post("/customers/{id}/number", ask_number, link)
+        .post("/customers/{id}/unlink", unlink)
+        .post("/customers/{id}/name", rename)
+        .get_post("/customers/{id}/end", end_first, end)
 }
 
 fn words(peer: &PeerJson) -> Markup {
@@ -65,10 +62,10 @@ async fn ask_number(context: PageContext, id: String) -> PageResult {
 fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResult {
     let name = &peer.peer;
     let label = hinted("peer-column-customer", "page-serve-link-how");
-    let content = html! {
+    context.question(Tab::Customers, "page-serve-link").show(html! {
         (back_to(peer))
         (heading(say_about("page-serve-link-title", name), who(peer)))
-        form.stack method="post" action=(context.to(below(peer, "number"))) {
+        (context.form(below(peer, "number"), html! {
             (Field::text("number", label, number))
             @if peer.by_code {
                 div.part {
@@ -80,17 +77,16 @@ fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResu
             }
             (note("page-serve-link-sure", msg!("page-serve-link-gets", peer = name)))
             (submit_or("page-serve-link-do", customer_path(&peer.id), "page-not-now"))
-        }
-    };
-    Ok(context.question(Tab::Customers, "page-serve-link", &content))
+        }))
+    })
 }
 
 async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let (peer, number) = (open(&context, &id).await?, sent.one("number"));
     let why = if number.is_empty() {
-        late(say("page-serve-link-empty"))
+        failed("page-serve-link-empty")
     } else if peer.by_code && sent.one("same") != "yes" {
-        late(say("page-serve-link-compare"))
+        failed("page-serve-link-compare")
     } else if let Err(error) = context.try_call(SetPeerCustomer::new(&peer.id).customer(number)).await {
         late(context.refusal(&error)?)
     } else {
@@ -121,7 +117,7 @@ async fn end_first(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     let name = &peer.peer;
     let yes = html! { span { (say_about("page-end-do", name)) } };
-    let content = html! {
+    context.question(Tab::Customers, msg!("page-end-title", peer = name)).show(html! {
         (back_to(&peer))
         (heading(say_about("page-end-title", name), who(&peer)))
         ul.terms {
@@ -130,8 +126,7 @@ async fn end_first(context: PageContext, id: String) -> PageResult {
             }
         }
         (context.confirm(below(&peer, "end"), &[], yes, customer_path(&peer.id), "page-end-not"))
-    };
-    Ok(context.question(Tab::Customers, msg!("page-end-title", peer = name), &content))
+    })
 }
 
 async fn end(context: PageContext, id: String) -> PageResult {

@@ -4,12 +4,11 @@ use allod_api::{BreachToldJson, ReportBreach};
 use allod_formats::time_text::{self, Meaning};
 use allod_messages::things::{ME, of_selectors, schema};
 use allod_protocol::step::command::Delivery;
-use axum::Router;
 use maud::{Markup, html};
 
 use super::{Step, for_a_company};
 use crate::framework::{
-    Choice, Field, FormData, Page, PageContext, PageResult, Tab, bdi, get_post, late, mention_theirs, parts::*, texts,
+    Choice, Field, FormData, PageContext, PageResult, Routes, Tab, bdi, late, mention_theirs, parts::*, texts,
 };
 
 const HERE: &str = "/shop/leak";
@@ -34,8 +33,8 @@ const EVERYTHING: &str = "everything";
 /// The inputs of the form that have one value.
 const INPUTS: [&str; 3] = ["other", "since", "text"];
 
-pub fn routes() -> Router<Page> {
-    Router::new().route(HERE, get_post(new, report))
+pub fn routes() -> Routes {
+    Routes::new().get_post(HERE, new, report)
 }
 
 /// What the form says has leaked, each selector once.
@@ -66,10 +65,10 @@ fn form(context: &PageContext, sent: &FormData) -> PageResult {
     let tick = |id: &str, value: &str, label: Markup| {
         Choice::checkbox("what", id, value).checked(ticked.contains(&value)).label(label)
     };
-    let content = html! {
+    context.question(Tab::Settings, "page-serve-leak").show(html! {
         (back("/settings", "page-place-settings"))
         (heading("page-serve-leak", "page-serve-leak-lead"))
-        form.stack method="post" action=(context.to(HERE)) {
+        (context.form(HERE, html! {
             fieldset.part {
                 (legend("page-serve-leak-what"))
                 div.choices {
@@ -88,9 +87,8 @@ fn form(context: &PageContext, sent: &FormData) -> PageResult {
                 }
             }
             (submit("page-serve-leak-count"))
-        }
-    };
-    Ok(context.question(Tab::Settings, "page-serve-leak", &content))
+        }))
+    })
 }
 
 /// Counts first. Only the confirmation, with `step=send`, tells anybody.
@@ -103,7 +101,7 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
     context.said = if step == Step::Change {
         None
     } else if since.is_none() && sent.has("since") {
-        Some(late(say("page-write-date")))
+        Some(failed("page-write-date"))
     } else {
         let since = since.map(time_text::rfc3339);
         match context.try_call(ReportBreach::new(&selectors, text).since(since).dry_run(!sends)).await {
@@ -117,21 +115,20 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
 }
 
 fn confirm(context: &PageContext, sent: &FormData, selectors: &[String], count: usize) -> PageResult {
-    let content = html! {
+    context.question(Tab::Settings, "page-serve-leak").show(html! {
         (back(HERE, "page-serve-leak"))
         div.top {
             h1 { (context.counted(count, msg!("page-serve-leak-confirm", count))) }
-            p.lead { (mention_theirs(&texts(selectors))) }
+            p.lead { (mention_theirs(selectors)) }
             p { (quoted(sent.one("text"))) }
         }
         @if count > 0 { (note("page-ask-cannot-undo", "page-serve-leak-final")) }
         (paragraph("watching-authority"))
-        form.actions method="post" action=(context.to(HERE)) {
+        (context.actions_form(HERE, html! {
             (hidden(sent))
             (Step::buttons("page-serve-leak-send", count))
-        }
-    };
-    Ok(context.question(Tab::Settings, "page-serve-leak", &content))
+        }))
+    })
 }
 
 fn hidden(sent: &FormData) -> Markup {
@@ -144,19 +141,18 @@ fn hidden(sent: &FormData) -> Markup {
 /// Keeps the report in a form while a shard has not passed it on. A customer stores a repeated one once.
 fn unfinished(context: &PageContext, sent: &FormData, answer: &BreachToldJson) -> PageResult {
     let missing = context.client.missing().take();
-    let content = html! {
+    context.question(Tab::Settings, "page-serve-leak").show(html! {
         (back(HERE, "page-serve-leak"))
         div.top { h1 { (say("page-shards-leak-title")) } p { (quoted(sent.one("text"))) } }
         div.note.bad role="alert" {
             (bold_line("page-shards-leak-again")) p { (context.tell_operator(&missing)) }
         }
         p { (outcome(answer)) }
-        form.actions method="post" action=(context.to(HERE)) {
+        (context.actions_form(HERE, html! {
             (hidden(sent))
             button name="step" value="send" { (say("page-shards-leak-do")) }
-        }
-    };
-    Ok(context.question(Tab::Settings, "page-serve-leak", &content))
+        }))
+    })
 }
 
 /// Says how many have the report, how many get it later, and who can't get it.

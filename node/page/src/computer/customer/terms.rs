@@ -3,12 +3,11 @@
 use allod_api::{AcceptTerms, ListProposals, ListTerms, OpenProposalState};
 use allod_messages::terms::title;
 use allod_protocol::sharing::terms::sets::BUILT_IN;
-use axum::Router;
 use maud::html;
 
 use super::for_a_company;
 use crate::{
-    framework::{Choice, FormData, Page, PageContext, PageResult, Tab, bdi, get_post, parts::*},
+    framework::{Choice, FormData, PageContext, PageResult, Routes, Tab, bdi, parts::*},
     terms::{numbered, path},
 };
 
@@ -16,8 +15,8 @@ const HERE: &str = "/shop/terms";
 /// The most proposals that the screen loads.
 const LISTED_MAX: usize = 1_000;
 
-pub fn routes() -> Router<Page> {
-    Router::new().route(HERE, get_post(show, accept))
+pub fn routes() -> Routes {
+    Routes::new().get_post(HERE, show, accept)
 }
 
 async fn show(context: PageContext) -> PageResult {
@@ -28,7 +27,7 @@ async fn show(context: PageContext) -> PageResult {
     let mut waiting = context.at_least(LISTED_MAX, ListProposals::new().state(OpenProposalState::Proposed)).await?;
     waiting.retain(|one| !one.answers.is_empty());
     let count = sets.iter().filter(|set| set.accepted).count();
-    let content = html! {
+    context.screen(Tab::Settings, "page-serve-terms").show(html! {
         (back("/settings", "page-place-settings"))
         (heading(msg!("page-serve-terms-title", count), "page-serve-terms-lead"))
         @if !waiting.is_empty() {
@@ -43,7 +42,7 @@ async fn show(context: PageContext) -> PageResult {
                 (context.pager(waiting.len()))
             }
         }
-        form.stack method="post" action=(context.to(HERE)) {
+        (context.form(HERE, html! {
             fieldset.part {
                 (legend("page-serve-terms-which"))
                 (paragraph("page-serve-terms-voice"))
@@ -58,9 +57,8 @@ async fn show(context: PageContext) -> PageResult {
             }
             (note("page-ask-cannot-undo", "page-serve-terms-binding"))
             (submit("page-serve-terms-do"))
-        }
-    };
-    Ok(context.screen(Tab::Settings, "page-serve-terms", &content))
+        }))
+    })
 }
 
 async fn accept(context: PageContext, sent: FormData) -> PageResult {
@@ -68,5 +66,5 @@ async fn accept(context: PageContext, sent: FormData) -> PageResult {
     context.call_or_back(AcceptTerms::new(&names), HERE).await?;
     let titles = Vec::from_iter(names.iter().map(|name| quoted(&title(name, lang()))));
     let said = if names.is_empty() { "terms-accepting-none" } else { "terms-accepting" };
-    Ok(context.done(HERE, msg!(said, names = locale().list(&titles))))
+    Ok(context.done(HERE, msg!(said, names = all_of(&titles))))
 }

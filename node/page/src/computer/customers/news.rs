@@ -52,7 +52,7 @@ fn request(request: &DueRequestJson) -> Item {
 pub fn why_to_delete(download: &DownloadJson) -> Markup {
     let mut people = Vec::from_iter(download.delete_for.iter().map(link));
     people.extend(download.more.then(|| say("customers-more")));
-    say(msg!("downloads-why", day = locale().day(&download.at), people = locale().list(&people)))
+    say(msg!("downloads-why", day = locale().day(&download.at), people = all_of(&people)))
 }
 
 /// The button with which the company says that it has deleted a file.

@@ -14,7 +14,7 @@ use maud::{Markup, html};
 
 use crate::{
     computer::insights::found::sections,
-    framework::{PageContext, go, late, locked, parts::*},
+    framework::{PageContext, go, locked, parts::*},
     server::{Upload, first_visit::Stage},
 };
 
@@ -84,13 +84,10 @@ fn result(context: &PageContext, seen: &Seen) -> Markup {
             (paragraph("page-first-try-keep-how"))
             (action_to("/first/passphrase", "page-first-try-keep"))
         }
-        details {
-            (summary_line("page-first-try-other"))
-            div.opened {
-                (form(context))
-                (context.post_button("", "plain", "/first/try/drop", "page-first-try-skip"))
-            }
-        }
+        (folded("page-first-try-other", html! {
+            (form(context))
+            (context.post_button("", "plain", "/first/try/drop", "page-first-try-skip"))
+        }))
     }
 }
 
@@ -101,7 +98,7 @@ pub(super) async fn read(context: PageContext, form: Request) -> Response {
     let tried = tried.ok().flatten();
     let has_payments = tried.is_some();
     *locked(&context.page.kept::<Tried>().0) = tried;
-    if has_payments { go(HERE) } else { context.tell(HERE, late(say("page-first-try-none"))) }
+    if has_payments { go(HERE) } else { context.tell(HERE, failed("page-first-try-none")) }
 }
 
 pub(super) async fn drop_file(context: PageContext) -> Response {

@@ -14,12 +14,12 @@ fn choice<'c>(id: &'c str, column: &'c str) -> Choice<'c> {
 }
 
 pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> Response {
-    let content = html! {
+    context.question(Tab::Data, "page-import-title").response(html! {
         (back("/import", "page-import-title"))
-        form.stack method="post" action=(context.to(format!("/import/list/{place}"))) {
+        (context.form(format!("/import/list/{place}"), html! {
             (hidden_field("file", &outcome.name))
             fieldset.part {
-                legend { h1 { (msg!("customer-list-ask", file = &outcome.name)) } }
+                (title_legend(msg!("customer-list-ask", file = &outcome.name)))
                 (paragraph("customer-list-ask-lead"))
                 div.choices {
                     @for one in outcome.read.iter().flat_map(|answer| &answer.columns) {
@@ -31,9 +31,8 @@ pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> Res
                 }
             }
             (submit_or("customer-list-ask-do", "/import", "page-not-now"))
-        }
-    };
-    context.question(Tab::Data, "page-import-title", &content)
+        }))
+    })
 }
 
 /// A form must name its file, since another tab may have uploaded others.

@@ -104,7 +104,7 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
     let (open, others): (Vec<_>, Vec<_>) =
         all.iter().partition(|question| table.unsure.is_empty() || table.unsure.contains(&question.topic));
     let lead = if outcome.read.is_ok() { "page-table-correct-lead" } else { "page-table-lead" };
-    let content = html! {
+    context.question(Tab::Data, "page-import-title").show(html! {
         (back("/import/done", "page-import-title"))
         (heading(msg!("page-table-title", file = &outcome.name), lead))
         section.part { h2 #cells { (say("page-table-cells")) } (cells(&table)) }
@@ -114,7 +114,7 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
                 (payments(&table))
             }
         }
-        form.part method="post" action=(context.to(path(place))) {
+        (context.part_form(path(place), html! {
             (subheading("page-table-questions"))
             (hidden_field("file", &outcome.name)) (hidden_field("map", &table.map))
             @for question in &open { (field(question, &table)) }
@@ -122,9 +122,8 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
                 (folded("page-table-others", html! { @for question in &others { (field(question, &table)) } }))
             }
             (submit_or("page-table-show", "/import/done", "page-ask-later"))
-        }
-    };
-    Ok(context.question(Tab::Data, "page-import-title", &content))
+        }))
+    })
 }
 
 /// Reads the file with the answers, without importing it.
@@ -159,14 +158,13 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
     let Some((place, outcome, Table { understood: table, .. })) = found else { return Ok(go("/import/done")) };
     let (here, has_payments) = (path(place), is_payments(&map_of(&table)));
     let title = if has_payments { "page-table-check" } else { "page-table-no-payments" };
-    let content = html! {
+    context.question(Tab::Data, "page-import-title").show(html! {
         (back(&here, "page-table-questions"))
         (heading(title, msg!("page-table-remembers", file = &outcome.name)))
         @if has_payments { div.part { (payments(&table)) } }
         @let hidden = [("file", outcome.name.as_str()), ("map", &table.map)];
         (context.confirm(format!("{here}/check"), &hidden, "page-table-confirm", here, "page-table-change"))
-    };
-    Ok(context.question(Tab::Data, "page-import-title", &content))
+    })
 }
 
 pub(super) async fn confirm(context: PageContext, place: String, sent: FormData) -> PageResult {

@@ -18,7 +18,7 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
         return Ok(go("/import"));
     };
     let when = locale().when(&import.at);
-    let content = html! {
+    context.question(Tab::Data, "page-undo").show(html! {
         (back("/import", "page-import-title"))
         (heading(msg!("page-undo-title", file = &files_of(&import)), msg!("page-undo-when", when)))
         ul.terms {
@@ -28,8 +28,7 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
         }
         (paragraph("page-undo-file"))
         (context.confirm(format!("/import/{id}/undo"), &[], "page-undo-do", "/import", "page-undo-leave"))
-    };
-    Ok(context.question(Tab::Data, "page-undo", &content))
+    })
 }
 
 pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> PageResult {
@@ -38,7 +37,7 @@ pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> Pa
     if held.is_empty() {
         return Ok(context.done("/import", "page-undone-now"));
     }
-    let content = html! {
+    context.question(Tab::Data, "page-undo").show(html! {
         (back("/import", "page-import-title"))
         (heading("page-undo-held", "page-undo-held-how"))
         ul.tight {
@@ -56,6 +55,5 @@ pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> Pa
             "/import",
             "page-undo-leave",
         ))
-    };
-    Ok(context.question(Tab::Data, "page-undo", &content))
+    })
 }

@@ -16,5 +16,5 @@ pub fn unsigned_list<'a>(all: impl Iterator<Item = (&'a String, &'a String)> + C
     let sign = if is_negative { Decimal::NEGATIVE_ONE } else { Decimal::ONE };
     let amounts: Vec<_> =
         all.map(|(amount, currency)| locale().money(sign * number(amount), currency).render()).collect();
-    (locale().list(&amounts), is_negative)
+    (all_of(&amounts), is_negative)
 }

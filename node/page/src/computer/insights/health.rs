@@ -27,7 +27,7 @@ pub(super) async fn show(context: PageContext) -> PageResult {
         measures.push((of, indexed(&context, ListSums::new().of(of).by(by)).await?.items));
     }
     measures.retain(|(_, sums)| !sums.is_empty());
-    let content = html! {
+    context.screen(Tab::Data, "insights-health-title").show(html! {
         (back("/insights", "insights-place"))
         div.top {
             h1 { (say("insights-health-title")) }
@@ -49,8 +49,7 @@ pub(super) async fn show(context: PageContext) -> PageResult {
         }
         @if measures.is_empty() { (nothing_yet("insights-health-empty")) }
         (link_line("/import/how/health", "import-from-health"))
-    };
-    Ok(context.screen(Tab::Data, "insights-health-title", &content))
+    })
 }
 
 /// Draws the last 30 days, 12 months or 20 years up to the newest figure, under a sentence about that one.

@@ -89,7 +89,7 @@ fn spending(week: &[SumJson], refunded: &[SumJson]) -> Option<Item> {
     let period = Period::of(week.first()?);
     let refund =
         |sum: &SumJson| opens(&period.payments(&sum.unit).with("category", REFUNDS), money(&sum.value, &sum.unit));
-    let refunds = locale().list(&refunded.iter().map(refund).collect::<Vec<_>>());
+    let refunds = all_of(refunded.iter().map(refund));
     let line = html! {
         (msg!("insights-week-count", count = week.iter().map(|sum| sum.count).sum::<u64>()))
         @if !refunded.is_empty() { " " (msg!("insights-week-refunds", amount = refunds)) }

@@ -262,7 +262,7 @@ impl Spending {
             @if !page.is_empty() {
                 div.part {
                     (self.by_payee(page, None))
-                    @if context.query.some("companies").is_some() {
+                    @if context.query.has("companies") {
                         (context.pager(all.len()))
                     } @else if all.len() > LARGEST {
                         (link_line(self.view.chosen.insights().with("companies", "all"), "insights-all-companies"))
@@ -291,7 +291,7 @@ impl Spending {
 
 /// The places of the companies on this page.
 fn shown_payees(context: &PageContext) -> std::ops::Range<usize> {
-    if context.query.some("companies").is_some() { context.skipped()..context.skipped() + LINES } else { 0..LARGEST }
+    if context.query.has("companies") { context.skipped()..context.skipped() + LINES } else { 0..LARGEST }
 }
 
 fn of_unit<'s>(sums: &'s [SumJson], unit: &'s str) -> impl Iterator<Item = &'s SumJson> {

@@ -86,7 +86,7 @@ async fn form(context: &PageContext, chosen: &FormData) -> PageResult {
 
 fn letter_fields(chosen: &FormData, company: &Who, card: &[FieldJson]) -> Markup {
     let own = |name| own_detail(card, name);
-    let law = chosen.some("law").unwrap_or(law::proposed(own("country"), own("postcode"), lang()).word());
+    let law = chosen.one_or("law", law::proposed(own("country"), own("postcode"), lang()).word());
     let known = company.clone();
     let known = if is_for(chosen, RightWord::Undo) { known.for_a_contract() } else { known };
     let [email, address] = addresses(chosen, company, known.is_confirmed());

@@ -25,7 +25,7 @@ pub fn own_name(chosen: &FormData, card: &[FieldJson]) -> Markup {
 }
 
 fn chosen_lang(sent: &FormData) -> &str {
-    sent.some("lang").unwrap_or(lang().as_str())
+    sent.one_or("lang", lang().as_str())
 }
 
 pub fn language(chosen: &FormData) -> Markup {
@@ -57,7 +57,7 @@ pub fn return_address(chosen: &FormData, card: &[FieldJson]) -> Markup {
 
 /// A letter with what the form says about its language and its return address.
 pub fn new_letter(who: &str, right: RightWord, sent: &FormData) -> WriteLetter {
-    WriteLetter::new(who, right).lang(chosen_lang(sent)).return_address(sent.some("return").is_some())
+    WriteLetter::new(who, right).lang(chosen_lang(sent)).return_address(sent.has("return"))
 }
 
 /// Closes the draft that a new letter replaces. A letter that went out meanwhile stays.

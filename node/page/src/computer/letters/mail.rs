@@ -7,18 +7,17 @@ use allod_api::{
 use allod_client::{ClientError, letters};
 use allod_formats::text::plain_lines;
 use allod_messages::{letter_format::long_date, letters::wording, rights::path};
-use axum::Router;
 use maud::{Markup, Render, html};
 
 use super::{action, file_link, hinted_label, load, outcomes, step_of};
-use crate::framework::{Choice, FormData, Page, PageContext, PageResult, bdi, go, parts::*, post};
+use crate::framework::{Choice, FormData, PageContext, PageResult, Routes, bdi, go, parts::*};
 
-pub fn routes() -> Router<Page> {
-    Router::new().route("/requests/{id}/send", post(send)).route("/requests/{id}/file", post(file))
+pub fn routes() -> Routes {
+    Routes::new().post("/requests/{id}/send", send).post("/requests/{id}/file", file)
 }
 
 async fn send(context: PageContext, id: String, sent: FormData) -> PageResult {
-    let (home, again) = (path(&id), sent.some("again").is_some());
+    let (home, again) = (path(&id), sent.has("again"));
     let asked = SendLetter::new(id).from(sent.one("from")).fingerprint(sent.one("fingerprint")).again(again);
     let mailed = match context.page.client().call_within(asked, SEND_DEADLINE).await {
         // This is the second click of two, and the request's screen says what the first one did.
@@ -73,7 +72,7 @@ pub fn send_form(context: &PageContext, view: &LetterJson, outgoing: &OutgoingMa
                     (button_to(correction(view), "letter-mail-correct"))
                     (second_button("letter-mail-do-same"))
                 } @else {
-                    button { (say(if is_in_doubt { "letter-mail-do-again" } else { "letter-mail-do" })) }
+                    (main_button(if is_in_doubt { "letter-mail-do-again" } else { "letter-mail-do" }))
                 }
                 (second_button_to("/requests", "page-not-now"))
             }

@@ -25,8 +25,7 @@ struct Unaddressed(Mutex<(String, Vec<String>)>);
 
 /// Renders the field for the day of the move.
 pub fn day(sent: &FormData) -> Markup {
-    Field::date("on", hinted_label("letter-move-day"), sent.one("on"))
-        .checked(sent.some("letter").is_some() && sent.some("on").is_none())
+    Field::date("on", hinted_label("letter-move-day"), sent.one("on")).checked(sent.has("letter") && !sent.has("on"))
 }
 
 /// Renders whom to tell, the most urgent first. Those in `following` get the address over Allod and need no letter.

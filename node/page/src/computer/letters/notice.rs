@@ -60,12 +60,12 @@ fn which_kind(context: &PageContext, chosen: &FormData, known: &CancellingJson, 
     let mut kinds = ContractKind::value_variants().to_vec();
     kinds.sort_by_key(|kind| Some(*kind) != known.guess);
     let is_named = known.contracts.iter().any(|contract| contract.price == chosen.one("price"));
-    let content = html! {
+    context.question(Tab::Companies, msg!("letter-cancel-title", peer = name)).response(html! {
         (back("/requests", "page-requests"))
         form.stack method="post" action=(context.to(PATH)) data-still {
             (hidden(chosen, &["who", "draft", "number"]))
             fieldset.part {
-                legend { h1 { (say_about("letter-which-kind", name)) } }
+                (title_legend(say_about("letter-which-kind", name)))
                 div.choices {
                     @for kind in kinds {
                         @let (word, is_guess) = (kind.word(), Some(kind) == known.guess);
@@ -93,8 +93,7 @@ fn which_kind(context: &PageContext, chosen: &FormData, known: &CancellingJson, 
             }
             div.actions { button name="do" value="ask" { (say("page-go-on")) } }
         }
-    };
-    context.question(Tab::Companies, msg!("letter-cancel-title", peer = name), &content)
+    })
 }
 
 async fn cancel(
@@ -120,12 +119,13 @@ async fn cancel(
     };
     let kept = hidden(chosen, &["who", "draft", "kind", "price"]);
     let done = |by: Medium| {
-        html! {
-            form.actions method="post" action=(context.to(PATH)) {
+        context.actions_form(
+            PATH,
+            html! {
                 (kept)
                 (value_button("by", by.word(), say(format!("letter-done-{}", by.word()))))
-            }
-        }
+            },
+        )
     };
     let [street, postcode, city] = ["street", "postcode", "city"].map(|name| own_detail(card, name));
     let home = format!("{street}, {postcode} {city}");
@@ -137,7 +137,7 @@ async fn cancel(
     let again = request_path(chosen.one("who"), "cancel");
     let again = again.with_some("price", chosen.some("price")).with_some("draft", chosen.some("draft"));
     let title = say_text(msg!("letter-cancel-title", peer = &company.company));
-    let content = html! {
+    context.question(Tab::Companies, &title).show(html! {
         (back(again, "letter-other-kind"))
         div.top data-still { h1 { (title) } (lead_line(say(format!("letter-kind-{}", kind.word())))) }
         @for by in instead {
@@ -159,7 +159,7 @@ async fn cancel(
                 }
             }
         }
-        form.part method="post" action=(context.to(PATH)) {
+        (context.part_form(PATH, html! {
             (subheading(if instead.is_empty() { "letter-write" } else { "letter-or-write" }))
             (kept)
             (Field::text("number", hinted_label(label), chosen.some("number").or(number).unwrap_or_default()))
@@ -174,17 +174,16 @@ async fn cancel(
                 (recipient(context, chosen, company, card, is_paper))
                 (submit("letter-show"))
             }
-        }
+        }))
         @if !is_paper && !instead.contains(&Medium::Button) { (done(Medium::Button)) }
-    };
-    Ok(context.question(Tab::Companies, &title, &content))
+    })
 }
 
 fn moved(context: &PageContext, chosen: &FormData, known: &CancellingJson, card: &[FieldJson]) -> Response {
     let company = &known.company;
     let title = say_text(msg!("letter-move-tell", peer = &company.company));
     let number = chosen.some("number").or(company.number.as_deref()).unwrap_or_default();
-    let content = html! {
+    context.question(Tab::Companies, &title).response(html! {
         (back("/move/sent", "page-move-title"))
         form.part method="post" action=(context.to(PATH)) data-still {
             h1 { (title) }
@@ -194,8 +193,7 @@ fn moved(context: &PageContext, chosen: &FormData, known: &CancellingJson, card:
             (recipient(context, chosen, company, card, false))
             (submit("letter-show"))
         }
-    };
-    context.question(Tab::Companies, &title, &content)
+    })
 }
 
 /// Asks where the letter goes. Once that is known, the fields are folded away.
@@ -254,7 +252,7 @@ async fn write(context: &PageContext, sent: &FormData) -> Result<SentRequestJson
     let known = context.try_call_or_none(ShowCompany::new(who)).await?.map(|company| company.who);
     let (guessed_email, guessed_address) = sent.exact("guess").split_once(' ').unwrap_or_default();
     let [email, address] = [("email", guessed_email), ("address", guessed_address)]
-        .map(|(name, guess)| sent.some(name).unwrap_or(guess).replace('\r', ""));
+        .map(|(name, guess)| sent.one_or(name, guess).replace('\r', ""));
     let mut noted = AddCompany::new(known.as_ref().map_or(who, |known| &known.id));
     if !email.is_empty() || !address.is_empty() {
         noted.contract_address = Some(address);

@@ -17,7 +17,7 @@ pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
     }
     let company = companies::read(&context, who).await?.who;
     let file = |format| Url::new("/terms/letter").with("who", who).with("terms", terms).with("format", format);
-    let content = html! {
+    context.question(Tab::Companies, "terms-page").show(html! {
         (back("/terms", "terms-page"))
         (heading(msg!("terms-page-letter", peer = &company.company), "terms-page-letter-lead"))
         (letter_format::markup(&letter))
@@ -26,6 +26,5 @@ pub async fn by_letter(context: PageContext, wanted: FormData) -> PageResult {
             (button_to(file("eml"), "terms-page-letter-mail"))
             (second_button_to(file("pdf"), "terms-page-letter-print"))
         }
-    };
-    Ok(context.question(Tab::Companies, "terms-page", &content))
+    })
 }

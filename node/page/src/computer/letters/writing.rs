@@ -6,23 +6,22 @@ use allod_messages::{
     letters::{contracts, standing, wording},
     rights::path,
 };
-use axum::{Router, response::Response};
+use axum::response::Response;
 use maud::{Markup, Render, html};
 
 use super::{hinted_label, load, mail, step_of};
 use crate::{
     framework::{
-        Choice, Field, FormData, Page, PageContext, PageResult, Tab, TextArea, bdi, get, get_post, nothing_there,
-        parts::*,
+        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, TextArea, bdi, nothing_there, parts::*,
     },
     rights::new::hidden,
 };
 
-pub fn routes() -> Router<Page> {
-    Router::new()
-        .route("/requests/{id}/letter/{place}", get(read))
-        .route("/requests/{id}/write", get_post(preview, preview))
-        .route("/requests/{id}/sent", get(sending))
+pub fn routes() -> Routes {
+    Routes::new()
+        .get("/requests/{id}/letter/{place}", read)
+        .get_post("/requests/{id}/write", preview, preview)
+        .get("/requests/{id}/sent", sending)
 }
 
 fn download(proceeding: &Proceeding, place: usize, format: &str) -> Response {
@@ -70,9 +69,9 @@ pub fn stored(context: &PageContext, view: &LetterJson, place: usize) -> Respons
                 }
             }
             @if place == 0 {
-                form.actions method="post" action=(context.to(format!("{home}/step"))) {
+                (context.actions_form(format!("{home}/step"), html! {
                     button.plain name="what" value="withdrawn" { (say("letter-discard")) }
-                }
+                }))
             }
         } @else {
             (downloads(proceeding, place, ""))
@@ -120,7 +119,7 @@ async fn preview(context: PageContext, id: String, sent: FormData) -> PageResult
                         (value_button("format", format, say(format!("letter-as-{format}"))))
                     }
                 } @else {
-                    button { (say("letter-get-ready")) }
+                    (main_button("letter-get-ready"))
                 }
                 (link_to(&home, "page-not-now"))
             }
@@ -134,7 +133,7 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
     let (step, enclosed) = (&proceeding.steps[place], proceeding.enclosed(place));
     let (title, letter) = (wording::say(view, lang, title, step.on), step.letter.clone().unwrap_or_default());
     let missing = letter_format::missing(&letter);
-    let content = html! {
+    context.question(Tab::Companies, &title).response(html! {
         @if view.standing.state == RequestState::Draft { (back("/requests", "page-requests")) }
         @else { (back(path(&proceeding.request), "letter-back")) }
         div.top.unprinted data-still {
@@ -159,8 +158,7 @@ fn screen(context: &PageContext, view: &LetterJson, place: usize, title: &str, b
             }
         }
         (below)
-    };
-    context.question(Tab::Companies, &title, &content)
+    })
 }
 
 /// Renders what the user must know before the letter goes out.
@@ -184,20 +182,18 @@ fn ways(view: &LetterJson, step: &LetterStep) -> Markup {
     if let Some(paper) = paper {
         ways = paper.iter().map(|by| (*by, step.address.as_str())).collect();
     }
-    html! {
-        fieldset.part {
-            (legend("letter-how-out"))
-            div.choices {
-                @for (place, (by, to)) in ways.into_iter().enumerate() {
-                    @let id = way_id(by, paper.is_some());
-                    @let title = say_text(msg!(id, to = to.replace('\n', ", ")));
-                    (Choice::radio("by", by.word(), by.word())
-                        .checked(place == 0)
-                        .titled(title.render(), say(format!("{id}-hint"))))
-                }
+    choice_group(
+        "letter-how-out",
+        html! {
+            @for (place, (by, to)) in ways.into_iter().enumerate() {
+                @let id = way_id(by, paper.is_some());
+                @let title = say_text(msg!(id, to = to.replace('\n', ", ")));
+                (Choice::radio("by", by.word(), by.word())
+                    .checked(place == 0)
+                    .titled(title.render(), say(format!("{id}-hint"))))
             }
-        }
-    }
+        },
+    )
 }
 
 /// The id of the sentence about a way. A notice that must be on paper goes by registered post.
@@ -221,14 +217,11 @@ fn by_email(letter: &Letter, has_enclosures: bool) -> Markup {
         div.part {
             (action_to(letter_format::mailto(letter), "letter-open-mail"))
             (aside(if has_enclosures { "letter-open-mail-enclosed" } else { "letter-open-mail-hint" }))
-            details {
-                (summary_line("letter-webmail"))
-                div.opened {
-                    (to_copy("copy-to", &letter.email, &letter.lang))
-                    (to_copy("copy-subject", &letter.subject, &letter.lang))
-                    (to_copy("copy", &letter.text(), &letter.lang))
-                }
-            }
+            (folded("letter-webmail", html! {
+                (to_copy("copy-to", &letter.email, &letter.lang))
+                (to_copy("copy-subject", &letter.subject, &letter.lang))
+                (to_copy("copy", &letter.text(), &letter.lang))
+            }))
         }
     }
 }
@@ -261,7 +254,7 @@ async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult
     let on = String::from(before.map_or(view.standing.today, |step| step.on));
     let received = before.and_then(|step| step.received).map(String::from).unwrap_or_default();
     let title = say_text(if before.is_some() { "letter-when" } else { "letter-send-now" });
-    let content = html! {
+    context.question(Tab::Companies, &title).show(html! {
         (back(format!("{home}/letter/{place}"), "letter-read"))
         div.top data-still {
             h1 { (title) }
@@ -285,7 +278,7 @@ async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult
             }
             (downloads(proceeding, place, if is_printed { "pdf" } else { "" }))
         }
-        form.part method="post" action=(context.to(format!("{home}/step"))) {
+        (context.part_form(format!("{home}/step"), html! {
             @if before.is_none() { (subheading("letter-when")) }
             (paragraph("letter-when-why"))
             (hidden_field("by", by.word()))
@@ -298,7 +291,6 @@ async fn sending(context: PageContext, id: String, sent: FormData) -> PageResult
                 button name="what" value="sent" { (say("letter-i-sent")) }
                 (link_to("/requests", "page-not-now"))
             }
-        }
-    };
-    Ok(context.question(Tab::Companies, &title, &content))
+        }))
+    })
 }

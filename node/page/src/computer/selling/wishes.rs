@@ -19,9 +19,7 @@ use super::{
 };
 use crate::{
     computer::customers::link,
-    framework::{
-        Choice, FormData, LINES, PageContext, PageError, PageResult, Select, Tab, bad_request_if, bdi, late, parts::*,
-    },
+    framework::{Choice, FormData, LINES, PageContext, PageError, PageResult, Select, Tab, bdi, parts::*},
     terms,
 };
 
@@ -39,7 +37,7 @@ pub async fn list(context: PageContext, asked: FormData) -> PageResult {
     let page = context.call_or_back(request.limit(LINES).after(asked.some("after")), WISHES).await?;
     let is_filtered = FILTERS.iter().any(|name| asked.has(name));
     let title = if is_filtered { "offers-wishes-found" } else { "offers-wishes-title" };
-    let content = html! {
+    context.screen(Tab::Offers, "offers-place-wishes").show(html! {
         div.top { h1 { (msg!(title, count = page.found)) } (places(WISHES)) }
         @for market in &page.behind { p.note { (msg!("offers-behind", market)) } }
         @if page.cut { p.note { (say("offers-cut")) } }
@@ -53,8 +51,7 @@ pub async fn list(context: PageContext, asked: FormData) -> PageResult {
             (paragraph("offers-wishes-whence-how"))
             (markets(&selling))
         }
-    };
-    Ok(context.screen(Tab::Offers, "offers-place-wishes", &content))
+    })
 }
 
 fn filters(asked: &FormData) -> Markup {
@@ -90,10 +87,7 @@ fn until(wish: &IntentJson) -> Markup {
 fn row(wish: &IntentJson) -> Markup {
     let told = Vec::from_iter(wording::tells(lang(), wish).into_iter().map(|(_, value)| value));
     html! {
-        div.row {
-            h2.name { (link_to(here(&wish.intent), title(wish))) }
-            p.end.until { (until(wish)) }
-        }
+        (titled_row(link_to(here(&wish.intent), title(wish)), until(wish)))
         @if let Some(says) = &wish.says { p { (quoted(says)) } }
         @if !told.is_empty() { p { (msg!("offers-wish-tells", answers = all_names(told))) } }
         p.soft {
@@ -114,7 +108,7 @@ async fn open(context: &PageContext, id: &str) -> Result<(IntentJson, Category),
             Ok((wish, category))
         }
         Err(ClientError::Answered(error)) if matches!(error.code.as_str(), "expired" | "not_found") => {
-            Err(context.tell(WISHES, late(say("offers-wish-gone"))).into())
+            Err(context.tell(WISHES, failed("offers-wish-gone")).into())
         }
         Err(error) => Err(context.trouble(&error)),
     }
@@ -135,7 +129,7 @@ async fn answering(context: &PageContext, id: &str, tried: Option<(&FormData, Wr
         quotes.push(fetch(context, quote).await?);
     }
     let fitting = Vec::from_iter(selling.standing.iter().filter(|offer| category_of(offer) == category));
-    let content = html! {
+    context.question(Tab::Offers, "offers-place-wishes").bad_request_if(wrong.is_some()).show(html! {
         (back(WISHES, "offers-place-wishes"))
         div.top data-still { h1 { (title(&wish)) } p.until { (until(&wish)) } }
         (form.alert())
@@ -160,8 +154,7 @@ async fn answering(context: &PageContext, id: &str, tried: Option<(&FormData, Wr
                 }
             }
         }
-    };
-    Ok(bad_request_if(wrong.is_some(), context.question(Tab::Offers, "offers-place-wishes", &content)))
+    })
 }
 
 /// All that the wish holds.
