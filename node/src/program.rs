@@ -20,7 +20,10 @@ use allod_cli::{
 use allod_client::{Client, letters};
 use allod_core::failure::NodeRefusal;
 use allod_formats::{import, text::plain_json};
-use allod_home::config::{GatewaySettings, Settings};
+use allod_home::{
+    config::{GatewaySettings, Settings},
+    passphrase::PassphraseSources,
+};
 use allod_messages::{Lang, Messages};
 use allod_person::companies;
 use allod_platform::{
@@ -31,7 +34,7 @@ use allod_platform::{
 use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 use tokio::runtime;
 
-use crate::run::RunOptions;
+use crate::run::{Parts, RunOptions};
 
 /// The sandbox jobs, which are all that parses untrusted files.
 pub(crate) static JOBS: [&Job; 8] = [
@@ -249,7 +252,7 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
     }
     let absolute = |path: Option<PathBuf>| path.map(|path| std::path::absolute(&path).unwrap_or(path));
     let (tls_cert, tls_key) = (absolute(args.tls_cert), absolute(args.tls_key));
-    RunOptions {
+    let parts = Parts {
         gateway: GatewaySettings {
             address: args.gateway,
             tls_cert,
@@ -260,10 +263,18 @@ fn run_options(session: &Session, args: RunArgs) -> RunOptions {
         home: session.home.clone(),
         listen: args.listen,
         announce: args.announce,
-        passphrase_file: args.passphrase_file,
-        prompt: asking::prompt(passphrase_question(session)),
+        passphrase: PassphraseSources {
+            file: args.passphrase_file,
+            prompt: asking::prompt(passphrase_question(session)),
+        },
         locked: args.locked,
         standby: args.standby,
+        waits: None,
+        page: None,
+        make_opener: Box::new(allod_daemon::engine::make_opener),
+    };
+    RunOptions {
+        parts,
         warn: (!is_json()).then(|| Box::new(warn_of_older_copy) as _),
         json: is_json(),
         lang: lang(),

@@ -37,7 +37,6 @@ use allod_daemon::{
     bridge::{Bridge, Listening},
     courier::Couriers,
     driver::{Driver, ThreadExit},
-    engine,
     home_watch::HomeWatch,
     node::Stages,
     server::socket::{self, GatewayUrl, Pace, Socket},
@@ -53,6 +52,7 @@ use allod_messages::{Lang, Messages};
 use allod_network::NetworkCommand;
 use allod_page::{Computer, framework::Page, server::FirstVisit};
 use allod_platform::{
+    file::shown,
     home::{Home, HomeError, own_user},
     local_socket, process, rng, service,
     signals::{Farewell, Signals},
@@ -81,20 +81,7 @@ const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
 
 /// How the daemon is started.
 pub struct RunOptions {
-    pub home: PathBuf,
-    /// Listen addresses that override the settings, unless the list is empty.
-    pub listen: Vec<String>,
-    /// Addresses to announce that override the settings, unless the list is empty.
-    pub announce: Vec<String>,
-    /// What overrides the settings of the gateway.
-    pub gateway: GatewaySettings,
-    pub passphrase_file: Option<PathBuf>,
-    /// Asks for the passphrase, if there is a terminal.
-    pub prompt: Option<Prompt>,
-    /// Whether the node starts locked and waits for `unlock`.
-    pub locked: bool,
-    /// Whether it waits for its turn while another node writes its shard.
-    pub standby: bool,
+    pub parts: Parts,
     /// Tells the person at the terminal which peers know a newer copy of this home.
     pub warn: Option<Warn>,
     pub json: bool,
@@ -143,32 +130,12 @@ pub struct Parts {
     pub make_opener: Box<dyn FnOnce(&Settings) -> MakeOpener + Send>,
 }
 
-impl From<RunOptions> for Parts {
-    fn from(options: RunOptions) -> Self {
-        let lang = options.lang;
-        // Stderr may be closed.
-        let waits = move || drop(writeln!(io::stderr(), "{}", Messages::of(lang).text("run-awaits-writer")));
-        Self {
-            standby: options.standby,
-            waits: if options.json { None } else { Some(Box::new(waits)) },
-            home: options.home,
-            listen: options.listen,
-            announce: options.announce,
-            gateway: options.gateway,
-            passphrase: PassphraseSources { file: options.passphrase_file, prompt: options.prompt },
-            locked: options.locked,
-            page: None,
-            make_opener: Box::new(engine::make_opener),
-        }
-    }
-}
-
 impl Daemon {
     /// Starts a node, and returns when it can answer callers. After a failure nothing is left running.
     pub async fn start(parts: Parts) -> Result<Self, Failure> {
         let Parts { home: dir, listen, announce, gateway, passphrase, locked, page, .. } = parts;
         if init::is_half_made(&dir) {
-            return Err(NodeRefusal::HomeHalfMade { home: dir.display().to_string() }.into());
+            return Err(NodeRefusal::HomeHalfMade { home: shown(&dir) }.into());
         }
         clock::confirm()?;
         let settings = Settings::load(&dir)?;
@@ -351,16 +318,18 @@ impl Daemon {
 }
 
 /// Runs a node until it is told to stop.
-pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
+pub async fn run(options: RunOptions) -> Result<Farewell, Failure> {
     logging::start();
     allod_daemon::hardening::harden()?;
-    let (json, lang, locked) = (options.json, options.lang, options.locked);
-    let warn = options.warn.take().unwrap_or_else(|| Box::new(|_| {}));
-    let is_first = options.first_visit
-        && (!options.home.join(allod_home::config::FILE).exists() || init::is_half_made(&options.home));
-    let unattended = !options.first_visit;
-    let mut parts = Parts::from(options);
-    if is_first {
+    let RunOptions { mut parts, warn, json, lang, first_visit: may_visit } = options;
+    let locked = parts.locked;
+    let warn = warn.unwrap_or_else(|| Box::new(|_| {}));
+    if !json {
+        // Stderr may be closed.
+        let say = move || drop(writeln!(io::stderr(), "{}", Messages::of(lang).text("run-awaits-writer")));
+        parts.waits = Some(Box::new(say));
+    }
+    if may_visit && (!parts.home.join(allod_home::config::FILE).exists() || init::is_half_made(&parts.home)) {
         first_visit(&mut parts).await?;
     }
     // Until the node is ready, a signal kills it at once. That is safe, since nothing has been acknowledged.
@@ -373,11 +342,11 @@ pub async fn run(mut options: RunOptions) -> Result<Farewell, Failure> {
     let _ = say_ready(&daemon, json, lang, &mut io::stdout().lock());
     let in_window = io::stdout().is_terminal() && !json;
     let telling = in_window
-        .then(|| tokio::spawn(notice::tell(Arc::clone(&daemon.node().event_buffer), Messages::of(lang), locked)));
+        .then(|| tokio::spawn(notice::tell(Arc::clone(&daemon.node.event_buffer), Messages::of(lang), locked)));
     // Notify on the desktop if `open` or the service started the node, which they do locked. A node that a program runs
     // with `--json` stays silent.
     let on_desktop = (locked || !json && !in_window) && allod_platform::desktop::has_services();
-    let speaking = on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(unattended && !in_window)));
+    let speaking = on_desktop.then(|| tokio::spawn(daemon.page.clone().speak_up(!may_visit && !in_window)));
     let warning = tokio::spawn(warn_of_an_older_copy(Arc::clone(daemon.node()), warn));
     service::report_ready();
     tracing::info!("ready");
@@ -423,30 +392,31 @@ async fn first_visit(parts: &mut Parts) -> Result<(), Failure> {
 }
 
 fn say_ready(daemon: &Daemon, json: bool, lang: Lang, out: &mut dyn Write) -> io::Result<()> {
-    let (listen, announce) = (daemon.node().listening(), daemon.node().announced());
+    let (listen, announce) = (daemon.node.listening(), daemon.node.announced());
     if json {
-        let mut line = json!({ "ready": true, "listen": listen, "socket": daemon.socket().display().to_string() });
+        let mut line = json!({ "ready": true, "listen": listen, "socket": shown(daemon.socket()) });
         if !announce.is_empty() {
             line["announce"] = announce.into();
         }
         if let Some((url, _)) = &daemon.gateway {
             line["gateway"] = url.as_str().into();
         }
-        line["role"] = daemon.node().lease.role().into();
+        line["role"] = daemon.node.lease.role().into();
         writeln!(out, "{line}")?;
     } else {
-        writeln!(out, "{}", Messages::of(lang).text("run-ready"))?;
-        if daemon.node().lease.is_standby() {
-            writeln!(out, "{}", Messages::of(lang).text("run-stands-by"))?;
+        let messages = Messages::of(lang);
+        writeln!(out, "{}", messages.text("run-ready"))?;
+        if daemon.node.lease.is_standby() {
+            writeln!(out, "{}", messages.text("run-stands-by"))?;
         }
         for address in listen {
             writeln!(out, "  {address}")?;
         }
         if !announce.is_empty() {
-            writeln!(out, "{}\n  {}", Messages::of(lang).text("run-announced"), announce.join("\n  "))?;
+            writeln!(out, "{}\n  {}", messages.text("run-announced"), announce.join("\n  "))?;
         }
         if let Some((url, _)) = &daemon.gateway {
-            writeln!(out, "{}", Messages::of(lang).text(msg!("gateway-runs", url)))?;
+            writeln!(out, "{}", messages.text(msg!("gateway-runs", url)))?;
         }
     }
     out.flush()

@@ -60,35 +60,42 @@ pub struct About {
 }
 
 /// A backup that is being written.
-pub struct BackupWriter<W> {
+pub struct BackupWriter<'r, W> {
     out: W,
+    rng: &'r mut dyn CryptoRng,
     sealer: BackupSealer,
     part: Zeroizing<Vec<u8>>,
     rows: u64,
     size_bytes: u64,
 }
 
-impl<W: Write> BackupWriter<W> {
+impl<'r, W: Write> BackupWriter<'r, W> {
     /// Writes the header, the metadata and the vault.
-    pub fn begin(mut out: W, key: SecretKey, about: &About, vault: &[u8], rng: &mut dyn CryptoRng) -> io::Result<Self> {
+    pub fn begin(
+        mut out: W,
+        key: SecretKey,
+        about: &About,
+        vault: &[u8],
+        rng: &'r mut dyn CryptoRng,
+    ) -> io::Result<Self> {
         let (sealer, header) = BackupSealer::begin(key, rng);
         out.write_all(&header)?;
         // The buffer never grows, since reallocating would leave plaintext behind.
         let part = Zeroizing::new(Vec::with_capacity(BACKUP_PART_MAX_BYTES));
-        let mut writer = Self { out, sealer, part, rows: 0, size_bytes: header.len() as u64 };
+        let mut writer = Self { out, rng, sealer, part, rows: 0, size_bytes: header.len() as u64 };
         let kind = u8::from(about.kind == KindWord::Vendor);
         let carry = about.carry.map_or(0, |carry| 1 + u8::from(carry));
         let listen = about.listen.as_deref().unwrap_or_default().join("\n");
-        writer.push(&VERSION.to_le_bytes(), rng)?;
-        writer.push(&about.at.as_millis().to_le_bytes(), rng)?;
-        writer.push_long(about.node.as_bytes(), PETNAME_MAX_BYTES, rng)?;
-        writer.push_long(about.name.as_bytes(), PETNAME_MAX_BYTES, rng)?;
-        writer.push(&[kind, carry], rng)?;
-        writer.push(&about.records.to_le_bytes(), rng)?;
-        writer.push(&about.peers.to_le_bytes(), rng)?;
-        writer.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
-        writer.push_long(about.announce.join("\n").as_bytes(), CONFIG_MAX_BYTES as usize, rng)?;
-        writer.push_long(vault, VAULT_MAX_BYTES as usize, rng)?;
+        writer.push(&VERSION.to_le_bytes())?;
+        writer.push(&about.at.as_millis().to_le_bytes())?;
+        writer.push_long(about.node.as_bytes(), PETNAME_MAX_BYTES)?;
+        writer.push_long(about.name.as_bytes(), PETNAME_MAX_BYTES)?;
+        writer.push(&[kind, carry])?;
+        writer.push(&about.records.to_le_bytes())?;
+        writer.push(&about.peers.to_le_bytes())?;
+        writer.push_long(listen.as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        writer.push_long(about.announce.join("\n").as_bytes(), CONFIG_MAX_BYTES as usize)?;
+        writer.push_long(vault, VAULT_MAX_BYTES as usize)?;
         Ok(writer)
     }
 
@@ -96,37 +103,37 @@ impl<W: Write> BackupWriter<W> {
     ///
     /// # Panics
     /// If the key is longer than 255 bytes.
-    pub fn row(&mut self, key: &[u8], value: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
+    pub fn row(&mut self, key: &[u8], value: &[u8]) -> io::Result<()> {
         let key_length = u8::try_from(key.len()).expect("keys have 128 bytes at most");
         self.rows += 1;
-        self.push(&[ROW, key_length], rng)?;
-        self.push(key, rng)?;
-        self.push_long(value, BACKUP_VALUE_MAX_BYTES, rng)
+        self.push(&[ROW, key_length])?;
+        self.push(key)?;
+        self.push_long(value, BACKUP_VALUE_MAX_BYTES)
     }
 
     /// Writes the last part, and returns the writer and the backup's size in bytes.
-    pub fn end(mut self, rng: &mut dyn CryptoRng) -> io::Result<(W, u64)> {
-        self.push(&[END], rng)?;
-        self.push(&self.rows.to_le_bytes(), rng)?;
-        self.seal(PartPlace::Last, rng)?;
+    pub fn end(mut self) -> io::Result<(W, u64)> {
+        self.push(&[END])?;
+        self.push(&self.rows.to_le_bytes())?;
+        self.seal(PartPlace::Last)?;
         self.out.flush()?;
         Ok((self.out, self.size_bytes))
     }
 
     /// Writes a length and the bytes. It refuses what the reader would refuse, since nobody would notice before the
     /// backup is needed.
-    fn push_long(&mut self, bytes: &[u8], size_max_bytes: usize, rng: &mut dyn CryptoRng) -> io::Result<()> {
+    fn push_long(&mut self, bytes: &[u8], size_max_bytes: usize) -> io::Result<()> {
         let length = u32::try_from(bytes.len()).ok().filter(|_| bytes.len() <= size_max_bytes);
         let too_long = || io::Error::new(io::ErrorKind::InvalidData, "a part of it is longer than a backup holds");
-        self.push(&length.ok_or_else(too_long)?.to_le_bytes(), rng)?;
-        self.push(bytes, rng)
+        self.push(&length.ok_or_else(too_long)?.to_le_bytes())?;
+        self.push(bytes)
     }
 
-    fn push(&mut self, mut bytes: &[u8], rng: &mut dyn CryptoRng) -> io::Result<()> {
+    fn push(&mut self, mut bytes: &[u8]) -> io::Result<()> {
         while !bytes.is_empty() {
             // A full part is sealed only when more bytes follow, so the last part is never empty.
             if self.part.len() == BACKUP_PART_MAX_BYTES {
-                self.seal(PartPlace::Inner, rng)?;
+                self.seal(PartPlace::Inner)?;
             }
             let (now, later) = bytes.split_at(bytes.len().min(BACKUP_PART_MAX_BYTES - self.part.len()));
             self.part.extend_from_slice(now);
@@ -135,8 +142,8 @@ impl<W: Write> BackupWriter<W> {
         Ok(())
     }
 
-    fn seal(&mut self, place: PartPlace, rng: &mut dyn CryptoRng) -> io::Result<()> {
-        let sealed = self.sealer.part(&self.part, place, rng);
+    fn seal(&mut self, place: PartPlace) -> io::Result<()> {
+        let sealed = self.sealer.part(&self.part, place, self.rng);
         self.part.clear();
         self.size_bytes += sealed.len() as u64;
         self.out.write_all(&sealed)
@@ -377,8 +384,8 @@ mod tests {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let rng = &mut rng();
         let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", rng).unwrap();
-        rows.iter().try_for_each(|(key, value)| writer.row(key, value, rng)).unwrap();
-        let (file, size_bytes) = writer.end(rng).unwrap();
+        rows.iter().try_for_each(|(key, value)| writer.row(key, value)).unwrap();
+        let (file, size_bytes) = writer.end().unwrap();
         assert_eq!(file.len() as u64, size_bytes);
         Made { phrase, file }
     }
@@ -418,7 +425,7 @@ mod tests {
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about, b"the vault", rng).unwrap();
-            let (file, _) = writer.end(rng).unwrap();
+            let (file, _) = writer.end().unwrap();
             let made = Made { phrase, file };
             assert_eq!(made.read(&made.file).unwrap().0, about);
         }
@@ -430,13 +437,13 @@ mod tests {
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
-            let mut writer = BackupWriter { out, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
-            writer.push(&version.to_le_bytes(), rng).unwrap();
+            let mut writer = BackupWriter { out, rng, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
+            writer.push(&version.to_le_bytes()).unwrap();
             // Each number is zero, and each name and list is empty.
-            writer.push(&vec![0; 34 + 4 * lists], rng).unwrap();
-            writer.push_long(b"the vault", 9, rng).unwrap();
-            writer.row(b"Ra", b"loose", rng).unwrap();
-            let made = Made { phrase, file: writer.end(rng).unwrap().0 };
+            writer.push(&vec![0; 34 + 4 * lists]).unwrap();
+            writer.push_long(b"the vault", 9).unwrap();
+            writer.row(b"Ra", b"loose").unwrap();
+            let made = Made { phrase, file: writer.end().unwrap().0 };
             let (_, vault, rows) = made.read(&made.file).unwrap();
             assert_eq!((vault, rows), (b"the vault".to_vec(), vec![(b"Ra".to_vec(), b"loose".to_vec())]));
         }
@@ -447,9 +454,9 @@ mod tests {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let rng = &mut rng();
         let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);
-        let mut writer = BackupWriter { out, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
-        writer.push(&(VERSION + 1).to_le_bytes(), rng).unwrap();
-        let (file, _) = writer.end(rng).unwrap();
+        let mut writer = BackupWriter { out, rng, sealer, part: Zeroizing::default(), rows: 0, size_bytes: 0 };
+        writer.push(&(VERSION + 1).to_le_bytes()).unwrap();
+        let (file, _) = writer.end().unwrap();
         let made = Made { phrase, file };
         let refused = made.read(&made.file).unwrap_err();
         assert!(matches!(refused, ReadError::Newer { version } if version == u64::from(VERSION) + 1), "{refused:?}");
@@ -540,9 +547,9 @@ mod tests {
         let (vault, phrase) = Vault::create(Protection::None, &mut rng());
         let rng = &mut rng();
         let mut writer = BackupWriter::begin(Vec::new(), vault.backup_key(), &about(), b"the vault", rng).unwrap();
-        writer.push(&[ROW, 1, 7], rng).unwrap();
-        writer.push(&u32::MAX.to_le_bytes(), rng).unwrap();
-        let (file, _) = writer.end(rng).unwrap();
+        writer.push(&[ROW, 1, 7]).unwrap();
+        writer.push(&u32::MAX.to_le_bytes()).unwrap();
+        let (file, _) = writer.end().unwrap();
         let made = Made { phrase, file };
         made.is_damaged(&made.file, "four gigabytes");
     }

@@ -69,14 +69,17 @@ impl Recent {
 impl Changes {
     /// Records a commit. Call this before any reply or event about the commit is sent.
     pub fn note(&self, batch: &Batch) {
-        if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Feed | Table::Systems))) {
+        let writes_to = |tables: &[Table]| {
+            batch.writes().filter_map(|(key, _)| Table::of(key)).any(|table| tables.contains(&table))
+        };
+        if writes_to(&[Table::Feed, Table::Systems]) {
             self.wake_feed();
         }
-        if batch.writes().any(|(key, _)| matches!(Table::of(key), Some(Table::Agreed | Table::Unpublished))) {
+        if writes_to(&[Table::Agreed, Table::Unpublished]) {
             self.shared.send_replace(());
         }
         // A log's row is also written after mere contact with a peer, so it counts only with new entries.
-        let has_entries = batch.writes().any(|(key, _)| Table::of(key) == Some(Table::Entries));
+        let has_entries = writes_to(&[Table::Entries]);
         for (key, _) in batch.writes() {
             let table = Table::of(key);
             let counts = match table {

@@ -3,15 +3,15 @@
 mod connection;
 pub mod web;
 
-use std::{path::PathBuf, time::Duration};
+use std::time::Duration;
 
-use allod_platform::home::HomeError;
+use allod_platform::{file::shown, home::HomeError};
 
 use self::connection::Agents;
 use crate::{
     failure::{Failure, NodeRefusal},
     http_client::{Connection, Reach, Route, WebError},
-    system::{BoxFuture, Environment, task_failed},
+    system::{BoxFuture, Environment},
 };
 
 /// This computer. Its timers and tasks belong to the caller's tokio runtime.
@@ -52,21 +52,20 @@ impl Environment for Computer {
 pub async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, Failure> + Send + 'static,
 ) -> Result<T, Failure> {
-    tokio::task::spawn_blocking(work).await.unwrap_or_else(|_| Err(task_failed()))
+    COMPUTER.blocking(work).await
 }
 
 impl From<HomeError> for Failure {
     fn from(error: HomeError) -> Self {
-        let shown = |path: PathBuf| path.display().to_string();
         match error {
-            HomeError::Missing { dir } => NodeRefusal::NoHome { home: shown(dir) },
+            HomeError::Missing { dir } => NodeRefusal::NoHome { home: shown(&dir) },
             HomeError::OpenToOthers { path, access } => {
-                NodeRefusal::HomeOpenToOthers { path: shown(path), mode: access }
+                NodeRefusal::HomeOpenToOthers { path: shown(&path), mode: access }
             }
             HomeError::InUse { process } => NodeRefusal::AlreadyRunning {
                 process: process.map_or_else(|| "?".to_owned(), |process| process.to_string()),
             },
-            HomeError::OfAnother { dir, owner } => NodeRefusal::HomeOfAnother { home: shown(dir), owner: owner.0 },
+            HomeError::OfAnother { dir, owner } => NodeRefusal::HomeOfAnother { home: shown(&dir), owner: owner.0 },
             HomeError::NotADirectory { dir } => return Self::io(&dir, &"it is not a directory"),
             HomeError::Io { path, detail } => return Self::io(&path, &detail),
         }

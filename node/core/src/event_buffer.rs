@@ -31,9 +31,9 @@ pub struct EventBuffer {
 
 #[derive(Default)]
 struct RecentEvents {
-    /// The number of the oldest kept event. Numbers begin at 1.
-    first: u64,
-    happenings: VecDeque<Arc<WatchEvent>>,
+    /// How many events are no longer kept. Numbers begin at 1, so this is the number of the last of them.
+    dropped: u64,
+    events: VecDeque<Arc<WatchEvent>>,
 }
 
 /// The JSON form of an event. Empty members are left out.
@@ -51,8 +51,8 @@ pub struct EventJson {
 }
 
 /// Serialises an event. This happens only on demand, since an import causes many events that nobody reads.
-fn json_of(happening: &WatchEvent) -> serde_json::Value {
-    let WatchEvent { at, event, peer, id, grant, ask, selectors, path } = happening.clone();
+fn json_of(watched: &WatchEvent) -> serde_json::Value {
+    let WatchEvent { at, event, peer, id, grant, ask, selectors, path } = watched.clone();
     let event = EventJson { event: event.into(), at: known_time(at), peer, grant, ask, id, path, selectors };
     let mut json = serde_json::to_value(event).expect("it is plain data");
     json.as_object_mut()
@@ -65,25 +65,20 @@ impl EventBuffer {
     /// Creates an empty buffer. `run` must differ at each start.
     #[must_use]
     pub fn new(run: String) -> Self {
-        Self {
-            run,
-            kept: Mutex::new(RecentEvents { first: 1, ..RecentEvents::default() }),
-            newest: watch::Sender::new(0),
-            changes: Default::default(),
-        }
+        Self { run, kept: Mutex::default(), newest: watch::Sender::new(0), changes: Default::default() }
     }
 
     /// Appends events, and wakes the watchers once.
-    pub fn push(&self, happenings: impl IntoIterator<Item = WatchEvent>) {
+    pub fn push(&self, events: impl IntoIterator<Item = WatchEvent>) {
         let mut kept = locked(&self.kept);
-        for happening in happenings {
-            if kept.happenings.len() == RING_MAX {
-                kept.happenings.pop_front();
-                kept.first += 1;
+        for event in events {
+            if kept.events.len() == RING_MAX {
+                kept.events.pop_front();
+                kept.dropped += 1;
             }
-            kept.happenings.push_back(Arc::new(happening));
+            kept.events.push_back(Arc::new(event));
         }
-        let newest = kept.first + kept.happenings.len() as u64 - 1;
+        let newest = kept.dropped + kept.events.len() as u64;
         drop(kept);
         self.newest.send_replace(newest);
     }
@@ -91,8 +86,8 @@ impl EventBuffer {
     /// Drops all events. A watcher that had not seen them gets `missed`.
     pub fn clear(&self) {
         let mut kept = locked(&self.kept);
-        kept.first += kept.happenings.len() as u64;
-        kept.happenings.clear();
+        kept.dropped += kept.events.len() as u64;
+        kept.events.clear();
     }
 
     /// The number of the newest event, or 0 if there has been none.
@@ -132,15 +127,11 @@ impl EventBuffer {
     /// The event after this number, with its own number. Fails if that event is no longer kept.
     fn next(&self, after: u64) -> Result<Option<(u64, Arc<WatchEvent>)>, Gone> {
         let kept = locked(&self.kept);
-        let newest = kept.first + kept.happenings.len() as u64 - 1;
-        if after > newest {
-            return Err(Gone { resume_after: kept.first - 1, count: None });
+        if after < kept.dropped || after > kept.dropped + kept.events.len() as u64 {
+            return Err(Gone { resume_after: kept.dropped, count: kept.dropped.checked_sub(after) });
         }
-        if after + 1 < kept.first {
-            return Err(Gone { resume_after: kept.first - 1, count: Some(kept.first - 1 - after) });
-        }
-        let place = usize::try_from(after + 1 - kept.first).expect("the ring is small");
-        Ok(kept.happenings.get(place).map(|told| (after + 1, Arc::clone(told))))
+        let place = usize::try_from(after - kept.dropped).expect("the ring is small");
+        Ok(kept.events.get(place).map(|told| (after + 1, Arc::clone(told))))
     }
 }
 

@@ -270,10 +270,9 @@ fn drop_booked(all: &mut Vec<Movement>) {
     if all.iter().all(|one| one.company.is_none()) {
         return;
     }
-    let mut booked: BTreeSet<(bool, Decimal, Date, usize)> = BTreeSet::new();
-    for (at, one) in all.iter().enumerate().filter(|(_, one)| one.company.is_none()) {
-        booked.insert((one.is_credit, one.payment.amount, one.payment.day, at));
-    }
+    let at_bank = all.iter().enumerate().filter(|(_, one)| one.company.is_none());
+    let mut booked: BTreeSet<_> =
+        at_bank.map(|(at, one)| (one.is_credit, one.payment.amount, one.payment.day, at)).collect();
     let is_booked = |one: &Movement| {
         let Some(company) = &one.company else { return false };
         let on = |days, at| (one.is_credit, one.payment.amount, shifted(one.payment.day, days), at);

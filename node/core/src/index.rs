@@ -91,7 +91,7 @@ impl Index {
         }
         match new {
             Some(new) => table.insert(new),
-            None if table.records() == 0 => drop(self.tables.remove(record.kind)),
+            None if table.records == 0 => drop(self.tables.remove(record.kind)),
             None => {}
         }
         self.encoded.fill(0);
@@ -122,7 +122,7 @@ impl Index {
     pub fn gifts(&self) -> Vec<(RelationshipId, String, u64)> {
         let mut gifts = Vec::new();
         for (kind, table) in &self.tables {
-            gifts.extend(table.givers().iter().map(|(giver, records)| (*giver, kind.clone(), u64::from(*records))));
+            gifts.extend(table.givers.iter().map(|(giver, records)| (*giver, kind.clone(), u64::from(*records))));
         }
         gifts
     }
@@ -155,7 +155,7 @@ impl Index {
     /// Each kind with how many records it has.
     #[must_use]
     pub fn kinds(&self) -> Vec<(String, u64)> {
-        self.tables.iter().map(|(kind, table)| (kind.clone(), table.records())).collect()
+        self.tables.iter().map(|(kind, table)| (kind.clone(), table.records)).collect()
     }
 
     /// Returns a page of a kind's records, newest first and then by name. Each maps field names to `{"value","type"}`.
@@ -166,7 +166,7 @@ impl Index {
     }
 
     fn pages(&self, kind: &str) -> Option<&Pages> {
-        self.tables.get(kind).map(Table::pages)
+        self.tables.get(kind).map(|table| &table.pages)
     }
 
     fn of_kind(&self, kind: &str) -> impl Iterator<Item = Record<'_>> + use<'_> {

@@ -3,12 +3,9 @@
 //! A [`System`] is a running engine in an [`Environment`]. What exists before the engine or without one, such as the
 //! client of a market, holds only the environment.
 
-use std::{
-    ops::Deref,
-    sync::{Mutex, MutexGuard, PoisonError},
-    time::Duration,
-};
+use std::{self, ops::Deref, time::Duration};
 
+pub use allod_platform::locked;
 use allod_protocol::{
     model::time::Now,
     step::command::{Answer, AnyCommand, AnyOutput, Command, Output, downcast},
@@ -129,7 +126,7 @@ pub fn typed<T: Output>(answer: Answer<AnyOutput>) -> Result<Answer<T>, Failure>
     Ok(downcast(answer).ok_or_else(|| NodeRefusal::Internal { what: "an answer of another type".into() })?)
 }
 
-pub(crate) fn task_failed() -> Failure {
+fn task_failed() -> Failure {
     NodeRefusal::Internal { what: "a task of the node failed".to_owned() }.into()
 }
 
@@ -139,9 +136,4 @@ pub async fn until_reached(stage: watch::Receiver<bool>, work: impl Future) {
         _ = work => {}
         () = reached(stage) => {}
     }
-}
-
-/// Locks state that stays valid even if its holder panicked.
-pub fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
-    state.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -10,7 +10,7 @@
 use allod_protocol::model::value::{Decimal, Scalar, Type, Value, ValueError};
 use data_encoding::BASE64;
 use serde::{Deserialize as _, Deserializer, de::DeserializeOwned};
-use serde_json::{Map, Number, Value as Json, json};
+use serde_json::{Map, Value as Json, json};
 
 /// The largest integer that every JSON reader keeps exactly: 2^53.
 const EXACT_INTEGER_MAX: u128 = 1 << 53;
@@ -41,7 +41,7 @@ pub fn scalar_to_json(scalar: &Scalar) -> Json {
     match scalar {
         Scalar::Text(text) => Json::String(text.clone()),
         Scalar::Integer(integer) => match i64::try_from(*integer) {
-            Ok(small) if integer.unsigned_abs() <= EXACT_INTEGER_MAX => Json::Number(Number::from(small)),
+            Ok(small) if integer.unsigned_abs() <= EXACT_INTEGER_MAX => small.into(),
             _ => Json::String(integer.to_string()),
         },
         Scalar::Boolean(boolean) => Json::Bool(*boolean),
@@ -52,7 +52,6 @@ pub fn scalar_to_json(scalar: &Scalar) -> Json {
 
 /// Parses JSON as a value of this type, and checks its size.
 pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
-    let not_a = || ValueError::NotA { expected, text: shown(json) };
     match (expected, json) {
         (Type::List, Json::Array(items)) => {
             Value::List(items.iter().map(member_from_json).collect::<Result<_, _>>()?).checked()
@@ -65,7 +64,7 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
             pairs.sort_by(|a, b| a.0.cmp(&b.0));
             Value::Map(pairs).checked()
         }
-        (Type::List | Type::Map, _) => Err(not_a()),
+        (Type::List | Type::Map, _) => Err(not_a(expected, json)),
         _ => Value::Scalar(scalar_from_json(expected, json)?).checked(),
     }
 }
@@ -75,11 +74,10 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
 pub fn parse_input(expected: Type, text: &str) -> Result<Value, ValueError> {
     match expected {
         Type::List | Type::Map => {
-            let json = serde_json::from_str(text)
-                .map_err(|_| ValueError::NotA { expected, text: shown(&Json::String(text.to_owned())) })?;
+            let json = serde_json::from_str(text).map_err(|_| not_a(expected, &text.into()))?;
             from_json(expected, &json)
         }
-        Type::Bytes => from_json(expected, &Json::String(text.trim().to_owned())),
+        Type::Bytes => from_json(expected, &text.trim().into()),
         _ => Value::parse(expected, text),
     }
 }
@@ -109,21 +107,23 @@ fn member_from_json(json: &Json) -> Result<Scalar, ValueError> {
 }
 
 fn scalar_from_json(expected: Type, json: &Json) -> Result<Scalar, ValueError> {
-    let not_a = || ValueError::NotA { expected, text: shown(json) };
     match (expected, json) {
-        (Type::Bytes, Json::String(text)) => BASE64.decode(text.as_bytes()).map(Scalar::Bytes).map_err(|_| not_a()),
+        (Type::Bytes, Json::String(text)) => {
+            BASE64.decode(text.as_bytes()).map(Scalar::Bytes).map_err(|_| not_a(expected, json))
+        }
         (Type::Boolean, Json::Bool(boolean)) => Ok(Scalar::Boolean(*boolean)),
         (Type::Integer | Type::Decimal, Json::Number(number)) => Scalar::parse(expected, &number.to_string()),
         (Type::List | Type::Map, _) => Err(ValueError::Shape),
         (_, Json::String(text)) => Scalar::parse(expected, text),
-        _ => Err(not_a()),
+        _ => Err(not_a(expected, json)),
     }
 }
 
-/// The value, shortened for an error message.
-fn shown(json: &Json) -> String {
+/// The error for a value of another type, which quotes its beginning.
+fn not_a(expected: Type, json: &Json) -> ValueError {
     let text = json.as_str().map_or_else(|| json.to_string(), str::to_owned);
-    if text.chars().count() <= 60 { text } else { text.chars().take(60).chain(['…']).collect() }
+    let text = if text.chars().count() <= 60 { text } else { text.chars().take(60).chain(['…']).collect() };
+    ValueError::NotA { expected, text }
 }
 
 pub(crate) type Members = Map<String, Json>;

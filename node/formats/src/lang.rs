@@ -1,25 +1,15 @@
 //! The languages that the program supports.
 
-/// A language of the user interface.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lang {
-    English,
-    French,
+allod_protocol::words! {
+    /// A language of the user interface. Its word is the code that `--lang` takes.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum Lang {
+        English = "en",
+        French = "fr",
+    }
 }
 
 impl Lang {
-    /// All languages.
-    pub const ALL: [Self; 2] = [Self::English, Self::French];
-
-    /// The language's code, as `--lang` takes it.
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::English => "en",
-            Self::French => "fr",
-        }
-    }
-
     /// The language of a locale such as `fr_FR.UTF-8`. Anything but French gives English.
     #[must_use]
     pub fn of_locale(locale: &str) -> Self {

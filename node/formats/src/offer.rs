@@ -39,7 +39,7 @@ pub use self::{
     hours::HourRange,
 };
 use crate::{
-    json::{from_json, to_json},
+    json::{from_json, scalar_to_json},
     time_text::{self, Meaning},
 };
 
@@ -110,10 +110,9 @@ pub fn plain(name: &str, price: &Amount) -> Json {
 /// An offer as its file. `valid` is the moment of its end.
 #[must_use]
 pub fn write(offer: &Offer) -> Json {
-    let scalar = |scalar: &Scalar| to_json(&Value::Scalar(scalar.clone()));
     let criterion = |criterion: &Criterion| {
         let bound = |bound: Option<Decimal>| bound.map(|bound| bound.to_string());
-        let is = criterion.is.as_ref().map(scalar);
+        let is = criterion.is.as_ref().map(scalar_to_json);
         without_nulls(
             json!({ "answer": criterion.answer, "min": bound(criterion.min), "max": bound(criterion.max), "is": is }),
         )
@@ -127,7 +126,7 @@ pub fn write(offer: &Offer) -> Json {
         "valid": time_text::rfc3339(offer.until),
         "price": price::write(&offer.price),
         "requires": offer.requires.iter().map(criterion).collect::<Json>(),
-        "facts": offer.facts.iter().map(|(name, value)| (name.clone(), scalar(value))).collect::<Json>(),
+        "facts": offer.facts.iter().map(|(name, value)| (name.clone(), scalar_to_json(value))).collect::<Json>(),
         "asks": offer.asks.iter().map(FieldPath::text).collect::<Json>(),
         "purpose": offer.purpose.as_str(),
         "keeps": format!("{}{unit}", offer.keeps_s / seconds),

@@ -10,6 +10,7 @@ mod tests;
 use std::io::{self, Cursor, Read, Seek};
 
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped, Stream};
+use itertools::Itertools;
 use mailparse::{DispositionType, MailHeaderMap, ParsedMail};
 use serde::{Deserialize, Serialize};
 
@@ -159,20 +160,16 @@ impl Contents {
     }
 
     fn cleaned(mut self) -> Self {
-        let (text, mut lines) = (plain_lines(&self.text), Vec::new());
-        for line in text.trim().lines().map(str::trim_end) {
-            if !line.is_empty() || lines.last() != Some(&"") {
-                lines.push(line);
-            }
-        }
-        let text = lines.join("\n");
+        let text = plain_lines(&self.text);
+        let lines = text.trim().lines().map(str::trim_end);
+        let text = lines.dedup_by(|one, next| one.is_empty() && next.is_empty()).join("\n");
         self.is_cut |= text.chars().count() > TEXT_MAX || self.files.len() > FILES_MAX;
         self.text = text.chars().take(TEXT_MAX).collect::<String>().trim_end().to_owned();
         self.files.truncate(FILES_MAX);
         for file in &mut self.files {
             // The end of a name says what the file is.
-            let name: Vec<char> = plain(file.name.rsplit(['/', '\\']).next().unwrap_or_default()).chars().collect();
-            let name = String::from_iter(&name[name.len().saturating_sub(NAME_MAX)..]);
+            let name = plain(file.name.rsplit(['/', '\\']).next().unwrap_or_default());
+            let name: String = name.chars().tail(NAME_MAX).collect();
             file.name = Some(name.trim()).filter(|name| !name.is_empty()).unwrap_or("file").to_owned();
         }
         self

@@ -67,7 +67,7 @@ pub fn parse_time(text: &str, meaning: Meaning, now: Timestamp, zone: &TimeZone)
         };
         return from_jiff(moment);
     }
-    from_jiff(text.parse::<jiff::Timestamp>().ok()?)
+    parse_rfc3339(text)
 }
 
 /// RFC 3339 in UTC with milliseconds where there are any.
@@ -79,7 +79,7 @@ pub fn rfc3339(time: Timestamp) -> String {
 /// Reads what [`rfc3339`] wrote.
 #[must_use]
 pub fn parse_rfc3339(text: &str) -> Option<Timestamp> {
-    from_jiff(text.parse::<jiff::Timestamp>().ok()?)
+    from_jiff(text.parse().ok()?)
 }
 
 /// A time for people: `2026-11-24 14:02 CET`, `24/11/2026 14:02 CET`.

@@ -15,7 +15,8 @@ use allod_core::{
     limits::BACKUP_PAGE_ROWS,
 };
 use allod_crypto::Vault;
-use allod_protocol::step::store::{StoreFault, View};
+use allod_platform::file::shown;
+use allod_protocol::step::store::{Row, StoreFault, View};
 use rand_core::CryptoRng;
 
 /// A backup that nobody has fetched yet.
@@ -40,7 +41,7 @@ pub enum WriteError {
 pub fn no_file(home: &Path, error: &io::Error) -> Failure {
     match error.kind() {
         io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded | io::ErrorKind::FileTooLarge => {
-            NodeRefusal::BackupNoRoom { home: home.display().to_string() }.into()
+            NodeRefusal::BackupNoRoom { home: shown(home) }.into()
         }
         _ => Failure::io(home, error),
     }
@@ -55,20 +56,27 @@ pub fn make(
     rng: &mut dyn CryptoRng,
 ) -> Result<BackupFile, WriteError> {
     let mut writer = BackupWriter::begin(file, vault.backup_key(), &about, &vault.to_bytes(rng), rng)?;
-    let mut after: Option<Vec<u8>> = None;
-    loop {
-        let rows = view.scan(&[], after.as_deref(), BACKUP_PAGE_ROWS)?;
-        for (key, value) in &rows {
-            writer.row(key, value, rng)?;
-        }
-        match rows.into_iter().last() {
-            Some((key, _)) => after = Some(key),
-            None => break,
-        }
+    for row in rows_of(view) {
+        let (key, value) = row?;
+        writer.row(&key, &value)?;
     }
-    let (mut file, size_bytes) = writer.end(rng)?;
+    let (mut file, size_bytes) = writer.end()?;
     file.rewind()?;
     Ok(BackupFile { file, size_bytes, about })
+}
+
+/// All rows in key order, read page by page.
+pub(crate) fn rows_of(view: &dyn View) -> impl Iterator<Item = Result<Row, StoreFault>> {
+    let (mut page, mut after) = (Vec::new().into_iter(), None::<Vec<u8>>);
+    std::iter::from_fn(move || {
+        if page.len() == 0 {
+            match view.scan(&[], after.as_deref(), BACKUP_PAGE_ROWS) {
+                Ok(rows) => (after, page) = (Some(rows.last()?.0.clone()), rows.into_iter()),
+                Err(fault) => return Some(Err(fault)),
+            }
+        }
+        page.next().map(Ok)
+    })
 }
 
 #[cfg(test)]

@@ -18,12 +18,16 @@ use allod_core::{
     limits::CONFIG_MAX_BYTES,
 };
 use allod_crypto::pairing::{Host, Transport};
-use allod_platform::home::{open_file, replace_file};
+use allod_platform::{
+    file::shown,
+    home::{WithPath, open_file, replace_file},
+};
 use allod_protocol::model::{
     address::{dial_address, multiaddr},
     limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, PETNAME_MAX_BYTES},
 };
 use allod_store::EngineName;
+use itertools::Itertools;
 use serde::{
     Deserialize, Deserializer,
     de::{DeserializeOwned, Error},
@@ -34,6 +38,8 @@ pub use self::{ports::Ports, postgres::PostgresSettings};
 
 /// The name of the settings file in the home.
 pub const FILE: &str = allod_platform::home::SETTINGS_FILE;
+/// The name of the store's directory in the home.
+pub const STORE: &str = "store";
 /// The name of the vault file in the home.
 pub(crate) const VAULT: &str = "vault";
 /// The home format that this program writes, and the newest that it reads. Format 1 has no packs.
@@ -247,6 +253,18 @@ impl Settings {
         on_this_system(&self.listen, UdpSocket::bind((Ipv6Addr::LOCALHOST, 0)).is_ok())
     }
 
+    /// Refuses a home whose store was written by another engine than these settings name.
+    pub fn confirm_engine(&self, home: &Path) -> Result<(), Failure> {
+        let wanted = self.store.engine;
+        let Some(found) = allod_store::kept_by_other(wanted, &home.join(STORE)) else { return Ok(()) };
+        Err(NodeRefusal::OtherStore {
+            path: shown(&home.join(FILE)),
+            wanted: wanted.to_string(),
+            found: found.to_string(),
+        }
+        .into())
+    }
+
     /// Whether the node forwards other nodes' hints.
     #[must_use]
     pub fn carries(&self) -> bool {
@@ -256,33 +274,32 @@ impl Settings {
     /// Reads the settings of a home.
     pub fn load(home: &Path) -> Result<Self, Failure> {
         let path = home.join(FILE);
-        let shown = path.display().to_string();
         let refusal = match read_small(&path) {
-            Ok(text) => return Self::read(&text, shown).map(|settings| settings.with_paths_from(home)),
+            Ok(text) => return Self::read(&text, &path).map(|settings| settings.with_paths_from(home)),
             // "No home" would tell the owner to make a new one, although all the data is still here.
             Err(error) if error.kind() == io::ErrorKind::NotFound && home.join(VAULT).exists() => {
-                NodeRefusal::SettingsGone { path: shown }
+                NodeRefusal::SettingsGone { path: shown(&path) }
             }
             Err(error) => match error.kind() {
-                io::ErrorKind::NotFound => NodeRefusal::NoHome { home: home.display().to_string() },
-                io::ErrorKind::InvalidData => NodeRefusal::BadSettings { path: shown, why: error.to_string() },
+                io::ErrorKind::NotFound => NodeRefusal::NoHome { home: shown(home) },
+                io::ErrorKind::InvalidData => NodeRefusal::BadSettings { path: shown(&path), why: error.to_string() },
                 _ => return Err(Failure::io(&path, &error)),
             },
         };
         Err(refusal.into())
     }
 
-    fn read(text: &str, path: String) -> Result<Self, Failure> {
-        let bad = |error: &toml::de::Error| {
+    fn read(text: &str, path: &Path) -> Result<Self, Failure> {
+        let bad = |error: toml::de::Error| {
             let line = error.span().map_or(1, |span| text[..span.start].matches('\n').count() + 1);
-            NodeRefusal::BadSettings { path: path.clone(), why: format!("line {line}: {}", error.message()) }
+            NodeRefusal::BadSettings { path: shown(path), why: format!("line {line}: {}", error.message()) }
         };
-        let AnyFormat { format } = toml::from_str(text).map_err(|error| bad(&error))?;
+        let AnyFormat { format } = toml::from_str(text).map_err(bad)?;
         let format = format.into_inner();
         if format > FORMAT {
             return Err(NodeRefusal::HomeNewer { version: format.into() }.into());
         }
-        Ok(toml::from_str(text).map_err(|error| bad(&error))?)
+        Ok(toml::from_str(text).map_err(bad)?)
     }
 
     /// The file as `init` writes it.
@@ -342,8 +359,7 @@ fn quoted(text: &str) -> String {
 }
 
 fn list(texts: &[String]) -> String {
-    let quoted: Vec<_> = texts.iter().map(|text| quoted(text)).collect();
-    format!("[{}]", quoted.join(", "))
+    format!("[{}]", texts.iter().map(|text| quoted(text)).join(", "))
 }
 
 fn read_small(path: &Path) -> io::Result<String> {
@@ -360,11 +376,10 @@ fn read_small(path: &Path) -> io::Result<String> {
 /// Changes the text of the settings in place, so that comments stay. `Spans` says where its values stand.
 fn edit<Spans: DeserializeOwned>(home: &Path, change: impl FnOnce(&mut String, Spans)) -> Result<(), Failure> {
     let path = home.join(FILE);
-    let failed = |error: io::Error| Failure::io(&path, &error);
-    let mut text = read_small(&path).map_err(failed)?;
+    let mut text = read_small(&path).with_path(&path)?;
     let spans = toml::from_str(&text).map_err(|error| Failure::io(&path, &error.message()))?;
     change(&mut text, spans);
-    replace_file(&path, text.as_bytes()).map_err(failed)
+    Ok(replace_file(&path, text.as_bytes()).with_path(&path)?)
 }
 
 #[cfg(test)]
@@ -380,7 +395,7 @@ mod tests {
     }
 
     fn read(text: &str) -> Result<Settings, Failure> {
-        Settings::read(text, "config.toml".to_owned())
+        Settings::read(text, Path::new("config.toml"))
     }
 
     #[test]

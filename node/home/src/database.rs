@@ -9,20 +9,22 @@ pub mod restoring;
 mod seizing;
 
 use std::{
-    fs::File,
-    io::Read,
     path::{Path, PathBuf},
     sync::Arc,
 };
 
 use allod_core::failure::{Failure, NodeRefusal};
 use allod_crypto::Vault;
+use allod_platform::{file::shown, home::WithPath};
 use allod_protocol::sharing::mirror::DatabaseUrl;
 use allod_store::postgres::{Database, DatabaseError, SECRET_MIN_BYTES, Secret, Target};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
-use crate::config::{PostgresSettings, Settings};
+use crate::{
+    config::{PostgresSettings, Settings},
+    passphrase::read_secret,
+};
 
 /// The most that is read of either file. It is more than the longest URL.
 const FILE_MAX_BYTES: usize = 16_384;
@@ -67,13 +69,13 @@ pub fn lasting(home: &Path, url_file: &Path, secret_file: &Path) -> Result<Postg
     read(url_file, secret_file)?;
     let lasting = |path: &Path| {
         // Links are not resolved, since a system may renew a secret by changing one.
-        let whole = std::path::absolute(path).map_err(|error| Failure::io(path, &error))?;
+        let whole = std::path::absolute(path).with_path(path)?;
         let is_passing =
             allod_platform::file::is_of_this_process(&whole) || whole.starts_with(home.join(super::init::STORE));
         if whole.is_file() && whole.to_str().is_some() && !is_passing {
             return Ok(whole);
         }
-        Err(Failure::from(NodeRefusal::DatabaseFilePassing { path: path.display().to_string() }))
+        Err(Failure::from(NodeRefusal::DatabaseFilePassing { path: shown(path) }))
     };
     Ok(PostgresSettings { url_file: lasting(url_file)?, secret_file: lasting(secret_file)?, shard: 0 })
 }
@@ -106,15 +108,12 @@ pub fn open_to_others(url_file: &Path, secret_file: &Path) -> Vec<PathBuf> {
 
 /// Reads at most one byte more than a file may have.
 fn read_file(path: &Path) -> Result<Zeroizing<Vec<u8>>, NodeRefusal> {
-    // The buffer never grows, since reallocating would leave a copy behind.
-    let mut bytes = Zeroizing::new(Vec::with_capacity(FILE_MAX_BYTES + 2));
-    let read = File::open(path).and_then(|file| file.take(FILE_MAX_BYTES as u64 + 1).read_to_end(&mut bytes));
-    let path = path.display().to_string();
-    match read {
-        Ok(_) => Ok(bytes),
-        Err(_) if ["postgres:/", "postgresql:/", "password="].iter().any(|sign| path.contains(sign)) => {
-            Err(NodeRefusal::DatabaseUrlTyped {})
+    read_secret(path, FILE_MAX_BYTES + 1).map_err(|error| {
+        let path = shown(path);
+        if ["postgres:/", "postgresql:/", "password="].iter().any(|sign| path.contains(sign)) {
+            NodeRefusal::DatabaseUrlTyped {}
+        } else {
+            NodeRefusal::DatabaseFile { path, detail: error.to_string() }
         }
-        Err(error) => Err(NodeRefusal::DatabaseFile { path, detail: error.to_string() }),
-    }
+    })
 }

@@ -11,6 +11,7 @@ use allod_core::{doctor::Check, limits::RELEASED_MIN_BYTES};
 use allod_platform::{
     defences::{self, Gap},
     file,
+    file::shown,
     home::{HomeError, confirm_private},
 };
 use allod_protocol::model::refusal::Code;
@@ -63,7 +64,7 @@ fn closed(home: &Path) -> Option<Check> {
 }
 
 fn open_to_others(name: &'static str, path: &Path, access: String) -> Check {
-    Check::bad(name, "doctor-home-open").text("path", path.display().to_string()).text("mode", access)
+    Check::bad(name, "doctor-home-open").text("path", shown(path)).text("mode", access)
 }
 
 pub fn vault(file: &vault_file::VaultFile) -> Check {
@@ -89,15 +90,14 @@ pub fn disk(space: Option<Space>, reserve_bytes: u64) -> Check {
     let free = space.free_bytes / MIB;
     let has_reserve = reserve_bytes >= RELEASED_MIN_BYTES.min(space.reserve_bytes() / 2);
     match (space.is_full(), has_reserve) {
-        (true, true) => return Check::bad(NAME, "doctor-disk-full").number("reserve", reserve_bytes / 1024),
-        (true, false) => return Check::bad(NAME, "doctor-disk-used-up"),
-        (false, false) => return Check::bad(NAME, "doctor-disk-no-reserve").number("free", free),
-        (false, true) => {}
+        (true, true) => Check::bad(NAME, "doctor-disk-full").number("reserve", reserve_bytes / 1024),
+        (true, false) => Check::bad(NAME, "doctor-disk-used-up"),
+        (false, false) => Check::bad(NAME, "doctor-disk-no-reserve").number("free", free),
+        _ if space.is_short() => {
+            Check::bad(NAME, "doctor-disk-short").number("free", free).number("kept", space.kept_bytes() / MIB)
+        }
+        _ => Check::ok(NAME, "doctor-disk-ok").number("free", free),
     }
-    if space.is_short() {
-        return Check::bad(NAME, "doctor-disk-short").number("free", free).number("kept", space.kept_bytes() / MIB);
-    }
-    Check::ok(NAME, "doctor-disk-ok").number("free", free)
 }
 
 pub fn clock(home: &Path) -> Check {

@@ -16,8 +16,8 @@ use allod_core::{
 use allod_crypto::{Protection, Vault};
 use allod_network::ports;
 use allod_platform::{
-    file::make_directory_private,
-    home::{self, Home, create_directory, replace_file, sync_directory},
+    file::{make_directory_private, shown},
+    home::{self, Home, WithPath, create_directory, replace_file, sync_directory},
     local_socket, rng,
 };
 use allod_protocol::{model::limits::PETNAME_MAX_BYTES, peer::petname::is_own_name, step::command::NodeKind};
@@ -25,6 +25,7 @@ use rand_core::CryptoRng;
 use zeroize::Zeroizing;
 
 use super::{passphrase, vault_file};
+pub use crate::config::STORE;
 use crate::{config, config::Settings};
 
 /// The marker file of an unfinished home.
@@ -34,8 +35,6 @@ const FILES: [&str; 2] = [vault_file::FILE, config::FILE];
 const DIRECTORIES: [&str; 2] = [STORE, LOG];
 /// The lock file, which is held while the home is made.
 const LOCK: &str = "lock";
-/// The directory of the store.
-pub const STORE: &str = "store";
 /// The directory for logs.
 pub(crate) const LOG: &str = "log";
 
@@ -71,7 +70,7 @@ pub fn begin(options: InitOptions) -> Result<(Unfinished, Initialised), Failure>
     let name = node_name(&name)?;
     let passphrase = passphrase.map(passphrase::checked).transpose()?;
     let unfinished = Unfinished::begin(&dir)?;
-    let made = make(&dir, name, kind, passphrase.as_ref(), &mut rng()).map_err(|error| Failure::io(&dir, &error))?;
+    let made = make(&dir, name, kind, passphrase.as_ref(), &mut rng()).with_path(&dir)?;
     Ok((unfinished, made))
 }
 
@@ -88,25 +87,23 @@ impl Unfinished {
         confirm_free(dir)?;
         // This is checked now, before the user writes down the phrase of a home that could never run.
         confirm_socket_path(&dir.join(SOCKET))?;
-        let io = |error: io::Error| Failure::io(dir, &error);
         let found = dir.exists();
-        create_directory(dir).map_err(io)?;
+        create_directory(dir).with_path(dir)?;
         home::confirm_own(dir)?;
-        if entries(dir).map_err(io)?.is_empty() {
+        if entries(dir).with_path(dir)?.is_empty() {
             // Somebody may have created the empty directory beforehand, with other permissions.
-            make_directory_private(dir).map_err(io)?;
+            make_directory_private(dir).with_path(dir)?;
         }
         Self::take(dir, found)
     }
 
     /// Locks and marks a directory that was free a moment ago.
     fn take(dir: &Path, found: bool) -> Result<Self, Failure> {
-        let io = |error: io::Error| Failure::io(dir, &error);
         let home = Home::open(dir)?;
         // Another process may have finished a home here in the meantime.
         confirm_free(dir)?;
-        clear(dir).map_err(io)?;
-        replace_file(&dir.join(MARK), b"").map_err(io)?;
+        clear(dir).with_path(dir)?;
+        replace_file(&dir.join(MARK), b"").with_path(dir)?;
         Ok(Self { home, found })
     }
 
@@ -120,8 +117,8 @@ impl Unfinished {
     /// Removes the marker.
     pub fn finish(self) -> Result<(), Failure> {
         let dir = self.home.dir();
-        let finished = fs::remove_file(dir.join(MARK)).and_then(|()| sync_directory(dir));
-        finished.map_err(|error| Failure::io(dir, &error))
+        fs::remove_file(dir.join(MARK)).with_path(dir)?;
+        Ok(sync_directory(dir).with_path(dir)?)
     }
 
     /// Deletes everything that was created, and ignores errors.
@@ -205,17 +202,12 @@ pub(super) fn node_id(rng: &mut dyn CryptoRng) -> String {
     data_encoding::BASE32_NOPAD.encode(&bytes).to_ascii_lowercase()
 }
 
-fn shown(path: &Path) -> String {
-    path.display().to_string()
-}
-
 /// Checks that the path is short enough for a socket.
 pub fn confirm_socket_path(path: &Path) -> Result<(), Failure> {
     if path.as_os_str().len() <= local_socket::PATH_MAX_BYTES {
         return Ok(());
     }
-    let path = path.display().to_string();
-    Err(NodeRefusal::SocketPathTooLong { path, most: local_socket::PATH_MAX_BYTES as u64 }.into())
+    Err(NodeRefusal::SocketPathTooLong { path: shown(path), most: local_socket::PATH_MAX_BYTES as u64 }.into())
 }
 
 #[cfg(test)]

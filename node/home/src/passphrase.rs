@@ -15,7 +15,7 @@ use allod_core::{
     passphrase::{is_weak, suggestion},
 };
 use allod_crypto::ProtectionKind;
-use allod_platform::service;
+use allod_platform::{file::shown, service};
 use zeroize::Zeroizing;
 
 use super::vault_file::{Key, VaultFile, protect};
@@ -31,6 +31,8 @@ pub struct PassphraseSources {
 
 /// The name of our credential.
 pub const CREDENTIAL: &str = "passphrase";
+/// The longest passphrase and a line end, in UTF-16 with its mark.
+const FILE_MAX_BYTES: usize = 2 * PASSPHRASE_MAX_BYTES + 8;
 
 impl PassphraseSources {
     /// Gets the key from the first available source: the file, the credential, or the prompt.
@@ -79,19 +81,19 @@ pub fn set_by_phrase(
 /// Reads a passphrase file and strips the last line end. A multi-line passphrase can open a vault, but can't be set as
 /// a new one.
 pub fn read_file(path: &Path) -> Result<Zeroizing<String>, Failure> {
-    let refused = |detail: String| NodeRefusal::PassphraseFile { path: path.display().to_string(), detail };
-    let bytes = read_bytes(path).map_err(|error| refused(error.to_string()))?;
+    let refused = |detail: String| NodeRefusal::PassphraseFile { path: shown(path), detail };
+    let bytes = read_secret(path, FILE_MAX_BYTES).map_err(|error| refused(error.to_string()))?;
     let text = allod_platform::file::secret_text(&bytes).ok_or_else(|| refused("it is not UTF-8".to_owned()))?;
     let line = text.strip_suffix('\n').unwrap_or(&text);
     let line = line.strip_suffix('\r').unwrap_or(line);
     if has_valid_length(line) { Ok(Zeroizing::new(line.to_owned())) } else { Err(bad(line)) }
 }
 
-/// Reads at most the longest passphrase and a line end, in UTF-16 with its mark.
-fn read_bytes(path: &Path) -> io::Result<Zeroizing<Vec<u8>>> {
+/// Reads at most this many bytes of a file that holds a secret.
+pub(crate) fn read_secret(path: &Path, size_max_bytes: usize) -> io::Result<Zeroizing<Vec<u8>>> {
     // The buffer never grows, since reallocating would leave a copy behind.
-    let mut bytes = Zeroizing::new(Vec::with_capacity(2 * PASSPHRASE_MAX_BYTES + 9));
-    File::open(path)?.take(2 * PASSPHRASE_MAX_BYTES as u64 + 8).read_to_end(&mut bytes)?;
+    let mut bytes = Zeroizing::new(Vec::with_capacity(size_max_bytes + 1));
+    File::open(path)?.take(size_max_bytes as u64).read_to_end(&mut bytes)?;
     Ok(bytes)
 }
 
@@ -175,7 +177,7 @@ mod tests {
 
     #[test]
     fn a_file_is_read_into_one_piece_of_memory() {
-        let room = |length: usize| read_bytes(file(&vec![b'x'; length]).path()).unwrap().capacity();
+        let room = |length: usize| read_secret(file(&vec![b'x'; length]).path(), FILE_MAX_BYTES).unwrap().capacity();
         assert_eq!(room(1), room(2 * PASSPHRASE_MAX_BYTES), "it grew, and left pieces behind");
     }
 

@@ -16,7 +16,10 @@ use allod_core::{
 };
 use allod_crypto::{Phrase, UnlockError, Vault, VaultError};
 use allod_network::ports;
-use allod_platform::{home::replace_file, rng};
+use allod_platform::{
+    home::{WithPath, replace_file},
+    rng,
+};
 use allod_protocol::{
     operations::{
         restore as incarnation,
@@ -38,7 +41,7 @@ use super::{
     passphrase, vault_file,
     vault_file::protect,
 };
-use crate::config::{Settings, StoreSettings};
+use crate::config::Settings;
 
 /// The options of a restore.
 pub struct RestoreOptions {
@@ -66,19 +69,19 @@ pub fn restore(backup: ClosedBackup<impl Read>, options: RestoreOptions) -> Resu
     let unread = |error: ReadError| read_failure(&path, error);
     let OpenBackup { about, vault, mut rows } = backup.open(&phrase).map_err(unread)?;
     let vault = Vault::read(&vault).map_err(|error| match error {
-        VaultError::Damaged => NodeRefusal::BackupDamaged { path: path.clone() },
-        VaultError::Newer { version } => NodeRefusal::BackupNewer { path: path.clone(), version: version.into() },
+        VaultError::Damaged => unread(ReadError::Damaged),
+        VaultError::Newer { version } => unread(ReadError::Newer { version: version.into() }),
     })?;
     let mut vault = vault.unlock_phrase(&phrase).map_err(|error| match error {
-        UnlockError::TooLittleMemory { kib } => Failure::from(NodeRefusal::TooLittleMemory { kib: kib.into() }),
-        UnlockError::Wrong | UnlockError::Damaged => NodeRefusal::BackupDamaged { path: path.clone() }.into(),
+        UnlockError::TooLittleMemory { kib } => NodeRefusal::TooLittleMemory { kib: kib.into() }.into(),
+        UnlockError::Wrong | UnlockError::Damaged => unread(ReadError::Damaged),
     })?;
     let unfinished = Unfinished::begin(&dir)?;
     let rng = &mut rng();
     let made = fill(&dir, engine, &about, &mut rows, &vault, &unread, rng).and_then(|waiting| {
         protect(&mut vault, passphrase.as_ref(), rng);
         vault.set_store_created();
-        replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).map_err(|error| Failure::io(&dir, &error))?;
+        replace_file(&dir.join(vault_file::FILE), &vault.to_bytes(rng)).with_path(&dir)?;
         Ok(waiting)
     });
     match made {
@@ -100,7 +103,7 @@ fn fill(
     unread: &impl Fn(ReadError) -> Failure,
     rng: &mut dyn CryptoRng,
 ) -> Result<Waiting, Failure> {
-    Unfinished::furnish(dir, &settings_of(about, engine)).map_err(|error| Failure::io(dir, &error))?;
+    Unfinished::furnish(dir, &settings_of(about, engine)).with_path(dir)?;
     let mut store = allod_store::open(engine, &dir.join(STORE), false)?;
     let mut batch = Batch::new();
     while let Some((key, value)) = rows.next_row().map_err(unread)? {
@@ -125,7 +128,7 @@ fn settings_of(about: &About, engine: EngineName) -> Settings {
         settings.listen.clone_from(listen);
     }
     settings.announce.clone_from(&about.announce);
-    settings.store = StoreSettings { engine, postgres: None };
+    settings.store.engine = engine;
     settings
 }
 

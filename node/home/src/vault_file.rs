@@ -10,7 +10,7 @@
 use std::{
     io::{self, Read},
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex},
     thread,
     time::{Duration, Instant},
 };
@@ -21,7 +21,9 @@ use allod_core::{
 };
 use allod_crypto::{LockedVault, Phrase, Protection, ProtectionKind, UnlockError, Vault, VaultError};
 use allod_platform::{
-    home::{Pinned, open_file, replace_file},
+    file::shown,
+    home::{Pinned, WithPath, open_file, replace_file},
+    locked,
     process::is_out_of_files,
 };
 use allod_store::postgres::Shard;
@@ -59,12 +61,6 @@ struct InDatabase {
     bytes: Mutex<Option<Zeroizing<Vec<u8>>>>,
 }
 
-impl InDatabase {
-    fn bytes(&self) -> MutexGuard<'_, Option<Zeroizing<Vec<u8>>>> {
-        self.bytes.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
-
 impl VaultFile {
     /// Refers to the vault file of this home, without reading it.
     #[must_use]
@@ -81,7 +77,7 @@ impl VaultFile {
     /// Keeps the bytes that a takeover has found.
     pub fn take_over(&self, bytes: Zeroizing<Vec<u8>>) {
         if let Some(place) = &self.in_database {
-            *place.bytes() = Some(bytes);
+            *locked(&place.bytes) = Some(bytes);
         }
     }
 
@@ -100,7 +96,9 @@ impl VaultFile {
     /// Reads the file without unlocking it.
     pub fn read(&self) -> Result<LockedVault, Failure> {
         let bytes = match &self.in_database {
-            Some(place) => place.bytes().clone().ok_or(NodeRefusal::Standby { shard: place.shard.number().into() })?,
+            Some(place) => {
+                locked(&place.bytes).clone().ok_or(NodeRefusal::Standby { shard: place.shard.number().into() })?
+            }
             None => self.read_file()?,
         };
         Vault::read(&bytes).map_err(|error| match error {
@@ -118,12 +116,11 @@ impl VaultFile {
                 if Settings::load(self.home()).is_ok_and(|settings| settings.store.postgres.is_some()) {
                     return Err(NodeRefusal::VaultInDatabase {}.into());
                 }
-                let home = self.home().display().to_string();
-                return Err(NodeRefusal::NoVault { home }.into());
+                return Err(NodeRefusal::NoVault { home: shown(self.home()) }.into());
             }
-            Err(error) => return Err(self.io(&error)),
+            Err(error) => return Err(Failure::io(&self.path, &error)),
         }
-        if u64::try_from(bytes.len()).unwrap_or(u64::MAX) > VAULT_MAX_BYTES {
+        if bytes.len() as u64 > VAULT_MAX_BYTES {
             return Err(NodeRefusal::VaultDamaged {}.into());
         }
         Ok(bytes)
@@ -159,47 +156,42 @@ impl VaultFile {
     /// Replaces the file atomically and durably.
     pub fn replace(&self, vault: &Vault, rng: &mut dyn CryptoRng) -> Result<(), Failure> {
         if let Some(place) = &self.in_database {
-            let bytes = Zeroizing::new(vault.to_bytes(rng).to_vec());
+            let bytes = vault.to_bytes(rng);
             return Ok(place.shard.replace_vault(&bytes).map(|()| self.take_over(bytes))?);
         }
-        let mut newest = self.newest();
+        let mut newest = locked(&self.newest);
         *newest = self.write(&vault.to_bytes(rng), newest.take())?;
         Ok(())
     }
 
     /// Rewrites the file if it was removed, and returns whether it did. After a failure it can be called again.
     pub fn recreate_if_removed(&self) -> Result<bool, Failure> {
-        let mut newest = self.newest();
+        let mut newest = locked(&self.newest);
         if self.in_database.is_some() || newest.as_ref().is_some_and(Pinned::is_kept) {
             return Ok(false);
         }
         match (Pinned::with_content(&self.path), &*newest) {
             (Err(error), Some(removed)) if error.kind() == io::ErrorKind::NotFound => {
-                let bytes = removed.content().map_err(|error| self.io(&error))?;
+                let bytes = removed.content().with_path(&self.path)?;
                 *newest = self.write(&bytes, None)?;
                 Ok(true)
             }
             (found, _) => {
-                *newest = Some(found.map_err(|error| self.io(&error))?);
+                *newest = Some(found.with_path(&self.path)?);
                 Ok(false)
             }
         }
     }
 
-    fn newest(&self) -> MutexGuard<'_, Option<Pinned>> {
-        self.newest.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Writes the file and returns it pinned. If file descriptors run out, it closes `spared` and retries.
     fn write(&self, bytes: &[u8], mut spared: Option<Pinned>) -> Result<Option<Pinned>, Failure> {
         if self.place.as_ref().is_some_and(|place| !place.is_kept()) {
-            let home = self.home().display().to_string();
-            return Err(NodeRefusal::HomeMoved { home }.into());
+            return Err(NodeRefusal::HomeMoved { home: shown(self.home()) }.into());
         }
         let began = Instant::now();
         while let Err(error) = replace_file(&self.path, bytes) {
             if !is_out_of_files(&error) || began.elapsed() > FILES_AWAITED {
-                return Err(self.io(&error));
+                return Err(Failure::io(&self.path, &error));
             }
             // Connections of strangers can use up all descriptors for a while.
             if spared.take().is_none() {
@@ -207,10 +199,6 @@ impl VaultFile {
             }
         }
         Ok(Pinned::with_content(&self.path).ok())
-    }
-
-    fn io(&self, error: &io::Error) -> Failure {
-        Failure::io(&self.path, error)
     }
 }
 

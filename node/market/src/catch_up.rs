@@ -1,5 +1,6 @@
 //! The requests and answers by which a market catches up with a linked one (`docs/PROTOCOL.md` §26).
 
+use allod_core::market::json::CURSOR_MAX_BYTES;
 use allod_protocol::model::{
     codec::Coded,
     market::{Area, Category, MarketUrl},
@@ -13,7 +14,6 @@ use crate::{limits::NOTICES_A_PAGE, notice::Notice};
 pub const CATCH_UP: &str = "/allod/market/catch-up/1";
 /// What precedes the gossipsub version in its protocol's name, and a board in its topic's name.
 pub const GOSSIP: &str = "/allod/market/gossip";
-const CURSOR_MAX_BYTES: usize = 128;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Request {

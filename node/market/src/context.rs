@@ -25,14 +25,11 @@ impl Context {
         let keys = proofs.start((claim.domain.clone(), &claim.domain), asker, self.outside.now(), fetch)?;
         let (store, claim) = (self.store.clone(), claim.clone());
         Ok(Box::pin(async move {
-            let keys = keys.await.flatten();
-            match domain_file::found(keys.as_deref(), &claim.key) {
-                Found::Named => {
-                    let noted = store.change(move |ledger| ledger.note_proof(&claim, Found::Named)).await;
-                    noted.map_or(Found::NoAnswer, |()| Found::Named)
-                }
-                other => other,
+            let found = domain_file::found(keys.await.flatten().as_deref(), &claim.key);
+            if found == Found::Named && store.change(move |ledger| ledger.note_proof(&claim, found)).await.is_err() {
+                return Found::NoAnswer;
             }
+            found
         }))
     }
 }

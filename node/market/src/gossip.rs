@@ -16,7 +16,7 @@ mod tests;
 use std::{collections::HashMap, io, net::TcpListener, sync::Arc, time::Duration};
 
 use allod_core::market::json;
-use allod_platform::{file, home::HomeError};
+use allod_platform::{file, home::WithPath};
 use libp2p::Swarm;
 use tokio::{
     sync::{Notify, mpsc},
@@ -68,8 +68,7 @@ impl Gossip {
         let held = ledger.start_links(&config.carried)?;
         ledger.commit()?;
         let path = config.home.join(GOSSIP_LOCK);
-        let lock = file::private().open(&path).and_then(|file| file.lock().map(|()| file));
-        let lock = lock.map_err(|error| HomeError::Io { path, detail: error.to_string() })?;
+        let lock = file::private().open(&path).and_then(|file| file.lock().map(|()| file)).with_path(&path)?;
         let about = json::Gossip { address: listen.to_string(), key: swarm.local_peer_id().to_string() };
         Ok(Self { swarm, topics, news: Arc::clone(&ledger.news), held, lock, about })
     }

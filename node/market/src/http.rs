@@ -1,6 +1,6 @@
 //! Serves a market's port, and bounds connections, bodies and slow clients.
 //!
-//! It speaks plain HTTP/1.1 to the proxy that adds TLS. `X-Forwarded-For` is believed from loopback alone, and only its
+//! It speaks plain HTTP/1.1 to the proxy that adds TLS. `X-Forwarded-For` is trusted only from loopback, and only its
 //! last entry, which that proxy wrote.
 
 mod routes;

@@ -170,3 +170,8 @@ pub const CATCH_UP_EVERY: Duration = Duration::from_secs(180);
 pub const REDIAL_MAX: Duration = Duration::from_secs(30);
 /// The pause before what was put off is read again doubles from the first to the second.
 pub const GAP_PAUSE: (Duration, Duration) = (Duration::from_secs(5), Duration::from_secs(6 * 3_600));
+
+/// What a message or a frame counts for in a limit.
+pub(crate) fn weight(body: &[u8]) -> u64 {
+    body.len().max(WEIGHT_MIN_BYTES) as u64
+}

@@ -5,12 +5,13 @@
 
 use std::{collections::HashMap, hash::Hash, sync::Mutex, time::Duration};
 
+use allod_platform::locked;
 use allod_protocol::model::time::Timestamp;
 use futures::future::{BoxFuture, FutureExt, Shared};
 
 use crate::{
     limits::{CHECKS_A_MINUTE, CHECKS_AT_ONCE, DAY, LOOKUP_REUSED, Limit},
-    quota::{Pool, Quota, locked},
+    quota::{Pool, Quota},
     refusal::Answer,
     store::registered,
 };

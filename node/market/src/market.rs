@@ -4,7 +4,7 @@ use std::{io, net::SocketAddr, sync::Arc, thread::JoinHandle, time::Duration};
 
 use allod_core::{domain_file, market::json::About};
 use allod_platform::{
-    home::{self, Home, HomeError},
+    home::{self, Home, WithPath},
     process,
 };
 use allod_protocol::peer::domain::Claim;
@@ -48,7 +48,7 @@ impl Market {
     pub async fn start(config: Config, outside: Arc<dyn Outside>) -> Result<Self, MarketError> {
         let (dir, failed) = (&config.home, |error| MarketError::Listen { address: config.listen.to_string(), error });
         refuse_a_nodes(dir)?;
-        home::create_directory(dir).map_err(|error| HomeError::Io { path: dir.clone(), detail: error.to_string() })?;
+        home::create_directory(dir).with_path(dir)?;
         let home = Home::open(dir)?;
         let listener = listen(config.listen).map_err(failed)?;
         let address = listener.local_addr().map_err(failed)?;

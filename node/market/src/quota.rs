@@ -4,10 +4,11 @@ use std::{
     collections::HashMap,
     hash::{BuildHasher, Hash, RandomState},
     net::IpAddr,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    sync::{Arc, Mutex},
     time::Duration,
 };
 
+use allod_platform::locked;
 use allod_protocol::model::time::Timestamp;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
@@ -152,11 +153,6 @@ impl Drop for Share {
             taken.by_address.insert(self.by, left);
         }
     }
-}
-
-/// Locks a table that stays usable after a panic elsewhere.
-pub(crate) fn locked<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 #[cfg(test)]

@@ -17,6 +17,7 @@ use allod_core::{
     domain_file::key_text,
     market::json::{About, BoardPage, Mail},
 };
+use allod_platform::locked;
 use allod_protocol::{
     model::{
         market::{BoxSecret, MarketAccess, MarketUrl, NamedBy},
@@ -34,7 +35,7 @@ use tokio::{
 };
 
 use self::posts::{OFFERS, START, WISHES};
-use crate::{Carried, Config, LinkState, Market, Operator, Outside, quota::locked};
+use crate::{Carried, Config, LinkState, Market, Operator, Outside};
 
 pub(crate) const ROUND: Duration = Duration::from_secs(600);
 

@@ -13,7 +13,7 @@ use std::{
     time::Instant,
 };
 
-use allod_platform::bucket::Bucket;
+use allod_platform::bucket::{Bucket, Pace};
 use libp2p::Multiaddr;
 
 use crate::{Origin, limits, reach};
@@ -25,10 +25,7 @@ pub(super) struct Subnet(IpAddr);
 impl Subnet {
     /// Returns `None` unless the multiaddr begins with an IP address.
     pub(super) fn of(address: &Multiaddr) -> Option<Self> {
-        Some(Self(match reach::ip(address)?.to_canonical() {
-            IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !u128::from(u64::MAX)).into(),
-            address => address,
-        }))
+        prefix(address, 64).map(Self)
     }
 }
 
@@ -36,17 +33,15 @@ impl Subnet {
 /// have. It is a keyed hash, so that the engine holds no address.
 pub(super) fn origin(address: &Multiaddr) -> Option<Origin> {
     static KEY: LazyLock<RandomState> = LazyLock::new(RandomState::new);
-    let place = match reach::ip(address)?.to_canonical() {
-        IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & (u128::MAX << 80)).into(),
-        address => address,
-    };
-    Some(Origin(KEY.hash_one(place)))
+    Some(Origin(KEY.hash_one(prefix(address, 48)?)))
 }
 
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Pace {
-    pub(super) burst: u32,
-    pub(super) per_second: u32,
+/// The IPv4 address with which a multiaddr begins, or this many leading bits of its IPv6 address.
+fn prefix(address: &Multiaddr, ipv6_bits: u32) -> Option<IpAddr> {
+    Some(match reach::ip(address)?.to_canonical() {
+        IpAddr::V6(address) => Ipv6Addr::from_bits(address.to_bits() & !(u128::MAX >> ipv6_bits)).into(),
+        address => address,
+    })
 }
 
 /// The token buckets of the addresses that strangers recently connected from.
@@ -58,14 +53,14 @@ pub(super) struct Addresses {
 
 impl Addresses {
     pub(super) fn new(each: Pace, together: Pace, now: Instant) -> Self {
-        Self { each, known: HashMap::new(), together: Bucket::full(together.burst, together.per_second, now) }
+        Self { each, known: HashMap::new(), together: Bucket::full(together, now) }
     }
 
     fn bucket(&mut self, subnet: Subnet, now: Instant) -> &mut Bucket {
         if self.known.len() >= limits::ADDRESSES_KNOWN && !self.known.contains_key(&subnet) {
             self.make_room(now);
         }
-        self.known.entry(subnet).or_insert_with(|| Bucket::full(self.each.burst, self.each.per_second, now))
+        self.known.entry(subnet).or_insert_with(|| Bucket::full(self.each, now))
     }
 
     /// Evicts all full buckets, which equal new ones. If none is full, it evicts the fullest.
@@ -73,7 +68,7 @@ impl Addresses {
         self.known.retain(|_, bucket| !bucket.is_full(now));
         if self.known.len() >= limits::ADDRESSES_KNOWN {
             let fullest = self.known.iter().max_by(|(_, one), (_, other)| one.tokens().total_cmp(&other.tokens()));
-            if let Some(subnet) = fullest.map(|(subnet, _)| *subnet) {
+            if let Some((&subnet, _)) = fullest {
                 self.known.remove(&subnet);
             }
         }

@@ -13,6 +13,7 @@ use std::{
     time::Instant,
 };
 
+use allod_platform::bucket::Pace;
 use libp2p::{
     Multiaddr, PeerId,
     core::{Endpoint, transport::PortUse},
@@ -23,7 +24,7 @@ use libp2p::{
 };
 
 use crate::{
-    addresses::{Addresses, Pace, Subnet},
+    addresses::{Addresses, Subnet},
     limits,
     streams::RateLimits,
 };
@@ -92,14 +93,9 @@ impl Seats {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Opener {
-    They,
-    We,
-}
-
 struct Connection {
-    opener: Opener,
+    /// Our own role in it.
+    role: Endpoint,
     subnet: Option<Subnet>,
     /// Whether it took a token from its address that has not been refunded.
     drawn: bool,
@@ -116,7 +112,7 @@ impl PeerConnections {
         for connection in self.connections.values_mut().filter(|connection| connection.drawn) {
             connection.drawn = false;
             if let Some(subnet) = connection.subnet {
-                rates.addresses(|addresses| addresses.refund(subnet));
+                rates.lock().addresses.refund(subnet);
             }
         }
     }
@@ -137,13 +133,12 @@ pub(super) struct Admission {
 
 impl Admission {
     pub(super) fn new(seats: Seats, rates: RateLimits) -> Self {
-        let none = HashSet::new;
         Self {
             is_open: true,
             seats,
             rates,
-            pending_in: none(),
-            pending_out: none(),
+            pending_in: HashSet::new(),
+            pending_out: HashSet::new(),
             peers: HashMap::new(),
             evicted: Vec::new(),
         }
@@ -153,16 +148,16 @@ impl Admission {
     pub(super) fn protect(&mut self, peer: &PeerId) {
         if let Some(known) = self.peers.get_mut(peer) {
             known.protected = true;
-            self.rates.set_proven(*peer, true);
+            self.rates.lock().proven.insert(*peer);
             known.refund(&self.rates);
         }
     }
 
     /// Penalises the address of a connected stranger that broke a rule.
     pub(super) fn fine(&self, peer: &PeerId) {
-        let connections = self.peers.get(peer).into_iter().flat_map(|peer| peer.connections.values());
-        if let Some(subnet) = connections.filter_map(|connection| connection.subnet).next() {
-            self.rates.addresses(|addresses| addresses.fine(subnet, Instant::now()));
+        let mut connections = self.peers.get(peer).into_iter().flat_map(|peer| peer.connections.values());
+        if let Some(subnet) = connections.find_map(|connection| connection.subnet) {
+            self.rates.lock().addresses.fine(subnet, Instant::now());
         }
     }
 
@@ -185,7 +180,7 @@ impl Admission {
         }
     }
 
-    fn seat(&mut self, peer: &PeerId, opener: Opener, subnet: Option<Subnet>) -> Result<(), Full> {
+    fn seat(&mut self, peer: &PeerId, role: Endpoint, subnet: Option<Subnet>) -> Result<(), Full> {
         if !self.peers.contains_key(peer) && self.connections() >= self.seats.all {
             self.evict_spare();
         }
@@ -196,16 +191,16 @@ impl Admission {
         if known.is_some_and(|peer| peer.protected) {
             return Ok(());
         }
-        let of = |opener| self.strangers(|one| one.opener == opener);
-        let (theirs, ours) = (of(Opener::They), of(Opener::We));
-        match opener {
-            Opener::They => {
+        let of = |role| self.strangers(|one| one.role == role);
+        let (theirs, ours) = (of(Endpoint::Listener), of(Endpoint::Dialer));
+        match role {
+            Endpoint::Listener => {
                 free(theirs, self.seats.strangers_in, Full::StrangersIn)?;
                 let there =
-                    self.strangers(|one| one.opener == Opener::They && subnet.is_some() && one.subnet == subnet);
+                    self.strangers(|one| one.role == Endpoint::Listener && subnet.is_some() && one.subnet == subnet);
                 free(there, self.seats.per_address, Full::PerAddress)?;
             }
-            Opener::We => free(ours, self.seats.strangers_out, Full::StrangersOut)?,
+            Endpoint::Dialer => free(ours, self.seats.strangers_out, Full::StrangersOut)?,
         }
         free(theirs + ours, self.seats.strangers_all, Full::StrangersAll)
     }
@@ -236,7 +231,7 @@ impl NetworkBehaviour for Admission {
         remote: &Multiaddr,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         self.pending_in.remove(&id);
-        self.seat(&peer, Opener::They, Subnet::of(remote)).map_err(ConnectionDenied::new)?;
+        self.seat(&peer, Endpoint::Listener, Subnet::of(remote)).map_err(ConnectionDenied::new)?;
         Ok(dummy::ConnectionHandler)
     }
 
@@ -263,7 +258,7 @@ impl NetworkBehaviour for Admission {
         _: PortUse,
     ) -> Result<THandler<Self>, ConnectionDenied> {
         self.pending_out.remove(&id);
-        self.seat(&peer, Opener::We, None).map_err(ConnectionDenied::new)?;
+        self.seat(&peer, Endpoint::Dialer, None).map_err(ConnectionDenied::new)?;
         Ok(dummy::ConnectionHandler)
     }
 
@@ -271,10 +266,10 @@ impl NetworkBehaviour for Admission {
         match event {
             FromSwarm::ConnectionEstablished(established) => {
                 let drawn = established.endpoint.is_listener();
-                let opener = if drawn { Opener::They } else { Opener::We };
+                let role = established.endpoint.to_endpoint();
                 let subnet = Subnet::of(established.endpoint.get_remote_address());
                 let peer = self.peers.entry(established.peer_id).or_default();
-                peer.connections.insert(established.connection_id, Connection { opener, subnet, drawn });
+                peer.connections.insert(established.connection_id, Connection { role, subnet, drawn });
                 if peer.protected {
                     peer.refund(&self.rates);
                 }
@@ -283,7 +278,7 @@ impl NetworkBehaviour for Admission {
                 if let Some(peer) = self.peers.get_mut(&closed.peer_id) {
                     peer.connections.remove(&closed.connection_id);
                     if peer.connections.is_empty() {
-                        self.rates.set_proven(closed.peer_id, false);
+                        self.rates.lock().proven.remove(&closed.peer_id);
                         self.peers.remove(&closed.peer_id);
                     }
                 }
@@ -319,15 +314,15 @@ mod tests {
         let mut admission = Admission::new(seats, seats.rates(Instant::now()));
         let [friend, stranger] = [(); 2].map(|()| PeerId::random());
         for (number, peer) in [friend, stranger].into_iter().enumerate() {
-            assert_eq!(admission.seat(&peer, Opener::They, None), Ok(()));
-            let connection = Connection { opener: Opener::They, subnet: None, drawn: false };
+            assert_eq!(admission.seat(&peer, Endpoint::Listener, None), Ok(()));
+            let connection = Connection { role: Endpoint::Listener, subnet: None, drawn: false };
             let connections = HashMap::from([(ConnectionId::new_unchecked(number), connection)]);
             admission.peers.insert(peer, PeerConnections { connections, protected: false });
             if peer == friend {
                 admission.protect(&friend);
             }
         }
-        assert_eq!(admission.seat(&friend, Opener::They, None), Ok(()));
-        assert_eq!(admission.seat(&stranger, Opener::They, None), Err(Full::StrangersIn));
+        assert_eq!(admission.seat(&friend, Endpoint::Listener, None), Ok(()));
+        assert_eq!(admission.seat(&stranger, Endpoint::Listener, None), Err(Full::StrangersIn));
     }
 }

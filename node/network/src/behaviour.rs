@@ -3,7 +3,7 @@
 //! Admission comes first in the struct because libp2p asks the fields in order. A connection must be refused
 //! before the other behaviours allocate for it.
 
-use std::time::Instant;
+use std::{error::Error, time::Instant};
 
 use libp2p::{
     Swarm, SwarmBuilder,
@@ -49,33 +49,20 @@ const SESSION_BOUNDS: FrameBounds = FrameBounds {
     proven_bytes: limits::SESSION_BUDGET_BYTES,
 };
 
-impl Behaviour {
-    fn new(config: &NetworkConfig, admission: Admission, subscribed: EverSubscribed) -> Result<Self, String> {
-        let pacing = &config.pacing;
-        let ping = ping::Config::new().with_interval(pacing.ping_interval).with_timeout(pacing.ping_timeout);
-        let exchanges = |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
-        Ok(Self {
-            admission,
-            ping: ping::Behaviour::new(ping),
-            pair: exchanges("/allod/pair/1", PAIR_BOUNDS, limits::PAIR_STREAMS),
-            session: exchanges("/allod/session/1", SESSION_BOUNDS, limits::SESSION_STREAMS),
-            gossip: gossip::gossip(subscribed)?,
-        })
-    }
-}
-
 /// A swarm that listens under a fresh key, and dials each connection under another.
 pub(super) fn swarm(
     config: &NetworkConfig,
     seats: Seats,
     subscribed: EverSubscribed,
-) -> Result<Swarm<Behaviour>, String> {
-    let text = |error: &dyn std::fmt::Display| error.to_string();
+) -> Result<Swarm<Behaviour>, Box<dyn Error>> {
+    let pacing = config.pacing;
+    let ping = ping::Config::new().with_interval(pacing.ping_interval).with_timeout(pacing.ping_timeout);
+    let exchanges = |name, bounds, streams| Exchanges::new(name, bounds, streams, pacing.request_timeout);
     let rates = seats.rates(Instant::now());
     let (tcp_rates, quic_rates) = (rates.clone(), rates.clone());
     // A host that never answers fails before a handshake that stalls, so that the two can be told apart. Nothing is
     // lost by that, since TCP's last try within the ten seconds leaves after seven.
-    let accepted_within = config.pacing.connect_timeout.mul_f32(0.8);
+    let accepted_within = pacing.connect_timeout.mul_f32(0.8);
     let swarm = SwarmBuilder::with_new_identity()
         .with_tokio()
         .with_other_transport(|key| {
@@ -90,25 +77,27 @@ pub(super) fn swarm(
                     .multiplex(yamux)
             });
             tcp.map(move |(peer, muxer), point| (peer, tcp_rates.counted(muxer, peer, &point)))
-        })
-        .map_err(|error| text(&error))?
+        })?
         .with_other_transport(|key| {
             let quic = FreshKeys::new(key, |key| quic::tokio::Transport::new(bounded_quic(quic::Config::new(key))));
             Throttle::new(quic, quic_rates.clone())
                 .map(move |(peer, muxer), point| (peer, quic_rates.counted(muxer, peer, &point)))
-        })
-        .map_err(|error| text(&error))?
+        })?
         .with_behaviour(|_| {
-            Behaviour::new(config, Admission::new(seats, rates), subscribed)
-                .map_err(Box::<dyn std::error::Error + Send + Sync>::from)
-        })
-        .map_err(|error| text(&error))?
+            Ok(Behaviour {
+                admission: Admission::new(seats, rates),
+                ping: ping::Behaviour::new(ping),
+                pair: exchanges("/allod/pair/1", PAIR_BOUNDS, limits::PAIR_STREAMS),
+                session: exchanges("/allod/session/1", SESSION_BOUNDS, limits::SESSION_STREAMS),
+                gossip: gossip::gossip(subscribed)?,
+            })
+        })?
         .with_swarm_config(|swarm| {
             swarm
                 .with_idle_connection_timeout(limits::CONNECTION_IDLE)
                 .with_max_negotiating_inbound_streams(limits::NEGOTIATING_STREAMS)
         })
-        .with_connection_timeout(config.pacing.connect_timeout)
+        .with_connection_timeout(pacing.connect_timeout)
         .build();
     Ok(swarm)
 }

@@ -14,11 +14,12 @@ use std::{
     fmt, io,
     ops::Deref,
     sync::{
-        Arc, Mutex, PoisonError,
-        atomic::{AtomicBool, AtomicUsize, Ordering},
+        Arc, Mutex,
+        atomic::{AtomicBool, Ordering},
     },
 };
 
+use allod_platform::locked;
 use futures::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use libp2p::{StreamProtocol, request_response::Codec};
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
@@ -26,7 +27,6 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use crate::limits::{PEER_LONG_FRAMES, STRANGER_FRAMES_WAITING};
 
 /// The memory that is reserved for a frame until this is dropped.
-#[derive(Debug)]
 pub struct Reservation {
     _bytes: OwnedSemaphorePermit,
     /// The permit for one of its peer's long frames.
@@ -34,10 +34,7 @@ pub struct Reservation {
 }
 
 pub(super) enum Frame {
-    Whole {
-        bytes: Vec<u8>,
-        room: Option<Arc<Reservation>>,
-    },
+    Whole(Received),
     /// The announced length exceeds the cap, so nothing was read.
     TooLarge {
         announced_bytes: u32,
@@ -46,24 +43,14 @@ pub(super) enum Frame {
     Refused,
 }
 
-impl Frame {
-    pub(super) fn ours(bytes: Vec<u8>) -> Self {
-        Self::Whole { bytes, room: None }
-    }
-}
-
 /// A peer's bytes on their way to the engine. Their memory stays reserved until they are taken, even if the peer
 /// disconnects.
 pub struct Received {
     bytes: Vec<u8>,
-    room: Option<Arc<Reservation>>,
+    pub(super) room: Option<Arc<Reservation>>,
 }
 
 impl Received {
-    pub(super) fn new(bytes: Vec<u8>, room: Option<Arc<Reservation>>) -> Self {
-        Self { bytes, room }
-    }
-
     /// Takes the bytes and releases the reservation.
     #[must_use]
     pub fn into_bytes(self) -> Vec<u8> {
@@ -74,7 +61,7 @@ impl Received {
 
 impl From<Vec<u8>> for Received {
     fn from(bytes: Vec<u8>) -> Self {
-        Self::new(bytes, None)
+        Self { bytes, room: None }
     }
 }
 
@@ -86,14 +73,6 @@ impl Deref for Received {
     }
 }
 
-impl PartialEq for Received {
-    fn eq(&self, other: &Self) -> bool {
-        self.bytes == other.bytes
-    }
-}
-
-impl Eq for Received {}
-
 impl fmt::Debug for Frame {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("Frame(..)")
@@ -101,23 +80,13 @@ impl fmt::Debug for Frame {
 }
 
 /// One peer's memory budget. Its connections share it, and it grows when the peer proves itself.
-#[derive(Debug)]
 pub(super) struct Standing {
     proven: AtomicBool,
     own: Arc<Semaphore>,
     /// Permits for its frames in the budget of proven peers.
     long: Arc<Semaphore>,
-    /// The number of frames that wait for memory.
-    waiting: AtomicUsize,
-}
-
-/// Counts a frame as waiting until this is dropped.
-struct Waits<'a>(&'a AtomicUsize);
-
-impl Drop for Waits<'_> {
-    fn drop(&mut self) {
-        self.0.fetch_sub(1, Ordering::Relaxed);
-    }
+    /// Permits for the frames that may wait for memory while it is a stranger.
+    waiting: Semaphore,
 }
 
 impl Standing {
@@ -126,7 +95,7 @@ impl Standing {
             proven: AtomicBool::new(false),
             own: Arc::new(Semaphore::new(own_bytes)),
             long: Arc::new(Semaphore::new(PEER_LONG_FRAMES)),
-            waiting: AtomicUsize::new(0),
+            waiting: Semaphore::new(STRANGER_FRAMES_WAITING),
         })
     }
 
@@ -135,7 +104,7 @@ impl Standing {
     }
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy)]
 pub(super) struct FrameBounds {
     pub(super) frame_max_bytes: usize,
     /// Each peer's own budget.
@@ -150,10 +119,10 @@ pub(super) struct FrameBounds {
 ///
 /// libp2p clones the behaviour's codec for each connection, and that clone for each stream. The behaviour's codec has
 /// no [`Standing`] of its own, so its clone takes the one in `hand`.
-#[derive(Debug)]
 pub(super) struct FrameCodec {
     bounds: FrameBounds,
-    hand: Arc<Mutex<Option<Arc<Standing>>>>,
+    /// The slot from which the next clone of this codec takes its [`Standing`].
+    pub(super) hand: Arc<Mutex<Option<Arc<Standing>>>>,
     standing: Option<Arc<Standing>>,
     strangers: Arc<Semaphore>,
     proven: Arc<Semaphore>,
@@ -163,16 +132,11 @@ impl FrameCodec {
     pub(super) fn new(bounds: FrameBounds) -> Self {
         Self {
             bounds,
-            hand: Arc::new(Mutex::new(None)),
+            hand: Arc::default(),
             standing: None,
             strangers: Arc::new(Semaphore::new(bounds.strangers_bytes)),
             proven: Arc::new(Semaphore::new(bounds.proven_bytes)),
         }
-    }
-
-    /// The slot from which the next clone of this codec takes its [`Standing`].
-    pub(super) fn hand(&self) -> Arc<Mutex<Option<Arc<Standing>>>> {
-        Arc::clone(&self.hand)
     }
 
     /// Waits until memory for `length` bytes is reserved. Returns `None` if too many of a stranger's frames already
@@ -186,12 +150,9 @@ impl FrameCodec {
             _ => (&self.strangers, None),
         };
         let permits = u32::try_from(length.max(1)).map_err(io::Error::other)?;
-        let waits = standing.filter(|_| !is_proven).map(|standing| {
-            let before = standing.waiting.fetch_add(1, Ordering::Relaxed);
-            (before, Waits(&standing.waiting))
-        });
-        // The guard also decrements the count if this future is cancelled.
-        if waits.as_ref().is_some_and(|(before, _)| *before >= STRANGER_FRAMES_WAITING) {
+        // The permit is held until this future ends or is cancelled.
+        let waits = standing.filter(|_| !is_proven).map(|standing| standing.waiting.try_acquire());
+        if matches!(waits, Some(Err(_))) {
             let bytes = Arc::clone(budget).try_acquire_many_owned(permits).ok();
             return Ok(bytes.map(|bytes| Reservation { _bytes: bytes, _long: None }));
         }
@@ -216,14 +177,14 @@ impl FrameCodec {
         let Some(room) = self.room(announced_bytes as usize).await? else { return Ok(Frame::Refused) };
         let mut bytes = vec![0; announced_bytes as usize];
         io.read_exact(&mut bytes).await?;
-        Ok(Frame::Whole { bytes, room: Some(Arc::new(room)) })
+        Ok(Frame::Whole(Received { bytes, room: Some(Arc::new(room)) }))
     }
 
     async fn write<T: AsyncWrite + Unpin + Send>(&self, io: &mut T, frame: Frame) -> io::Result<()> {
-        let Frame::Whole { bytes, .. } = frame else { return Err(io::ErrorKind::InvalidInput.into()) };
-        if bytes.len() > self.bounds.frame_max_bytes {
-            return Err(io::ErrorKind::InvalidInput.into());
-        }
+        let bytes = match frame {
+            Frame::Whole(bytes) if bytes.len() <= self.bounds.frame_max_bytes => bytes,
+            _ => return Err(io::ErrorKind::InvalidInput.into()),
+        };
         let length = u32::try_from(bytes.len()).map_err(|_| io::ErrorKind::InvalidInput)?;
         io.write_all(&length.to_be_bytes()).await?;
         io.write_all(&bytes).await?;
@@ -233,10 +194,7 @@ impl FrameCodec {
 
 impl Clone for FrameCodec {
     fn clone(&self) -> Self {
-        let standing = match &self.standing {
-            Some(standing) => Some(Arc::clone(standing)),
-            None => self.hand.lock().unwrap_or_else(PoisonError::into_inner).take(),
-        };
+        let standing = self.standing.clone().or_else(|| locked(&self.hand).take());
         Self {
             bounds: self.bounds,
             hand: Arc::clone(&self.hand),
@@ -291,7 +249,7 @@ mod tests {
         FrameBounds { frame_max_bytes: 100, own_bytes: 10, strangers_bytes: 50, proven_bytes: 200 };
 
     fn codec(root: &FrameCodec, standing: &Arc<Standing>) -> FrameCodec {
-        *root.hand().lock().unwrap() = Some(Arc::clone(standing));
+        *root.hand.lock().unwrap() = Some(Arc::clone(standing));
         root.clone().clone()
     }
 
@@ -309,13 +267,12 @@ mod tests {
     async fn a_frame_at_the_cap_is_read_and_one_byte_more_is_refused_unread() {
         let codec = codec(&FrameCodec::new(BOUNDS), &Standing::stranger(10));
         codec.standing.as_ref().unwrap().set_proven();
-        assert!(
-            matches!(read(&codec, &announced(100, 100)).await, Ok(Frame::Whole { bytes, .. }) if bytes == [7; 100])
-        );
+        let at_cap = read(&codec, &announced(100, 100)).await;
+        assert!(matches!(at_cap, Ok(Frame::Whole(Received { bytes, .. })) if bytes == [7; 100]));
         // No body follows the length, so reading one would fail.
         assert!(matches!(read(&codec, &announced(101, 0)).await, Ok(Frame::TooLarge { announced_bytes: 101 })));
         assert!(matches!(read(&codec, &announced(u32::MAX, 0)).await, Ok(Frame::TooLarge { .. })));
-        assert!(matches!(read(&codec, &announced(0, 0)).await, Ok(Frame::Whole { bytes, .. }) if bytes.is_empty()));
+        assert!(matches!(read(&codec, &announced(0, 0)).await, Ok(Frame::Whole(bytes)) if bytes.is_empty()));
     }
 
     #[tokio::test]
@@ -330,10 +287,10 @@ mod tests {
     async fn the_writer_refuses_what_the_reader_would() {
         let codec = FrameCodec::new(BOUNDS);
         let mut out = Vec::new();
-        codec.write(&mut out, Frame::ours(vec![7; 100])).await.unwrap();
+        codec.write(&mut out, Frame::Whole(vec![7; 100].into())).await.unwrap();
         assert_eq!(out, announced(100, 100));
         let mut none = Vec::new();
-        let error = codec.write(&mut none, Frame::ours(vec![7; 101])).await.unwrap_err();
+        let error = codec.write(&mut none, Frame::Whole(vec![7; 101].into())).await.unwrap_err();
         assert_eq!((error.kind(), none.len()), (io::ErrorKind::InvalidInput, 0));
     }
 

@@ -18,6 +18,7 @@ use std::{
 
 use allod_crypto::pairing::{DialAddress, Host};
 use allod_protocol::model::address::{dial_address, multiaddr};
+use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol, swarm::ConnectionId};
 
 use crate::{DialFailure, OutboundId, limits, names::by_family, reach};
@@ -299,19 +300,10 @@ fn named(address: &str) -> Option<(String, DialAddress)> {
 
 /// The addresses that can be dialled, best first and without their peer ids.
 fn ranked(addresses: &[String], we_are_local: bool) -> VecDeque<Multiaddr> {
-    let mut ranked: Vec<(u8, Multiaddr)> = Vec::new();
-    for address in addresses {
-        let Some((rank, address)) = address.parse().ok().and_then(|address| dialable(&address, we_are_local)) else {
-            continue;
-        };
-        if !ranked.iter().any(|(_, known)| *known == address) {
-            ranked.push((rank, address));
-        }
-    }
+    let permitted = addresses.iter().filter_map(|address| dialable(&address.parse().ok()?, we_are_local));
     // The list is cut before it is sorted, or many QUIC addresses would leave no place for TCP.
-    ranked.truncate(limits::DIAL_ADDRESSES);
-    ranked.sort_by_key(|(rank, _)| *rank);
-    ranked.into_iter().map(|(_, address)| address).collect()
+    let first = permitted.unique().take(limits::DIAL_ADDRESSES);
+    first.sorted_by_key(|(rank, _)| *rank).map(|(_, address)| address).collect()
 }
 
 /// Ranks a permitted QUIC or TCP address, and strips its peer id. Returns `None` for any other address.

@@ -16,7 +16,7 @@ use libp2p::{
     core::transport::ListenerId,
     multiaddr::Protocol,
     request_response::{InboundRequestId, OutboundRequestId, ResponseChannel},
-    swarm::{DialError, dial_opts::DialOpts},
+    swarm::{ConnectionId, DialError, dial_opts::DialOpts},
 };
 use tokio::sync::{mpsc, oneshot};
 use tracing::{debug, info};
@@ -109,9 +109,9 @@ impl SwarmLoop {
             return Err(StartError::SecretsWouldBeLogged);
         }
         let subscribed = EverSubscribed::default();
-        let hints = Bucket::full(seats.hints.burst, seats.hints.per_second, Instant::now());
-        let mut swarm =
-            behaviour::swarm(&config, seats, subscribed.clone()).map_err(|reason| StartError::Setup { reason })?;
+        let hints = Bucket::full(seats.hints, Instant::now());
+        let mut swarm = behaviour::swarm(&config, seats, subscribed.clone())
+            .map_err(|error| StartError::Setup { reason: error.to_string() })?;
         let listens_locally = listen(&mut swarm, &config.listen, config.shares_ports)?;
         let mut driver = Self {
             swarm,
@@ -185,8 +185,7 @@ impl SwarmLoop {
                 let _ = self.swarm.disconnect_peer_id(peer);
             }
         }
-        if self.sweep_at.is_some_and(|at| at <= now) {
-            self.sweep_at = None;
+        if self.sweep_at.take_if(|at| *at <= now).is_some() {
             let (strangers, heard) = self.links.sweep(now, self.pacing.stranger_idle);
             for peer in strangers {
                 // This fails only if the peer is already disconnected.
@@ -326,11 +325,23 @@ impl SwarmLoop {
             let connection = options.connection_id();
             self.dialling.started(outbound_id, connection, now);
             // An error here raises no event.
-            if let Err(error) = self.swarm.dial(options)
-                && let Some(reason) = self.dialling.failed(outbound_id, connection, dial_failure(&error), now)
-            {
-                self.dial_failed(outbound_id, reason);
+            if let Err(error) = self.swarm.dial(options) {
+                self.on_dial_error(connection, &error, now);
             }
+        }
+    }
+
+    /// Fails the attempt of this connection, if that was its last address.
+    fn on_dial_error(&mut self, connection: ConnectionId, error: &DialError, now: Instant) {
+        let failure = match error {
+            DialError::LocalPeerId { .. } | DialError::NoAddresses => DialFailure::Ourselves,
+            DialError::Denied { .. } => DialFailure::Busy,
+            _ => DialFailure::Unreachable,
+        };
+        if let Some(outbound_id) = self.dialling.outbound_id(connection)
+            && let Some(reason) = self.dialling.failed(outbound_id, connection, failure, now)
+        {
+            self.dial_failed(outbound_id, reason);
         }
     }
 
@@ -429,13 +440,7 @@ impl SwarmLoop {
                 }
             }
             // Listeners are removed only now, since QUIC connections end with theirs.
-            let listeners: HashSet<ListenerId> = self.listening.iter().map(|(listener, _)| *listener).collect();
-            for listener in listeners {
-                self.swarm.remove_listener(listener);
-            }
-            for peer in self.swarm.connected_peers().copied().collect::<Vec<_>>() {
-                let _ = self.swarm.disconnect_peer_id(peer);
-            }
+            self.hide();
             while self.swarm.network_info().num_peers() > 0 {
                 self.swarm.select_next_some().await;
             }
@@ -486,14 +491,6 @@ async fn sleep_until(at: Option<Instant>) {
     match at {
         Some(at) => tokio::time::sleep_until(at.into()).await,
         None => std::future::pending().await,
-    }
-}
-
-fn dial_failure(error: &DialError) -> DialFailure {
-    match error {
-        DialError::LocalPeerId { .. } | DialError::NoAddresses => DialFailure::Ourselves,
-        DialError::Denied { .. } => DialFailure::Busy,
-        _ => DialFailure::Unreachable,
     }
 }
 

@@ -6,11 +6,12 @@
 
 use std::{
     collections::HashMap,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, Mutex},
     task::{Context, Poll},
     time::Duration,
 };
 
+use allod_platform::locked;
 use libp2p::{
     Multiaddr, PeerId, StreamProtocol,
     core::{Endpoint, transport::PortUse},
@@ -43,7 +44,7 @@ pub(super) struct Exchanges {
 impl Exchanges {
     pub(super) fn new(protocol: &'static str, bounds: FrameBounds, streams: usize, timeout: Duration) -> Self {
         let codec = FrameCodec::new(bounds);
-        let hand = codec.hand();
+        let hand = Arc::clone(&codec.hand);
         let config = rr::Config::default().with_request_timeout(timeout).with_max_concurrent_streams(streams);
         let protocols = [(StreamProtocol::new(protocol), rr::ProtocolSupport::Full)];
         let inner = Inner::with_codec(codec, protocols, config);
@@ -51,12 +52,12 @@ impl Exchanges {
     }
 
     pub(super) fn request(&mut self, peer: &PeerId, bytes: Vec<u8>) -> rr::OutboundRequestId {
-        self.inner.send_request(peer, Frame::ours(bytes))
+        self.inner.send_request(peer, Frame::Whole(bytes.into()))
     }
 
     /// Answers a request. Returns false if the peer is gone.
     pub(super) fn answer(&mut self, reply: rr::ResponseChannel<Frame>, bytes: Vec<u8>) -> bool {
-        self.inner.send_response(reply, Frame::ours(bytes)).is_ok()
+        self.inner.send_response(reply, Frame::Whole(bytes.into())).is_ok()
     }
 
     /// Moves a peer from the strangers' memory budget to that of proven peers.
@@ -68,12 +69,11 @@ impl Exchanges {
 
     /// Provides the peer's [`Standing`] to the codec clone that libp2p is about to make.
     fn hand_over(&mut self, peer: PeerId) {
-        let own_bytes = self.own_bytes;
         let entry = self
             .peers
             .entry(peer)
-            .or_insert_with(|| PeerBudget { standing: Standing::stranger(own_bytes), connections: 0 });
-        *self.hand.lock().unwrap_or_else(PoisonError::into_inner) = Some(Arc::clone(&entry.standing));
+            .or_insert_with(|| PeerBudget { standing: Standing::stranger(self.own_bytes), connections: 0 });
+        *locked(&self.hand) = Some(Arc::clone(&entry.standing));
     }
 
     /// Forgets a peer whose connection another behaviour refused.

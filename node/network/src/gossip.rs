@@ -8,7 +8,7 @@
 //! quiet network, and hardly react to rejected messages.
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::HashSet,
     io,
     net::{IpAddr, Ipv4Addr, Ipv6Addr},
     sync::{
@@ -18,11 +18,11 @@ use std::{
     time::Duration,
 };
 
+use allod_crypto::sha256;
 use libp2p::gossipsub::{
     Behaviour, ConfigBuilder, DataTransform, IdentTopic, Message, MessageAuthenticity, MessageId, PeerScoreParams,
     PeerScoreThresholds, RawMessage, TopicHash, TopicScoreParams, ValidationMode, WhitelistSubscriptionFilter,
 };
-use sha2::{Digest, Sha256};
 
 use crate::limits;
 
@@ -75,12 +75,8 @@ impl DataTransform for HintsOnly {
 
 /// Hashes topic and content. The default id consists of author and sequence number, which anonymous messages lack.
 fn content_id(message: &Message) -> MessageId {
-    let topic = message.topic.as_str();
-    let mut hash = Sha256::new();
-    hash.update((topic.len() as u32).to_be_bytes());
-    hash.update(topic);
-    hash.update(&message.data);
-    MessageId::from(hash.finalize().to_vec())
+    let topic = message.topic.as_str().as_bytes();
+    MessageId::new(&sha256(&[&(topic.len() as u32).to_be_bytes(), topic, &message.data]))
 }
 
 fn score_parameters() -> (PeerScoreParams, PeerScoreThresholds) {
@@ -98,7 +94,7 @@ fn score_parameters() -> (PeerScoreParams, PeerScoreThresholds) {
         (topic(number).hash(), parameters)
     });
     let parameters = PeerScoreParams {
-        topics: topics.collect::<HashMap<_, _>>(),
+        topics: topics.collect(),
         // Many honest peers may share an office's address. Forty of them score -64, which is above the graylist
         // threshold.
         ip_colocation_factor_weight: -1.0,

@@ -101,8 +101,8 @@ pub enum RequestFailure {
     Broken,
 }
 
-/// An event from the network for the engine.
-#[derive(PartialEq, Eq)]
+/// An event from the network for the engine. It has no `Debug`, so that no address or payload can reach a log.
+#[cfg_attr(test, derive(PartialEq))]
 pub enum NetworkEvent {
     /// All our listen addresses, without the peer id. The most widely reachable come first.
     Listening { addresses: Vec<String> },
@@ -155,28 +155,6 @@ pub enum NetworkCommand {
     Hide,
     /// Flushes answers and closes all connections, then signals `done`.
     Shutdown { done: oneshot::Sender<()> },
-}
-
-/// Shows the event's kind and numbers, but never an address or a payload.
-impl std::fmt::Debug for NetworkEvent {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            Self::Listening { addresses } => write!(f, "Listening({} addresses)", addresses.len()),
-            Self::Changed => f.write_str("Changed"),
-            Self::LinkUp { link, dialled, .. } => write!(f, "LinkUp({link:?}, {dialled:?})"),
-            Self::LinkDown { link } => write!(f, "LinkDown({link:?})"),
-            Self::DialFailed { outbound_id, reason } => write!(f, "DialFailed({outbound_id:?}, {reason:?})"),
-            Self::Request { link, exchange, channel, bytes } => {
-                write!(f, "Request({link:?}, {exchange:?}, {channel:?}, {} bytes)", bytes.len())
-            }
-            Self::TooLarge { link, channel, announced_bytes } => {
-                write!(f, "TooLarge({link:?}, {channel:?}, {announced_bytes} bytes)")
-            }
-            Self::Answered { outbound_id, bytes } => write!(f, "Answered({outbound_id:?}, {} bytes)", bytes.len()),
-            Self::Failed { outbound_id, reason } => write!(f, "Failed({outbound_id:?}, {reason:?})"),
-            Self::Hint { topic, bytes } => write!(f, "Hint({topic}, {} bytes)", bytes.len()),
-        }
-    }
 }
 
 /// Timeouts and intervals, which tests shorten. The defaults are those of [`limits`].

@@ -8,7 +8,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_platform::bucket::Bucket;
+use allod_platform::bucket::{Bucket, Pace};
 use libp2p::PeerId;
 
 use crate::{Link, limits};
@@ -60,8 +60,11 @@ impl Links {
             used: now,
             lingers_until: None,
             is_doubted: false,
-            hints: Bucket::full(limits::HINTS_BURST, limits::HINTS_PER_SECOND, now),
-            asks: Bucket::full(limits::STRANGER_REQUESTS_BURST, limits::STRANGER_REQUESTS_PER_SECOND, now),
+            hints: Bucket::full(Pace { burst: limits::HINTS_BURST, per_second: limits::HINTS_PER_SECOND }, now),
+            asks: Bucket::full(
+                Pace { burst: limits::STRANGER_REQUESTS_BURST, per_second: limits::STRANGER_REQUESTS_PER_SECOND },
+                now,
+            ),
             silent_until: None,
         };
         self.by_peer.insert(peer, state);
@@ -101,8 +104,7 @@ impl Links {
         let strangers = strangers.map(|(peer, _)| *peer).collect();
         let mut heard = Vec::new();
         for (peer, state) in &mut self.by_peer {
-            if state.silent_until.is_some_and(|until| until <= now) {
-                state.silent_until = None;
+            if state.silent_until.take_if(|until| *until <= now).is_some() {
                 state.hints.forgive();
                 heard.push(*peer);
             }

@@ -7,6 +7,7 @@
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr, UdpSocket};
 
 use if_addrs::Interface;
+use itertools::Itertools;
 use libp2p::{Multiaddr, multiaddr::Protocol};
 
 /// The scope of an address.
@@ -102,11 +103,8 @@ pub(super) fn on_each_interface(wildcard: &Multiaddr) -> Vec<String> {
 
 /// Our addresses that others can dial, on interfaces that are up and have a carrier.
 pub(super) fn running() -> Vec<IpAddr> {
-    let mut own = on_interfaces(Interface::is_oper_up);
-    own.retain(|address| matches!(Reach::of(*address), Reach::Network | Reach::World));
-    own.sort_unstable();
-    own.dedup();
-    own
+    let own = on_interfaces(Interface::is_oper_up).into_iter();
+    own.filter(|address| matches!(Reach::of(*address), Reach::Network | Reach::World)).sorted().dedup().collect()
 }
 
 /// Whether we may dial an address that a peer gave us. It must be unicast. Loopback is allowed only if `we_are_local`,
@@ -156,10 +154,8 @@ impl Routes {
 
     /// Sorts our addresses, the most widely reachable first.
     pub(super) fn best_first(&self, addresses: impl IntoIterator<Item = Multiaddr>) -> Vec<String> {
-        let mut ranked: Vec<(u8, String)> =
-            addresses.into_iter().map(|address| (self.rank(ip(&address)), address.to_string())).collect();
-        ranked.sort();
-        ranked.into_iter().map(|(_, address)| address).collect()
+        let ranked = addresses.into_iter().map(|address| (self.rank(ip(&address)), address.to_string()));
+        ranked.sorted().map(|(_, address)| address).collect()
     }
 
     fn rank(&self, address: Option<IpAddr>) -> u8 {

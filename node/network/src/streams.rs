@@ -7,12 +7,15 @@
 use std::{
     collections::HashSet,
     pin::Pin,
-    sync::{Arc, Mutex, PoisonError},
-    task::{Context, Poll},
+    sync::{Arc, Mutex, MutexGuard},
+    task::{Context, Poll, ready},
     time::Instant,
 };
 
-use allod_platform::bucket::Bucket;
+use allod_platform::{
+    bucket::{Bucket, Pace},
+    locked,
+};
 use libp2p::{
     PeerId,
     core::{StreamMuxer, connection::ConnectedPoint, muxing::StreamMuxerEvent},
@@ -20,7 +23,7 @@ use libp2p::{
 use tokio::time::{Sleep, sleep};
 
 use crate::{
-    addresses::{Addresses, Pace, Subnet},
+    addresses::{Addresses, Subnet},
     limits,
 };
 
@@ -31,9 +34,10 @@ pub(super) struct RateLimits {
     shared: Arc<Mutex<Shared>>,
 }
 
-struct Shared {
-    addresses: Addresses,
-    proven: HashSet<PeerId>,
+pub(super) struct Shared {
+    pub(super) addresses: Addresses,
+    /// The peers that are exempt from the stream limit.
+    pub(super) proven: HashSet<PeerId>,
 }
 
 impl RateLimits {
@@ -41,26 +45,19 @@ impl RateLimits {
         Self { streams, shared: Arc::new(Mutex::new(Shared { addresses, proven: HashSet::new() })) }
     }
 
-    /// Runs `look` while the address buckets are locked.
-    pub(super) fn addresses<T>(&self, look: impl FnOnce(&mut Addresses) -> T) -> T {
-        look(&mut self.shared.lock().unwrap_or_else(PoisonError::into_inner).addresses)
-    }
-
-    /// Sets whether a peer is exempt from the stream limit.
-    pub(super) fn set_proven(&self, peer: PeerId, proven: bool) {
-        let known = &mut self.shared.lock().unwrap_or_else(PoisonError::into_inner).proven;
-        let _ = if proven { known.insert(peer) } else { known.remove(&peer) };
+    pub(super) fn lock(&self) -> MutexGuard<'_, Shared> {
+        locked(&self.shared)
     }
 
     pub(super) fn counted<M>(&self, inner: M, peer: PeerId, point: &ConnectedPoint) -> Counted<M> {
-        let streams = Bucket::full(self.streams.burst, self.streams.per_second, Instant::now());
+        let streams = Bucket::full(self.streams, Instant::now());
         let subnet = Subnet::of(point.get_remote_address());
         Counted { inner, peer, subnet, streams, rates: self.clone(), closing: None }
     }
 
     /// Whether a peer over the stream rate must be disconnected. If so, its address is penalised.
     fn is_too_many(&self, peer: &PeerId, subnet: Option<Subnet>, now: Instant) -> bool {
-        let mut shared = self.shared.lock().unwrap_or_else(PoisonError::into_inner);
+        let mut shared = self.lock();
         let is_stranger = !shared.proven.contains(peer);
         if let Some(subnet) = subnet.filter(|_| is_stranger) {
             shared.addresses.fine(subnet, now);
@@ -93,10 +90,7 @@ impl<M: StreamMuxer + Unpin> StreamMuxer for Counted<M> {
 
     fn poll_inbound(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<Result<Self::Substream, Self::Error>> {
         let this = self.get_mut();
-        let stream = match Pin::new(&mut this.inner).poll_inbound(cx) {
-            Poll::Ready(Ok(stream)) => stream,
-            other => return other.map_err(MuxerError::Itself),
-        };
+        let stream = ready!(Pin::new(&mut this.inner).poll_inbound(cx)).map_err(MuxerError::Itself)?;
         let now = Instant::now();
         if !this.streams.take(now) && this.rates.is_too_many(&this.peer, this.subnet, now) {
             return Poll::Ready(Err(MuxerError::TooManyStreams));

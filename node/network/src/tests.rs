@@ -2,10 +2,11 @@
 
 use std::{collections::VecDeque, time::Duration};
 
+use allod_platform::bucket::Pace;
 use tokio::sync::{mpsc, oneshot};
 
 use super::*;
-use crate::{addresses::Pace, admission::Seats};
+use crate::admission::Seats;
 
 mod exchanges;
 mod hints;
@@ -30,6 +31,34 @@ struct Node {
     unread: VecDeque<NetworkEvent>,
     addresses: Vec<String>,
     outbound_ids: u64,
+}
+
+/// Shows the event's kind and numbers, but never an address or a payload.
+impl std::fmt::Debug for NetworkEvent {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Listening { addresses } => write!(f, "Listening({} addresses)", addresses.len()),
+            Self::Changed => f.write_str("Changed"),
+            Self::LinkUp { link, dialled, .. } => write!(f, "LinkUp({link:?}, {dialled:?})"),
+            Self::LinkDown { link } => write!(f, "LinkDown({link:?})"),
+            Self::DialFailed { outbound_id, reason } => write!(f, "DialFailed({outbound_id:?}, {reason:?})"),
+            Self::Request { link, exchange, channel, bytes } => {
+                write!(f, "Request({link:?}, {exchange:?}, {channel:?}, {} bytes)", bytes.len())
+            }
+            Self::TooLarge { link, channel, announced_bytes } => {
+                write!(f, "TooLarge({link:?}, {channel:?}, {announced_bytes} bytes)")
+            }
+            Self::Answered { outbound_id, bytes } => write!(f, "Answered({outbound_id:?}, {} bytes)", bytes.len()),
+            Self::Failed { outbound_id, reason } => write!(f, "Failed({outbound_id:?}, {reason:?})"),
+            Self::Hint { topic, bytes } => write!(f, "Hint({topic}, {} bytes)", bytes.len()),
+        }
+    }
+}
+
+impl PartialEq for Received {
+    fn eq(&self, other: &Self) -> bool {
+        **self == **other
+    }
 }
 
 /// Lifts the rate limits and the limit for each address, since all peers of a test share one address.

@@ -30,7 +30,7 @@ impl<T> Throttle<T> {
     }
 
     fn admits(&self, from: &Multiaddr) -> bool {
-        Subnet::of(from).is_none_or(|subnet| self.rates.addresses(|addresses| addresses.admit(subnet, Instant::now())))
+        Subnet::of(from).is_none_or(|subnet| self.rates.lock().addresses.admit(subnet, Instant::now()))
     }
 }
 
@@ -78,8 +78,10 @@ mod tests {
         task::{Wake, Waker},
     };
 
+    use allod_platform::bucket::Pace;
+
     use super::*;
-    use crate::{addresses::Pace, admission::Seats};
+    use crate::admission::Seats;
 
     /// A fake transport with incoming connections from these addresses.
     struct Crowd(VecDeque<Multiaddr>);

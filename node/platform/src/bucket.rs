@@ -2,11 +2,17 @@
 
 use web_time::Instant;
 
+/// How many tokens a bucket holds, and how fast they come back.
+#[derive(Clone, Copy, Debug)]
+pub struct Pace {
+    pub burst: u32,
+    pub per_second: u32,
+}
+
 /// A token bucket. It has no timer, and refills whenever it is used.
 #[derive(Debug)]
 pub struct Bucket {
-    burst: u32,
-    per_second: u32,
+    pace: Pace,
     tokens: f64,
     asked: Instant,
     overdrawn: u32,
@@ -15,15 +21,16 @@ pub struct Bucket {
 impl Bucket {
     /// A bucket with all its tokens.
     #[must_use]
-    pub fn full(burst: u32, per_second: u32, now: Instant) -> Self {
-        Self { burst, per_second, tokens: f64::from(burst), asked: now, overdrawn: 0 }
+    pub fn full(pace: Pace, now: Instant) -> Self {
+        Self { pace, tokens: pace.burst.into(), asked: now, overdrawn: 0 }
     }
 
     fn refill(&mut self, now: Instant) {
         let elapsed = now.saturating_duration_since(self.asked);
         self.asked = self.asked.max(now);
-        self.tokens = (self.tokens + elapsed.as_secs_f64() * f64::from(self.per_second)).min(f64::from(self.burst));
-        if self.tokens >= f64::from(self.burst) {
+        let burst = f64::from(self.pace.burst);
+        self.tokens = (self.tokens + elapsed.as_secs_f64() * f64::from(self.pace.per_second)).min(burst);
+        if self.tokens >= burst {
             self.overdrawn = 0;
         }
     }
@@ -45,7 +52,7 @@ impl Bucket {
     }
 
     pub fn refund(&mut self) {
-        self.tokens = (self.tokens + 1.0).min(f64::from(self.burst));
+        self.tokens = (self.tokens + 1.0).min(f64::from(self.pace.burst));
     }
 
     /// Takes tokens even if that leaves a debt. The debt never exceeds one fine.
@@ -57,7 +64,7 @@ impl Bucket {
 
     pub fn lacks(&mut self, now: Instant) -> f64 {
         self.refill(now);
-        f64::from(self.burst) - self.tokens
+        f64::from(self.pace.burst) - self.tokens
     }
 
     pub fn is_full(&mut self, now: Instant) -> bool {
@@ -84,7 +91,7 @@ mod tests {
     #[test]
     fn a_burst_is_served_the_next_is_refused_and_time_refills_it() {
         let start = Instant::now();
-        let mut bucket = Bucket::full(3, 2, start);
+        let mut bucket = Bucket::full(Pace { burst: 3, per_second: 2 }, start);
         assert_eq!([(); 5].map(|()| bucket.take(start)), [true, true, true, false, false]);
         assert_eq!(bucket.overdrawn(), 2);
         let later = start + Duration::from_millis(1100);
@@ -98,7 +105,7 @@ mod tests {
     #[test]
     fn a_clock_that_steps_back_mints_nothing() {
         let start = Instant::now() + Duration::from_secs(10);
-        let mut bucket = Bucket::full(1, 1000, start);
+        let mut bucket = Bucket::full(Pace { burst: 1, per_second: 1000 }, start);
         assert!(bucket.take(start));
         assert!(!bucket.take(start - Duration::from_secs(5)));
     }

@@ -8,6 +8,8 @@ pub mod notification;
 #[cfg_attr(windows, path = "desktop/windows.rs")]
 mod system;
 
+/// Whether the session may have a keyring and notifications.
+pub use self::system::has_services;
 #[cfg(windows)]
 pub use self::system::show_failure;
 
@@ -16,12 +18,6 @@ pub use self::system::show_failure;
 pub fn has_display() -> bool {
     let is_set = |name| std::env::var_os(name).is_some_and(|value| !value.is_empty());
     if cfg!(target_os = "linux") { is_set("DISPLAY") || is_set("WAYLAND_DISPLAY") } else { !is_set("SSH_CONNECTION") }
-}
-
-/// Whether the session may have a keyring and notifications.
-#[must_use]
-pub fn has_services() -> bool {
-    system::has_services()
 }
 
 /// The language that the person chose for the desktop, such as `fr-CA`. On Linux only the environment tells it.

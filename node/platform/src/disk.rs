@@ -4,33 +4,19 @@
 #[cfg_attr(windows, path = "disk/windows.rs")]
 mod system;
 
-use std::{
-    fs::{File, Metadata},
-    io,
-    path::Path,
-};
+use std::path::Path;
 
+/// Takes disk space for a part of a file without writing to it. The part must reach to the file's end or beyond.
+pub use self::system::allocate;
 /// The bytes that this process may still use on the disk under `dir`, and the size of that disk.
-#[must_use]
-pub fn free_and_whole_bytes(dir: &Path) -> Option<(u64, u64)> {
-    system::free_and_whole_bytes(dir)
-}
+pub use self::system::free_and_whole_bytes;
+/// Whether a file takes disk space for its whole length, which a sparse file does not.
+pub use self::system::is_allocated;
 
 /// Whether two directories are on the same disk.
 #[must_use]
 pub fn is_same(one: &Path, other: &Path) -> bool {
     system::number(one) == system::number(other)
-}
-
-/// Takes disk space for a part of a file without writing to it. The part must reach to the file's end or beyond.
-pub fn allocate(file: &File, offset_bytes: u64, size_bytes: u64) -> io::Result<()> {
-    system::allocate(file, offset_bytes, size_bytes)
-}
-
-/// Whether a file takes disk space for its whole length, which a sparse file does not.
-#[must_use]
-pub fn is_allocated(about: &Metadata) -> bool {
-    system::is_allocated(about)
 }
 
 #[cfg(test)]

@@ -17,6 +17,12 @@ use zeroize::Zeroizing;
 
 /// Gives a [`File`] the methods `read_at`, `read_exact_at` and `write_all_at`. On Windows they move its cursor.
 pub use self::system::Positioned;
+/// Leaves a directory to its owner alone.
+pub use self::system::make_directory_private;
+/// If somebody other than the owner and the administrators has any access: the mode in octal, or their name on Windows.
+pub use self::system::shared;
+/// Makes a file durable that may lie on any disk. It must be open for writing.
+pub use self::system::sync;
 
 /// Whether a lock on a file also keeps this process from reading and writing it by another handle.
 pub const LOCKS_ARE_MANDATORY: bool = cfg!(windows);
@@ -57,17 +63,6 @@ pub fn mark_as_downloaded(path: &Path) -> io::Result<()> {
     std::fs::write(stream, "[ZoneTransfer]\r\nZoneId=3\r\n")
 }
 
-/// Leaves a directory to its owner alone.
-pub fn make_directory_private(dir: &Path) -> io::Result<()> {
-    system::make_directory_private(dir)
-}
-
-/// If somebody other than the owner and the administrators has any access: the mode in octal, or their name on Windows.
-#[must_use]
-pub fn shared(path: &Path) -> Option<String> {
-    system::shared(path)
-}
-
 /// Whether this is a plain file that somebody other than the owner and the administrators may read.
 #[must_use]
 pub fn others_can_read(path: &Path) -> bool {
@@ -77,7 +72,13 @@ pub fn others_can_read(path: &Path) -> bool {
 /// The command line that makes a file or a directory private to its owner.
 #[must_use]
 pub fn command_to_hide(path: &Path) -> String {
-    system::command_to_hide(&crate::shell::quoted(&path.display().to_string()), path.is_dir())
+    system::command_to_hide(&crate::shell::quoted(&shown(path)), path.is_dir())
+}
+
+/// A path as text for a person.
+#[must_use]
+pub fn shown(path: &Path) -> String {
+    path.display().to_string()
 }
 
 /// The absolute path without links, in the form that people know: `C:\` and not `\\?\C:\`.
@@ -104,11 +105,6 @@ fn decoded(bytes: &[u8], knows_marks: bool) -> Option<Zeroizing<String>> {
         _ => text.push_str(str::from_utf8(bytes).ok()?),
     }
     Some(text)
-}
-
-/// Makes a file durable that may lie on any disk. It must be open for writing.
-pub fn sync(file: &File) -> io::Result<()> {
-    system::sync(file)
 }
 
 /// The time of the last change, as seconds and nanoseconds since 1970, or 0 if it is earlier.

@@ -17,6 +17,8 @@ use std::{
 use tempfile::NamedTempFile;
 use zeroize::Zeroizing;
 
+/// Makes the names in `dir` durable.
+pub use self::system::sync_directory;
 use crate::file;
 pub use crate::user::{User, own_user};
 
@@ -47,6 +49,17 @@ pub enum HomeError {
     /// A system call failed.
     #[error("{}: {detail}", path.display())]
     Io { path: PathBuf, detail: String },
+}
+
+/// Names the path in the error of a system call.
+pub trait WithPath<T> {
+    fn with_path(self, path: &Path) -> Result<T, HomeError>;
+}
+
+impl<T> WithPath<T> for io::Result<T> {
+    fn with_path(self, path: &Path) -> Result<T, HomeError> {
+        self.map_err(|error| HomeError::Io { path: path.to_owned(), detail: error.to_string() })
+    }
 }
 
 /// A file or directory with the path at which it was found. That path may later lead to another one.
@@ -99,9 +112,9 @@ impl Home {
     pub fn open(dir: &Path) -> Result<Self, HomeError> {
         confirm_private(dir)?;
         let path = dir.join(LOCK_FILE);
-        let lock = system::lock(&path).map_err(|error| io_error(&path, &error))?;
+        let lock = system::lock(&path).with_path(&path)?;
         let mut lock = lock.ok_or_else(|| HomeError::InUse { process: process_in(&path) })?;
-        let place = Pinned::of(dir).map_err(|error| io_error(dir, &error))?;
+        let place = Pinned::of(dir).with_path(dir)?;
         if !place.found.lock() {
             return Err(HomeError::InUse { process: None });
         }
@@ -144,12 +157,12 @@ pub fn confirm_private(dir: &Path) -> Result<(), HomeError> {
 
 /// Checks that `dir` is a directory of this user's.
 pub fn confirm_own(dir: &Path) -> Result<(), HomeError> {
-    let metadata = if_found(fs::metadata(dir)).map_err(|error| io_error(dir, &error))?;
+    let metadata = if_found(fs::metadata(dir)).with_path(dir)?;
     let metadata = metadata.ok_or_else(|| HomeError::Missing { dir: dir.to_owned() })?;
     if !metadata.is_dir() {
         return Err(HomeError::NotADirectory { dir: dir.to_owned() });
     }
-    let other = system::other_owner(dir).map_err(|error| io_error(dir, &error))?;
+    let other = system::other_owner(dir).with_path(dir)?;
     other.map_or(Ok(()), |owner| Err(HomeError::OfAnother { dir: dir.to_owned(), owner }))
 }
 
@@ -181,11 +194,6 @@ pub fn if_found<T>(result: io::Result<T>) -> io::Result<Option<T>> {
         Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
         result => result.map(Some),
     }
-}
-
-/// Makes the names in `dir` durable.
-pub fn sync_directory(dir: &Path) -> io::Result<()> {
-    system::sync_directory(dir)
 }
 
 /// Opens a file of the home for reading. A pipe or a device is refused, since reading it may never end.
@@ -249,10 +257,6 @@ fn process_in(lock: &Path) -> Option<u32> {
     let mut text = String::new();
     open_file(lock).ok()?.take(16).read_to_string(&mut text).ok()?;
     text.trim().parse().ok()
-}
-
-fn io_error(path: &Path, error: &io::Error) -> HomeError {
-    HomeError::Io { path: path.to_owned(), detail: error.to_string() }
 }
 
 #[cfg(test)]

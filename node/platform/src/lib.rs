@@ -65,6 +65,8 @@ mod user;
 #[cfg(windows)]
 mod win32;
 
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
 use rand_core::{CryptoRng, UnwrapErr};
 
 /// `linux`, `macos` or `windows`, for sentences whose advice depends on it. It is empty in a browser.
@@ -79,4 +81,9 @@ pub const REUSES_ADDRESS: bool = cfg!(unix);
 pub fn rng() -> impl CryptoRng + Send {
     // This panics if the system has no randomness, since no key could be trusted then.
     UnwrapErr(getrandom::SysRng)
+}
+
+/// Locks state that stays valid even if its holder panicked.
+pub fn locked<T>(state: &Mutex<T>) -> MutexGuard<'_, T> {
+    state.lock().unwrap_or_else(PoisonError::into_inner)
 }

@@ -11,10 +11,16 @@ use std::{
     path::{Path, PathBuf},
 };
 
+/// Connects to the socket at this path. The error is `WouldBlock` while the listener's backlog is full.
+pub use self::system::connect;
+/// Whether a program accepts connections at this path. It may block while the listener's backlog is full.
+pub use self::system::is_listening;
+/// The user at the other end, to be compared with [`crate::home::own_user`].
+pub use self::system::peer_user;
 #[cfg(windows)]
 pub(crate) use self::system::unused_name;
 pub use self::system::{PATH_MAX_BYTES, Stream};
-use crate::home::{User, if_found};
+use crate::home::if_found;
 
 /// A bound socket. Its file is removed when this is dropped.
 #[derive(Debug)]
@@ -60,26 +66,9 @@ impl Drop for Listener {
     }
 }
 
-/// Connects to the socket at this path. The error is `WouldBlock` while the listener's backlog is full.
-pub async fn connect(path: &Path) -> io::Result<Stream> {
-    system::connect(path).await
-}
-
 /// Connects to the socket that [`Listener::bind_named`] bound.
 pub async fn connect_named(name: &str) -> io::Result<Stream> {
     system::connect_named(&system::named(name)).await
-}
-
-/// Whether a program accepts connections at this path. It may block while the listener's backlog is full.
-#[must_use]
-pub fn is_listening(path: &Path) -> bool {
-    system::is_listening(path)
-}
-
-/// The user at the other end, to be compared with [`crate::home::own_user`].
-#[must_use]
-pub fn peer_user(stream: &Stream) -> Option<User> {
-    system::peer_user(stream)
 }
 
 #[cfg(test)]

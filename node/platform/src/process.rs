@@ -10,22 +10,32 @@ use std::{
     process::Command,
 };
 
+/// Raises the limit of open files to `wanted`, or as far as the system allows. Returns the most that it allows, if
+/// there is a known limit.
+pub use self::system::allow_files;
+/// Returns freed memory to the system. The network refuses connections while resident memory is high, so a large import
+/// would otherwise leave the node unreachable.
+pub use self::system::give_back_memory;
 #[cfg(unix)]
 pub(crate) use self::system::lower_limit;
+/// Lowers the calling thread's priority. Under load it then gets a third of a normal thread's share on Linux.
+pub use self::system::lower_priority;
+/// The calling thread's nice value.
+#[cfg(target_os = "linux")]
+pub use self::system::niceness;
+/// Prepares the process for any command. Call it before a thread starts.
+///
+/// On Unix a limit on the size of files or of the address space no longer kills it. On Windows the console learns
+/// colours, and children no longer inherit the standard streams unasked.
+pub use self::system::prepare;
+/// The resident memory of this process, or 0 if it is unknown.
+pub use self::system::resident_bytes;
 #[cfg(windows)]
 pub(crate) use self::system::resident_bytes_of;
 #[cfg(target_os = "macos")]
 pub(crate) use self::system::usage_of;
 #[cfg(target_os = "linux")]
 pub(crate) use self::system::{check, emulator, status_kib};
-
-/// Prepares the process for any command. Call it before a thread starts.
-///
-/// On Unix a limit on the size of files or of the address space no longer kills it. On Windows the console learns
-/// colours, and children no longer inherit the standard streams unasked.
-pub fn prepare() {
-    system::prepare();
-}
 
 /// Keeps the user's other programs from reading this process's memory, and disables core dumps. On Unix it also makes
 /// new files private to their owner.
@@ -63,21 +73,6 @@ pub fn memory_is_locked() -> bool {
     false
 }
 
-/// Lowers the calling thread's priority. Under load it then gets a third of a normal thread's share on Linux.
-pub fn lower_priority() {
-    system::lower_priority();
-}
-
-/// The calling thread's nice value.
-#[cfg(target_os = "linux")]
-pub use self::system::niceness;
-
-/// Raises the limit of open files to `wanted`, or as far as the system allows. Returns the most that it allows, if
-/// there is a known limit.
-pub fn allow_files(wanted: u64) -> Option<u64> {
-    system::allow_files(wanted)
-}
-
 /// Whether this error says that the process or the system has too many open files.
 #[must_use]
 pub fn is_out_of_files(error: &io::Error) -> bool {
@@ -113,18 +108,6 @@ pub fn detached(program: impl AsRef<Path>) -> Command {
 #[must_use]
 pub fn user_name() -> Option<String> {
     std::env::var(if cfg!(windows) { "USERNAME" } else { "USER" }).ok().filter(|user| !user.is_empty())
-}
-
-/// The resident memory of this process, or 0 if it is unknown.
-#[must_use]
-pub fn resident_bytes() -> u64 {
-    system::resident_bytes()
-}
-
-/// Returns freed memory to the system. The network refuses connections while resident memory is high, so a large import
-/// would otherwise leave the node unreachable.
-pub fn give_back_memory() {
-    system::give_back_memory();
 }
 
 /// Overwrites the unused part of this thread's stack, where earlier calls may have left copies of keys.

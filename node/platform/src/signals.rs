@@ -7,7 +7,9 @@
 #[cfg_attr(windows, path = "signals/windows.rs")]
 mod system;
 
-use std::io;
+/// The installed signal handlers. After `listen`, these signals no longer end the process by themselves, and `next`
+/// waits for one.
+pub use self::system::Signals;
 
 /// The exit code of a program that Ctrl-C ended.
 pub(crate) const INTERRUPTED: i32 = 130;
@@ -31,20 +33,7 @@ pub enum Farewell {
     Interrupted,
 }
 
-/// The installed signal handlers.
-pub struct Signals(system::Signals);
-
 impl Signals {
-    /// Installs the handlers. From here on, these signals no longer end the process by themselves.
-    pub fn listen() -> io::Result<Self> {
-        system::Signals::listen().map(Self)
-    }
-
-    /// Waits for the next signal.
-    pub async fn next(&mut self) -> StopSignal {
-        self.0.next().await
-    }
-
     /// Waits for the signal that stops the node. A further SIGINT exits at once, which is safe because acknowledged
     /// writes are durable.
     pub async fn farewell(mut self) -> Farewell {

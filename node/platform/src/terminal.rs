@@ -15,21 +15,15 @@ use std::{
     },
 };
 
+/// Whether stdout was closed at the start, as by `>&-`. Writes to it succeed all the same.
+pub use self::system::began_without_stdout;
+/// Writes to the terminal itself, wherever the standard streams lead.
+pub use self::system::write;
+
 /// Whether the process has a terminal, even if its standard streams are redirected.
 #[must_use]
 pub fn is_present() -> bool {
     system::open().is_ok()
-}
-
-/// Writes to the terminal itself, wherever the standard streams lead.
-pub fn write(text: &str) -> io::Result<()> {
-    system::write(text)
-}
-
-/// Whether stdout was closed at the start, as by `>&-`. Writes to it succeed all the same.
-#[must_use]
-pub fn began_without_stdout() -> bool {
-    system::began_without_stdout()
 }
 
 /// The terminal, and its settings from before a hidden prompt.

@@ -13,7 +13,7 @@ use allod_home::{
     disk_reserve::Reserve,
 };
 use allod_network::{NetworkCommand, NetworkConfig, StartError};
-use allod_platform::rng;
+use allod_platform::{home::WithPath, rng};
 use tokio::{
     runtime::Handle,
     sync::{mpsc, oneshot},
@@ -59,7 +59,7 @@ pub fn start_network(
             Ok(network) => {
                 if ports != remembered || !Ports::is_saved(dir) {
                     let _released = (!listens_later).then(|| Reserve::of(dir).release(0));
-                    ports.save(dir).map_err(|error| Failure::io(dir, &error))?;
+                    ports.save(dir).with_path(dir)?;
                 }
                 return Ok((network, listen));
             }

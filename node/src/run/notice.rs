@@ -13,10 +13,10 @@ use allod_messages::{Messages, plain};
 pub async fn tell(event_buffer: Arc<EventBuffer>, messages: &'static Messages, locked: bool) {
     let mut after = event_buffer.newest();
     let show = |line: String| tokio::task::spawn_blocking(move || writeln!(io::stdout().lock(), "{line}"));
-    let first = [(locked, "run-locked"), (true, "run-stays")];
-    for (_, said) in first.into_iter().filter(|(holds, _)| *holds) {
-        let _ = show(messages.text(said)).await;
+    if locked {
+        let _ = show(messages.text("run-locked")).await;
     }
+    let _ = show(messages.text("run-stays")).await;
     loop {
         let (number, asked) = event_buffer.next_of("asked", after).await;
         after = number;

@@ -11,6 +11,7 @@ use allod_core::{
 use allod_daemon::{LISTENING_WITHIN, Node, node::with_keys, not_listening};
 use allod_home::{config::PostgresSettings, database, vault_file::Key};
 use allod_network::{NetworkCommand, StartError};
+use allod_platform::home::WithPath;
 use allod_store::postgres::{DatabaseError, Pace, Shard, Watched};
 use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;
@@ -29,7 +30,7 @@ pub async fn open(settings: &PostgresSettings, node: &str, home: &Path) -> Resul
         }
         let database = database::open(&settings)?;
         database::confirm_own(&database, settings.shard, &node)?;
-        Shard::new(database, settings.shard, &home, Pace::default()).map_err(|error| Failure::io(&home, &error))
+        Ok(Shard::new(database, settings.shard, &home, Pace::default()).with_path(&home)?)
     })
     .await
 }

@@ -16,7 +16,10 @@ use allod_home::{
     passphrase::PassphraseSources,
     vault_file::{Key, VaultFile},
 };
-use allod_platform::{home::Pinned, rng};
+use allod_platform::{
+    home::{Pinned, WithPath},
+    rng,
+};
 use allod_protocol::step::store::{Store, StoreFault};
 use allod_store::postgres::{PostgresStore, Shard};
 
@@ -60,7 +63,7 @@ impl Storage {
         let gate = Arc::new(Gate { vault: known, from_file: from_file.into(), ..Gate::default() });
         gate.follow(&*store)?;
         let place = allod_store::place(settings.store.engine, &dir.join(init::STORE));
-        let (place, under) = (Some(place.map_err(|error| Failure::io(dir, &error))?), dir.to_owned());
+        let (place, under) = (Some(place.with_path(dir)?), dir.to_owned());
         let (room, reserve) = (DiskWatch::new(move || Space::under(&under)), Reserve::of(dir));
         Ok(Self { store, store_is_new, place, shard: None, vault_file, vault, gate, room, reserve })
     }
@@ -93,10 +96,7 @@ struct Opened {
 /// of recreated.
 fn open_store(file: &VaultFile, key: Option<&Key>, settings: &Settings, dir: &Path) -> Result<Opened, Failure> {
     let (engine, store_dir) = (settings.store.engine, dir.join(init::STORE));
-    if let Some(found) = allod_store::kept_by_other(engine, &store_dir) {
-        let path = dir.join(allod_home::config::FILE).display().to_string();
-        return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
-    }
+    settings.confirm_engine(dir)?;
     let attempt = |must_exist| {
         let _released = Reserve::of(dir).release(allod_store::size_of_files_bytes(&store_dir) / SNAPSHOT_SHARE);
         allod_store::open(engine, &store_dir, must_exist)

@@ -1,6 +1,6 @@
 //! Detects contracts from payments that recur at a steady interval and price.
 //!
-//! A payee's payments are parted into series (see `series`), so one insurer may have three policies, and a shop a
+//! A payee's payments are split into series (see `series`), so one insurer may have three policies, and a shop a
 //! subscription among its purchases. A series whose next payment is overdue has ended.
 
 mod rhythm;
@@ -8,8 +8,7 @@ mod series;
 #[cfg(test)]
 mod tests;
 
-use std::collections::HashMap;
-
+use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -61,19 +60,15 @@ pub(super) fn find(payments: &[Payment], said: impl Fn(&str) -> Option<bool>) ->
     // A company's rows do not show that the person's statements continue.
     let own = payments.iter().rfind(|payment| !payment.is_foreign).unwrap_or(newest);
     let first = payments.partition_point(|payment| days_between(payment.day, own.day) > READ_DAYS);
-    let mut by_payee: HashMap<_, Vec<(usize, &Payment)>> = HashMap::new();
-    for (at, payment) in payments.iter().enumerate().skip(first) {
-        if let Some(payee) = &payment.payee {
-            by_payee.entry((payee.key.as_str(), &payment.currency)).or_default().push((at, payment));
-        }
-    }
+    let named = (first..payments.len())
+        .filter_map(|at| Some(((&payments[at].payee.as_ref()?.key, &payments[at].currency), at)));
     let mut found = Vec::new();
-    for ((key, _), all) in by_payee {
+    for ((key, _), all) in named.into_group_map() {
         let (said, latest) = (said(key), &all[all.len().saturating_sub(PAYMENTS_MAX)..]);
         if said == Some(false) {
             continue;
         }
-        for series in series::find(latest, said.is_some()) {
+        for series in series::find(payments, latest, said.is_some()) {
             let known_until = if series.last().is_foreign { newest.day } else { own.day };
             let late = days_between(series.next(), known_until);
             found.extend((late <= MISSED_DAYS.max(series.rhythm.slack())).then(|| contract(&series)).flatten());
@@ -97,6 +92,6 @@ fn contract(series: &Series<'_>) -> Option<Contract> {
         last: last.day,
         next: series.next(),
         rise,
-        payments: series.positions(),
+        payments: series.positions.clone(),
     })
 }

@@ -15,6 +15,7 @@ use allod_formats::{
     import::mail::{key, short_key},
     payee::Payee,
 };
+use itertools::Itertools;
 use rust_decimal::Decimal;
 
 pub(super) use self::apply::{settle_roles, typed_category};
@@ -55,7 +56,7 @@ impl Said {
         Some(self.renamed.as_deref().unwrap_or(&self.name)).filter(|name| !name.is_empty())
     }
 
-    /// Takes in another company. What was said about this one wins.
+    /// Merges another company into this one. What was said about this one wins.
     fn absorb(&mut self, other: Self) {
         self.keys.extend(other.keys);
         self.peers.extend(other.peers);
@@ -181,10 +182,8 @@ impl Corrections {
 
     /// The corrections of the companies with these keys and `c-` ids, the newest first.
     pub fn made_about<'i>(&self, ids: impl Iterator<Item = &'i str>) -> Vec<Correction> {
-        let mut made: Vec<usize> = ids.filter_map(|id| self.about(id)).flat_map(|said| said.made_by.clone()).collect();
-        made.sort_unstable();
-        made.dedup();
-        made.into_iter().rev().map(|at| self.all[at].clone()).collect()
+        let made = ids.filter_map(|id| self.about(id)).flat_map(|said| &said.made_by);
+        made.sorted().rev().dedup().map(|at| self.all[*at].clone()).collect()
     }
 
     /// The name that the person gave to the company with this name, or else the name itself.

@@ -7,7 +7,8 @@ use std::{
     sync::LazyLock,
 };
 
-use allod_formats::payee::{Texts, key, means};
+use allod_formats::payee::{Texts, key, means::Means};
+use itertools::Itertools;
 use serde::Deserialize;
 
 use super::owner::Owner;
@@ -49,15 +50,6 @@ static LISTS: LazyLock<Lists> =
 
 const PHRASE_WORDS: usize = 3;
 
-/// How money moved.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Means {
-    Card,
-    Transfer,
-    DirectDebit,
-    Unknown,
-}
-
 /// The counterparty of a movement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Party {
@@ -73,6 +65,7 @@ pub(super) enum Party {
 /// The facts that were read from a label.
 #[derive(Debug)]
 pub(super) struct Label {
+    /// How money moved: `Card`, `Transfer`, `DirectDebit` or `Unknown`.
     pub(super) means: Means,
     pub(super) party: Party,
     /// It names the owner's savings, or a transfer between their accounts.
@@ -150,7 +143,7 @@ fn has(phrases: &[&str], set: &Set) -> bool {
 }
 
 fn joined<'w>(words: impl IntoIterator<Item = &'w Word>) -> String {
-    words.into_iter().map(|word| word.text.as_str()).collect::<Vec<_>>().join(" ")
+    words.into_iter().map(|word| &word.text).join(" ")
 }
 
 /// Whether a bank's own category says that money stayed with its owner.
@@ -176,11 +169,10 @@ pub(super) fn is_marketplace(key: &str) -> bool {
 }
 
 /// How money moved: as the bank's words `told`, or else as the first phrase anywhere says.
-fn means_of(told: Option<means::Means>, said: &[&str]) -> Means {
+fn means_of(told: Option<Means>, said: &[&str]) -> Means {
     let kinds = [(&LISTS.transfer, Means::Transfer), (&LISTS.debit, Means::DirectDebit), (&LISTS.card, Means::Card)];
     match told {
-        Some(means::Means::Card) => Means::Card,
-        Some(means::Means::DirectDebit) => Means::DirectDebit,
+        Some(means @ (Means::Card | Means::DirectDebit)) => means,
         Some(_) => Means::Transfer,
         None => {
             let found = said.iter().find_map(|phrase| kinds.iter().find(|(set, _)| set.contains(*phrase)));
@@ -203,7 +195,7 @@ pub(super) fn card_marks(text: &str) -> BTreeSet<String> {
 
 impl Label {
     /// Reads a movement's counterparty, description and type.
-    pub(super) fn read(texts: &Texts<'_>, told: Option<means::Means>, owner: &Owner) -> Self {
+    pub(super) fn read(texts: &Texts<'_>, told: Option<Means>, owner: &Owner) -> Self {
         let (lists, is_credit) = (&*LISTS, texts.is_credit);
         let typed = texts.types.iter().copied().find(|text| !text.is_empty()).unwrap_or_default();
         let texts = [texts.counterparty, texts.description, typed];
@@ -216,6 +208,7 @@ impl Label {
             }
         }
         let said = phrases(&text);
+        let says = |set| has(&said, set);
         let means = means_of(told, &said);
         let tags = if is_credit { &lists.from } else { &lists.to };
         let is_french = said.iter().any(|phrase| matches!(*phrase, "vir" | "virt" | "virement"));
@@ -228,7 +221,7 @@ impl Label {
         let is_relative = names_relative(&counterparty, owner) || names_relative(&description, owner);
         let is_theirs = match &party {
             Party::Owner => true,
-            _ if has(&said, &lists.always_own) => true,
+            _ if says(&lists.always_own) => true,
             _ if is_relative => false,
             Party::Bank | Party::Nobody => true,
             Party::Unsure => means != Means::Unknown,
@@ -236,19 +229,19 @@ impl Label {
         };
         let is_alone = || all().all(|word| word.names_nobody() || word.is_in(&lists.banks) || word.is_in(&lists.ends));
         let is_repayment = is_issuer
-            || has(&said, &lists.repayment)
-            || (is_credit && has(&said, &lists.received))
-            || (has(&said, &lists.repayment_alone) && (party == Party::Owner && means != Means::Card || is_alone()));
-        let is_saved = has(&said, &lists.savings) || has(&said, &lists.always_own);
+            || says(&lists.repayment)
+            || (is_credit && says(&lists.received))
+            || (says(&lists.repayment_alone) && (party == Party::Owner && means != Means::Card || is_alone()));
+        let is_saved = says(&lists.savings) || says(&lists.always_own);
         Self {
             means,
             party,
-            is_savings: is_theirs && is_saved && !has(&said, &lists.not_savings),
+            is_savings: is_theirs && is_saved && !says(&lists.not_savings),
             is_relative,
-            is_wallet: if is_credit { has(&said, &lists.funding) } else { said.contains(&"paypal") },
-            is_refund: has(&said, &lists.refund),
-            is_income: has(&said, &lists.income),
-            is_borrowed: has(&said, &lists.borrowed),
+            is_wallet: if is_credit { says(&lists.funding) } else { said.contains(&"paypal") },
+            is_refund: says(&lists.refund),
+            is_income: says(&lists.income),
+            is_borrowed: says(&lists.borrowed),
             is_repayment,
             is_issuer,
             marks: if is_repayment { card_marks(&texts.join(" ")) } else { BTreeSet::new() },

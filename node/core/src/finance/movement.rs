@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_formats::payee::{self, Payee, Texts};
+use allod_formats::payee::{self, Payee, Texts, means::Means};
 use jiff::tz::TimeZone;
 use rust_decimal::Decimal;
 
@@ -10,7 +10,7 @@ use super::{
     CARD, Payment, amount,
     corrections::typed_category,
     day, label,
-    label::{Label, Means, Party},
+    label::{Label, Party},
     labels::{Labels, Reading},
     owner::Owner,
     row::{Row, compact},

@@ -4,12 +4,14 @@
 
 use std::collections::BTreeMap;
 
-use allod_formats::payee::category::{OTHER, TRANSFERS};
+use allod_formats::payee::{
+    category::{OTHER, TRANSFERS},
+    means::Means,
+};
 use rust_decimal::Decimal;
 
 use super::{
-    INCOME, INSURANCE, SHOPPING, days_between,
-    label::{self, Means},
+    INCOME, INSURANCE, SHOPPING, days_between, label,
     movement::{Ledger, Movement, Role},
 };
 
@@ -123,5 +125,5 @@ fn alike<'p>(purchases: &'p BTreeMap<String, Vec<usize>>, key: &str) -> impl Ite
     let shorter = key.match_indices(' ').map(|(end, _)| &key[..end]).chain([key]).filter_map(|key| purchases.get(key));
     // '!' is the character after the space.
     let longer = purchases.range(format!("{key} ")..format!("{key}!")).map(|(_, places)| places).take(ALIKE_MAX);
-    shorter.chain(longer).collect::<Vec<_>>().into_iter()
+    shorter.chain(longer)
 }

@@ -13,6 +13,7 @@ use std::{
 };
 
 use allod_formats::payee::{self, category};
+use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -226,11 +227,9 @@ impl Monthly {
     fn of(payments: &[Payment]) -> Self {
         let by_payee = summed(payments, (0..payments.len()).map(|place| alone(payments, place)), Payment::payee_name);
         let by_category = summed(payments, by_payee.iter().copied(), |_| "");
-        let mut places: HashMap<&str, Vec<u32>> = HashMap::new();
-        for (place, payment) in payments.iter().enumerate().filter(|(_, payment)| payment.payee.is_some()) {
-            places.entry(payment.payee_name()).or_default().push(place as u32);
-        }
-        let places = places.into_iter().map(|(name, places)| (name.to_owned(), places)).collect();
+        let named =
+            payments.iter().zip(0..).filter_map(|(payment, place)| Some((&payment.payee.as_ref()?.name, place)));
+        let places = named.into_group_map().into_iter().map(|(name, places)| (name.clone(), places)).collect();
         Self { by_category, by_payee, places }
     }
 }
@@ -330,16 +329,13 @@ impl Books {
     fn places(&self, list: List, filter: &Filter) -> Box<dyn Iterator<Item = usize>> {
         let range = within(list.of(self), &filter.days, |payment| payment.day);
         if let Some(only) = &filter.only {
-            let is_listed = |place: &usize| matches!(list, List::Payments) && range.contains(place);
-            let places: Vec<usize> = only.iter().copied().filter(is_listed).collect();
-            return Box::new(places.into_iter().rev());
+            let is_listed = move |place: &usize| matches!(list, List::Payments) && range.contains(place);
+            return Box::new(only.clone().into_iter().filter(is_listed).rev());
         }
         let Some(payees) = &filter.payees else { return Box::new(range.rev()) };
         let known = payees.iter().filter_map(|name| self.sums.0[list as usize].places.get(name));
-        let mut places: Vec<usize> =
-            known.flatten().map(|place| *place as usize).filter(|place| range.contains(place)).collect();
-        places.sort_unstable();
-        Box::new(places.into_iter().rev())
+        let places = known.flatten().map(|place| *place as usize).filter(|place| range.contains(place));
+        Box::new(places.sorted_unstable().rev())
     }
 
     /// The names of all who were paid or who paid. A name may be repeated.

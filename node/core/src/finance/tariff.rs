@@ -13,6 +13,7 @@ use allod_protocol::{
     model::value::Decimal,
     wire::offer::{Hours, Price},
 };
+use itertools::Itertools;
 
 use self::year::{Band, DAY_MINUTES, YEAR_SECONDS};
 pub use self::{
@@ -73,13 +74,14 @@ pub fn cost(price: &Price, year: &Year, off_peak: &[HourRange]) -> Result<Cost, 
     if year.days() == 0 {
         return Err(Unpriced::NoReadings);
     }
-    if off_peak.is_empty() && price.rates.iter().any(|rate| rate.hours == Hours::Meter) {
+    let has_meter_hours = price.rates.iter().any(|rate| rate.hours == Hours::Meter);
+    if off_peak.is_empty() && has_meter_hours {
         return Err(Unpriced::NoOffPeak);
     }
     let bands = bands(price, kwh, off_peak).ok_or(Unpriced::OutOfRange)?;
     let zone = other_zone(price, year);
     let buckets = year.buckets(zone).ok_or(Unpriced::UnknownZone)?;
-    if zone.is_some() && price.rates.iter().any(|rate| rate.hours == Hours::Meter) {
+    if zone.is_some() && has_meter_hours {
         return Err(Unpriced::TwoClocks);
     }
     buckets.costs(&bands).and_then(|energy| add_up(price, year, &energy)).ok_or(Unpriced::OutOfRange)
@@ -101,18 +103,16 @@ fn bands(price: &Price, kwh: Decimal, off_peak: &[HourRange]) -> Option<Vec<Band
     };
     let rates: Vec<_> = price.rates.iter().map(|rate| (rate, ranges(rate.hours))).collect();
     let ends = rates.iter().flat_map(|(_, ranges)| ranges).flat_map(|range| [range.from_minute, range.to_minute]);
-    let mut cuts: Vec<u16> = ends.filter(|minute| *minute < DAY_MINUTES).chain([0, DAY_MINUTES]).collect();
-    cuts.sort_unstable();
-    cuts.dedup();
-    let band = |weekday: usize, cut: &[u16]| {
+    let cuts = ends.filter(|minute| *minute < DAY_MINUTES).chain([0, DAY_MINUTES]).sorted().dedup();
+    let band = |(weekday, (from, to)): (usize, (u16, u16))| {
         let applies = |days: u8, ranges: &[HourRange]| {
-            days & (1 << weekday) != 0 && ranges.iter().any(|range| range.covers(cut[0]))
+            days & (1 << weekday) != 0 && ranges.iter().any(|range| range.covers(from))
         };
         let first = rates.iter().find(|(rate, ranges)| applies(rate.days, ranges));
         let millionths = first.map_or(kwh, |(rate, _)| rate.kwh).millionths()?;
-        Some(Band { weekday, minutes: cut[0]..cut[1], millionths })
+        Some(Band { weekday, minutes: from..to, millionths })
     };
-    (0..7).flat_map(|weekday| cuts.windows(2).map(move |cut| band(weekday, cut))).collect()
+    (0..7).cartesian_product(cuts.tuple_windows()).map(band).collect()
 }
 
 /// Adds the fixed amounts to the energy of each month. Returns `None` on overflow.

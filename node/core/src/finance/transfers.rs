@@ -2,13 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_formats::payee::category::{OTHER, TRANSFERS};
+use allod_formats::payee::{
+    Payee,
+    category::{OTHER, TRANSFERS},
+    means::Means,
+};
+use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::{
     INCOME, days_between,
-    label::{Label, Means, Party, card_marks},
+    label::{Label, Party, card_marks},
     movement::{Ledger, Movement, Role},
     shifted,
 };
@@ -28,12 +33,10 @@ const LEDGERS_MAX: usize = 512;
 /// Marks transfers and card repayments among the person's own movements, which are sorted by day.
 pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
     let arrivals = pair(all, ledgers);
-    let mut repayments: Vec<usize> =
-        (0..all.len()).filter(|at| all[*at].role == Role::Repayment && !all[*at].is_credit).collect();
-    if repayments.is_empty() {
+    let repayments = all.iter().positions(|one| one.role == Role::Repayment && !one.is_credit).tail(REPAYMENTS_MAX);
+    if repayments.len() == 0 {
         return;
     }
-    repayments.drain(..repayments.len().saturating_sub(REPAYMENTS_MAX));
     let mut cards = cards(all, ledgers);
     let mut first_days: BTreeMap<usize, Date> = BTreeMap::new();
     for one in all.iter().filter(|one| one.company.is_none()) {
@@ -42,10 +45,10 @@ pub(super) fn settle(all: &mut [Movement], ledgers: &[Ledger]) {
     for at in repayments {
         let (debit, arrival) = (&all[at], arrivals.get(&at));
         let is_it = |card: &Card| arrival == Some(&card.ledger) || !card.marks.is_disjoint(&debit.label.marks);
-        let mut fitting: Vec<&mut Card> = cards.iter_mut().filter(|card| card.may_be_repaid_by(debit)).collect();
-        fitting.sort_by_key(|card| !is_it(card));
+        let mut fitting =
+            cards.iter_mut().filter(|card| card.may_be_repaid_by(debit)).sorted_by_key(|card| !is_it(card));
         let (day, amount) = (debit.payment.day, debit.payment.amount);
-        let is_repaid = fitting.iter_mut().any(|card| {
+        let is_repaid = fitting.any(|card| {
             let is_known = is_it(card);
             card.take_period(day, amount, is_known) || (is_known && !card.is_part && card.take_oldest(day, amount))
         });
@@ -67,10 +70,9 @@ fn pair(all: &mut [Movement], ledgers: &[Ledger]) -> BTreeMap<usize, usize> {
     for (at, one) in all.iter().enumerate().filter(|(_, one)| one.is_credit && is_open(one)) {
         credits.entry(one.payment.amount).or_default().insert((one.payment.day, at));
     }
-    let mut debits: Vec<usize> =
-        (0..all.len()).filter(|at| !all[*at].is_credit && all[*at].company.is_none()).collect();
+    let debits = all.iter().positions(|one| !one.is_credit && one.company.is_none());
     // Known transfers are matched first, so that a purchase of the same amount can't take their credit.
-    debits.sort_by_key(|at| all[*at].role == Role::Spent);
+    let debits = debits.sorted_by_key(|at| all[*at].role == Role::Spent);
     let mut arrivals = BTreeMap::new();
     for at in debits {
         let debit = &all[at];
@@ -108,7 +110,7 @@ fn is_same_money(debit: &Movement, credit: &Movement, ledgers: &[Ledger]) -> boo
     }
     // The accounts of one household have different holders.
     let is_household = |label: &Label| label.is_relative || label.party == Party::Owner;
-    let is_sent = out.means == Means::Transfer && !debit.payment.payee.as_ref().is_some_and(|payee| payee.is_company());
+    let is_sent = out.means == Means::Transfer && !debit.payment.payee.as_deref().is_some_and(Payee::is_company);
     if is_sent && is_household(back) && (is_household(out) || out.party == Party::Nobody) && !back.is_refund {
         return true;
     }

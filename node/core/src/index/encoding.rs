@@ -243,7 +243,7 @@ impl Field<'_> {
         let text = as_str(self.text);
         match self.of {
             Type::List | Type::Map => serde_json::from_str(text).unwrap_or_default(),
-            of => Scalar::parse(of, text).map_or(Json::Null, |scalar| json::to_json(&Value::Scalar(scalar))),
+            of => Scalar::parse(of, text).map_or(Json::Null, |scalar| json::scalar_to_json(&scalar)),
         }
     }
 }

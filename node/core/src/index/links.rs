@@ -95,7 +95,7 @@ impl Index {
         let mut paths = Vec::new();
         for (kind, table) in &self.tables {
             let mut found = Vec::new();
-            table.pages().scan(folded, |record| found.extend((!record.is_linked() && fits(record)).then_some(record)));
+            table.pages.scan(folded, |record| found.extend((!record.is_linked() && fits(record)).then_some(record)));
             let first = page(found, |one, other| one.id().cmp(other.id()), 0, (FOUND_MAX - paths.len()) as u32);
             paths.extend(first.map(|record| record.path(kind)));
         }
@@ -103,7 +103,7 @@ impl Index {
     }
 
     fn all_unlinked(&self) -> impl Iterator<Item = (&str, Record<'_>)> {
-        let all = self.tables.iter().flat_map(|(kind, table)| table.pages().records().map(|one| (kind.as_str(), one)));
+        let all = self.tables.iter().flat_map(|(kind, table)| table.pages.records().map(|one| (kind.as_str(), one)));
         all.filter(|(_, record)| !record.is_linked())
     }
 

@@ -4,12 +4,13 @@
 //! the index.
 
 use std::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     time::{Duration, Instant},
 };
 
 use allod_platform::process::resident_bytes;
 use allod_protocol::model::{path::Kind, schema::Schema, value::Type};
+use itertools::Itertools;
 use rusqlite::{
     Connection,
     functions::{Aggregate, Context, FunctionFlags},
@@ -56,15 +57,13 @@ impl Index {
         let names: Vec<String> =
             tokens.iter().map(|token| token.trim_matches(['"', '`', '[', ']']).to_lowercase()).collect();
         let wants_all = names.iter().any(|name| name.starts_with("sqlite_"));
-        let mut kinds: Vec<String> = self.tables.keys().cloned().collect();
+        let mut kinds: BTreeSet<&String> = self.tables.keys().collect();
         let has_own = |kind: &str| self.of_kind(kind).flat_map(Record::own_fields).next().is_some();
         // A kind that has only unaccepted records becomes an empty table, and only if the query names it.
         kinds.retain(|kind| names.contains(kind) || (wants_all && has_own(kind)));
         kinds.retain(|kind| !kind.starts_with("sqlite_"));
-        kinds.extend(names.iter().filter(|name| !wants_all && schema(name).is_some()).cloned());
-        kinds.sort();
-        kinds.dedup();
-        for kind in &kinds {
+        kinds.extend(names.iter().filter(|name| !wants_all && schema(name).is_some()));
+        for kind in kinds {
             self.copy(kind, &names, &tables)?;
         }
         tables.execute_batch("COMMIT")?;
@@ -95,10 +94,8 @@ impl Index {
         for field in known.filter(|field| named.contains(field)) {
             is_text.entry(field).or_default();
         }
-        let mut columns: Vec<&String> = is_text.keys().collect();
-        columns.sort_by_key(|column| !named.contains(column));
-        columns.truncate(COLUMNS_MAX);
-        columns.sort();
+        let named_first = is_text.keys().sorted_by_key(|column| !named.contains(column));
+        let columns: Vec<&String> = named_first.take(COLUMNS_MAX).sorted().collect();
         // Names of kinds and fields hold no quotation marks.
         let declare = |column: &&String| format!(", \"{column}\"{}", if is_text[*column] { " TEXT" } else { "" });
         let declared: String = columns.iter().map(declare).collect();

@@ -66,7 +66,7 @@ impl Index {
         // The rank that a hit must beat, once there are enough.
         let mut bar: Option<Rank> = None;
         for (its_kind, table) in self.tables.iter().filter(|(name, _)| kind.is_none_or(|kind| kind == *name)) {
-            table.pages().scan(words.longest(), |record| {
+            table.pages.scan(words.longest(), |record| {
                 let day = record.day();
                 let rank_of = |bytes, met| {
                     let ranked_bytes = if day > 0 { DATED_BYTES } else { bytes };

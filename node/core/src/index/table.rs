@@ -118,7 +118,7 @@ impl Pages {
 pub(super) struct Table {
     /// See [`super::Index::revision`].
     pub(super) revision: u64,
-    pages: Pages,
+    pub(super) pages: Pages,
     /// The page that takes new records.
     open: usize,
     /// Other pages that have become empty.
@@ -126,9 +126,9 @@ pub(super) struct Table {
     /// How many records with this hash of their id lie in this page. The hash is keyed, since givers choose ids.
     places: BTreeMap<(u32, u32), u32>,
     hasher: RandomState,
-    records: u64,
+    pub(super) records: u64,
     /// How many records each giver gave unasked.
-    givers: BTreeMap<RelationshipId, u32>,
+    pub(super) givers: BTreeMap<RelationshipId, u32>,
 }
 
 impl Table {
@@ -191,18 +191,6 @@ impl Table {
 
     pub(super) fn get(&self, id: &str) -> Option<Record<'_>> {
         self.find(id).map(|(_, _, record)| record)
-    }
-
-    pub(super) const fn pages(&self) -> &Pages {
-        &self.pages
-    }
-
-    pub(super) const fn records(&self) -> u64 {
-        self.records
-    }
-
-    pub(super) const fn givers(&self) -> &BTreeMap<RelationshipId, u32> {
-        &self.givers
     }
 
     /// About the memory that it takes.

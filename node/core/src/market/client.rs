@@ -1,4 +1,4 @@
-//! Calls one market. Every answer is capped, and none is believed beyond what its messages prove.
+//! Calls one market. Every answer is capped, and none is trusted beyond what its messages prove.
 
 use std::{
     sync::{Arc, Mutex},

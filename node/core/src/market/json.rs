@@ -2,6 +2,7 @@
 //!
 //! Names, secrets and ids are lower-case hexadecimal, and bodies are standard Base64. A cursor is opaque.
 
+use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 
 /// The most boxes in one read.
@@ -20,6 +21,12 @@ pub const CURSOR_MAX_BYTES: usize = 128;
 #[must_use]
 pub fn is_cursor(text: &str) -> bool {
     text.len() <= CURSOR_MAX_BYTES && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-._".contains(&byte))
+}
+
+/// Reads a name, a secret or an id.
+#[must_use]
+pub fn from_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
+    HEXLOWER.decode(text.as_bytes()).ok()?.try_into().ok()
 }
 
 /// The answer to `GET /v1/market`.

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use calcard::common::timezone::Tz;
+use itertools::Itertools;
 use jiff::{Timestamp, tz::TimeZone};
 use serde_json::Value as Json;
 
@@ -142,7 +143,7 @@ impl Component {
     }
 
     fn escaped(&mut self, field: &str) -> String {
-        self.left.remove(field).iter().flatten().map(|text| escape(text)).collect::<Vec<_>>().join(",")
+        self.left.remove(field).iter().flatten().map(|text| escape(text)).join(",")
     }
 
     /// The values of `field`, `field_2` and so on.

@@ -4,6 +4,7 @@ use allod_protocol::model::{
     limits::{NAME_MAX_BYTES, OFFER_ITEMS_MAX},
     value::Decimal,
 };
+use itertools::Itertools;
 use serde_json::Value as Json;
 
 use super::error::{Fault, OfferError};
@@ -81,7 +82,7 @@ impl<'j> Member<'j> {
         known: impl IntoIterator<Item = &'static str>,
         parse: impl FnOnce(&str) -> Option<T>,
     ) -> Result<T, OfferError> {
-        let error = || self.error_with(Fault::Word, known.into_iter().collect::<Vec<_>>().join(", "));
+        let error = || self.error_with(Fault::Word, known.into_iter().join(", "));
         self.json.as_str().and_then(parse).ok_or_else(error)
     }
 

@@ -3,6 +3,8 @@
 //! A label is the bank's words (see `lead`), a name, and a tail of numbers, places and purposes. Some banks put the
 //! name behind a tag instead.
 
+use itertools::Itertools;
+
 use super::{
     brands::{self, Brand, Country},
     doubt,
@@ -113,15 +115,15 @@ impl Cut {
     fn named(all: &[Word<'_>], lead: &Lead, means: Option<Means>, is_exact: bool) -> Self {
         let mut words = &all[lead.length..];
         if lead.is_cash || lead.is_cheque {
-            let is_fee = has(&all[..all.iter().take_while(|word| !word.is_code()).count()], &[Class::Fee]);
+            let is_fee = has(&all[..all.iter().take_while(|word| !word.is_code()).count()], Class::Fee);
             let sort = if lead.is_cash { Sort::Cash } else { Sort::Cheque };
             return if is_fee { Self::charge(Sort::Fee, all) } else { Self { sort, ..Self::default() } };
         }
         // In `LOYER SCI LES TILLEULS`, the name follows what was paid.
-        if let Some((length, _)) = phrase(words, &[Class::Charge]).filter(|_| !begins(words, &[Class::Fee]))
+        if let Some((length, _)) = phrase(words, Class::Charge).filter(|_| !begins(words, Class::Fee))
             && let Some(next) = words.get(length)
             && matches!(means, Some(Means::DirectDebit | Means::Transfer | Means::Rent))
-            && (next.is(&[Class::Firm, Class::Title, Class::Given])
+            && (next.is([Class::Firm, Class::Title, Class::Given])
                 || brands::find(next.rest, lead.country).is_some_and(|one| one.category.is_some()))
         {
             words = &words[length..];
@@ -130,7 +132,7 @@ impl Cut {
         let Some(processor) = lead.processor.clone().map(|place| &all[place]) else { return cut };
         // Without a star, a word such as `Europe` goes on with the processor's own name.
         let is_own =
-            words.first().is_some_and(|first| first.gap != Gap::Star && first.is(&[Class::Generic, Class::Form]));
+            words.first().is_some_and(|first| first.gap != Gap::Star && first.is([Class::Generic, Class::Form]));
         if matches!(cut.sort, Sort::Name | Sort::Person) && !is_own {
             return Self { is_shop: true, means: Some(Means::Card), ..cut };
         }
@@ -153,11 +155,11 @@ impl Cut {
         let name = taken(before_address, is_card, has_town);
         let after = &words[name.len()..];
         let is_firm = lead.has_form
-            || after.iter().take(2).any(|word| word.is(&[Class::Form]))
-            || has(&name, &[Class::Firm])
+            || after.iter().take(2).any(|word| word.is(Class::Form))
+            || has(&name, Class::Firm)
             || name.iter().any(Word::is_domain);
         // Few people collect by direct debit, so there it takes a title to make a name a person's.
-        let may_be_person = means != Some(Means::DirectDebit) || (is_exact && first.is(&[Class::Title]));
+        let may_be_person = means != Some(Means::DirectDebit) || (is_exact && first.is(Class::Title));
         let person = person(&name, is_exact).filter(|_| !is_firm && may_be_person);
         let text = written(&name);
         let brand = || brands::find(first.rest, country).or_else(|| brands::find(&text, country));
@@ -165,9 +167,9 @@ impl Cut {
         let is_french_card = is_card && (lead.has_french_card || country == Some(Country::France));
         let brand = brand.or_else(|| is_french_card.then(|| station(&name)).flatten());
         let says_fee = if means.is_none() && !is_exact { words } else { &name };
-        let is_fee = || has(says_fee, &[Class::Fee]) || trades::of_purpose(&text) == Some("bank");
+        let is_fee = || has(says_fee, Class::Fee) || trades::of_purpose(&text) == Some("bank");
         let is_bank_fee = || {
-            (!is_card || name.last().is_some_and(|last| last.is(&[Class::Fee])))
+            (!is_card || name.last().is_some_and(|last| last.is(Class::Fee)))
                 && is_fee()
                 && trades::of_purpose(first.rest) == Some("bank")
                 && !has_trade(&text)
@@ -182,15 +184,15 @@ impl Cut {
                 && !is_shop
                 && !is_firm
                 && !has_trade(&text)
-                && first.is(&[Class::Fee])
+                && first.is(Class::Fee)
                 && brand.is_none() =>
             {
                 Sort::Fee
             }
             _ if brand.is_some() => Sort::Name,
             _ if name.iter().map(|word| word.key.len()).sum::<usize>() < 2 => Sort::Nothing,
-            _ if is_generic(&name) && !is_firm && has(&name, &[Class::Fee]) => Sort::Fee,
-            _ if !is_firm && (is_generic(&name) || (!is_card && begins(words, &[Class::Charge]))) => Sort::Charge,
+            _ if is_generic(&name) && !is_firm && has(&name, Class::Fee) => Sort::Fee,
+            _ if !is_firm && (is_generic(&name) || (!is_card && begins(words, Class::Charge))) => Sort::Charge,
             _ if !is_firm && places::is_town(&name) => Sort::Nothing,
             // A card pays a trader, whatever the trader is called. A wallet pays friends too.
             Some(person) if !is_card || lead.is_wallet => {
@@ -224,7 +226,7 @@ fn station(name: &[Word<'_>]) -> Option<Brand> {
 /// Whether a name is that of a bank's account, and then a word such as "fee".
 fn is_account_fee(name: &[Word<'_>]) -> bool {
     name.split_last()
-        .is_some_and(|(last, account)| last.is(&[Class::Fee]) && trades::of_purpose(&written(account)) == Some("bank"))
+        .is_some_and(|(last, account)| last.is(Class::Fee) && trades::of_purpose(&written(account)) == Some("bank"))
 }
 
 fn before_glued_end(text: &str) -> &str {
@@ -236,12 +238,12 @@ fn before_glued_end(text: &str) -> &str {
 fn marked(words: &[Word<'_>], small: &str) -> Option<Means> {
     let tail = words.get(1..).unwrap_or_default();
     let last = tail.last().filter(|last| last.is_in_capitals() && last.key.len() == 2);
-    let says = |mark, code| has(tail, &[mark]) || last.is_some_and(|last| last.is(&[code]) && last.key != "ba");
-    if has(tail, &[Class::CardMark]) && !has(tail, &[Class::DebitMark]) || small.contains(")))") {
+    let says = |mark, code| has(tail, mark) || last.is_some_and(|last| last.is(code) && last.key != "ba");
+    if has(tail, Class::CardMark) && !has(tail, Class::DebitMark) || small.contains(")))") {
         Some(Means::Card)
     } else if says(Class::DebitMark, Class::DebitCode) || small.contains(" des:") || small.contains("mref+") {
         Some(Means::DirectDebit)
-    } else if last.is_some_and(|last| last.is(&[Class::StandingCode])) {
+    } else if last.is_some_and(|last| last.is(Class::StandingCode)) {
         Some(Means::Rent)
     } else {
         says(Class::TransferMark, Class::TransferCode).then_some(Means::Transfer)
@@ -257,21 +259,21 @@ fn is_slashed(words: &[Word<'_>]) -> bool {
 
 /// The words of the name, without a number that is glued to the last and without a town.
 fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>> {
-    let charge = phrase(words, &[Class::Charge]).map_or(0, |(length, _)| length);
+    let charge = phrase(words, Class::Charge).map_or(0, |(length, _)| length);
     let mut name: Vec<Word<'t>> = words[..charge].to_vec();
     for (at, word) in words.iter().enumerate().skip(charge) {
         let is_open = name.last().is_some_and(is_small);
-        let is_tag = word.is(&[Class::Tag]) && words.get(at + 1).is_some_and(|next| next.gap == Gap::Colon);
+        let is_tag = word.is(Class::Tag) && words.get(at + 1).is_some_and(|next| next.gap == Gap::Colon);
         // A gap ends neither `THE  OLD BELL` nor `Vogt, Lena`.
-        let goes_on = at == 1 && (is_open || (!is_card && words.len() == 2 && word.is(&[Class::Given])));
+        let goes_on = at == 1 && (is_open || (!is_card && words.len() == 2 && word.is(Class::Given)));
         let is_apart = word.gap > Gap::Wide || (word.gap == Gap::Wide && !goes_on);
         let is_repeated = at > 1 && word.key == words[0].key && !is_open && !is_small(word);
-        let is_purpose = !is_card && !is_open && begins(&words[at..], &[Class::Purpose]);
-        let ends = is_apart || is_repeated || is_purpose || begins(&words[at..], &[Class::Form]) || word.is_domain();
+        let is_purpose = !is_card && !is_open && begins(&words[at..], Class::Purpose);
+        let ends = is_apart || is_repeated || is_purpose || begins(&words[at..], Class::Form) || word.is_domain();
         // In `CB LIB MOREL`, a French word that elsewhere begins a field begins the shop's name.
         let is_of_shop = |next: &Word<'_>| next.gap == Gap::Space && !next.is_code() && !next.is_banks();
         let is_first = at == 0 && is_card && words.get(1).is_some_and(is_of_shop);
-        let is_end = phrase(&words[at..], &[Class::End])
+        let is_end = phrase(&words[at..], Class::End)
             .is_some_and(|(length, entry)| !is_first || length > 1 || entry.country != Some(Country::France));
         if (at > 0 && ends) || is_tag || word.text.len() > WORD_MAX_BYTES || is_end {
             break;
@@ -290,7 +292,7 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
     if let Some(length) = places::known_at_end(&name).filter(|_| has_town) {
         let kept = &name[..name.len() - length];
         if !kept.last().is_some_and(is_small)
-            && (kept.len() > 1 || !(has_trade(kept[0].text) || kept[0].is(&[Class::Firm])))
+            && (kept.len() > 1 || !(has_trade(kept[0].text) || kept[0].is(Class::Firm)))
         {
             name.truncate(name.len() - length);
         }
@@ -301,13 +303,13 @@ fn taken<'t>(words: &[Word<'t>], is_card: bool, has_town: bool) -> Vec<Word<'t>>
 }
 
 fn trim(name: &mut Vec<Word<'_>>) {
-    while name.len() > 1 && name.last().is_some_and(|last| is_small(last) || last.is(&[Class::End])) {
+    while name.len() > 1 && name.last().is_some_and(|last| is_small(last) || last.is(Class::End)) {
         name.pop();
     }
 }
 
 fn is_small(word: &Word<'_>) -> bool {
-    word.key.is_empty() || word.is(&[Class::Small])
+    word.key.is_empty() || word.is(Class::Small)
 }
 
 fn has_trade(name: &str) -> bool {
@@ -315,7 +317,7 @@ fn has_trade(name: &str) -> bool {
 }
 
 fn is_generic(name: &[Word<'_>]) -> bool {
-    name.iter().all(|word| word.is_banks() || word.is(&[Class::Small]))
+    name.iter().all(|word| word.is_banks() || word.is(Class::Small))
 }
 
 /// Whether a name looks as on a card's statement. Banks write their own notices in capitals too.
@@ -330,13 +332,13 @@ fn is_printed(name: &[Word<'_>], after: &[Word<'_>]) -> bool {
 
 /// The words that name a person, without titles. Unless the name `is_exact`, a purpose may follow them.
 fn person<'n, 't>(name: &'n [Word<'t>], is_exact: bool) -> Option<&'n [Word<'t>]> {
-    let title = phrase(name, &[Class::Title]).map_or(0, |(length, _)| length);
+    let title = phrase(name, Class::Title).map_or(0, |(length, _)| length);
     let name = &name[title..];
-    let is_given = |word: &Word<'_>| word.is(&[Class::Given]) || (word.key.len() == 1 && word.digits == 0);
+    let is_given = |word: &Word<'_>| word.is(Class::Given) || (word.key.len() == 1 && word.digits == 0);
     let given = name.iter().take_while(|word| is_given(word)).count();
     let length = match name {
         [] => return None,
-        [family] if family.is(&[Class::Family]) => return Some(name),
+        [family] if family.is(Class::Family) => return Some(name),
         _ if given > 0 => given + name[given..].iter().take_while(|word| is_small(word)).count() + 1,
         [family, second, ..] if is_given(second) && !is_small(family) && (name.len() == 2 || !is_exact) => 2,
         _ if title > 0 => 2,
@@ -353,7 +355,7 @@ fn written(name: &[Word<'_>]) -> String {
         let text = word.text.trim_matches(['-', '\'', '#']).trim_start_matches(['.']);
         let text = if text.matches('.').count() == 1 { text.trim_end_matches('.') } else { text };
         let is_short = name.len() == 1 && text.len() <= 3;
-        let has_vowel = word.key.contains(['a', 'e', 'i', 'o', 'u', 'y']) || word.is(&[Class::Title, Class::TownStart]);
+        let has_vowel = word.key.contains(['a', 'e', 'i', 'o', 'u', 'y']) || word.is([Class::Title, Class::TownStart]);
         if is_short || !has_vowel || !word.is_in_capitals() {
             return text.to_owned();
         }
@@ -362,5 +364,5 @@ fn written(name: &[Word<'_>]) -> String {
             |part: &str| -> String { part.chars().take(1).chain(part.to_lowercase().chars().skip(1)).collect() };
         article.to_owned() + &rest.split_inclusive('-').map(title_case).collect::<String>()
     };
-    name.iter().map(word).collect::<Vec<String>>().join(" ")
+    name.iter().map(word).join(" ")
 }

@@ -221,7 +221,7 @@ fn sort_by_type(cut: &Cut, types: &[Word<'_>]) -> Sort {
         _ if is_type(&[Class::FeeCode]) && cut.category().is_none() => Sort::Fee,
         Sort::Fee => Sort::Fee,
         _ if is_type(&[Class::Cash, Class::CashCode]) && !is_paid => Sort::Cash,
-        Sort::Nothing if begins(types, &[Class::Cheque]) => Sort::Cheque,
+        Sort::Nothing if begins(types, Class::Cheque) => Sort::Cheque,
         sort => sort,
     }
 }

@@ -66,8 +66,8 @@ impl Lead {
         if let Some(length) = town_between_commas(before, words) {
             return length;
         }
-        let processor = phrase(words, &[Class::Processor]).map(|(length, _)| length);
-        if let Some((length, entry)) = phrase(words, &SKIPPED).filter(|_| processor.is_none()) {
+        let processor = phrase(words, Class::Processor).map(|(length, _)| length);
+        if let Some((length, entry)) = phrase(words, SKIPPED).filter(|_| processor.is_none()) {
             let is_name = self.begins_brand(word) || self.is_word_of_shop(entry, words, length);
             return if is_name { 0 } else { self.note(entry, length) };
         }
@@ -78,36 +78,35 @@ impl Lead {
             return 1;
         }
         // Some files have a space where the star was.
-        let star = if word.key.len() == 2 && word.is(&[Class::StarProcessor]) { Gap::Wide } else { Gap::Star };
+        let star = if word.key.len() == 2 && word.is(Class::StarProcessor) { Gap::Wide } else { Gap::Star };
         let has_star = next.is_some_and(|next| next.gap == Gap::Star || next.gap == star);
         // Many small processors put two or three letters and a star before the shop.
         let is_short = || word.key.len() <= 3 && next.is_some_and(|next| !next.is_code()) && !self.is_brand(word);
-        if let Some(length) = processor.or((has_star && (word.is(&[Class::StarProcessor]) || is_short())).then_some(1))
-        {
+        if let Some(length) = processor.or((has_star && (word.is(Class::StarProcessor) || is_short())).then_some(1)) {
             (self.processor, self.is_wallet) =
                 (Some(self.length..self.length + length), matches!(word.key.as_str(), "paypal" | "venmo" | "cash"));
             return length;
         }
         let Some(last) = before.last() else {
-            self.has_form = word.is(&[Class::FirstForm]) && next.is_some();
+            self.has_form = word.is(Class::FirstForm) && next.is_some();
             self.means = (word.text == "To" && !self.is_known_card).then_some(Means::Transfer);
             return usize::from(self.has_form || self.means.is_some() || word.key.is_empty());
         };
-        self.has_form |= word.is(&[Class::FirstForm]);
+        self.has_form |= word.is(Class::FirstForm);
         // After a card's words, `A`, `DE` and `CHEZ` begin a French shop's name.
         let is_chez = word.key == "chez" && next.is_some_and(|next| !self.is_brand(next));
         let may_begin = is_chez || (word.key.len() <= 2 && self.country == Some(Country::France));
         let is_french_card = self.means == Some(Means::Card) && may_begin;
         let is_link =
-            word.is(&[Class::Link]) && !is_french_card && (word.key != "a" || self.country == Some(Country::France));
-        let is_of_date = (word.is(&[Class::BeforeDate]) && next.is_some_and(|next| next.digits > 2))
-            || (last.is_code() && word.is(&[Class::Month]));
+            word.is(Class::Link) && !is_french_card && (word.key != "a" || self.country == Some(Country::France));
+        let is_of_date = (word.is(Class::BeforeDate) && next.is_some_and(|next| next.digits > 2))
+            || (last.is_code() && word.is(Class::Month));
         // NatWest writes `C`, `D` or `CD` between the date and the name.
         let is_letter = last.is_code()
             && word.key.len() <= 2
             && next.is_some_and(|next| next.text != "&" && next.gap == Gap::Wide)
             && matches!(word.key.as_str(), "c" | "d" | "cd");
-        usize::from(is_link || is_of_date || is_letter || word.key.is_empty() || word.is(&[Class::FirstForm]))
+        usize::from(is_link || is_of_date || is_letter || word.key.is_empty() || word.is(Class::FirstForm))
     }
 
     fn code(&mut self, word: &Word<'_>) -> usize {
@@ -115,34 +114,34 @@ impl Lead {
             return 0;
         }
         // The letters that are glued to a number are the bank's (`POS31AUG`), or else a name (`FOURNIL75`).
-        match word.before_digits().map(|letters| (phrase(std::slice::from_ref(&letters), &SKIPPED), letters)) {
+        match word.before_digits().map(|letters| (phrase(std::slice::from_ref(&letters), SKIPPED), letters)) {
             Some((Some((_, entry)), _)) => self.note(entry, 1),
             Some((None, letters)) => {
                 let has_vowel = letters.key.contains(['a', 'e', 'i', 'o', 'u']);
-                usize::from(letters.key.len() < 4 || !has_vowel || letters.is(&[Class::End]))
+                usize::from(letters.key.len() < 4 || !has_vowel || letters.is(Class::End))
             }
             None => 1,
         }
     }
 
     fn note(&mut self, entry: Entry, length: usize) -> usize {
-        let means = MEANS.iter().find(|(class, _)| entry.is(&[*class])).map(|(_, means)| *means);
+        let means = MEANS.iter().find(|(class, _)| entry.is(class)).map(|(_, means)| *means);
         if self.processor.is_none() && (self.means.is_none() || means == Some(Means::Rent)) {
             self.means = means;
         }
         self.country = entry.country.or(self.country);
-        self.is_cash |= entry.is(&[Class::Cash]);
-        self.is_cheque |= entry.is(&[Class::Cheque]);
+        self.is_cash |= entry.is(Class::Cash);
+        self.is_cheque |= entry.is(Class::Cheque);
         length
     }
 
     /// Whether a word that banks use too begins a shop's name here, as in `CB CASH PISCINES`.
     fn is_word_of_shop(&self, entry: Entry, words: &[Word<'_>], length: usize) -> bool {
         let goes_on = words.get(length).is_some_and(|next| next.gap == Gap::Space && !next.is_code())
-            && !begins(&words[length..], &SKIPPED);
+            && !begins(&words[length..], SKIPPED);
         let is_common = matches!(words[0].key.as_str(), "cash" | "check" | "online" | "pin" | "tip" | "giro" | "ben");
         let is_after_card = self.is_known_card || self.means == Some(Means::Card) || self.processor.is_some();
-        length == 1 && goes_on && ((is_common && is_after_card) || entry.is(&[Class::Given]))
+        length == 1 && goes_on && ((is_common && is_after_card) || entry.is(Class::Given))
     }
 
     /// Whether a few letters before a number are a code of the bank's that the table lacks.

@@ -73,7 +73,7 @@ pub(super) fn lines(list: &'static str) -> impl Iterator<Item = (&'static str, &
     })
 }
 
-/// The entries of a list that parts them by commas, each with the title of its section.
+/// The entries of a list that separates them by commas, each with the title of its section.
 pub(super) fn entries(list: &'static str) -> impl Iterator<Item = (&'static str, &'static str)> {
     lines(list).flat_map(|(title, line)| line.split(',').map(move |entry| (title, entry.trim())))
 }

@@ -82,6 +82,13 @@ pub(super) enum Class {
     CutTown,
 }
 
+/// One class can stand wherever a list of classes is asked for.
+impl AsRef<[Self]> for Class {
+    fn as_ref(&self) -> &[Self] {
+        std::slice::from_ref(self)
+    }
+}
+
 /// What the table says about a word or a phrase.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Entry {
@@ -92,8 +99,8 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    pub(super) fn is(self, classes: &[Class]) -> bool {
-        classes.iter().any(|class| self.classes & (1 << *class as u8) != 0)
+    pub(super) fn is(self, classes: impl AsRef<[Class]>) -> bool {
+        classes.as_ref().iter().any(|class| self.classes & (1 << *class as u8) != 0)
     }
 }
 
@@ -153,7 +160,7 @@ impl<'t> Word<'t> {
             let parts: Vec<Entry> =
                 text.split('-').map(|part| TABLE.get(&compact(part)).copied().unwrap_or_default()).collect();
             let banks = [Class::Lead, Class::Card, Class::Debit, Class::Transfer, Class::Standing, Class::Generic];
-            if parts.iter().all(|part| part.is(&banks)) || parts.iter().all(|part| part.is(&[Class::Given])) {
+            if parts.iter().all(|part| part.is(banks)) || parts.iter().all(|part| part.is(Class::Given)) {
                 let classes = parts.iter().fold(0, |all, part| all | part.classes);
                 entry = Entry { classes, ..parts.last().copied().unwrap_or_default() };
             }
@@ -161,14 +168,14 @@ impl<'t> Word<'t> {
         Self { text, rest, gap, digits: key.bytes().filter(u8::is_ascii_digit).count(), key, entry }
     }
 
-    pub(super) fn is(&self, classes: &[Class]) -> bool {
+    pub(super) fn is(&self, classes: impl AsRef<[Class]>) -> bool {
         self.entry.is(classes)
     }
 
     /// Whether banks use it in their own part of a label.
     pub(super) fn is_banks(&self) -> bool {
         use Class::{Card, Charge, Debit, End, Fee, Generic, Lead, Month, Purpose, Transfer};
-        self.is(&[Generic, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month])
+        self.is([Generic, Lead, Card, Debit, Transfer, Charge, Fee, End, Purpose, Month])
     }
 
     /// Whether it is a number, a date, a reference or a masked card number.
@@ -247,7 +254,7 @@ pub(super) fn split(label: &str) -> Vec<Word<'_>> {
 }
 
 /// The longest entry of one of these classes with which the words begin, and the number of its words.
-pub(super) fn phrase(words: &[Word<'_>], classes: &[Class]) -> Option<(usize, Entry)> {
+pub(super) fn phrase(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> Option<(usize, Entry)> {
     let first = words.first()?;
     let mut found = first.is(classes).then_some((1, first.entry));
     if first.entry.begins_phrase {
@@ -260,12 +267,12 @@ pub(super) fn phrase(words: &[Word<'_>], classes: &[Class]) -> Option<(usize, En
     found
 }
 
-pub(super) fn begins(words: &[Word<'_>], classes: &[Class]) -> bool {
+pub(super) fn begins(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> bool {
     phrase(words, classes).is_some()
 }
 
 /// Whether an entry of one of these classes stands anywhere among the words.
-pub(super) fn has(words: &[Word<'_>], classes: &[Class]) -> bool {
+pub(super) fn has(words: &[Word<'_>], classes: impl AsRef<[Class]> + Copy) -> bool {
     (0..words.len()).any(|at| begins(&words[at..], classes))
 }
 

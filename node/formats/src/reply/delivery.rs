@@ -3,6 +3,7 @@
 //! A standard report (RFC 3464) says so in its `Action` lines. Many servers write only prose, which counts if its
 //! sender or its subject is that of a report.
 
+use itertools::Itertools;
 use mailparse::{MailHeaderMap, ParsedMail};
 use serde::{Deserialize, Serialize};
 
@@ -57,7 +58,7 @@ pub(super) fn reported(bytes: &[u8], mail: Option<&ParsedMail<'_>>, text: &str) 
         return Some(delivery);
     }
     let prose = if text.trim().is_empty() { &raw } else { text };
-    let prose = prose[..prose.floor_char_boundary(PROSE_BYTES)].split_whitespace().collect::<Vec<_>>().join(" ");
+    let prose = prose[..prose.floor_char_boundary(PROSE_BYTES)].split_whitespace().join(" ");
     let prose = prose.to_lowercase();
     if has(&subject, DELAY_SUBJECTS) || has(&prose, DELAYS) {
         Some(Delivery::Delayed)

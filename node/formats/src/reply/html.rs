@@ -1,5 +1,7 @@
 //! The words of a mail that comes only as HTML. Links and pictures are left out.
 
+use itertools::Itertools;
+
 /// The entities of European mail that are no accented letter.
 const SIGNS: [(&str, char); 16] = [
     ("amp", '&'),
@@ -47,8 +49,7 @@ pub(super) fn text(html: &str) -> String {
         }
     }
     text.push_str(&html[at..].replace(['\r', '\n'], " "));
-    let lines = text.lines().map(|line| unescaped(&line.split_whitespace().collect::<Vec<_>>().join(" ")));
-    lines.collect::<Vec<_>>().join("\n")
+    text.lines().map(|line| unescaped(&line.split_whitespace().join(" "))).join("\n")
 }
 
 fn unescaped(line: &str) -> String {

@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use allod_core::failure::Failure;
+use allod_platform::home::WithPath;
 use serde::Deserialize;
 
 use super::{FILE, Settings, quoted, read_small};
@@ -22,10 +23,10 @@ impl PostgresSettings {
     /// A home's settings file with this table at its end. The rest stays as its owner wrote it.
     pub(crate) fn appended_to(&self, home: &Path) -> Result<String, Failure> {
         let path = home.join(FILE);
-        let former = read_small(&path).map_err(|error| Failure::io(&path, &error))?;
+        let former = read_small(&path).with_path(&path)?;
         let text = format!("{former}\n{}", self.to_text());
         // An inline table `store` takes no further key.
-        Settings::read(&text, path.display().to_string()).map(|_| text)
+        Settings::read(&text, &path).map(|_| text)
     }
 
     pub(super) fn to_text(&self) -> String {

@@ -11,7 +11,10 @@ use allod_core::{
 };
 use allod_crypto::Zeroizing;
 use allod_network::ports;
-use allod_platform::{home, rng};
+use allod_platform::{
+    home::{self, WithPath},
+    rng,
+};
 use allod_store::postgres::{Database, DatabaseError, MARKS_FILE, State};
 
 use super::{ShardSettings, open, open_vault, seizing};
@@ -35,11 +38,11 @@ pub fn join(dir: &Path, files: &PostgresSettings, wanted: Option<u8>) -> Result<
     settings.carry = carry;
 
     let unfinished = Unfinished::begin(dir)?;
-    home::remove(&dir.join(MARKS_FILE)).map_err(|error| Failure::io(dir, &error))?;
+    home::remove(&dir.join(MARKS_FILE)).with_path(dir)?;
     let shared = ShardSettings::bytes_of(&settings);
     let mut name_in_settings = |shard| {
         settings.store.postgres = Some(PostgresSettings { shard, ..files.clone() });
-        settings.write(dir).map_err(|error| Failure::io(dir, &error))
+        Ok(settings.write(dir).with_path(dir)?)
     };
     let number = match wanted {
         Some(number) => name_in_settings(number).map(|()| number)?,

@@ -20,11 +20,12 @@ use std::{
 use allod_core::{
     failure::{Failure, NodeRefusal},
     kind::KindWord,
-    limits::{BACKUP_PAGE_ROWS, BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
+    limits::{BATCH_MAX_BYTES, RESTORE_WRITES_MAX},
 };
 use allod_crypto::ProtectionKind;
 use allod_platform::{
-    home::{self, Home},
+    file::shown,
+    home::{self, Home, WithPath},
     rng,
 };
 use allod_protocol::{
@@ -35,6 +36,7 @@ use allod_store::postgres::{Database, DatabaseError, MARKS_FILE, PostgresStore, 
 
 use super::{ShardSettings, confirm_own, read, seizing};
 use crate::{
+    backup::rows_of,
     config,
     config::{PostgresSettings, Settings},
     disk_reserve, init,
@@ -58,7 +60,7 @@ impl Move {
     /// Checks the home and the database, and locks the home.
     pub fn prepare(dir: &Path, to: PostgresSettings) -> Result<Self, Failure> {
         if init::is_half_made(dir) {
-            return Err(NodeRefusal::HomeHalfMade { home: dir.display().to_string() }.into());
+            return Err(NodeRefusal::HomeHalfMade { home: shown(dir) }.into());
         }
         if Settings::load(dir)?.kind != KindWord::Vendor {
             return Err(NodeRefusal::MoveOfPerson {}.into());
@@ -72,7 +74,7 @@ impl Move {
         let row = database.as_ref().map(|database| seizing::row(database, 0)).transpose()?.flatten();
         // A home that names a database may have been served from it, so its own copy goes nowhere else.
         if settings.store.postgres.as_ref().is_some_and(|named| *named != to || row.is_none()) {
-            return Err(NodeRefusal::MovedElsewhere { path: dir.join(config::FILE).display().to_string() }.into());
+            return Err(NodeRefusal::MovedElsewhere { path: shown(&dir.join(config::FILE)) }.into());
         }
         if let (Some(database), Some(_)) = (&database, &row) {
             confirm_own(database, 0, &settings.node)?;
@@ -102,7 +104,8 @@ impl Move {
         let vault = dir.join(vault_file::FILE);
         let own: [PathBuf; 4] = [home::unfinished(&vault), vault, dir.join(STORE), dir.join(disk_reserve::FILE)];
         let removed = own.iter().try_for_each(|path| home::remove(path)).and_then(|()| home::sync_directory(dir));
-        removed.map(|()| rows).map_err(|error| Failure::io(dir, &error))
+        removed.with_path(dir)?;
+        Ok(rows)
     }
 
     fn fill(&self, key: &Key) -> Result<u64, Failure> {
@@ -119,7 +122,7 @@ impl Move {
             confirm_own(&database, 0, &self.settings.node)?;
         }
         // An earlier attempt may have gone to another database, whose positions mean nothing here.
-        home::remove(&dir.join(MARKS_FILE)).map_err(|error| Failure::io(dir, &error))?;
+        home::remove(&dir.join(MARKS_FILE)).with_path(dir)?;
         let shard = seizing::hold(&database, 0, dir)?;
         // Each pass has a cache of its own, so that the comparison reads the database.
         let remote = || PostgresStore::new(Arc::clone(&shard));
@@ -141,10 +144,7 @@ impl Move {
 
     fn open_store(&self, must_exist: bool) -> Result<Box<dyn Store>, Failure> {
         let (dir, engine) = (self.home.dir(), self.settings.store.engine);
-        if let Some(found) = allod_store::kept_by_other(engine, &dir.join(STORE)) {
-            let path = dir.join(config::FILE).display().to_string();
-            return Err(NodeRefusal::OtherStore { path, wanted: engine.to_string(), found: found.to_string() }.into());
-        }
+        self.settings.confirm_engine(dir)?;
         let store = allod_store::open(engine, &dir.join(STORE), must_exist)?;
         store.check()?;
         if !AgentId::all(&*store)?.is_empty() {
@@ -156,24 +156,10 @@ impl Move {
     fn switch_settings(&self) -> Result<(), Failure> {
         let path = self.home.dir().join(config::FILE);
         if let Some(text) = &self.switch {
-            home::replace_file(&path, text.as_bytes()).map_err(|error| Failure::io(&path, &error))?;
+            home::replace_file(&path, text.as_bytes()).with_path(&path)?;
         }
         self.settings.raise_format(self.home.dir())
     }
-}
-
-/// All rows in key order, read page by page.
-fn rows_of(view: &dyn View) -> impl Iterator<Item = Result<Row, StoreFault>> {
-    let (mut page, mut after) = (Vec::new().into_iter(), None::<Vec<u8>>);
-    std::iter::from_fn(move || {
-        if page.len() == 0 {
-            match view.scan(&[], after.as_deref(), BACKUP_PAGE_ROWS) {
-                Ok(rows) => (after, page) = (Some(rows.last()?.0.clone()), rows.into_iter()),
-                Err(fault) => return Some(Err(fault)),
-            }
-        }
-        page.next().map(Ok)
-    })
 }
 
 /// Commits one write for each row, in batches.

@@ -6,6 +6,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     lease::Ended,
 };
+use allod_platform::home::WithPath;
 use allod_store::postgres::{Database, Pace, Shard, ShardRow};
 
 /// The last commit of a command that was killed may still arrive, and make a takeover miss.
@@ -13,8 +14,9 @@ const TRIES: usize = 3;
 
 /// A hold on a shard for a command. Unlike a node, a command does not wait for a database that is away.
 pub(super) fn hold(database: &Arc<Database>, shard: u8, home: &Path) -> Result<Arc<Shard>, Failure> {
-    let shard = Shard::new(Arc::clone(database), shard, home, Pace::default());
-    shard.inspect(|shard| shard.give_up()).map_err(|error| Failure::io(home, &error))
+    let shard = Shard::new(Arc::clone(database), shard, home, Pace::default()).with_path(home)?;
+    shard.give_up();
+    Ok(shard)
 }
 
 /// A shard's row as it is now, if there is one.

@@ -6,7 +6,9 @@ use allod_core::{
     doctor::Check,
     failure::{Failure, NodeRefusal},
 };
+use allod_platform::home::WithPath;
 use allod_store::postgres::{Database, Pace, Replicas, ShardRow, State, marks_of};
+use itertools::Itertools;
 
 use crate::{
     config::{PostgresSettings, Settings},
@@ -25,7 +27,7 @@ pub fn examine(home: &Path, settings: &Settings) -> Vec<Check> {
 
 fn examine_database(home: &Path, settings: &Settings, postgres: &PostgresSettings) -> Result<Vec<Check>, Failure> {
     // The marks are read first, since a commit may raise one while the rows are on their way.
-    let marks = marks_of(home).map_err(|error| Failure::io(home, &error))?;
+    let marks = marks_of(home).with_path(home)?;
     let database = database::open(postgres)?;
     let (rows, number) = (database.shards()?, postgres.shard);
     let went_back = |row: &ShardRow| match row.state {
@@ -46,8 +48,8 @@ fn examine_database(home: &Path, settings: &Settings, postgres: &PostgresSetting
     let own = own().unwrap_or_else(|failure| Check::failed("shard", failure));
     let (back, rest): (Vec<_>, Vec<_>) = rows.iter().cloned().partition(went_back);
     let listed = |id, rows: Vec<ShardRow>| {
-        let numbers = Vec::from_iter(rows.iter().map(|row| row.shard.to_string()));
-        let check = Check::bad("shards", id).text("shards", numbers.join(", ")).number("count", rows.len() as u64);
+        let numbers = rows.iter().map(|row| row.shard).join(", ");
+        let check = Check::bad("shards", id).text("shards", numbers).number("count", rows.len() as u64);
         (!rows.is_empty()).then_some(check)
     };
     let back = listed("doctor-shards-went-back", back.into_iter().filter(|row| row.shard != number).collect());

@@ -10,6 +10,7 @@ use std::{
 
 use allod_core::market::json::About;
 use allod_crypto::sha256;
+use allod_platform::locked;
 use allod_protocol::model::{
     codec::{Coded, DecodeError},
     market::{MarketAccess, MarketUrl, NamedBy},
@@ -24,7 +25,6 @@ use crate::{
     limits::{KEYS_MAX, LINK_CHECK_WAIT, LINK_CHECKS_A_DAY},
     lookups::Lookups,
     notice::{Entry, Notice},
-    quota::locked,
     refusal::{Answer, Refusal},
 };
 

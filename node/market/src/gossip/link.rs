@@ -151,7 +151,7 @@ impl Link {
             });
             let (url, next, put_off) = (self.url.clone(), page.next.clone(), put_off.collect::<Vec<_>>());
             if next != after {
-                self.context.store.change(move |ledger| ledger.advance(&url, (&after, &next), &put_off)).await?;
+                self.context.store.change(move |ledger| ledger.advance(&url, &after, &next, &put_off)).await?;
             }
             if !page.more {
                 return Ok(());

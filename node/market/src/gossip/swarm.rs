@@ -3,12 +3,13 @@
 use std::{
     collections::HashSet,
     io,
-    net::{IpAddr, SocketAddr},
+    net::SocketAddr,
     sync::{Arc, Mutex},
     time::Duration,
 };
 
 use allod_crypto::{SigningIdentity, sha256};
+use allod_platform::locked;
 use allod_protocol::model::codec::Coded;
 use futures::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt};
 use libp2p::{
@@ -31,7 +32,6 @@ use crate::{
     catch_up::{CATCH_UP, GOSSIP, NoticePage, Request},
     limits::{CATCH_UP_EVERY, TOPICS_MAX},
     notice::Notice,
-    quota::locked,
 };
 
 /// The time for a connection's handshake, and for a request.
@@ -188,8 +188,8 @@ pub(super) fn peer_of(key: &[u8; 32]) -> Option<PeerId> {
 /// Reads `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.
 pub(super) fn socket_of(text: &str) -> Option<SocketAddr> {
     match text.parse::<Multiaddr>().ok()?.iter().collect::<Vec<_>>()[..] {
-        [Protocol::Ip4(ip), Protocol::Tcp(port)] => Some((IpAddr::V4(ip), port).into()),
-        [Protocol::Ip6(ip), Protocol::Tcp(port)] => Some((IpAddr::V6(ip), port).into()),
+        [Protocol::Ip4(ip), Protocol::Tcp(port)] => Some((ip, port).into()),
+        [Protocol::Ip6(ip), Protocol::Tcp(port)] => Some((ip, port).into()),
         _ => None,
     }
 }

@@ -6,6 +6,7 @@ use std::{
 };
 
 use allod_core::market::json::{self, About};
+use allod_platform::locked;
 use allod_protocol::{
     model::{codec::Coded, time::Timestamp},
     peer::domain::Found,
@@ -29,7 +30,6 @@ use crate::{
     context::Context,
     limits::{DAY, INVALID_MAX, NOTICES_A_PAGE, ORIGINS_A_DOMAIN},
     notice::{Content, Notice, Statement},
-    quota::locked,
     store::{Ledger, Store},
     tests::{
         HOME, ROUND, Stall, World, link,

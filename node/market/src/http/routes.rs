@@ -2,7 +2,7 @@
 
 use std::{collections::HashSet, sync::Arc, time::Duration};
 
-use allod_core::market::json::{BOXES_PER_READ_MAX, Mail, Opened, Posted, Read, WAIT_MAX_S};
+use allod_core::market::json::{BOXES_PER_READ_MAX, Mail, Opened, Posted, Read, WAIT_MAX_S, from_hex};
 use allod_protocol::{
     model::{
         limits::{OFFER_MAX_BYTES, POST_MAX_BYTES},
@@ -71,20 +71,19 @@ impl Server {
     async fn post(&self, to: BoxName, body: Held, from: Address) -> Answer<Held> {
         let id = Post::id(&body.bytes);
         // The sealed bytes are stored from the body, so their copy is dropped.
-        let mut part = None;
-        let post = match notice::read(&body.bytes)? {
+        match notice::read(&body.bytes)? {
             Post::Frame(frame) => {
-                part = Frame::read(&frame).ok().map(|frame| frame.part);
-                Post::Frame(Vec::new())
+                let part = Frame::read(&frame).ok().map(|frame| frame.part);
+                drop(frame);
+                let Held { bytes, shares: _shares } = body;
+                self.context.store.look(move |ledger| ledger.post_frame(to, from, part, (id, bytes))).await?;
             }
-            Post::Kept { slot, .. } => Post::Kept { slot, sealed: Vec::new() },
-            post => post,
-        };
-        if matches!(post, Post::Frame(_)) {
-            let Held { bytes, shares: _shares } = body;
-            self.context.store.look(move |ledger| ledger.post_frame(to, from, part, (id, bytes))).await?;
-        } else {
-            self.proving(from, move |ledger| ledger.post(to, from, &post, body.as_ref())).await?;
+            mut post => {
+                if let Post::Kept { sealed, .. } = &mut post {
+                    *sealed = Vec::new();
+                }
+                self.proving(from, move |ledger| ledger.post(to, from, &post, body.as_ref())).await?;
+            }
         }
         self.json(&Posted { id: HEXLOWER.encode(&id) }, from)
     }
@@ -97,7 +96,7 @@ impl Server {
             return Err(Refusal::Malformed("It has expired."));
         }
         let work = move |ledger: &mut Ledger| match &post {
-            Post::Wish(wish) => ledger.post_wish((wish, &entry, &body), owned.ok_or(Refusal::Forbidden)?, from),
+            Post::Wish(wish) => ledger.post_wish(wish, &entry, &body, owned.ok_or(Refusal::Forbidden)?, from),
             _ => ledger.post_offer(&entry, &body, from),
         };
         self.proving(from, work).await?;
@@ -190,8 +189,4 @@ fn name_of(secret: &str) -> Option<BoxName> {
 
 fn box_name(text: &str) -> Answer<BoxName> {
     from_hex(text).map(BoxName).ok_or(Refusal::Malformed("A box's name is 32 hexadecimal digits."))
-}
-
-fn from_hex<const N: usize>(text: &str) -> Option<[u8; N]> {
-    HEXLOWER.decode(text.as_bytes()).ok()?.try_into().ok()
 }

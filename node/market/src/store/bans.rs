@@ -3,7 +3,6 @@
 use std::fmt;
 
 use allod_protocol::model::market::{IntentId, MarketUrl};
-use rusqlite::params;
 
 use super::ledger::Ledger;
 use crate::refusal::{Answer, Refusal};
@@ -56,14 +55,14 @@ impl Ledger {
     }
 
     pub(crate) fn bans(&self) -> Answer<Vec<String>> {
-        Ok(self.rows::<(String,)>("SELECT name FROM bans", [])?.into_iter().map(|row| row.0).collect())
+        self.column("SELECT name FROM bans", [])
     }
 
     /// The known wishes whose written ids begin with this text.
     pub(crate) fn wishes_beginning(&self, text: &str) -> Answer<Vec<IntentId>> {
         let Some(bytes) = IntentId::beginning(text) else { return Ok(Vec::new()) };
         let ids = "SELECT DISTINCT id FROM notices WHERE domain IS NULL AND substr(id, 1, length(?1)) = ?1";
-        let ids = self.rows::<([u8; 16],)>(ids, params![bytes])?.into_iter().map(|row| IntentId::from(row.0));
+        let ids = self.column::<[u8; 16]>(ids, [bytes])?.into_iter().map(IntentId::from);
         Ok(ids.filter(|id| id.long().starts_with(text)).collect())
     }
 

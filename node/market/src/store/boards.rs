@@ -17,7 +17,7 @@ use super::{
     ledger::{Ledger, millis, registered},
 };
 use crate::{
-    limits::{GONE_KEPT, NAMES_A_BOARD, OFFERS_A_BOARD, ORIGINS_A_SHARE, VERSIONS_A_NAME, WEIGHT_MIN_BYTES},
+    limits::{GONE_KEPT, NAMES_A_BOARD, OFFERS_A_BOARD, ORIGINS_A_SHARE, VERSIONS_A_NAME, WEIGHT_MIN_BYTES, weight},
     notice::{Content, Entry, Notice, Statement},
     quota::Address,
     refusal::{Answer, Refusal},
@@ -31,7 +31,7 @@ impl Ledger {
     pub(crate) fn post_offer(&mut self, entry: &Entry, body: &[u8], from: Address) -> Answer<()> {
         let notice = self.sign(entry.board.to_string(), Content::Post(body.to_vec()));
         if self.take(&notice, entry, None)? {
-            self.daily.charge_bytes(from, body.len().max(WEIGHT_MIN_BYTES), self.now())?;
+            self.daily.charge_bytes(from, weight(body), self.now())?;
         }
         Ok(())
     }

@@ -15,7 +15,7 @@ use super::ledger::{Ledger, millis, registered};
 use crate::{
     limits::{
         BOX_BYTES, CHOICE_LIFE, ITEMS_AN_ANSWER, KEPT_GRACE_BYTES, KEPT_LIFE, QUOTE_GRACE, QUOTES_A_BOX, QUOTES_A_WISH,
-        RESERVED_SLOTS, SHORT_FRAME_BYTES, SLOTS_A_BOX, WEIGHT_MIN_BYTES,
+        RESERVED_SLOTS, SHORT_FRAME_BYTES, SLOTS_A_BOX, WEIGHT_MIN_BYTES, weight,
     },
     notice::claim,
     quota::Address,
@@ -77,8 +77,8 @@ impl Ledger {
             self.daily.pairing_frames.charge((from, to), 1, now)?;
         }
         self.daily.frame_bytes.charge(from, body.len() as u64, now)?;
-        self.daily.charge_bytes(from, body.len(), now)?;
-        self.frames.add((to, from), (id, body), follows, now)?;
+        self.daily.charge_bytes(from, body.len() as u64, now)?;
+        self.frames.add(to, from, id, body, follows, now)?;
         self.watchers.wake(to);
         Ok(())
     }
@@ -107,7 +107,7 @@ impl Ledger {
             return Ok(());
         }
         self.run("DELETE FROM messages WHERE box = ? AND kind = ? AND slot = ?", params![to.0, kind, slot])?;
-        let weight = body.len().max(WEIGHT_MIN_BYTES) as i64;
+        let weight = weight(body) as i64;
         let weight = match (self.check_room_in(to, kind, weight), held) {
             (Ok(()), _) => weight,
             // A replacement may be a taking back. It keeps the weight that had room, so it can't grow step by step.
@@ -158,7 +158,7 @@ impl Ledger {
 
     fn unread_weight(&self, name: BoxName, stored_seq: i64) -> Answer<u64> {
         let stored = "SELECT ifnull(sum(weight), 0) FROM messages WHERE box = ? AND seq > ? AND until > ?";
-        let frames = self.frames.of(name, self.now()).map(|frame| frame.body.len().max(WEIGHT_MIN_BYTES) as u64);
+        let frames = self.frames.of(name, self.now()).map(|frame| weight(&frame.body));
         Ok(self.number(stored, params![name.0, stored_seq, millis(self.now())])? + frames.sum::<u64>())
     }
 
@@ -169,7 +169,6 @@ impl Ledger {
         let stored: Vec<(i64, [u8; 16])> = self.rows(&stored, params![name.0, stored_seq, millis(now)])?;
         let (mut stored, mut frames) = (stored.into_iter().peekable(), self.frames.of(name, now).peekable());
         let (mut items, is_spent) = (Vec::new(), room.is_spent);
-        let weight = |body: &[u8]| body.len().max(WEIGHT_MIN_BYTES) as u64;
         while room.is_left() {
             let next_stored = stored.peek().map_or(i64::MAX, |(seq, _)| *seq);
             let (id, body) = if let Some(frame) = frames.next_if(|frame| frame.follows < next_stored) {
@@ -195,9 +194,8 @@ impl Ledger {
             (room.bytes, room.items) = (room.bytes.saturating_sub(body.len()), room.items - 1);
             items.push(item(id, &body));
         }
-        let page =
-            |items| BoxPage { name: HEXLOWER.encode(&name.0), items, next: self.cursor(&[stored_seq, frame_seq]) };
-        Ok(Some(items).filter(|items| !items.is_empty()).map(page))
+        let next = self.cursor(&[stored_seq, frame_seq]);
+        Ok((!items.is_empty()).then(|| BoxPage { name: HEXLOWER.encode(&name.0), items, next }))
     }
 
     pub(super) fn check_box(&self, name: BoxName) -> Answer<()> {
@@ -239,7 +237,7 @@ impl Ledger {
         if kind == CHOICE {
             self.daily.choices.charge(from, 1, self.now())?;
         }
-        self.daily.charge_bytes(from, body.len().max(WEIGHT_MIN_BYTES), self.now())
+        self.daily.charge_bytes(from, weight(body), self.now())
     }
 
     fn quoted_until(&self, to: BoxName, quote: &Quote) -> Answer<Timestamp> {
@@ -248,9 +246,9 @@ impl Ledger {
     }
 
     fn check_quote(&self, to: BoxName, quote: &Quote) -> Answer<()> {
-        let sellers: Vec<(String,)> =
-            self.rows("SELECT domain FROM messages WHERE box = ? AND kind = ?", params![to.0, QUOTE])?;
-        let own = sellers.iter().filter(|(domain,)| registered(domain) == registered(&quote.seller.domain));
+        let sellers: Vec<String> =
+            self.column("SELECT domain FROM messages WHERE box = ? AND kind = ?", params![to.0, QUOTE])?;
+        let own = sellers.iter().filter(|domain| registered(domain) == registered(&quote.seller.domain));
         QUOTES_A_WISH.allows(own.count() as u64 + 1)?;
         QUOTES_A_BOX.allows(sellers.len() as u64 + 1)?;
         self.check_proven(&claim(&quote.seller))

@@ -10,7 +10,7 @@ use std::{
 use allod_protocol::model::{market::BoxName, time::Timestamp};
 
 use crate::{
-    limits::{BOX_BYTES, FRAME_BYTES, FRAME_LIFE, SENDER_FRAME_BYTES, SENDER_FRAMES, WEIGHT_MIN_BYTES},
+    limits::{BOX_BYTES, FRAME_BYTES, FRAME_LIFE, SENDER_FRAME_BYTES, SENDER_FRAMES, weight},
     quota::{Address, Pool, Share},
     refusal::Answer,
 };
@@ -42,18 +42,19 @@ impl Default for Frames {
 impl Frames {
     pub(super) fn add(
         &mut self,
-        (to, from): (BoxName, Address),
-        (id, mut body): ([u8; 16], Vec<u8>),
+        to: BoxName,
+        from: Address,
+        id: [u8; 16],
+        mut body: Vec<u8>,
         follows: i64,
         now: Timestamp,
     ) -> Answer<()> {
-        let weight = |body: &[u8]| body.len().max(WEIGHT_MIN_BYTES);
-        let held: usize = self.of(to, now).map(|frame| weight(&frame.body)).sum();
-        BOX_BYTES.allows((held + weight(&body)) as u64)?;
+        let held: u64 = self.of(to, now).map(|frame| weight(&frame.body)).sum();
+        BOX_BYTES.allows(held + weight(&body))?;
         let own = || self.of(to, now).filter(|frame| frame.from == from).map(|frame| weight(&frame.body));
         SENDER_FRAMES.allows(own().count() as u64 + 1)?;
-        SENDER_FRAME_BYTES.allows((own().sum::<usize>() + weight(&body)) as u64)?;
-        let share = self.room.take(Some(from), weight(&body))?;
+        SENDER_FRAME_BYTES.allows(own().sum::<u64>() + weight(&body))?;
+        let share = self.room.take(Some(from), weight(&body) as usize)?;
         body.shrink_to_fit();
         self.last_seq = micros(now).max(self.last_seq + 1);
         let frame = Frame {

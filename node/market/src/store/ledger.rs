@@ -24,7 +24,7 @@ use super::{
     watchers::Watchers,
 };
 use crate::{
-    limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS, WEIGHT_MIN_BYTES},
+    limits::{self, BOX_UNREAD_DAYS, DAY, DISK_RESERVE_BYTES, PROOF_STALE, SWEEP_ROWS, WEIGHT_MIN_BYTES, weight},
     outside::Outside,
     quota::{Address, Quota},
     refusal::{Answer, Refusal},
@@ -79,12 +79,12 @@ pub(super) struct Daily {
 
 impl Daily {
     /// Counts bytes for an address and for its /48, or for neither.
-    pub(super) fn charge_bytes(&mut self, from: Address, bytes: usize, now: Timestamp) -> Answer<()> {
-        self.bytes.check(from, bytes as u64, now)?;
+    pub(super) fn charge_bytes(&mut self, from: Address, bytes: u64, now: Timestamp) -> Answer<()> {
+        self.bytes.check(from, bytes, now)?;
         if let Some(network) = from.network() {
-            self.network_bytes.charge(network, bytes as u64, now)?;
+            self.network_bytes.charge(network, bytes, now)?;
         }
-        self.bytes.charge(from, bytes as u64, now)
+        self.bytes.charge(from, bytes, now)
     }
 }
 
@@ -142,7 +142,7 @@ impl Ledger {
 
     pub(crate) fn begin(&mut self) -> Answer<()> {
         self.run("BEGIN IMMEDIATE", [])?;
-        let pragma = |name| self.value::<i64>(name, []).ok().flatten().unwrap_or_default().cast_unsigned();
+        let pragma = |name| self.number(name, []).unwrap_or_default();
         let page_bytes = pragma("PRAGMA page_size");
         let spare_bytes = pragma("PRAGMA freelist_count") * page_bytes;
         let used_bytes = (pragma("PRAGMA page_count") * page_bytes).saturating_sub(spare_bytes);
@@ -206,9 +206,9 @@ impl Ledger {
 
     /// Counts what an address has read. Only its next read is refused, since this one's work is done.
     pub(super) fn count_read<'a>(&mut self, by: Address, items: impl Iterator<Item = &'a Item>, gone: usize) {
-        let bytes = items.map(|item| item.body.len().max(WEIGHT_MIN_BYTES)).sum::<usize>() + gone * WEIGHT_MIN_BYTES;
+        let bytes = items.map(|item| weight(item.body.as_bytes())).sum::<u64>() + (gone * WEIGHT_MIN_BYTES) as u64;
         if bytes > 0 {
-            self.reads.add(by, bytes as u64, self.now());
+            self.reads.add(by, bytes, self.now());
         }
     }
 
@@ -248,6 +248,11 @@ impl Ledger {
     /// A count or a sum, where no row means 0.
     pub(super) fn number(&self, sql: &str, values: impl Params) -> Answer<u64> {
         Ok(self.value::<Option<i64>>(sql, values)?.flatten().unwrap_or_default().cast_unsigned())
+    }
+
+    /// The first column of all rows.
+    pub(super) fn column<T: FromSql>(&self, sql: &str, values: impl Params) -> Answer<Vec<T>> {
+        Ok(self.rows::<(T,)>(sql, values)?.into_iter().map(|row| row.0).collect())
     }
 
     /// All rows, as tuples.

@@ -22,24 +22,15 @@ pub struct Link {
     pub state: Option<LinkState>,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LinkState {
-    /// It is connected, and has answered.
-    Linked,
-    /// It proved its key, and then hung up: its operator has not named us.
-    OneSided,
-    /// Its routes or its gossip port do not answer, or it does not gossip.
-    Unreachable,
-}
-
-impl LinkState {
-    #[must_use]
-    pub const fn as_str(self) -> &'static str {
-        match self {
-            Self::Linked => "linked",
-            Self::OneSided => "one_sided",
-            Self::Unreachable => "unreachable",
-        }
+allod_protocol::words! {
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub enum LinkState {
+        /// It is connected, and has answered.
+        Linked = "linked",
+        /// It proved its key, and then hung up: its operator has not named us.
+        OneSided = "one_sided",
+        /// Its routes or its gossip port do not answer, or it does not gossip.
+        Unreachable = "unreachable",
     }
 }
 
@@ -59,8 +50,7 @@ impl Ledger {
 
     pub(crate) fn links(&self) -> Answer<Vec<Link>> {
         let link = |(url, word): (String, Option<String>)| {
-            let mut states = [LinkState::Linked, LinkState::OneSided, LinkState::Unreachable].into_iter();
-            Some(Link { market: url.try_into().ok()?, state: states.find(|it| Some(it.as_str()) == word.as_deref()) })
+            Some(Link { market: url.try_into().ok()?, state: word.as_deref().and_then(LinkState::parse) })
         };
         Ok(self.rows("SELECT url, state FROM links", [])?.into_iter().filter_map(link).collect())
     }
@@ -72,14 +62,13 @@ impl Ledger {
         let carried = carried.countries.iter().map(|country| country.as_str()).chain(categories).collect::<String>();
         let is_other = self.run("UPDATE market SET carried = ?1 WHERE carried != ?1", [carried])? > 0;
         self.run("UPDATE links SET state = NULL, cursor = iif(?, '', cursor)", [is_other])?;
-        let boards = self.rows::<(String,)>("SELECT DISTINCT board FROM notices", [])?;
-        Ok((boards.into_iter().map(|row| row.0).collect(), self.last_seq()?))
+        Ok((self.column("SELECT DISTINCT board FROM notices", [])?, self.last_seq()?))
     }
 
     /// All links, and those that need a new task.
     pub(crate) fn follow_links(&self) -> Answer<(Vec<MarketUrl>, Vec<MarketUrl>)> {
         let urls = |sql| -> Answer<Vec<MarketUrl>> {
-            Ok(self.rows::<(String,)>(sql, [])?.into_iter().filter_map(|row| row.0.try_into().ok()).collect())
+            Ok(self.column::<String>(sql, [])?.into_iter().filter_map(|url| url.try_into().ok()).collect())
         };
         Ok((
             urls("SELECT url FROM links")?,
@@ -97,7 +86,7 @@ impl Ledger {
     }
 
     /// Moves a link's cursor past a page, and opens a gap before it for each origin that was put off.
-    pub(crate) fn advance(&self, via: &MarketUrl, (after, next): (&str, &str), put_off: &[MarketUrl]) -> Answer<()> {
+    pub(crate) fn advance(&self, via: &MarketUrl, after: &str, next: &str, put_off: &[MarketUrl]) -> Answer<()> {
         let (via, due) = (via.as_str(), millis(self.now().after(GAP_PAUSE.0)));
         if self.run("UPDATE links SET cursor = ? WHERE url = ? AND cursor = ?", [next, via, after])? == 0 {
             return Ok(());

@@ -3,9 +3,8 @@
 use std::{sync::Arc, time::Duration};
 
 use allod_protocol::{model::market::BoxName, peer::domain::Found, wire::post::Post};
-use tempfile::TempDir;
-
 use data_encoding::HEXLOWER;
+use tempfile::TempDir;
 
 use super::Ledger;
 use crate::{
@@ -92,7 +91,7 @@ fn an_address_that_was_made_to_answer_frames_all_day_can_still_take_something_ba
 fn a_tiny_message_counts_its_weight_and_a_48_has_four_addresses_worth() {
     let (_, mut ledger, _home) = ledger();
     for home in 0..4 {
-        ledger.daily.charge_bytes(Address::V6(home), BYTES_A_DAY.most as usize - 100, START).unwrap();
+        ledger.daily.charge_bytes(Address::V6(home), BYTES_A_DAY.most - 100, START).unwrap();
     }
     let tiny = kept(0, b"a");
     assert_eq!(post(&mut ledger, Address::V6(0), &tiny), Err(Refusal::Limit("bytes_a_day")));

@@ -5,10 +5,9 @@ use std::{
     sync::{Arc, Mutex},
 };
 
+use allod_platform::locked;
 use allod_protocol::model::market::BoxName;
 use tokio::sync::Notify;
-
-use crate::quota::locked;
 
 /// The reads that wait, by the boxes that they watch.
 #[derive(Clone, Default)]

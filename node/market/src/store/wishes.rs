@@ -32,7 +32,9 @@ impl Ledger {
     /// Keeps a wish for the next round. `owned` is the box whose secret came with it.
     pub(crate) fn post_wish(
         &mut self,
-        (wish, entry, body): (&Wish, &Entry, &[u8]),
+        wish: &Wish,
+        entry: &Entry,
+        body: &[u8],
         owned: BoxName,
         from: Address,
     ) -> Answer<()> {
@@ -50,7 +52,7 @@ impl Ledger {
         }
         self.check_room()?;
         self.daily.wishes.charge(from, 1, self.now())?;
-        self.daily.charge_bytes(from, body.len(), self.now())?;
+        self.daily.charge_bytes(from, body.len() as u64, self.now())?;
         let row = params![entry.id, owned.0, entry.board.to_string(), millis(entry.until), body];
         self.run("INSERT INTO wishes VALUES (?, ?, ?, ?, 'waiting', ?)", row).map(drop)
     }

@@ -11,11 +11,11 @@ use libp2p::{
 };
 use tracing::debug;
 
-use super::{Open, SwarmLoop, dial_failure, without_key};
+use super::{Open, SwarmLoop, without_key};
 use crate::{
     Channel, Exchange, NetworkEvent, Origin, RequestFailure, addresses,
     behaviour::BehaviourEvent,
-    codec::{Frame, Received},
+    codec::Frame,
     dialling::Established,
     exchanges::ExchangesEvent,
     gossip::{FLOOD_SCORE, topic_number},
@@ -42,12 +42,7 @@ impl SwarmLoop {
             }
             SwarmEvent::ConnectionClosed { peer_id, num_established: 0, .. } => self.on_closed(peer_id),
             SwarmEvent::OutgoingConnectionError { connection_id, error, .. } => {
-                if let Some(outbound_id) = self.dialling.outbound_id(connection_id)
-                    && let Some(reason) =
-                        self.dialling.failed(outbound_id, connection_id, dial_failure(&error), Instant::now())
-                {
-                    self.dial_failed(outbound_id, reason);
-                }
+                self.on_dial_error(connection_id, &error, Instant::now());
             }
             SwarmEvent::NewListenAddr { listener_id, address } => {
                 self.listening.push((listener_id, address));
@@ -114,10 +109,8 @@ impl SwarmLoop {
 
     pub(super) fn on_closed(&mut self, peer: PeerId) {
         let Some(state) = self.links.remove(&peer) else { return };
-        let exchanges: Vec<Exchange> =
-            self.open.iter().filter(|(_, open)| open.link == state.link).map(|(exchange, _)| *exchange).collect();
-        for exchange in exchanges {
-            drop(self.close_exchange(exchange));
+        for (_, open) in self.open.extract_if(|_, open| open.link == state.link) {
+            self.by_request.remove(&(open.channel, open.request));
         }
         if state.announced {
             self.outbox.must(NetworkEvent::LinkDown { link: state.link });
@@ -140,9 +133,7 @@ impl SwarmLoop {
                 let Some(outbound_id) = self.settle(channel, request_id) else { return };
                 let failed = |reason| NetworkEvent::Failed { outbound_id, reason };
                 self.outbox.must(match response {
-                    Frame::Whole { bytes, room } => {
-                        NetworkEvent::Answered { outbound_id, bytes: Received::new(bytes, room) }
-                    }
+                    Frame::Whole(bytes) => NetworkEvent::Answered { outbound_id, bytes },
                     Frame::TooLarge { announced_bytes } => failed(RequestFailure::AnswerTooLarge { announced_bytes }),
                     Frame::Refused => failed(RequestFailure::Refused),
                 });
@@ -194,8 +185,8 @@ impl SwarmLoop {
             debug!(link = link.0, "refused: a stranger asks too often");
             return;
         }
-        let (bytes, room) = match frame {
-            Frame::Whole { bytes, room } => (bytes, room),
+        let bytes = match frame {
+            Frame::Whole(bytes) => bytes,
             Frame::TooLarge { announced_bytes } => {
                 debug!(link = link.0, announced_bytes, "refused: a message over the cap");
                 self.outbox.may(NetworkEvent::TooLarge { link, channel, announced_bytes });
@@ -208,7 +199,7 @@ impl SwarmLoop {
             return;
         }
         let exchange = Exchange(self.last_exchange + 1);
-        let bytes = Received::new(bytes, room.clone());
+        let room = bytes.room.clone();
         if !self.outbox.may(NetworkEvent::Request { link, exchange, channel, bytes }) {
             debug!(link = link.0, "refused: the engine is behind");
             return;

@@ -12,6 +12,8 @@ use std::{
     process::Stdio,
 };
 
+use crate::file::shown;
+
 /// What starts programs at login.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Manager {
@@ -93,7 +95,6 @@ impl Autostart {
     }
 
     fn command(&self, passphrase_file: Option<&Path>) -> io::Result<Vec<String>> {
-        let shown = |path: &Path| path.display().to_string();
         let mut words = vec![shown(&std::env::current_exe()?), "--home".into(), shown(&self.home), "run".into()];
         match passphrase_file {
             _ if self.stands_by => words.push("--standby".into()),

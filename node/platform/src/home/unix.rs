@@ -77,9 +77,7 @@ pub fn open_nonblocking(path: &Path) -> io::Result<File> {
     OpenOptions::new().read(true).custom_flags(libc::O_NONBLOCK).open(path)
 }
 
-pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
-    fs::rename(from, to)
-}
+pub use std::fs::rename;
 
 /// An open file keeps nobody from renaming it here.
 pub fn when_closed<T>(mut call: impl FnMut() -> io::Result<T>) -> io::Result<T> {

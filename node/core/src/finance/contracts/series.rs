@@ -7,6 +7,7 @@ use allod_formats::payee::{
     category::{OTHER, TRANSFERS},
     means::Means,
 };
+use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -46,17 +47,19 @@ struct Paid<'p> {
 /// Payments of one contract, oldest first. There are at least two.
 pub(super) struct Series<'p> {
     pub(super) rhythm: Rhythm,
-    payments: Vec<(usize, &'p Payment)>,
+    /// Where its payments are among all.
+    pub(super) positions: Vec<usize>,
+    payments: Vec<&'p Payment>,
     /// The calendar months in which nothing is ever paid.
     pauses: Vec<i8>,
 }
 
-/// Returns the series among payments that are sorted by day, ended ones too. With `is_sure` the person said that there
-/// is a contract, so any rhythm will do.
-pub(super) fn find<'p>(payments: &[(usize, &'p Payment)], is_sure: bool) -> Vec<Series<'p>> {
-    let day = |payment: &Payment| days_between(payments[0].1.day, payment.day);
-    let paid = |&(position, payment)| Paid { position, payment, day: day(payment), is_taken: false };
-    let mut all: Vec<Paid<'p>> = payments.iter().map(paid).collect();
+/// Returns the series among the payments at these `positions`, ended ones too. The payments are sorted by day. With
+/// `is_sure` the user said that there is a contract, so any rhythm will do.
+pub(super) fn find<'p>(payments: &'p [Payment], positions: &[usize], is_sure: bool) -> Vec<Series<'p>> {
+    let day = |position: usize| days_between(payments[positions[0]].day, payments[position].day);
+    let paid = |&position| Paid { position, payment: &payments[position], day: day(position), is_taken: false };
+    let mut all: Vec<Paid<'p>> = positions.iter().map(paid).collect();
     let (mut found, mut rejected) = (Vec::new(), 0);
     for last in (1..all.len()).rev() {
         if all[all.len() - 1].day - all[last].day > STARTS_DAYS || rejected > REJECTED_MAX {
@@ -71,7 +74,7 @@ pub(super) fn find<'p>(payments: &[(usize, &'p Payment)], is_sure: bool) -> Vec<
             if chain.len() <= best.as_ref().map_or(1, |(best, _)| best.len()) {
                 continue;
             }
-            let series = Series::new(rhythm, chain.iter().map(|at| (all[*at].position, all[*at].payment)).collect());
+            let series = Series::new(rhythm, &all, &chain);
             if series.counts(&all, &chain) {
                 best = Some((chain, series));
             } else if chain.len() > JUDGED {
@@ -83,20 +86,21 @@ pub(super) fn find<'p>(payments: &[(usize, &'p Payment)], is_sure: bool) -> Vec<
             found.push(series);
         }
     }
-    if is_sure && !found.iter().any(|series| series.next() > payments[payments.len() - 1].1.day) {
-        found.extend(nearest(payments));
+    if is_sure && !found.iter().any(|series| series.next() > all[all.len() - 1].payment.day) {
+        found.extend(nearest(&all));
     }
     found
 }
 
 /// All payments as one series, with the rhythm that is nearest to their usual interval.
-fn nearest<'p>(payments: &[(usize, &'p Payment)]) -> Option<Series<'p>> {
-    let gaps = payments.windows(2).rev().map(|pair| days_between(pair[0].1.day, pair[1].1.day));
+fn nearest<'p>(all: &[Paid<'p>]) -> Option<Series<'p>> {
+    let gaps = all.windows(2).rev().map(|pair| pair[1].day - pair[0].day);
     let mut gaps: Vec<i64> = gaps.filter(|gap| *gap > 0).take(JUDGED).collect();
     gaps.sort_unstable();
     let usual = *gaps.get(gaps.len() / 2)?;
     let rhythm = Rhythm::FOLLOWED.into_iter().min_by_key(|rhythm| (rhythm.days(1) - usual).abs())?;
-    Some(Series { rhythm, payments: payments.to_vec(), pauses: Vec::new() })
+    let (positions, payments) = all.iter().map(|paid| (paid.position, paid.payment)).unzip();
+    Some(Series { rhythm, positions, payments, pauses: Vec::new() })
 }
 
 fn is_ordered(payment: &Payment) -> bool {
@@ -170,8 +174,9 @@ fn before(all: &[Paid<'_>], at: usize, rhythm: Rhythm, count: i64) -> Option<usi
 }
 
 impl<'p> Series<'p> {
-    fn new(rhythm: Rhythm, payments: Vec<(usize, &'p Payment)>) -> Self {
-        let mut series = Self { rhythm, payments, pauses: Vec::new() };
+    fn new(rhythm: Rhythm, all: &[Paid<'p>], chain: &[usize]) -> Self {
+        let (positions, payments) = chain.iter().map(|at| (all[*at].position, all[*at].payment)).unzip();
+        let mut series = Self { rhythm, positions, payments, pauses: Vec::new() };
         if rhythm == Months(1) && series.spread(Weeks(4)) + 2 < series.spread(rhythm) {
             series.rhythm = Weeks(4);
         } else if rhythm == Months(1) {
@@ -184,7 +189,7 @@ impl<'p> Series<'p> {
     fn months_never_paid(&self) -> Vec<i8> {
         let (mut left_out, mut month) = ([0; 12], 0);
         for pair in self.payments.windows(2) {
-            let count = usize::try_from(self.rhythm.count(pair[0].1.day, pair[1].1.day)).unwrap_or(1);
+            let count = usize::try_from(self.rhythm.count(pair[0].day, pair[1].day)).unwrap_or(1);
             (month + 1..month + count).for_each(|missed| left_out[missed % 12] += 1);
             month += count;
         }
@@ -198,12 +203,11 @@ impl<'p> Series<'p> {
     }
 
     fn spread(&self, rhythm: Rhythm) -> i64 {
-        let judged = &self.payments[self.payments.len().saturating_sub(JUDGED)..];
-        rhythm.spread(&judged.iter().map(|(_, payment)| payment.day).collect::<Vec<_>>())
+        rhythm.spread(&self.payments.iter().tail(JUDGED).map(|payment| payment.day).collect_vec())
     }
 
-    fn amounts(&self) -> impl DoubleEndedIterator<Item = Decimal> + ExactSizeIterator {
-        self.payments.iter().map(|(_, payment)| payment.amount)
+    fn amounts(&self) -> impl Iterator<Item = Decimal> {
+        self.payments.iter().map(|payment| payment.amount)
     }
 
     /// Whether the price changes seldom. A price in a foreign currency wavers with the exchange rate.
@@ -211,11 +215,11 @@ impl<'p> Series<'p> {
         let (last, length) = (self.last(), self.payments.len());
         let is_abroad = last.means == Some(Means::Online) || last.category == SERVICES;
         let wavers = if is_abroad && self.rhythm == Months(1) && length > 4 { 4 } else { 0 };
-        let pairs = || self.amounts().zip(self.amounts().skip(1));
+        let mut pairs = self.amounts().tuple_windows();
         match self.rhythm {
-            Months(12) if is_bill(last) || last.category == SERVICES => pairs().all(|(a, b)| is_within(a, b, 25)),
+            Months(12) if is_bill(last) || last.category == SERVICES => pairs.all(|(a, b)| is_within(a, b, 25)),
             _ => {
-                let changes = pairs().filter(|(one, other)| !is_within(*one, *other, wavers)).count();
+                let changes = pairs.filter(|(one, other)| !is_within(*one, *other, wavers)).count();
                 let yearly = (length + 2).div_ceil(usize::from(self.rhythm.per_year()).max(3));
                 // Two equal purchases in a row are chance, and three are not.
                 let most = if is_bill(last) { (length - 1) / 2 } else { (length - 1) / 3 };
@@ -228,7 +232,7 @@ impl<'p> Series<'p> {
     fn counts(&self, all: &[Paid<'_>], chain: &[usize]) -> bool {
         let (last, length, spread) = (self.last(), chain.len(), self.spread(self.rhythm));
         let (is_bill, is_steady) = (is_bill(last), self.is_steady());
-        let slots = self.rhythm.count(self.payments[0].1.day, last.day) + 1;
+        let slots = self.rhythm.count(self.payments[0].day, last.day) + 1;
         let length_min = match self.rhythm {
             _ if last.category == GROCERIES && is_by_card(last) => 6,
             Weeks(1 | 2) if is_bill => 4,
@@ -256,7 +260,7 @@ impl<'p> Series<'p> {
             return may_vary(last) && matches!(self.rhythm, Months(_)) && others.count() <= others_max;
         }
         // Some among many payments of one amount always keep a rhythm. Two lines of one supplier may cost the same.
-        let is_alike = |at: &usize| self.amounts().any(|amount| amount == all[*at].payment.amount);
+        let is_alike = |at: &usize| self.amounts().contains(&all[*at].payment.amount);
         let alike_max = if is_bill && self.rhythm == Months(1) { 2 * length } else { length / 4 };
         if self.rhythm == Months(12) {
             // A present to somebody comes each year too, and a small fee may come twice by chance.
@@ -278,12 +282,12 @@ impl<'p> Series<'p> {
     }
 
     /// Whether payments a year apart stand out among many others to the payee: by their amount and their very day,
-    /// or as a policy that is far dearer than all that is paid each month.
+    /// or as a policy that is far more expensive than all that is paid each month.
     fn is_lone_price(&self, all: &[Paid<'_>]) -> bool {
         let last = self.last();
         let near = |percent| all.iter().filter(|paid| is_within(paid.payment.amount, last.amount, percent)).count();
         let is_billed = BILLED.contains(&last.category);
-        match self.amounts().all(|amount| amount == last.amount) {
+        match self.amounts().all_equal() {
             true if !is_billed && is_by_card(last) && last.category == OTHER => false,
             true => {
                 near(0) == self.payments.len()
@@ -294,11 +298,7 @@ impl<'p> Series<'p> {
     }
 
     pub(super) fn last(&self) -> &'p Payment {
-        self.payments[self.payments.len() - 1].1
-    }
-
-    pub(super) fn positions(&self) -> Vec<usize> {
-        self.payments.iter().map(|(position, _)| *position).collect()
+        self.payments[self.payments.len() - 1]
     }
 
     pub(super) fn per_year(&self) -> u8 {
@@ -313,8 +313,8 @@ impl<'p> Series<'p> {
 
     /// The price, and if it last went up, the former price and the first day of the new one.
     pub(super) fn price(&self) -> (Decimal, Option<(Decimal, Date)>) {
-        let mut runs: Vec<&[(usize, &Payment)]> = self.payments.chunk_by(|a, b| a.1.amount == b.1.amount).collect();
-        let amount = |run: &[(usize, &Payment)]| run[0].1.amount;
+        let mut runs: Vec<&[&Payment]> = self.payments.chunk_by(|a, b| a.amount == b.amount).collect();
+        let amount = |run: &[&Payment]| run[0].amount;
         // A supplier settles the year with one payment that is far from the monthly price.
         if let [.., steady, odd] = runs[..]
             && (steady.len() > 2 && odd.len() == 1 && !is_within(amount(steady), amount(odd), 60))
@@ -330,6 +330,6 @@ impl<'p> Series<'p> {
         };
         // A bill that often differs has no new price until it has been paid twice.
         let former = former.map(|run| amount(run)).filter(|_| is_steady || now.len() > 1);
-        (amount(now), former.filter(|former| *former < amount(now)).map(|former| (former, now[0].1.day)))
+        (amount(now), former.filter(|former| *former < amount(now)).map(|former| (former, now[0].day)))
     }
 }

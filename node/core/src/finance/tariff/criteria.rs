@@ -46,7 +46,7 @@ fn failure(criterion: &Criterion, currency: &str, answers: &[(ComputedAnswer, Op
     let is_same = match (value, &criterion.is) {
         (_, None) => true,
         (Scalar::Boolean(value), Some(Scalar::Boolean(wanted))) => value == wanted,
-        // A country takes in all its areas.
+        // A country includes all its areas.
         (Scalar::Text(area), Some(Scalar::Text(wanted))) if answer == ComputedAnswer::HomeArea => {
             area == wanted || area.split('-').next() == Some(wanted)
         }

@@ -107,10 +107,11 @@ fn no_price_is_guessed() {
     let hours = HourRange::parse_all("01:30-07:30,12:30-14:30").unwrap();
     assert_eq!(cost(&meter, &year, &hours).unwrap().total.cents, 222_240);
     assert_eq!(cost(&meter, &year, &[]), Err(Unpriced::NoOffPeak));
-    assert_eq!(cost(&meter, &Year::default(), &hours), Err(Unpriced::NoReadings));
+    let no_readings = Year::of(&[], &TimeZone::UTC);
+    assert_eq!(cost(&meter, &no_readings, &hours), Err(Unpriced::NoReadings));
     let mars = Price { zone: "Mars/Olympus".into(), ..night(&json!({"from": "22:00", "to": "06:00", "kwh": "0"})) };
     assert_eq!(cost(&mars, &year, &hours), Err(Unpriced::UnknownZone));
-    let fixed = cost(&price(json!({"once": "0.005", "monthly": "10"})), &Year::default(), &[]).unwrap();
+    let fixed = cost(&price(json!({"once": "0.005", "monthly": "10"})), &no_readings, &[]).unwrap();
     assert_eq!((fixed.total.cents, fixed.is_estimated()), (12_001, false));
     let huge = Year::of(&readings(48, 1_800, |_| i64::MAX), &paris());
     assert_eq!(cost(&price(json!({"kwh": "999999999"})), &huge, &[]), Err(Unpriced::OutOfRange));

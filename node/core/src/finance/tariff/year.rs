@@ -42,7 +42,6 @@ impl Month {
 }
 
 /// The readings of the 365 days that end with the newest one.
-#[derive(Default)]
 pub struct Year {
     months: Vec<Month>,
     /// Each reading of less than a day: its start, the index of its month, and billionths of a kWh.
@@ -50,8 +49,10 @@ pub struct Year {
     /// The daily readings, by month and weekday.
     daily: Vec<[i128; 7]>,
     has_daily_readings: bool,
-    /// The person's zone, and the end of the readings or else the present. Only the default year has none.
-    home: Option<(TimeZone, Timestamp)>,
+    /// The user's zone.
+    zone: TimeZone,
+    /// The end of the readings, or else the present.
+    end: Timestamp,
     /// By the names of real zones, in lower case.
     clocks: Mutex<HashMap<String, Clock>>,
     by_clock: Mutex<HashMap<Clock, Arc<Buckets>>>,
@@ -62,26 +63,35 @@ impl Year {
     #[must_use]
     pub fn of(readings: &[Reading], zone: &TimeZone) -> Self {
         let end = readings.iter().filter_map(|reading| Timestamp::from_second(reading.end_s).ok()).max();
-        let mut year = Self { home: Some((zone.clone(), end.unwrap_or_else(Timestamp::now))), ..Self::default() };
+        let mut year = Self {
+            months: Vec::new(),
+            timed: Vec::new(),
+            daily: Vec::new(),
+            has_daily_readings: false,
+            zone: zone.clone(),
+            end: end.unwrap_or_else(Timestamp::now),
+            clocks: Mutex::default(),
+            by_clock: Mutex::default(),
+        };
         let Some(end) = end.map(|end| end.to_zoned_datetime(zone.clone())) else { return year };
         let mut reached_s = end.saturating_sub(Span::new().days(365)).timestamp().as_second();
         for reading in &readings[readings.partition_point(|reading| reading.start_s < reached_s)..] {
             // Two meters may cover the same time.
             let new_s = (reading.end_s - reading.start_s.max(reached_s)).max(0);
-            if year.add(reading, new_s, zone).is_some() {
+            if year.add(reading, new_s).is_some() {
                 reached_s = reached_s.max(reading.end_s);
             }
         }
         year
     }
 
-    fn add(&mut self, reading: &Reading, new_s: i64, zone: &TimeZone) -> Option<()> {
+    fn add(&mut self, reading: &Reading, new_s: i64) -> Option<()> {
         let start = Timestamp::from_second(reading.start_s).ok()?;
         let energy = reading.kwh.checked_mul(Decimal::from(1_000_000_000))?.round().to_i128()?;
-        let day = zone.to_datetime(start).date();
+        let day = self.zone.to_datetime(start).date();
         let first_day = day.first_of_month();
         if self.months.last().is_none_or(|month| month.first_day < first_day) {
-            let (start_s, end_s) = seconds_of(first_day, day.last_of_month(), zone)?;
+            let (start_s, end_s) = seconds_of(first_day, day.last_of_month(), &self.zone)?;
             self.months.push(Month { first_day, covered_s: 0, length_s: end_s - start_s });
             self.daily.push([0; 7]);
         }
@@ -130,20 +140,15 @@ impl Year {
     /// Whether a zone's clock shows the person's time, in the year of the readings and in the next.
     #[must_use]
     pub fn is_local(&self, zone: &str) -> bool {
-        self.named_clock(zone).is_some_and(|clock| clock == self.clock(&self.own_zone()))
-    }
-
-    fn own_zone(&self) -> TimeZone {
-        self.home.as_ref().map_or(TimeZone::UTC, |(zone, _)| zone.clone())
+        self.named_clock(zone).is_some_and(|clock| clock == self.clock(&self.zone))
     }
 
     fn clock(&self, zone: &TimeZone) -> Clock {
-        let middle = self.home.as_ref().map_or(Timestamp::UNIX_EPOCH, |(_, end)| *end);
         let span_s = YEAR_SECONDS + DAY_SECONDS;
-        let from = middle.checked_sub(SignedDuration::from_secs(span_s)).unwrap_or(Timestamp::MIN);
+        let from = self.end.checked_sub(SignedDuration::from_secs(span_s)).unwrap_or(Timestamp::MIN);
         let mut clock = vec![(from.as_second(), zone.to_offset(from).seconds())];
         let changes = zone.following(from).map(|one| (one.timestamp().as_second(), one.offset().seconds()));
-        clock.extend(changes.take_while(|(at_s, _)| *at_s <= middle.as_second() + span_s));
+        clock.extend(changes.take_while(|(at_s, _)| *at_s <= self.end.as_second() + span_s));
         clock.dedup_by_key(|(_, offset_s)| *offset_s);
         clock
     }
@@ -160,12 +165,12 @@ impl Year {
 
     /// The readings by the clock of a zone, or by the person's own. `None` if no zone has this name.
     pub(super) fn buckets(&self, zone: Option<&str>) -> Option<Arc<Buckets>> {
-        let clock = zone.map_or_else(|| Some(self.clock(&self.own_zone())), |zone| self.named_clock(zone))?;
+        let clock = zone.map_or_else(|| Some(self.clock(&self.zone)), |zone| self.named_clock(zone))?;
         let mut by_clock = locked(&self.by_clock);
         if let Some(buckets) = by_clock.get(&clock) {
             return Some(Arc::clone(buckets));
         }
-        let buckets = Arc::new(Buckets::of(self, &zone.map_or_else(|| Some(self.own_zone()), time_text::zone)?));
+        let buckets = Arc::new(Buckets::of(self, &zone.map_or_else(|| Some(self.zone.clone()), time_text::zone)?));
         if by_clock.len() < CLOCKS_MAX {
             by_clock.insert(clock, Arc::clone(&buckets));
         }

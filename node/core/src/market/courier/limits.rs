@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use allod_platform::bucket::Pace;
+
 /// How long direct addresses are tried alone.
 pub const HEAD_START: Duration = Duration::from_secs(2);
 /// How long boxes are tried after that. It covers four calls to a market through Tor.
@@ -22,11 +24,11 @@ pub const STRANGERS_PER_COUNTER: usize = 32;
 pub const STRANGER_SEAT_KEPT: Duration = Duration::from_secs(5);
 /// The burst of calls at one box that are answered, and how many a second after it. Each answer
 /// counts against our own allowance at the market. A market lets one address post fewer, so it can't use these up.
-pub const CALLS_RATE: (u32, u32) = (256, 4);
+pub const CALLS_RATE: Pace = Pace { burst: 256, per_second: 4 };
 /// The same for other frames that belong to no link. A market counts large ones only by their bytes.
-pub const STRAYS_RATE: (u32, u32) = (32, 1);
+pub const STRAYS_RATE: Pace = Pace { burst: 32, per_second: 1 };
 /// The same for a stranger's requests, and for anybody's pings, on one link.
-pub const REQUESTS_RATE: (u32, u32) = (32, 8);
+pub const REQUESTS_RATE: Pace = Pace { burst: 32, per_second: 8 };
 /// The items that are taken from one answer of a market. An honest one sends no more.
 pub const ITEMS_MAX: usize = 256;
 /// The bytes of all strangers' requests that the engine has not answered yet.
@@ -52,7 +54,7 @@ pub const PING_TIMEOUT: Duration = Duration::from_secs(12);
 pub const CLOSING: Duration = Duration::from_secs(5);
 
 /// The burst of reads at one market, and how many a second after it. A market that always answers at once gets no more.
-pub const READS_RATE: (u32, u32) = (512, 50);
+pub const READS_RATE: Pace = Pace { burst: 512, per_second: 50 };
 /// The pause after a read that came back early with nothing, and the first one after a market was lost.
 pub const PAUSE_MIN: Duration = Duration::from_secs(1);
 /// The longest pause before a lost market is asked again.
@@ -65,8 +67,6 @@ pub const OPENING_MAX: usize = 4;
 pub const REOPEN_AFTER: Duration = Duration::from_secs(5);
 /// How long no box is opened at a market that refused one.
 pub const OPENING_REFUSED: Duration = Duration::from_secs(60);
-/// The longest cursor that is kept.
-pub const CURSOR_MAX_BYTES: usize = 128;
 /// How long failed dials are held back for the first read of a peer's box. The engine's first read of lent values waits
 /// as long for a peer.
 pub const FIRST_COLLECTION: Duration = Duration::from_secs(2);

@@ -79,7 +79,7 @@ impl BoxLink {
             last_outgoing: 0,
             incoming: BTreeMap::new(),
             seen: Seen::default(),
-            allowance: Bucket::full(REQUESTS_RATE.0, REQUESTS_RATE.1, now),
+            allowance: Bucket::full(REQUESTS_RATE, now),
             silent_until: now + PING_AFTER,
             is_pinged: false,
         }
@@ -125,8 +125,8 @@ impl BoxLink {
         self.silent_until = if self.is_caller { now + PING_AFTER } else { now + PING_AFTER + PING_LATER };
         self.is_pinged = false;
         match part {
-            Part::PairRequest(number) => self.requested((number, Channel::Pair, body), room, now, out),
-            Part::SessionRequest(number) => self.requested((number, Channel::Session, body), room, now, out),
+            Part::PairRequest(number) => self.requested(number, Channel::Pair, body, room, now, out),
+            Part::SessionRequest(number) => self.requested(number, Channel::Session, body, room, now, out),
             Part::Answer(number) | Part::Refuse(number) => {
                 out.events.extend(self.outgoing.remove(&number).map(|(outbound_id, _)| match part {
                     Part::Answer(_) => Event::Answered { outbound_id, bytes: body },
@@ -138,8 +138,15 @@ impl BoxLink {
         }
     }
 
-    fn requested(&mut self, request: (u64, Channel, Vec<u8>), room: usize, now: Instant, out: &mut Output) {
-        let (number, channel, bytes) = request;
+    fn requested(
+        &mut self,
+        number: u64,
+        channel: Channel,
+        bytes: Vec<u8>,
+        room: usize,
+        now: Instant,
+        out: &mut Output,
+    ) {
         if !self.seen.is_new(number) {
             return;
         }

@@ -66,8 +66,15 @@ impl Upload {
 
 impl Office {
     pub fn new(rng: Box<dyn CryptoRng + Send>) -> Self {
-        let (out, places, keeping) = (Output::default(), BTreeMap::new(), BTreeMap::new());
-        Self { out, places, links: Links::default(), dials: Dials::default(), keeping, uploads: Vec::new(), rng }
+        Self {
+            out: Output::default(),
+            places: BTreeMap::new(),
+            links: Links::default(),
+            dials: Dials::default(),
+            keeping: BTreeMap::new(),
+            uploads: Vec::new(),
+            rng,
+        }
     }
 
     pub fn order(&mut self, order: Order, now: Instant) {

@@ -13,19 +13,19 @@ use allod_protocol::{
     model::market::{BoxName, BoxSecret, MarketAccess},
     step::effect::Serves,
 };
-use data_encoding::HEXLOWER;
+use itertools::Itertools;
 
 use super::{
     limits::{
-        CALLS_RATE, CLOSING, CURSOR_MAX_BYTES, FIRST_COLLECTION, INTERRUPT_EVERY, OPENING_MAX, OPENING_REFUSED,
-        PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER, STRAYS_RATE,
+        CALLS_RATE, CLOSING, FIRST_COLLECTION, INTERRUPT_EVERY, OPENING_MAX, OPENING_REFUSED, PAUSE_MAX, PAUSE_MIN,
+        READS_RATE, REOPEN_AFTER, STRAYS_RATE,
     },
     work::{Call, Output},
 };
 use crate::{
     market::{
         client::MarketError,
-        json::{BOXES_PER_READ_MAX, Item, Mail, Opened, WAIT_MAX_S},
+        json::{BOXES_PER_READ_MAX, CURSOR_MAX_BYTES, Item, Mail, Opened, WAIT_MAX_S, from_hex},
     },
     system::Instant,
 };
@@ -80,7 +80,7 @@ pub struct Place {
 
 impl Place {
     pub fn new(access: MarketAccess, now: Instant) -> Self {
-        let (boxes, reads, pace) = (BTreeMap::new(), BTreeMap::new(), Bucket::full(READS_RATE.0, READS_RATE.1, now));
+        let (boxes, reads, pace) = (BTreeMap::new(), BTreeMap::new(), Bucket::full(READS_RATE, now));
         Self { access, boxes, reads, failures: 0, read_at: now, open_at: now, interrupt_at: now, pace }
     }
 
@@ -139,11 +139,10 @@ impl Place {
 
     pub fn open_missing(&mut self, now: Instant, out: &mut Output) {
         let mut opening = self.boxes.values().filter(|mailbox| mailbox.state == State::Opening).count();
-        let mut missing = Vec::from_iter(self.boxes.values_mut().filter(|mailbox| mailbox.state == State::Missing));
-        missing.retain(|mailbox| mailbox.closes.is_none());
+        let missing =
+            self.boxes.values_mut().filter(|mailbox| mailbox.state == State::Missing && mailbox.closes.is_none());
         // A market opens only so many a day. A company's counter must not wait behind all its customers' boxes.
-        missing.sort_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_))));
-        for mailbox in missing {
+        for mailbox in missing.sorted_by_key(|mailbox| matches!(mailbox.serves, Some(Serves::Peer(_)))) {
             if opening < OPENING_MAX && out.is_due(mailbox.open_at.max(self.open_at), now) {
                 (mailbox.state, mailbox.open_at, mailbox.is_disposable) = (State::Opening, now + REOPEN_AFTER, true);
                 out.calls.push((self.access.clone(), Call::Open(mailbox.secret.clone())));
@@ -168,14 +167,13 @@ impl Place {
             return;
         }
         if !self.pace.take(now) {
-            self.read_at = now + Duration::from_secs(1) / READS_RATE.1;
+            self.read_at = now + Duration::from_secs(1) / READS_RATE.per_second;
             out.is_due(self.read_at, now);
             return;
         }
         self.start_reads(&unknown, false, now, out);
         let has_room = |read: &Read| read.waits && read.boxes + there <= BOXES_PER_READ_MAX;
-        if let Some(joined) = self.reads.iter().find(|(_, read)| there > 0 && has_room(read)).map(|(number, _)| *number)
-        {
+        if let Some((&joined, _)) = self.reads.iter().find(|(_, read)| there > 0 && has_room(read)) {
             if !out.is_due(self.interrupt_at, now) {
                 return;
             }
@@ -194,7 +192,7 @@ impl Place {
     ) -> Result<Vec<(BoxName, Vec<Item>)>, Lost> {
         let Some(read) = self.reads.remove(&number) else { return Ok(Vec::new()) };
         let pages = mail.map(|mail| {
-            let missing: HashSet<_> = mail.missing.iter().filter_map(|name| box_name(name)).collect();
+            let missing: HashSet<_> = mail.missing.iter().filter_map(|name| from_hex(name)).map(BoxName).collect();
             (missing, mail.boxes)
         });
         let mut asked = HashSet::new();
@@ -213,7 +211,7 @@ impl Place {
             self.read_at = read.began + PAUSE_MIN;
         }
         let pages = pages.into_iter().filter_map(|page| {
-            let name = box_name(&page.name).filter(|name| asked.remove(name))?;
+            let name = from_hex(&page.name).map(BoxName).filter(|name| asked.remove(name))?;
             self.boxes.get_mut(&name)?.cursor = Some(page.next).filter(|next| next.len() <= CURSOR_MAX_BYTES);
             Some((name, page.items))
         });
@@ -237,8 +235,8 @@ impl Place {
         self.boxes.entry(secret.name()).or_insert_with(|| Mailbox {
             secret: secret.clone(),
             serves: None,
-            calls: Bucket::full(CALLS_RATE.0, CALLS_RATE.1, now),
-            strays: Bucket::full(STRAYS_RATE.0, STRAYS_RATE.1, now),
+            calls: Bucket::full(CALLS_RATE, now),
+            strays: Bucket::full(STRAYS_RATE, now),
             state: State::Unknown,
             cursor: None,
             read: None,
@@ -278,8 +276,4 @@ impl Place {
             out.cancelled.push(number);
         }
     }
-}
-
-fn box_name(hex: &str) -> Option<BoxName> {
-    HEXLOWER.decode(hex.as_bytes()).ok()?.try_into().ok().map(BoxName)
 }

@@ -161,7 +161,7 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
     let stray = Frame { to: LinkEnd([9; 16]), from: LinkEnd([8; 16]), reply, part: Part::Ping, body: Vec::new() };
     (0..40).for_each(|_| world.put("one", BO, Post::Frame(stray.encode()).encode()));
     let answers = world.boxes.insert((access("one").url, reply), Vec::new()).unwrap();
-    assert_eq!(answers.len(), super::limits::STRAYS_RATE.0 as usize);
+    assert_eq!(answers.len(), super::limits::STRAYS_RATE.burst as usize);
     for number in 1..=300_u128 {
         let open =
             Frame { to: LinkEnd::NONE, from: LinkEnd(number.to_le_bytes()), reply, part: Part::Open, body: Vec::new() };
@@ -172,7 +172,7 @@ fn strangers_at_a_box_get_few_links_and_few_answers_and_lose_idle_links() {
         }
     }
     assert_eq!(world.events(BO).len(), STRANGERS_PER_BOX);
-    assert_eq!(world.boxes[&(access("one").url, reply)].len(), CALLS_RATE.0 as usize);
+    assert_eq!(world.boxes[&(access("one").url, reply)].len(), CALLS_RATE.burst as usize);
     world.pass(super::limits::STRANGER_IDLE);
     assert_eq!(world.events(BO).iter().filter(|event| matches!(event, Event::LinkDown { .. })).count(), 4);
 }
@@ -190,7 +190,7 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
         world.events(BO).pop()
     };
     assert_eq!((0..5).filter_map(|number| send(number, 1 << 20)).count(), STRANGER_BUDGET_BYTES >> 20);
-    let last = (5..=REQUESTS_RATE.0.into()).fold(None, |_, number| send(number, 1));
+    let last = (5..=REQUESTS_RATE.burst.into()).fold(None, |_, number| send(number, 1));
     assert!(matches!(last, Some(Event::LinkDown { .. })));
 }
 
