@@ -3,29 +3,28 @@
 pub(crate) mod question;
 pub(crate) mod shown;
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    time::Duration,
-};
+use std::{cmp::Reverse, collections::BTreeSet, time::Duration};
 
 use allod_api::{
     AddAgent, AgentJson, AskJson, AskWay, ListAgents, ListAsks, ListGrants, ListUses, RUNS_HERE, RemoveAgent,
     RevokePeer, Text, UsedJson,
 };
 use allod_formats::time_text;
-use allod_messages::things::selector_label;
+use allod_messages::{assistants::setup::snippets, things::selector_label};
 use allod_protocol::{
     model::time::Timestamp,
     step::command::{AskState, GrantState},
 };
-use axum::response::Response;
+use futures::future::try_join_all;
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use self::shown::{goes_to, may_keep, passphrase, path, when, wrong};
 use crate::{
+    computer::places::back_to_companies,
     framework::{
         Choice, Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, go, marked,
-        mention_own, parts::*, time,
+        mention_own, parts::*, texts, time,
     },
     server::auth::ASSISTANTS,
 };
@@ -42,20 +41,16 @@ pub fn routes() -> Routes {
         .post("/assistant-asks/{id}", question::lend)
 }
 
-pub async fn all(context: &PageContext) -> Result<Vec<AgentJson>, PageError> {
-    context.items(ListAgents::new()).await
-}
-
 /// Finds an assistant by name. If it was removed, redirects to its history under Companies.
 async fn named(context: &PageContext, name: &str) -> Result<AgentJson, PageError> {
-    let found = all(context).await?.into_iter().find(|agent| agent.agent == name);
+    let found = context.items(ListAgents::new()).await?.into_iter().find(|agent| agent.agent == name);
     found.ok_or_else(|| go(company_path(name)).into())
 }
 
 /// What an assistant has now, and what it read in the last seven days. The reads are those of
 /// `allod used NAME --since 7d`.
 struct Week {
-    has: BTreeSet<String>,
+    has: Vec<String>,
     until: Option<Timestamp>,
     reads: Vec<UsedJson>,
 }
@@ -65,12 +60,12 @@ impl Week {
         let reads = context.all(ListUses::new().peer(&agent.id).since(time_text::now().before(WEEK))).await?;
         let mut grants = context.all(ListGrants::new().peer(&agent.id)).await?;
         grants.retain(|grant| grant.state == GrantState::Active);
-        let has = grants.iter().flat_map(|grant| &grant.selectors).cloned().collect();
+        let has = grants.iter().flat_map(|grant| &grant.selectors).sorted().dedup().cloned().collect();
         Ok(Self { has, until: grants.iter().filter_map(|grant| time(&grant.until)).max(), reads })
     }
 
-    fn things_read(&self) -> usize {
-        BTreeSet::from_iter(self.reads.iter().map(|read| &read.path)).len()
+    fn title(&self, peer: &str) -> Markup {
+        say(msg!("agent-read", peer, count = self.reads.iter().unique_by(|read| &read.path).count()))
     }
 
     fn holding(&self) -> Markup {
@@ -80,8 +75,7 @@ impl Week {
 
     /// Returns a line for each ask under which the assistant read and for each declined ask, newest first.
     fn days(&self, asks: &[AskJson]) -> Vec<(Timestamp, Markup)> {
-        let mut by_grant: BTreeMap<&str, Vec<&UsedJson>> = BTreeMap::new();
-        self.reads.iter().for_each(|read| by_grant.entry(&read.grant).or_default().push(read));
+        let by_grant = self.reads.iter().into_group_map_by(|read| read.grant.as_str());
         let line = |ask: &AskJson| {
             let (id, at, count, paths): (_, _, _, BTreeSet<&String>) = match by_grant.get(ask.grant.as_text()) {
                 Some(reads) => {
@@ -92,37 +86,26 @@ impl Week {
                 }
                 None => return None,
             };
-            let things = Vec::from_iter(paths.into_iter().map(|path| mention_own(&[path])));
-            let said = msg!(id, things = all_of(&things), count);
+            let said = msg!(id, things = all_of(paths.into_iter().map(|path| mention_own(&[path]))), count);
             let reason = msg!("agent-quoted", reason = ask.reason.as_text());
             let at = time(at).filter(|at| at.after(WEEK) >= time_text::now())?;
-            Some((at, html! { (said) " " span.soft { (reason) } }))
+            Some((at, html! { (said) " " (soft(reason)) }))
         };
-        let mut days = Vec::from_iter(asks.iter().filter_map(line));
-        days.sort_by_key(|(at, _)| std::cmp::Reverse(*at));
-        days
+        asks.iter().filter_map(line).sorted_by_key(|(at, _)| Reverse(*at)).collect()
     }
 }
 
 /// The part of Companies that lists assistants.
 pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Markup, PageError> {
-    let weeks = futures::future::try_join_all(agents.iter().map(|agent| Week::of(context, agent))).await?;
+    let weeks = try_join_all(agents.iter().map(|agent| Week::of(context, agent))).await?;
     Ok(html! {
         section.part {
             (subheading("agent-yours"))
             @if !agents.is_empty() {
-                ul.ledger {
-                    @for (agent, week) in agents.iter().zip(&weeks) {
-                        li {
-                            h3.name { (name_link(path(&agent.agent, ""), &agent.agent)) }
-                            p {
-                                (msg!("agent-read", peer = &agent.agent, count = week.things_read()))
-                                ". "
-                                (week.holding())
-                            }
-                        }
-                    }
-                }
+                (ledger(agents.iter().zip(&weeks), |(AgentJson { agent: name, .. }, week)| html! {
+                    h3.name { (name_link(path(name, ""), name)) }
+                    p { (week.title(name)) ". " (week.holding()) }
+                }))
             }
             (link_line(ASSISTANTS, "agent-connect"))
         }
@@ -145,19 +128,19 @@ async fn new(context: PageContext) -> PageResult {
     // Without the passphrase this request connects nothing. Its error shows whether this home can have an assistant.
     let tried = context.try_call(AddAgent::new(&name, RUNS_HERE)).await;
     let Some(error) = tried.err().filter(|error| !error.wants_passphrase()) else {
-        return Ok(form(&context, &FormData::of(&[("name", &name)]), None));
+        return form(&context, &FormData::of(&[("name", &name)]), None);
     };
     context.question(Tab::Companies, "agent-connect").show(html! {
-        (back("/companies", "page-place-companies"))
+        (back_to_companies())
         (heading("agent-not-yet", wrong(&context, &error)?))
         (action_to("/settings", "page-place-settings"))
     })
 }
 
-fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> Response {
+fn form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> PageResult {
     let place = |place| Choice::radio("where", place, place).required(true).checked(sent.one("where") == place);
-    context.question(Tab::Companies, "agent-connect").response(html! {
-        (back("/companies", "page-place-companies"))
+    context.question(Tab::Companies, "agent-connect").show(html! {
+        (back_to_companies())
         form.stack data-still method="post" action=(context.to(ASSISTANTS)) {
             div.part {
                 (heading("agent-connect", "agent-connect-lead"))
@@ -188,25 +171,24 @@ async fn add(context: PageContext, sent: FormData) -> PageResult {
             context.wake();
             Ok(go(path(&added.agent, "/lines")))
         }
-        Err(error) => Ok(form(&context, &sent, Some(wrong(&context, &error)?))),
+        Err(error) => form(&context, &sent, Some(wrong(&context, &error)?)),
     }
 }
 
 async fn lines(context: PageContext, name: String) -> PageResult {
     let agent = named(&context, &name).await?;
-    let [file, code, claude, codex] = allod_messages::assistants::setup::snippets(&agent);
-    let block = |lines: &str| html! { pre.code tabindex="0" { (lines) } };
+    let [file, code, claude, codex] = snippets(&agent).map(|lines| html! { pre.code tabindex="0" { (lines) } });
     context.question(Tab::Companies, "agent-lines").show(html! {
         (back(path(&name, ""), bdi(&name)))
         (heading("agent-lines", "agent-lines-lead"))
         section.part {
             (subheading("agent-lines-file"))
-            (block(&file))
+            (file)
             (folded("agent-lines-where", html! {
-                (paragraph("agent-lines-where-is")) (paragraph("agent-lines-code")) (block(&code))
+                (paragraph("agent-lines-where-is")) (paragraph("agent-lines-code")) (code)
             }))
             (folded("agent-lines-typed", html! {
-                (paragraph("agent-lines-terminal")) (block(&claude)) (block(&codex))
+                (paragraph("agent-lines-terminal")) (claude) (codex)
             }))
         }
         ol.way aria-live="polite" {
@@ -239,13 +221,13 @@ async fn one(context: PageContext, name: String) -> PageResult {
     let week = Week::of(&context, &agent).await?;
     let mut asks = context.all(ListAsks::new().direction(AskWay::In)).await?;
     asks.retain(|ask| ask.peer == name);
-    let has = Vec::from_iter(week.has.iter().map(String::as_str));
+    let has = texts(&week.has);
     let values = if has.is_empty() { Vec::new() } else { context.preview(&agent.id, &has).await? };
     let days = week.days(&asks);
     context.screen(Tab::Companies, &name).show(html! {
-        (back("/companies", "page-place-companies"))
+        (back_to_companies())
         div.top {
-            h1 { (msg!("agent-read", peer = &name, count = week.things_read())) }
+            h1 { (week.title(&name)) }
             p.lead { (week.holding()) " " (goes_to(&agent.runs_at)) }
             @for ask in asks.iter().filter(|ask| ask.state == AskState::Open) {
                 p {
@@ -255,7 +237,7 @@ async fn one(context: PageContext, name: String) -> PageResult {
             }
         }
         @if let Some(why) = &agent.cut_off { p.note.bad { (say(why)) } }
-        @if !week.has.is_empty() {
+        @if !has.is_empty() {
             section.part {
                 dl.record {
                     @for value in &values {
@@ -268,9 +250,8 @@ async fn one(context: PageContext, name: String) -> PageResult {
                         }
                     }
                 }
-                (context.actions_form(path(&name, "/take-back"), html! {
-                    button.second { (msg!("agent-take-back", count = week.has.len())) }
-                }))
+                @let take_back = msg!("agent-take-back", count = has.len());
+                (context.post_button("actions", "second", path(&name, "/take-back"), take_back))
             }
         }
         @if !days.is_empty() {

@@ -2,14 +2,14 @@
 
 use allod_api::{AddCode, CodeJson, CodeReach, CodeRisk, ListCodes, PlannedAskJson, RemoveCode, ShowStatus, Url};
 use allod_messages::customers::labels;
-use axum::response::Response;
 use maud::{Markup, html};
 
 use crate::{
+    computer::{places::for_a_company, review::codes_off},
     framework::{
         FormData, PageContext, PageError, PageResult, Routes, Tab,
         ask_form::{self, Wish},
-        bdi, company_places, go, nothing_there,
+        bdi, company_places, nothing_there,
         parts::*,
         time,
     },
@@ -35,12 +35,10 @@ fn path(code: &CodeJson) -> Url {
 }
 
 async fn list(context: PageContext) -> PageResult {
-    if !context.is_company() {
-        return Ok(go("/connect"));
-    }
+    for_a_company(&context, "/connect")?;
     let codes = context.items(ListCodes::new()).await?;
     if codes.is_empty() {
-        return Ok(form(&context, &FormData::default(), None));
+        return form(&context, &FormData::default(), None);
     }
     context.screen(Tab::Customers, "page-place-code").show(html! {
         div.top {
@@ -48,13 +46,13 @@ async fn list(context: PageContext) -> PageResult {
             (company_places("/code"))
             (lead_line("page-code-lead"))
         }
-        (super::review::codes_off(&context).await)
+        (codes_off(&context).await)
         @for code in &codes {
             section.part {
                 h2 { (msg!("page-code-made", day = locale().day(&code.made))) }
                 (warning(code))
                 (picture(code))
-                (request(code.ask.as_ref()))
+                (request(code))
                 details { (summary_line("page-code-as-text")) p.opened.code { (code.code) } }
                 div.actions {
                     (button_to(path(code), "page-code-print"))
@@ -78,7 +76,7 @@ fn warning(code: &CodeJson) -> Markup {
     let said = say(format!("page-code-reach-{}", code.reach));
     html! {
         @match code.reach.known() {
-            Some(CodeReach::Internet | CodeReach::Market) => p.soft { (said) },
+            Some(CodeReach::Internet | CodeReach::Market) => (aside(said)),
             reach => div.note.bad[reach != Some(CodeReach::Network)] { p { (said) } },
         }
         @if let Some(risk) = &code.risk {
@@ -88,14 +86,14 @@ fn warning(code: &CodeJson) -> Markup {
 }
 
 /// Says what the code asks for.
-fn request(ask: Option<&PlannedAskJson>) -> Markup {
-    let Some(ask) = ask else { return paragraph("page-code-asks-nothing") };
-    let named = |selectors: &[String]| all_of(labels(&locale(), selectors).iter().map(|label| bdi(label)));
+fn request(code: &CodeJson) -> Markup {
+    let Some(ask) = &code.ask else { return paragraph("page-code-asks-nothing") };
+    let named = |selectors| all_names(labels(&locale(), selectors));
     let purpose = format!("purpose-{}", ask.purpose);
     let lasts = match (ask.lasts_s, time(&ask.until)) {
-        (_, Some(until)) => locale().until(Some(until)),
         (Some(seconds), None) => say(msg!("page-code-days", count = seconds.div_ceil(DAY_S))),
         (None, None) => say("page-code-no-end"),
+        (_, until) => locale().until(until),
     };
     html! {
         dl.record {
@@ -108,17 +106,18 @@ fn request(ask: Option<&PlannedAskJson>) -> Markup {
 }
 
 async fn new(context: PageContext) -> PageResult {
-    Ok(if context.is_company() { form(&context, &FormData::default(), None) } else { go("/connect") })
+    for_a_company(&context, "/connect")?;
+    form(&context, &FormData::default(), None)
 }
 
-fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> Response {
-    context.screen(Tab::Customers, "page-code-new-title").bad_request_if(wrong.is_some()).response(html! {
+fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> PageResult {
+    context.screen(Tab::Customers, "page-code-new-title").bad_request_if(wrong.is_some()).show(html! {
         div.top {
             h1 { (say("page-code-new-title")) }
             (company_places("/code"))
             (lead_line("page-code-new-lead"))
         }
-        @if let Some(wrong) = &wrong { div.note.bad role="alert" { p { b { (wrong) } } } }
+        @if let Some(wrong) = wrong { div.note.bad role="alert" { (bold_line(wrong)) } }
         form.part method="post" action=(context.to("/code/new")) data-still {
             (ask_form::fields(sent))
             (submit("page-code-make"))
@@ -129,13 +128,13 @@ fn form(context: &PageContext, sent: &FormData, wrong: Option<Markup>) -> Respon
 async fn add(context: PageContext, sent: FormData) -> PageResult {
     let Wish { selectors, optional, purpose, reason, days } = match Wish::read(&sent) {
         Ok(wish) => wish,
-        Err(id) => return Ok(form(&context, &sent, Some(say(id)))),
+        Err(id) => return form(&context, &sent, Some(say(id))),
     };
     let lasts_s = days.map(|days| u64::from(days) * DAY_S);
     let ask = PlannedAskJson { selectors, optional, purpose, reason, lasts_s, ..PlannedAskJson::default() };
     match context.try_call(AddCode::new().ask(ask)).await {
         Ok(_) => Ok(context.done("/code", "page-code-added")),
-        Err(error) => Ok(form(&context, &sent, Some(bdi(&context.refusal(&error)?)))),
+        Err(error) => form(&context, &sent, Some(bdi(&context.refusal(&error)?))),
     }
 }
 
@@ -165,7 +164,7 @@ async fn ask_to_withdraw(context: PageContext, id: String) -> PageResult {
     context.question(Tab::Customers, "page-code-withdraw-title").show(html! {
         (back("/code", "page-place-code"))
         (heading("page-code-withdraw-title", "page-code-withdraw-how"))
-        (request(code.ask.as_ref()))
+        (request(&code))
         (context.confirm(path(&code).word("withdraw"), &[], "page-code-withdraw", "/code", "page-code-keep"))
     })
 }

@@ -1,6 +1,6 @@
 //! Section of the import screen that manages the collected folders.
 
-use std::path::PathBuf;
+use std::path::{MAIN_SEPARATOR_STR, PathBuf, is_separator};
 
 use allod_api::{AddFolder, CollectWaitingJson, CollectedJson, ListFolders, RemoveFolder, RetryFile};
 use allod_client::{ClientError, Typed};
@@ -29,14 +29,17 @@ pub fn routes() -> Routes {
 }
 
 fn last_part(path: &str) -> &str {
-    path.rsplit(std::path::is_separator).next().unwrap_or_default()
+    path.rsplit(is_separator).next().unwrap_or_default()
 }
 
 fn why(waiting: &CollectWaitingJson) -> Markup {
-    let name = last_part(&waiting.file);
-    let inside = waiting.inside.as_deref().filter(|_| waiting.why.is_given_up());
-    let name = inside.map_or_else(|| name.to_owned(), |inside| format!("{name} ({inside})"));
-    say(msg!(waiting.why.message(), file = name))
+    let mut file = last_part(&waiting.file).to_owned();
+    if let Some(inside) = &waiting.inside
+        && waiting.why.is_given_up()
+    {
+        file += &format!(" ({inside})");
+    }
+    say(msg!(waiting.why.message(), file))
 }
 
 pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
@@ -56,7 +59,7 @@ pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
                     @for (path, id) in offered {
                         (context.actions_form("/collect", html! {
                             (value_button("folder", path, *id))
-                            span.soft.small { (format!("~/{path}").replace('/', std::path::MAIN_SEPARATOR_STR)) }
+                            span.soft.small { (format!("~/{path}").replace('/', MAIN_SEPARATOR_STR)) }
                         }))
                     }
                     (context.part_form("/collect", html! {
@@ -76,17 +79,14 @@ fn row(context: &PageContext, folder: &CollectedJson) -> Markup {
             span.yours { (bdi(path)) }
             (context.remove_button("/collect/remove", "folder", path, "page-collect-stop"))
         }
-        @if !folder.readable { p.late { (msg!("collect-unreadable", folder = path)) } }
+        @if !folder.readable { (late_line(msg!("collect-unreadable", folder = path))) }
         (aside(msg!("page-collect-brought", count = folder.records, day = locale().day(&folder.last))))
         @for waiting in &folder.waiting {
             @let advice = if waiting.why.is_given_up() { "page-collect-given-up" } else { "page-collect-by-hand" };
             p { b { (why(waiting)) } " " (say(advice)) }
             @if waiting.why.is_given_up() {
-                (context.actions_form("/collect/retry", html! {
-                    button.second name="file" value=(waiting.file) {
-                        (with_unseen("page-collect-retry", last_part(&waiting.file)))
-                    }
-                }))
+                @let retry = with_unseen("page-collect-retry", last_part(&waiting.file));
+                (context.actions_form("/collect/retry", value_button("file", &waiting.file, retry)))
             }
         }
     }

@@ -8,7 +8,7 @@ pub(crate) mod same;
 mod suggestions;
 mod unknown;
 
-use std::{collections::HashSet, time::Duration};
+use std::{cmp::Reverse, collections::HashSet, time::Duration};
 
 use allod_api::{
     CompanyJson, KnownBy, ListCompanies, ListRights, NoteCompany, RemoveCompany, RequestDirection, RequestJson,
@@ -16,16 +16,17 @@ use allod_api::{
     things::{answers, is_path, known, thing},
 };
 use allod_client::ClientError;
-use allod_formats::time_text::{self, parse_rfc3339};
+use allod_formats::time_text;
 use allod_messages::things::{is_mine, selector_label, yours};
+use allod_protocol::model::time::Timestamp;
 use maud::{Markup, html};
 
 use self::{holdings::holdings, suggestions::suggestions};
 use crate::{
-    computer::places::back_to_companies,
+    computer::{bills, places::back_to_companies},
     framework::{
         FormData, Item, Lent, PageContext, PageError, PageResult, Rank, Reader, Routes, Tab, bdi, company,
-        company_path, go, marked, parts::*,
+        company_path, go, marked, parts::*, time,
     },
 };
 
@@ -65,6 +66,11 @@ pub fn told_apart(company: &Who) -> String {
     if company.id.starts_with("c-") { say_text(msg!("page-register-peer", name)) } else { name.to_owned() }
 }
 
+/// How many of the user's details a company has for certain.
+fn sure_count(one: &CompanyJson) -> usize {
+    one.holds.iter().filter(|hold| hold.sure).count()
+}
+
 fn link(one: &CompanyJson) -> Markup {
     name_link(company_path(&one.who.handle), &one.who.company)
 }
@@ -96,14 +102,14 @@ fn label(what: &str) -> String {
 
 /// Renders a summary such as "58 mails and 61 payments. It has your email. It may have your address."
 pub fn summary(one: &CompanyJson) -> Markup {
-    let counts: Vec<_> = one.counts().into_iter().map(|(id, count)| say(msg!(id, count))).collect();
+    let counts = one.counts();
     let sentence = |id: &str, sure| {
         let names = one.holds.iter().filter(|hold| hold.sure == sure).map(|hold| bdi(&in_sentence(&hold.what)));
         let names: Vec<_> = names.map(|name| if sure { marked(name) } else { name }).collect();
         html! { @if !names.is_empty() { (msg!(id, things = some_of(&names))) " " } }
     };
     html! {
-        @if !counts.is_empty() { (all_of(&counts)) ". " }
+        @if !counts.is_empty() { (all_of(counts.into_iter().map(|(id, count)| msg!(id, count)))) ". " }
         (sentence("page-register-has", true)) (sentence("page-register-may-have", false))
     }
 }
@@ -117,7 +123,7 @@ pub fn company_list(list: &[CompanyJson], requests: &[RequestJson]) -> Markup {
                 p.end.until {
                     @if let Some(request) = requests.iter().find(|request| went_to(request, one)) {
                         (due(request))
-                    } @else if let Some(first) = one.first.as_deref().and_then(parse_rfc3339) {
+                    } @else if let Some(first) = time(&one.first) {
                         (msg!("page-register-since", month = locale().month(first)))
                     }
                 }
@@ -130,7 +136,8 @@ pub fn company_list(list: &[CompanyJson], requests: &[RequestJson]) -> Markup {
 /// Renders the section of Companies that follows the connected ones.
 pub fn section(context: &PageContext, list: &[CompanyJson], requests: &[RequestJson], searched: &str) -> Markup {
     let is_contract = |one: &CompanyJson| one.bank.as_ref().is_some_and(|paid| paid.contract);
-    let (contracts, rest) = context.paged(list).split_at(context.paged(list).partition_point(is_contract));
+    let shown = context.paged(list);
+    let (contracts, rest) = shown.split_at(shown.partition_point(is_contract));
     let (others, shops) = rest.split_at(rest.partition_point(|one| !one.shop));
     html! {
         @if searched.is_empty() && context.skipped() == 0 { (suggestions(list)) }
@@ -177,12 +184,12 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
     let all = context.items(ListCompanies::new().has(what)).await?;
     // People and assistants borrow too, and are not in the register.
     let mut others = Lent::all(context).await?.having(|lent| answers(lent, what));
-    let listed: HashSet<&String> = all.iter().flat_map(|one| &one.peers).collect();
+    let listed: HashSet<_> = all.iter().flat_map(|one| &one.peers).collect();
     others.retain(|other| !listed.contains(&other.peer));
-    let others: Vec<_> = others.iter().map(|other| company(&other.peer)).collect();
-    let is_sure = |one: &CompanyJson| one.holds.iter().any(|hold| hold.sure);
-    let (sure, maybe) = context.paged(&all).split_at(context.paged(&all).partition_point(is_sure));
-    let count = all.partition_point(is_sure);
+    let names = all_of(others.iter().map(|other| company(&other.peer)));
+    let is_sure = |one: &CompanyJson| sure_count(one) > 0;
+    let (shown, count) = (context.paged(&all), all.partition_point(is_sure));
+    let (sure, maybe) = shown.split_at(shown.partition_point(is_sure));
     let name = in_sentence(if is_path(what) { what } else { thing(what) });
     let (id, count) = if count == 0 { ("page-having-maybe-title", all.len()) } else { ("page-having-title", count) };
     let title = say_text(msg!(id, count, thing = name));
@@ -197,7 +204,7 @@ pub async fn having(context: &PageContext, what: &str) -> PageResult {
             }
         }
         @if !sure.is_empty() { section.part { (subheading("page-having-sure")) (company_list(sure, &[])) } }
-        @if !others.is_empty() { p { (msg!("page-having-others", names = all_of(&others))) } }
+        @if !others.is_empty() { p { (msg!("page-having-others", names)) } }
         @if !maybe.is_empty() {
             section.part {
                 (subheading("page-having-maybe"))
@@ -216,7 +223,8 @@ pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, Page
 }
 
 /// The page of a company without Allod.
-pub async fn one(context: &PageContext, name: &str, mut requests: Vec<RequestJson>, bills: Markup) -> PageResult {
+pub async fn one(context: &PageContext, name: &str) -> PageResult {
+    let (bills, mut requests) = (bills::of_company(context, name).await?, open_requests(context).await?);
     let one = match context.try_call(ShowCompany::new(name)).await {
         Ok(one) => one,
         Err(error) => return choices::which(context, &error, company_path).await,
@@ -226,7 +234,7 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<RequestJso
     }
     let (who, name) = (&one.who, &one.who.company);
     requests.retain(|request| went_to(request, &one));
-    let sure = one.holds.iter().filter(|hold| hold.sure).count();
+    let sure = sure_count(&one);
     let is_typed = one.known_by == [KnownBy::Typed];
     let title = match sure {
         0 if one.shop => "page-register-one-shop",
@@ -234,8 +242,7 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<RequestJso
         _ if is_typed => "page-register-one-noted",
         _ => "page-register-one",
     };
-    let (new, held) = (Url::new("/requests/new").with("who", &who.handle), holdings(context, &one).await?);
-    let newsletters = newsletters::section(context, &one).await?;
+    let new = Url::new("/requests/new").with("who", &who.handle);
     context.screen(Tab::Companies, name).show(html! {
         (back_to_companies())
         div.top {
@@ -244,7 +251,7 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<RequestJso
             (payments_link(&one))
             (same::namesakes(&one))
         }
-        (held)
+        (holdings(context, &one).await?)
         (bills)
         section.part {
             h2 { (msg!("page-register-write", name)) }
@@ -263,13 +270,13 @@ pub async fn one(context: &PageContext, name: &str, mut requests: Vec<RequestJso
                 @for right in ["access", "rectify", "erase"].into_iter().filter(is_new) {
                     li {
                         (link_to(new.clone().with("right", right), say(format!("page-register-{right}"))))
-                        span.soft { (say(format!("page-register-{right}-how"))) }
+                        (soft(say(format!("page-register-{right}-how"))))
                     }
                 }
                 li { (link_to(new, "page-register-other")) }
             }
         }
-        (newsletters)
+        (newsletters::section(context, &one).await?)
         (choices::recipient(context, who))
         (correct::section(context, &one))
         (same::section(context, &one))
@@ -307,19 +314,18 @@ pub async fn besides_loans(context: &PageContext, one: &CompanyJson) -> Result<M
     if one.holds.is_empty() {
         return Ok(payments);
     }
-    let held = holdings(context, &one).await?;
-    let newsletters = newsletters::section(context, &one).await?;
-    Ok(html! { section.part { (subheading("page-register-besides")) (held) (payments) } (newsletters) })
+    Ok(html! {
+        section.part { (subheading("page-register-besides")) (holdings(context, &one).await?) (payments) }
+        (newsletters::section(context, &one).await?)
+    })
 }
 
 async fn add_note(context: PageContext, name: String, sent: FormData) -> PageResult {
-    if !sent.one("what").is_empty() {
-        let note = NoteCompany::new(&name, [sent.one("what")]).not(sent.one("not") == "true");
-        let noted = context.call(note.since(sent.some("since"))).await?.who;
-        let said = msg!("companies-noted", name = &noted.company);
-        return Ok(context.done(company_path(noted.peer.as_deref().unwrap_or(&name)), said));
-    }
-    Ok(go(company_path(&name)))
+    let Some(what) = sent.some("what") else { return Ok(go(company_path(&name))) };
+    let note = NoteCompany::new(&name, [what]).not(sent.one("not") == "true").since(sent.some("since"));
+    let noted = context.call(note).await?.who;
+    let said = msg!("companies-noted", name = &noted.company);
+    Ok(context.done(company_path(&noted.peer.unwrap_or(name)), said))
 }
 
 async fn remove(context: PageContext, name: String) -> PageResult {
@@ -331,12 +337,12 @@ async fn remove(context: PageContext, name: String) -> PageResult {
 pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let (mut all, now) = (reader.items(ListCompanies::new().brief(true)).await?, time_text::now());
     all.retain(|one| one.known_by != [KnownBy::Typed] && !one.shop);
-    let is_new = |one: &&CompanyJson| {
-        let first = one.first.as_deref().and_then(parse_rfc3339);
-        first.is_some_and(|first| u128::from(now.as_millis().abs_diff(first.as_millis())) < NEW_FOR.as_millis())
-    };
-    let mut new: Vec<_> = all.iter().filter(is_new).collect();
-    new.sort_by(|one, other| other.first.cmp(&one.first));
+    let is_recent = |first: Timestamp| now.since(first) < NEW_FOR && first.since(now) < NEW_FOR;
+    let mut new: Vec<_> = all.iter().filter(|one| time(&one.first).is_some_and(is_recent)).collect();
+    new.sort_by_key(|one| Reverse(&one.first));
+    let several = msg!("page-register-news", count = new.len());
+    // The notification names no company. Others may see it, and a clinic's name would reveal too much.
+    let notice = say_text(several.clone()) + ".";
     let item = match new[..] {
         [] if all.is_empty() => return Ok(Vec::new()),
         // If no older company is known, none of them stands out as new.
@@ -349,15 +355,9 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
             let title = msg!("page-register-new", name = &one.who.company);
             Item::new(Rank::NewCompany, title, company_path(&one.who.handle), summary(one))
         }
-        _ => {
-            let names: Vec<_> = new.iter().map(|one| link(one)).collect();
-            let title = msg!("page-register-news", count = new.len());
-            Item::new(Rank::NewCompany, title, "/companies", html! { (some_of(&names)) "." })
-        }
+        _ => Item::new(Rank::NewCompany, several, "/companies", html! { (some_of(new.into_iter().map(link))) "." }),
     };
-    // The notification names no company. Others may see it, and a clinic's name would reveal too much.
-    let line = say_text(msg!("page-register-news", count = new.len())) + ".";
-    Ok(vec![item.notice("insights-notice", line)])
+    Ok(vec![item.notice("insights-notice", notice)])
 }
 
 /// The user's requests that no company has answered yet.

@@ -5,8 +5,11 @@
 use allod_api::{ContractJson, ListUnknownPayees, OWN, UnknownPayeesJson, Url};
 use allod_client::ClientError;
 use allod_core::finance::sums::{INCOME, REFUNDS};
-use allod_formats::payee::category::{ALL, OTHER, TRANSFERS};
-use allod_messages::corrections::category_name;
+use allod_formats::payee::{
+    category::{ALL, OTHER, TRANSFERS},
+    key,
+};
+use allod_messages::{Message, corrections::category_name};
 use maud::{Markup, html};
 
 use crate::framework::{Item, PageContext, PageError, Rank, Reader, bdi, company_path, parts::*};
@@ -79,7 +82,7 @@ pub fn category_options() -> Markup {
 /// Renders an `option` for each topic, and then one for each of `others`.
 fn options(others: &[&'static str]) -> Markup {
     let mut topics = ALL;
-    topics.sort_by_cached_key(|category| allod_formats::payee::key(&category_name(&locale(), category)));
+    topics.sort_by_cached_key(|category| key(&category_name(&locale(), category)));
     html! { @for category in topics.iter().chain(others) { (option(category)) } }
 }
 
@@ -164,8 +167,8 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     Ok(Vec::from_iter((unknown.share >= WORTH_ASKING).then(item)))
 }
 
-pub fn unknown_title(unknown: &UnknownPayeesJson) -> Markup {
-    say(msg!("corrections-unknown-title", count = unknown.items.len()))
+pub fn unknown_title(unknown: &UnknownPayeesJson) -> Message {
+    msg!("corrections-unknown-title", count = unknown.items.len())
 }
 
 fn unknown_line(unknown: &UnknownPayeesJson) -> Markup {

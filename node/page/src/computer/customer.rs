@@ -1,6 +1,6 @@
 //! A company's screen of one customer: who this is, what they lend, and what was asked and given.
 //!
-//! It shows no lent value, so opening or refreshing it is no use. Values are the answer to a form that names a purpose.
+//! It shows no lent value, so opening it does not count as a use. Values are shown only after a form names a purpose.
 //! Nothing here reads another customer's rows. The screens on which the company acts are in the folder beside it.
 
 mod asking;
@@ -24,16 +24,20 @@ use allod_messages::{
 };
 use allod_protocol::step::command::{AskState, GrantState, Mode, NodeKind, PeerState, Purge, Via};
 use axum::response::Response;
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
+    asks::needs,
+    computer::places::for_a_company,
     domain::identity,
     framework::{
         Choice, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, company_path, concerns,
         covers, customer_path, go, lent::is_running, lent_row, marked, mention_theirs, parts::*, record_path,
-        take_back_path, texts, time,
+        take_back_path, time,
     },
-    peers,
+    markets, peers,
+    rights::queue,
 };
 
 /// How many lent values are shown at once.
@@ -64,11 +68,6 @@ pub async fn instead_of_company(context: &PageContext, name: &str) -> Result<Opt
     }))
 }
 
-/// Sends a person away from a screen that is for a company.
-fn for_a_company(context: &PageContext) -> Result<(), PageError> {
-    if context.is_company() { Ok(()) } else { Err(go("/").into()) }
-}
-
 /// The button that sent a form which reaches many customers.
 #[derive(PartialEq)]
 enum Step {
@@ -97,7 +96,7 @@ impl Step {
 
 /// Fetches a customer, and words the screen for them.
 async fn open(context: &PageContext, id: &str) -> Result<PeerJson, PageError> {
-    for_a_company(context)?;
+    for_a_company(context, "/")?;
     let peer = context.peer(id).await?;
     Locale::set_of_person(!peer.kind.is(NodeKind::Vendor));
     Ok(peer)
@@ -129,13 +128,6 @@ fn purpose(purpose: &str) -> Markup {
     bdi(&purpose_name(&locale(), purpose))
 }
 
-/// All grants between the company and a customer, newest first.
-async fn grants(context: &PageContext, peer: &PeerJson) -> Result<Vec<GrantJson>, PageError> {
-    let mut all = context.all(ListGrants::new().peer(&peer.id)).await?;
-    all.reverse();
-    Ok(all)
-}
-
 /// Whether a running gift to the customer covers one of these fields.
 fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
     let gifts = grants
@@ -144,30 +136,31 @@ fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
     gifts.flat_map(|gift| &gift.selectors).any(|selector| fields.iter().any(|field| covers(selector, &field.path)))
 }
 
-async fn to_customer(_: PageContext, id: String) -> PageResult {
-    Ok(go(customer_path(&id)))
+async fn to_customer(_: PageContext, id: String) -> Response {
+    go(customer_path(&id))
 }
 
 async fn one(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     let dealings = context.call(ShowDealings::new(&peer.id)).await?;
-    let (grants, name) = (grants(&context, &peer).await?, &peer.peer);
-    let held = Vec::from_iter(
-        grants.iter().filter(|grant| grant.direction == GrantDirection::Held && grant.mode != Mode::Give),
-    );
-    let loans = Vec::from_iter(held.iter().copied().filter(|grant| is_running(grant)));
-    let lent = BTreeSet::from_iter(loans.iter().flat_map(|loan| texts(&loan.selectors)));
-    let count = things::of_selectors(&locale(), &Vec::from_iter(lent)).len();
+    let (mut grants, name) = (context.all(ListGrants::new().peer(&peer.id)).await?, &peer.peer);
+    // The newest come first.
+    grants.reverse();
+    let held =
+        grants.iter().filter(|grant| grant.direction == GrantDirection::Held && grant.mode != Mode::Give).collect_vec();
+    let loans = held.iter().copied().filter(|grant| is_running(grant)).collect_vec();
+    let lent = loans.iter().flat_map(|loan| &loan.selectors).collect_vec();
+    let count = things::of_selectors(&locale(), &lent).len();
     let heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
     context.screen(Tab::Customers, name).show(html! {
         (back("/customers", "page-place-customers"))
         div.top {
             h1 { (msg!("page-serve-title", peer = name, count)) }
-            p.lead { (who(&peer)) }
+            (lead_line(who(&peer)))
             (aside(msg!("page-company-since", since = peer.since, heard)))
             (peers::notes(&context, &peer))
             (standing(&context, &peer))
-            @if peer.via.is(Via::Market) { (crate::markets::way(&peer)) }
+            @if peer.via.is(Via::Market) { (markets::way(&peer)) }
             @if peer.state == PeerState::Paired {
                 div.actions {
                     (second_button_to(below(&peer, "ask"), "page-serve-ask"))
@@ -211,7 +204,7 @@ fn requests(dealings: &DealingsJson) -> Markup {
                         li {
                             (link_to(rights::path(&request.request), say(request.right.message("right"))))
                             p.late[request.state == RequestState::Overdue] {
-                                (crate::rights::queue::standing(request))
+                                (queue::standing(request))
                             }
                         }
                     }
@@ -236,12 +229,11 @@ fn lends(context: &PageContext, peer: &PeerJson, loans: &[&GrantJson]) -> Markup
             section.part #lent {
                 (subheading("page-serve-lends"))
                 (ledger(loans.iter().take(LINES), |loan| html! {
-                    (dated_row(marked(mention_theirs(&loan.selectors)), html! {
-                            @match time(&loan.until) {
-                                None => (say("page-serve-no-end")),
-                                until => (locale().until(until)),
-                            }
-                        }))
+                    @let until = match time(&loan.until) {
+                        None => say("page-serve-no-end"),
+                        until => locale().until(until),
+                    };
+                    (dated_row(marked(mention_theirs(&loan.selectors)), until))
                     p.soft {
                         (purpose(&loan.purpose)) ". "
                         (say(format!("page-serve-mode-{}", loan.mode)))
@@ -284,7 +276,7 @@ async fn show_values(context: PageContext, id: String, sent: FormData) -> PageRe
     let is_cut = is_cut || values.len() > VALUES_SHOWN;
     let (mut fields, mut lent_once) = (Vec::new(), BTreeMap::<_, Vec<String>>::new());
     for one in values.into_iter().take(VALUES_SHOWN) {
-        if let Some(at) = one.as_of.as_ref().and_then(time) {
+        if let Some(at) = time(&one.as_of) {
             lent_once.entry(at).or_default().push(one.path.clone());
         }
         fields.push(FieldJson { path: one.path, r#type: one.r#type, value: one.value, ..FieldJson::default() });
@@ -348,13 +340,12 @@ fn asked(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
     let (ours, mut theirs): (Vec<_>, Vec<_>) = asks.iter().cloned().partition(|ask| ask.direction == AskWay::Out);
     theirs.retain(|ask| ask.state == AskState::Open);
     html! {
-        @if !theirs.is_empty() { (crate::asks::needs(&theirs)) }
+        @if !theirs.is_empty() { (needs(&theirs)) }
         @if !ours.is_empty() {
             section.part #asked {
                 (subheading("page-serve-asked"))
                 (ledger(&ours, |ask| html! {
-                    @let selectors = Vec::from_iter(ask.selectors.iter().map(|one| one.selector.as_str()));
-                    @let things = mention_theirs(&selectors);
+                    @let things = mention_theirs(&ask.selectors.iter().map(|one| &one.selector).collect_vec());
                     (dated_row(&things, locale().day(&ask.at)))
                     p.soft {
                         (purpose(&ask.purpose)) ". "
@@ -382,15 +373,15 @@ fn records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
                 (subheading("page-serve-records"))
                 (ledger(dealings.records.iter().filter(|fields| !fields.is_empty()), |fields| html! {
                     @let (kind, id, _) = parts(&fields[0].path);
-                    @let shown = of_fields(&locale(), &things::in_order(fields));
-                    @let values = shown.iter().take(RECORD_VALUES_SHOWN).map(|one| things::shortened(&one.value));
+                    @let shown = of_fields(&locale(), &things::in_order(fields)).into_iter().take(RECORD_VALUES_SHOWN);
+                    @let values = shown.map(|one| things::shortened(&one.value)).join(" · ");
                     div.row {
                         a href=(record_path(&format!("{kind}/{id}"))) {
                             (bdi(&kind_label(&locale(), kind))) " · " (bdi(id))
                         }
                         @if is_given(grants, fields) { span.end.until { (say("page-serve-given")) } }
                     }
-                    p.yours { (bdi(&Vec::from_iter(values).join(" · "))) }
+                    p.yours { (bdi(&values)) }
                 }))
                 @if dealings.record_count > dealings.records.len() as u64 {
                     (aside(msg!("page-serve-records-more", count = dealings.records.len())))
@@ -409,8 +400,8 @@ fn given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
             section.part #given {
                 (subheading("page-serve-gives"))
                 (ledger(shown, |grant| html! {
-                    @let kinds = BTreeSet::from_iter(grant.selectors.iter().map(|selector| parts(selector).0));
-                    @let kinds = all_names(kinds.iter().map(|kind| kind_label(&locale(), kind)));
+                    @let kinds = grant.selectors.iter().map(|selector| parts(selector).0).sorted().dedup();
+                    @let kinds = all_names(kinds.map(|kind| kind_label(&locale(), kind)));
                     div.row {
                         span { (kinds) }
                         @if is_running(grant) {

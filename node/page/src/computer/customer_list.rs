@@ -1,20 +1,22 @@
 //! Screens that show a company's customer list, and link a record to a customer or unlink it.
 
 use allod_api::{
-    CustomerListJson, LinkByNumber, LinkRecord, LinkedJson, RecordLinkJson, RecordLinkState, SetFields, SetItemJson,
+    CustomerListJson, LinkByNumber, LinkRecord, RecordLinkJson, RecordLinkState, SetFields, SetItemJson,
     ShowCustomerList, ShowPeer, ShowRecordLink,
 };
 use allod_messages::{
     record_text::{record_title, telling_values},
     things,
 };
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
+    computer::places::for_a_company,
     domain::identity,
     framework::{
         Field, FormData, LINES, Locale, PageContext, PageError, PageResult, Routes, Tab, bdi, company_places,
-        customer_path, go, indexed, parts::*, record_path, search_form,
+        customer_path, indexed, parts::*, record_path, search_form,
     },
 };
 
@@ -49,28 +51,24 @@ fn offer(context: &PageContext, record: &str, title: &str, link: &RecordLinkJson
 }
 
 async fn list(context: PageContext, asked: FormData) -> PageResult {
-    if !context.is_company() {
-        return Ok(go("/data"));
-    }
+    for_a_company(&context, "/data")?;
     let are_linked = asked.one("show") == "linked";
     let request = ShowCustomerList::new().linked(are_linked).limit(LINES).after(context.skipped().to_string());
     let CustomerListJson { linked, unlinked, page } = indexed(&context, request).await?;
-    let title = match linked + unlinked {
-        0 => say("customer-list-empty"),
-        all => say(msg!("customer-list-title", count = linked, all)),
-    };
+    let all = linked + unlinked;
+    let title = if all == 0 { "customer-list-empty".into() } else { msg!("customer-list-title", count = linked, all) };
     let sides = [(false, LIST, "unlinked", unlinked), (true, "/customer-list?show=linked", "linked", linked)];
     context.screen(Tab::Customers, "page-place-customer-list").show(html! {
         div.top { h1 { (title) } (company_places(LIST)) (lead_line("customer-list-lead")) }
         (context.shard_places("page-shards-list", LIST))
-        div.actions { a.button.second[linked + unlinked > 0] href="/import" { (say("customer-list-bring")) } }
+        div.actions { a.button.second[all > 0] href="/import" { (say("customer-list-bring")) } }
         @if unlinked > 0 {
             (context.part_form("/customer-list/link-all", html! {
                 (paragraph("customer-list-later"))
                 (submit("customer-list-link-all"))
             }))
         }
-        @if linked + unlinked > 0 {
+        @if all > 0 {
             (search_form("/data", ["customer-list-search", "customer-list-search-for"], ""))
             section.part {
                 nav.local aria-label=(say_text("customer-list-rows")) {
@@ -94,8 +92,8 @@ async fn list(context: PageContext, asked: FormData) -> PageResult {
 }
 
 async fn link_all(context: PageContext) -> PageResult {
-    let LinkedJson { linked } = context.call(LinkByNumber::new()).await?;
-    Ok(context.tell(LIST, msg!("customer-list-linked-now", count = linked)))
+    let count = context.call(LinkByNumber::new()).await?.linked;
+    Ok(context.tell(LIST, msg!("customer-list-linked-now", count)))
 }
 
 /// The part of a company's record that says whom it is linked to, and changes that.
@@ -138,12 +136,12 @@ async fn confirm(context: PageContext, asked: FormData) -> PageResult {
         return Ok(context.tell(&up, "customer-list-type-who"));
     }
     let peer = context.call_or_back(ShowPeer::new(who), &up).await?;
-    let values = Vec::from_iter(things::in_order(&fields).iter().map(|field| things::value(&locale(), field)));
+    let values = things::in_order(&fields).iter().map(|field| things::value(&locale(), field)).join(" · ");
     context.question(Tab::Data, "customer-list-choose").show(html! {
         (back(&up, "customer-list-back"))
         div.top {
             h1 { (say_about("customer-list-confirm", &peer.peer)) }
-            p.lead.yours { (bdi(&things::shortened(&values.join(" · ")))) }
+            p.lead.yours { (bdi(&things::shortened(&values))) }
             p {
                 (msg!("customer-list-since", day = locale().day(&peer.since))) " "
                 (identity(&peer))

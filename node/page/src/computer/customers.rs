@@ -2,24 +2,27 @@
 
 pub(crate) mod news;
 
-use std::collections::BTreeMap;
-
 use allod_api::{
     CustomerFileJson, CustomerNameJson, DownloadCustomers, DownloadRequest, ForgetDownload, ListCustomers,
     ListDownloads, ListedCustomerJson, ListedLoanJson, ShowCustomerNews,
 };
 use allod_messages::{
     customers::{deed, labels, name, purpose_name},
+    letter_format::attachment,
     things,
 };
 use allod_protocol::step::command::PeerState;
 use axum::{http::StatusCode, response::IntoResponse};
+use itertools::Itertools;
 use maud::{Markup, Render, html};
 
 use self::news::{deeds, gone_button, why_to_delete};
-use crate::framework::{
-    FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places, customer_path, go, marked,
-    parts::*, time,
+use crate::{
+    computer::places::for_a_company,
+    framework::{
+        FormData, LINES, PageContext, PageResult, Routes, Select, Tab, bdi, company_places, customer_path, marked,
+        parts::*, time,
+    },
 };
 
 /// Loans of one customer in the table, and things of each. The customer's own screen has them all.
@@ -35,9 +38,7 @@ pub fn routes() -> Routes {
 }
 
 async fn table(context: PageContext, asked: FormData) -> PageResult {
-    if !context.is_company() {
-        return Ok(go("/companies"));
-    }
+    for_a_company(&context, "/companies")?;
     let (search, purpose) = (asked.some("q"), asked.some("purpose"));
     if purpose.is_some() && context.is_refresh() {
         return Ok(StatusCode::CONFLICT.into_response());
@@ -84,8 +85,7 @@ async fn table(context: PageContext, asked: FormData) -> PageResult {
 }
 
 fn search_form(purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Markup {
-    let unlisted = chosen.filter(|chosen| purposes.iter().all(|purpose| purpose != chosen));
-    let purposes = purposes.iter().map(String::as_str).chain(unlisted);
+    let purposes = purposes.iter().map(String::as_str).chain(chosen).unique();
     html! {
         form.filters role="search" action="/customers" {
             div.field {
@@ -133,20 +133,16 @@ fn row(one: &ListedCustomerJson) -> Markup {
 }
 
 fn lent(loan: &ListedLoanJson) -> Markup {
-    let mut values = BTreeMap::<&str, Vec<String>>::new();
-    for one in &loan.values {
-        values.entry(&one.selector).or_default().push(things::written(
-            &locale(),
-            &one.selector,
-            one.r#type.as_str(),
-            &one.value,
-        ));
-    }
-    let field = |selector: &str| {
+    let written = loan
+        .values
+        .iter()
+        .map(|one| (&one.selector, things::written(&locale(), &one.selector, one.r#type.as_str(), &one.value)));
+    let values = written.into_group_map();
+    let field = |selector: &String| {
         let rest = if selector.contains("/*/") { "…" } else { "" };
         values.get(selector).map(|texts| things::text_field(texts.join(", ") + rest))
     };
-    let fields: Vec<_> = loan.selectors.iter().map(|selector| field(selector)).collect();
+    let fields: Vec<_> = loan.selectors.iter().map(field).collect();
     let selectors = loan.selectors.iter().map(String::as_str);
     let things = things::gather(&locale(), selectors.zip(fields.iter().map(Option::as_ref)).collect());
     html! {
@@ -188,7 +184,7 @@ async fn download(context: PageContext, sent: FormData) -> PageResult {
     let [search, purpose] = ["q", "purpose"].map(|name| sent.some(name).map(str::to_owned));
     let body = DownloadRequest { search, purpose, file: None, lang: Some(lang().as_str().to_owned()) };
     let CustomerFileJson { recorded, csv } = context.call_or_back(DownloadCustomers { body }, "/downloads").await?;
-    Ok(allod_messages::letter_format::attachment(&recorded.file, "text/csv; charset=utf-8", csv))
+    Ok(attachment(&recorded.file, "text/csv; charset=utf-8", csv))
 }
 
 async fn downloads(context: PageContext) -> PageResult {

@@ -5,6 +5,7 @@ use std::time::Duration;
 use allod_api::{BACKUP_KEEP_DAYS, BACKUP_RECENT_DAYS, BackupsJson, ScheduleBackups, ShowBackups, StopBackups, Text};
 use allod_client::ClientError;
 use allod_formats::time_text;
+use allod_messages::Message;
 use allod_platform::shell::typed_path;
 use allod_protocol::model::time::Timestamp;
 use maud::{Markup, Render, html};
@@ -19,24 +20,24 @@ pub fn routes() -> Routes {
     Routes::new().post("/settings/copies", set).post("/settings/copies/stop", stop)
 }
 
-fn problem(backups: &BackupsJson) -> Option<Markup> {
+fn problem(backups: &BackupsJson) -> Option<Message> {
     let (folder, why) = (backups.folder.as_ref()?, backups.problem.as_ref()?);
-    Some(say(msg!("node-backup-folder", folder, why = why.clone())))
+    Some(msg!("node-backup-folder", folder, why = why.clone()))
 }
 
-fn restored(backups: &BackupsJson) -> Option<Markup> {
-    Some(say(msg!("backups-restored", folder = backups.before_restore.as_ref()?)))
+fn restored(backups: &BackupsJson) -> Option<Message> {
+    Some(msg!("backups-restored", folder = backups.before_restore.as_ref()?))
 }
 
 pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
     let field = Field::text("folder", "backups-page-which", backups.folder.as_text()).render();
     let days = backups.keep.unwrap_or(BACKUP_KEEP_DAYS);
     html! {
-        @if let Some(restored) = restored(backups) { p.late { (restored) } }
+        @if let Some(restored) = restored(backups) { (late_line(restored)) }
         @if backups.holds_lent { (paragraph("backups-lent")) }
         @if let Some(folder) = &backups.folder {
             p { (msg!("backups-daily", folder, days)) }
-            @if let Some(problem) = problem(backups) { p.late { (problem) } }
+            @if let Some(problem) = problem(backups) { (late_line(problem)) }
             @if backups.same_disk { (aside("backups-same-disk")) }
             (context.folded_form("backups-page-change", "/settings/copies", "backups-page-do", field))
         } @else {
@@ -51,9 +52,9 @@ pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
 
 async fn set(context: PageContext, sent: FormData) -> PageResult {
     let Some(typed) = sent.some("folder") else { return Ok(go(HERE)) };
-    let folder = typed_path(typed);
+    let folder = typed_path(typed).display().to_string();
     let keep = context.call(ShowBackups::new()).await?.keep;
-    context.call_or_back(ScheduleBackups { folder: folder.display().to_string(), keep }, "/settings").await?;
+    context.call_or_back(ScheduleBackups { folder, keep }, "/settings").await?;
     Ok(context.done("/settings", "backups-page-saved"))
 }
 

@@ -1,18 +1,19 @@
 //! Screens that add companies to the register from mail and payments, from the public list, or by hand.
 
+use std::cmp::Reverse;
+
 use allod_api::{
-    AddCompany, CNIL, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory, ShowDirectoryLists, Text,
-    UpdateDirectory, Url,
+    AddCompany, CNIL, CompanyJson, KnownBy, ListKinds, NoteCompany, RemoveCompany, SearchDirectory, ShowDirectoryLists,
+    Text, UpdateDirectory, Url,
 };
 use allod_client::{ClientError, imports::survey::send_survey};
+use allod_core::country;
 use allod_protocol::model::refusal::Code;
-use axum::{
-    extract::{DefaultBodyLimit, Request},
-    response::Response,
-};
+use axum::extract::{DefaultBodyLimit, Request};
+use itertools::Itertools;
 use maud::{Render, html};
 
-use super::importing::Brought;
+use super::importing::LastUpload;
 use crate::{
     computer::{companies, places::back_to_companies, search::hits},
     framework::{
@@ -30,18 +31,17 @@ pub fn routes() -> Routes {
         .route("/companies/find", get(find).post(read_mail).layer(DefaultBodyLimit::disable()))
         .get_post("/companies/found", found, keep)
         .get_post("/companies/search", search, update)
-        .get_post("/companies/add", add_first, add)
+        .get_post("/companies/add", ask_to_add, add)
 }
 
 async fn find(context: PageContext) -> PageResult {
     let kinds = context.items(ListKinds::new()).await?;
     let payments = kinds.iter().find(|kind| kind.kind == "transaction").map_or(0, |kind| kind.records);
-    let title = say_text("page-find-title");
-    context.question(Tab::Companies, &title).show(html! {
+    context.question(Tab::Companies, "page-find-title").show(html! {
         (back_to_companies())
         form.stack method="post" enctype="multipart/form-data" action=(context.to("/companies/find")) {
             div.part {
-                (heading(title.render(), "page-find-lead"))
+                (heading("page-find-title", "page-find-lead"))
                 div.field {
                     label for="file" { (say("page-find-mail")) }
                     input type="file" id="file" name="file" multiple aria-describedby="only";
@@ -69,7 +69,7 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
             .await
             .map_err(|error| context.trouble(&error))?;
         context.say_next(msg!("companies-mail-read", count = survey.mails));
-        *locked(&context.page.kept::<Brought>().people) = survey.people;
+        *locked(&context.page.kept::<LastUpload>().people) = survey.people;
     } else if !files.is_empty() && stopped.is_empty() {
         return Ok(context.tell("/companies/find", failed("page-find-no-mail")));
     }
@@ -80,14 +80,15 @@ async fn read_mail(context: PageContext, form: Request) -> PageResult {
 }
 
 async fn found(context: PageContext) -> PageResult {
-    let all =
-        companies::without_allod(&context).await?.into_iter().filter(|one| one.bank.is_some() || !one.mail.is_empty());
-    let (paid, mut writing): (Vec<_>, Vec<_>) = all.filter(|one| !one.shop).partition(|one| one.bank.is_some());
+    let known = companies::without_allod(&context).await?.into_iter().filter(|one| !one.shop);
+    let (paid, mut writing): (Vec<_>, Vec<_>) = known.partition(|one| one.bank.is_some());
+    writing.retain(|one| !one.mail.is_empty());
     let count = paid.len() + writing.len();
     // A company with a note of the user is certain, and unticking it would remove the note.
     writing.retain(|one| one.known_by == [KnownBy::Mail]);
-    writing.sort_by_key(|one| std::cmp::Reverse(one.mails()));
-    let people = locked(&context.page.kept::<Brought>().people).clone();
+    writing.sort_by_key(|one| Reverse(one.mails()));
+    let shown = context.paged(&writing);
+    let people = locked(&context.page.kept::<LastUpload>().people).clone();
     let title = say_text(msg!("page-found-companies", count));
     context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
@@ -108,21 +109,21 @@ async fn found(context: PageContext) -> PageResult {
                 }
             }
         }
-        @if !context.paged(&writing).is_empty() {
+        @if !shown.is_empty() {
             (context.form("/companies/found", html! {
                 fieldset.part {
                     (legend("page-found-writing"))
                     (paragraph("page-found-untick"))
                     div.choices {
-                        @for (place, one) in context.paged(&writing).iter().enumerate() {
+                        @for (place, one) in shown.iter().enumerate() {
                             (Choice::checkbox("kept", &format!("c{place}"), &one.who.handle)
                                 .checked(true)
                                 .titled(bdi(&one.who.company), companies::summary(one)))
                         }
                     }
                 }
-                @for one in context.paged(&writing) { (hidden_field("shown", &one.who.handle)) }
-                @if context.skipped() + context.paged(&writing).len() < writing.len() {
+                @for one in shown { (hidden_field("shown", &one.who.handle)) }
+                @if context.skipped() + shown.len() < writing.len() {
                     (hidden_field("skipped", context.skipped()))
                 }
                 div.actions {
@@ -133,19 +134,16 @@ async fn found(context: PageContext) -> PageResult {
         }
         (context.pager(writing.len()))
         @if !people.is_empty() {
-            details {
-                summary { (msg!("page-found-people", count = people.len())) }
-                div.opened {
-                    p { span.yours { (some_names(&people)) } ". " (say("page-found-people-why")) }
-                    (link_line("/companies/add", "page-found-people-add"))
-                }
-            }
+            (folded(msg!("page-found-people", count = people.len()), html! {
+                p { span.yours { (some_names(&people)) } ". " (say("page-found-people-why")) }
+                (link_line("/companies/add", "page-found-people-add"))
+            }))
         }
     })
 }
 
 async fn keep(context: PageContext, sent: FormData) -> PageResult {
-    let kept = if sent.one("none").is_empty() { sent.all("kept") } else { Vec::new() };
+    let kept = if sent.has("none") { Vec::new() } else { sent.all("kept") };
     for name in sent.all("shown").into_iter().filter(|name| !kept.contains(name)) {
         context.call(RemoveCompany::new(name)).await?;
     }
@@ -171,7 +169,7 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
     let (day, lists) = (locale().day(&list.date), context.call(ShowDirectoryLists::new()).await?);
     let card = own_details(&context).await?;
     let country = own_detail(&card, "country");
-    let may_be_french = country.is_empty() || allod_core::country::code(country) == Some("fr");
+    let may_be_french = country.is_empty() || country::code(country) == Some("fr");
     context.screen(Tab::Companies, &title).show(html! {
         (back_to_companies())
         (headline(title.render()))
@@ -197,9 +195,8 @@ async fn search(context: PageContext, wanted: FormData) -> PageResult {
                                 (say(if known.is_some() { "page-directory-known" } else { "page-directory-unknown" }))
                             }
                         }
-                        @let ways: Vec<&str> =
-                            [&one.domain, &one.email, &one.address].into_iter().filter_map(Option::as_deref).collect();
-                        p.small.soft { (bdi(&ways.join(" · ").replace('\n', ", "))) }
+                        @let ways = [&one.domain, &one.email, &one.address].into_iter().flatten().join(" · ");
+                        p.small.soft { (bdi(&ways.replace('\n', ", "))) }
                     }
                 }
             }
@@ -241,30 +238,32 @@ async fn update(context: PageContext, sent: FormData) -> PageResult {
     Ok(go(back))
 }
 
-async fn add_first(context: PageContext, wanted: FormData) -> PageResult {
+async fn ask_to_add(context: PageContext, wanted: FormData) -> PageResult {
     let (words, name) = (wanted.exact("q"), wanted.exact("name"));
-    let (company, [email, address, web]) = match wanted.one("pick").parse::<usize>().ok() {
-        Some(place) => {
-            let listed = context.call(SearchDirectory::new().q(words)).await?.items;
-            listed
-                .into_iter()
-                .nth(place)
-                .map(|one| (one.company, [one.email, one.address, one.web]))
-                .unwrap_or_default()
+    let (company, [email, address, web]) = match wanted.one("pick").parse() {
+        Ok(place) => {
+            let picked = context.call(SearchDirectory::new().q(words)).await?.items.into_iter().nth(place);
+            picked.map(|one| (one.company, [one.email, one.address, one.web])).unwrap_or_default()
         }
-        None if name.is_empty() => (words.to_owned(), Default::default()),
-        None => {
+        _ if name.is_empty() => (words.to_owned(), Default::default()),
+        _ => {
             let who = companies::read(&context, name).await?.who;
             (who.company, [who.email, who.address, who.web])
         }
     };
-    let [email, address, web] = [("email", email.as_text()), ("address", address.as_text()), ("web", web.as_text())];
     let shown = if name.is_empty() { company } else { companies::read(&context, name).await?.who.company };
-    Ok(add_form(&context, &FormData::of(&[("known", name), ("name", &shown), email, address, web]), ""))
+    let filled = FormData::of(&[
+        ("known", name),
+        ("name", &shown),
+        ("email", email.as_text()),
+        ("address", address.as_text()),
+        ("web", web.as_text()),
+    ]);
+    add_form(&context, &filled, "")
 }
 
 /// The form for a new company, or for the address of the one in `known`.
-fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> Response {
+fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> PageResult {
     let known = sent.one("known");
     let field = |name, id, kind| Field { kind, ..Field::text(name, id, sent.one(name)) }.checked(name == wrong);
     let shown = sent.one_or("name", known);
@@ -272,7 +271,7 @@ fn add_form(context: &PageContext, sent: &FormData, wrong: &str) -> Response {
         "" => (say_text("page-register-add-title"), "/companies".to_owned()),
         name => (say_text(msg!("page-register-write", name = shown)), company_path(name)),
     };
-    context.question(Tab::Companies, &title).response(html! {
+    context.question(Tab::Companies, &title).show(html! {
         (back(&up, if known.is_empty() { say("page-place-companies") } else { bdi(shown) }))
         (context.form("/companies/add", html! {
             div.part {
@@ -308,17 +307,19 @@ async fn add(mut context: PageContext, sent: FormData) -> PageResult {
         ["email", "address", "web"].map(|way| Some(sent.one(way)).filter(|text| !is_new || !text.is_empty()));
     let mut added = context.try_call(AddCompany::new(name).email(email).address(address).web(web)).await;
     let has: Vec<&str> = sent.one("has").lines().filter(|line| !line.trim().is_empty()).collect();
-    if let Some(id) = added.as_ref().ok().filter(|_| !has.is_empty()).map(|added| added.who.id.to_owned()) {
-        added = context.try_call(NoteCompany::new(id, has)).await;
+    if let Ok(company) = &added
+        && !has.is_empty()
+    {
+        added = context.try_call(NoteCompany::new(&company.who.id, has)).await;
     }
-    match added.map(|added| added.who) {
-        Ok(added) => {
-            let (name, id) = (&added.company, if is_new { "companies-added" } else { "companies-noted" });
-            Ok(context.done(company_path(&added.handle), msg!(id, name)))
+    match added {
+        Ok(CompanyJson { who, .. }) => {
+            let id = if is_new { "companies-added" } else { "companies-noted" };
+            Ok(context.done(company_path(&who.handle), msg!(id, name = &who.company)))
         }
         Err(ClientError::Answered(error)) if error.code == Code::Usage => {
             context.said = Some(late(context.reason(&error)));
-            Ok(add_form(&context, &sent, error.fact("what")))
+            add_form(&context, &sent, error.fact("what"))
         }
         Err(error) => Err(context.trouble(&error)),
     }

@@ -6,31 +6,37 @@
 
 mod trial;
 
-use std::time::Duration;
+use std::{
+    io::Cursor,
+    iter::repeat_with,
+    mem,
+    time::{Duration, Instant},
+};
 
-use allod_api::{ShowStatus, StatusJson};
+use allod_api::ShowStatus;
 use allod_client::first_visit::START_WITHIN;
 use allod_core::failure::Failure;
-use allod_home::{InitOptions, RestoreOptions, init, restore::read_backup};
+use allod_home::{InitOptions, RestoreOptions, config::own_name, init, restore::read_backup};
 use allod_messages::{Lang, Messages};
-use allod_protocol::step::command::NodeKind;
+use allod_protocol::{peer::petname::is_own_name, step::command::NodeKind};
 use allod_store::EngineName;
 use axum::{
     extract::{DefaultBodyLimit, Multipart},
     http::StatusCode,
     response::Response,
 };
+use itertools::Itertools;
 use maud::{Markup, html};
 use rand_core::Rng;
-use tokio::sync::oneshot;
+use tokio::{sync::oneshot, task::spawn_blocking, time::sleep};
 use zeroize::Zeroizing;
 
 use crate::{
-    computer::daily_backups,
+    computer::{daily_backups, importing::import_trial, restart},
     framework::{
         Field, FormData, Locale, Page, PageContext, PageResult, Routes, document::bare, get, go, late, parts::*,
     },
-    screens::settings::words_field,
+    screens::{settings::words_field, today::address_fields},
     server::first_visit::Stage,
 };
 
@@ -48,7 +54,7 @@ pub fn routes() -> Routes {
         .get("/first/words", words)
         .get_post("/first/check", check, checked)
         .get("/first/details", details)
-        .route("/first/restore", get(restore_first).post(restore).layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)))
+        .route("/first/restore", get(ask_to_restore).post(restore).layer(DefaultBodyLimit::max(BACKUP_MAX_BYTES)))
 }
 
 impl PageContext {
@@ -83,28 +89,26 @@ async fn language(context: PageContext) -> Response {
     if !is_asking(&context) {
         return go("/first/words");
     }
-    let part = |lang: Lang| {
-        let locale = Locale::new(lang);
-        html! {
-            div.part lang=(lang.as_str()) {
-                p.lead { (locale.say("page-first-benefit")) }
-                ul.tight.gains {
-                    @for gain in ["renews", "dearer", "letters"] {
-                        li.best { (locale.say(format!("page-first-gain-{gain}"))) }
-                    }
-                }
-                p { (locale.say("page-first-what")) }
-                div.actions { button name="lang" value=(lang.as_str()) { (locale.say("page-first-language")) } }
-            }
-        }
-    };
+    let locales = Lang::ALL.map(|lang| (lang.as_str(), Locale::new(lang)));
     let content = html! {
         div.top { h1 { "Hello. " span lang="fr" { "Bonjour." } } }
-        form.sides.even method="post" action=(context.to("/first")) { (part(Lang::English)) (part(Lang::French)) }
+        form.sides.even method="post" action=(context.to("/first")) {
+            @for (lang, locale) in &locales {
+                div.part lang=(lang) {
+                    p.lead { (locale.say("page-first-benefit")) }
+                    ul.tight.gains {
+                        @for gain in ["renews", "dearer", "letters"] {
+                            li.best { (locale.say(format!("page-first-gain-{gain}"))) }
+                        }
+                    }
+                    p { (locale.say("page-first-what")) }
+                    div.actions { button name="lang" value=(lang) { (locale.say("page-first-language")) } }
+                }
+            }
+        }
         form #before.soft method="post" action=(context.to("/first")) {
             (hidden_field("restore", "yes"))
-            @for locale in Lang::ALL.map(Locale::new) {
-                @let lang = locale.lang().as_str();
+            @for (lang, locale) in &locales {
                 p lang=(lang) {
                     (locale.say("page-first-before")) " "
                     button.plain form="before" name="lang" value=(lang) { (locale.say("page-first-use-words")) }
@@ -117,7 +121,7 @@ async fn language(context: PageContext) -> Response {
 
 async fn speak(context: PageContext, sent: FormData) -> Response {
     context.page.host().speak(sent.lang());
-    go(if sent.one("restore").is_empty() { "/first/who" } else { "/first/restore" })
+    go(if sent.has("restore") { "/first/restore" } else { "/first/who" })
 }
 
 async fn who(context: PageContext) -> Response {
@@ -175,7 +179,7 @@ async fn name(context: PageContext) -> Response {
                 section.note {
                     (subheading("page-first-try-offer"))
                     (paragraph("page-first-try-how"))
-                    p { button.second name="try" value="yes" { (say("page-first-try-do")) } }
+                    p { (value_button("try", "yes", "page-first-try-do")) }
                 }
             }
         }))
@@ -184,8 +188,7 @@ async fn name(context: PageContext) -> Response {
 }
 
 async fn named(context: PageContext, sent: FormData) -> Response {
-    let typed =
-        allod_home::config::own_name(sent.one("name")).filter(|name| allod_protocol::peer::petname::is_own_name(name));
+    let typed = own_name(sent.one("name")).filter(|name| is_own_name(name));
     match (&mut *context.page.first().stage(), typed) {
         (Stage::Asking { name, .. }, Some(typed)) => *name = typed,
         (Stage::Asking { .. }, None) => return context.tell("/first/name", "page-first-name-none"),
@@ -209,7 +212,7 @@ async fn passphrase(context: PageContext) -> Response {
             section.part {
                 (subheading("page-restart-title"))
                 (paragraph("page-restart-what"))
-                (super::restart::choice(false))
+                (restart::choice(false))
             }
             (submit("page-go-on"))
         }))
@@ -223,8 +226,7 @@ async fn chosen(context: PageContext, sent: FormData) -> Response {
         Err(wrong) => return context.tell("/first/passphrase", wrong),
     };
     let page = context.page.clone();
-    let made = tokio::task::spawn_blocking(move || make(&page, typed, sent.one("auto") == "yes")).await;
-    match made {
+    match spawn_blocking(move || make(&page, typed, sent.one("auto") == "yes")).await {
         Ok(Ok(())) => go("/first/words"),
         Ok(Err(failure)) => context.tell("/first/passphrase", why_failed(failure)),
         Err(_) => go("/first/passphrase"),
@@ -237,34 +239,22 @@ fn make(page: &Page, passphrase: Zeroizing<String>, keyring: bool) -> Result<(),
     let Stage::Asking { name, .. } = &*stage else { return Ok(()) };
     let (home, name) = (page.home().to_owned(), name.clone());
     let kind = if page.is_company() { NodeKind::Vendor } else { NodeKind::Person };
-    let options = InitOptions { home, name, kind, passphrase: Some(passphrase.clone()) };
-    let (unfinished, shown) = init::begin(options)?;
-    if let Stage::Asking { made, .. } = std::mem::take(&mut *stage) {
-        *stage = Stage::Words {
-            asked: three_of_24(),
-            keyring,
-            folder: String::new(),
-            home: unfinished,
-            shown,
-            passphrase,
-            made,
-        };
+    let (home, shown) = init::begin(InitOptions { home, name, kind, passphrase: Some(passphrase.clone()) })?;
+    if let Stage::Asking { made, .. } = mem::take(&mut *stage) {
+        *stage = Stage::Words { asked: three_of_24(), keyring, folder: String::new(), home, shown, passphrase, made };
     }
     Ok(())
 }
 
+/// Picks the numbers of three different words, from 1 and in order.
 fn three_of_24() -> [usize; 3] {
-    let mut places = [0; 3];
     let mut rng = allod_platform::rng();
-    while places[0] == places[1] || places[1] == places[2] || places[0] == places[2] {
-        places = [0; 3].map(|_| (rng.next_u32() % 24) as usize);
-    }
-    places.sort_unstable();
-    places
+    let numbers = repeat_with(|| (rng.next_u32() % 24) as usize + 1).unique().take(3);
+    numbers.sorted().collect_array().expect("three numbers were taken")
 }
 
 async fn words(context: PageContext) -> Response {
-    let words: Zeroizing<String> = match &*context.page.first().stage() {
+    let words = match &*context.page.first().stage() {
         Stage::Words { shown, .. } => shown.phrase.clone(),
         Stage::Asking { .. } => return go("/first"),
         Stage::Over => return go("/"),
@@ -284,18 +274,18 @@ async fn check(context: PageContext) -> Response {
         Stage::Asking { .. } => return go("/first"),
         Stage::Over => return go("/"),
     };
-    let [one, two, three] = asked.map(|place| place + 1);
+    let [one, two, three] = asked;
     let content = html! {
         (back("/first/words", "page-first-words-again"))
         (context.said_first())
         (context.form("/first/check", html! {
             div.part {
                 (step_heading(4, msg!("page-first-check", one, two, three), "page-first-check-why"))
-                @for place in asked {
-                    @let name = format!("w{}", place + 1);
+                @for number in asked {
+                    @let name = format!("w{number}");
                     div.field {
-                        label for=(name) { (msg!("page-first-word", number = place + 1)) }
-                        input id=(name) name=(name) autofocus[context.said.is_some() && place == asked[0]]
+                        label for=(name) { (msg!("page-first-word", number)) }
+                        input id=(name) name=(name) autofocus[context.said.is_some() && number == one]
                             aria-describedby=[context.said.as_ref().map(|_| "said")] autocomplete="off"
                             autocapitalize="none" spellcheck="false";
                     }
@@ -318,8 +308,8 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
         let Stage::Words { asked, shown, folder, .. } = &mut *stage else { return go("/") };
         sent.one("folder").clone_into(folder);
         let words: Vec<&str> = shown.phrase.split(' ').collect();
-        let right = asked.iter().all(|place| sent.one(&format!("w{}", place + 1)).eq_ignore_ascii_case(words[*place]));
-        right.then(|| std::mem::take(&mut *stage))
+        let right = asked.iter().all(|number| sent.one(&format!("w{number}")).eq_ignore_ascii_case(words[number - 1]));
+        right.then(|| mem::take(&mut *stage))
     };
     let Some(Stage::Words { home, passphrase, made, keyring, .. }) = passed else {
         return context.tell("/first/check", "page-first-check-wrong");
@@ -327,10 +317,10 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
     if let Err(failure) = home.finish() {
         return screen("Allod".to_owned(), &why_failed(failure));
     }
-    start(&context, made, Some(passphrase.clone())).await;
-    let failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
+    start(&context, made, passphrase.clone()).await;
+    let keyring_failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
     let brought = match trial::take(&context) {
-        Some(upload) => Some(super::importing::bring_tried(&context, upload).await),
+        Some(upload) => Some(import_trial(&context, upload).await),
         None => None,
     };
     let backups = daily_backups::begin(&context, sent.some("folder")).await;
@@ -338,8 +328,8 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
         (say("page-first-check-right"))
         (backups)
         @if brought == Some(true) { " " (say("page-first-try-kept")) }
-        @if brought == Some(false) { " " (late(say("page-first-try-not-in"))) }
-        @if failed { " " (late(say("page-keyring-failed"))) }
+        @if brought == Some(false) { " " (failed("page-first-try-not-in")) }
+        @if keyring_failed { " " (failed("page-keyring-failed")) }
     });
     go(match brought {
         _ if context.is_company() => "/",
@@ -349,22 +339,18 @@ async fn checked(context: PageContext, sent: FormData) -> Response {
 }
 
 /// Hands the passphrase to the process that waits for it, and waits for the node.
-async fn start(
-    context: &PageContext,
-    made: oneshot::Sender<Option<Zeroizing<String>>>,
-    passphrase: Option<Zeroizing<String>>,
-) {
+async fn start(context: &PageContext, made: oneshot::Sender<Option<Zeroizing<String>>>, passphrase: Zeroizing<String>) {
     context.page.settle();
     context.page.start_at_login().await;
-    let _ = made.send(passphrase);
-    let begun = std::time::Instant::now();
+    let _ = made.send(Some(passphrase));
+    let begun = Instant::now();
     while begun.elapsed() < START_WITHIN && context.try_call(ShowStatus::new()).await.is_err() {
-        tokio::time::sleep(Duration::from_millis(100)).await;
+        sleep(Duration::from_millis(100)).await;
     }
 }
 
 async fn details(context: PageContext) -> PageResult {
-    let StatusJson { name, .. } = context.call(ShowStatus::new()).await?;
+    let name = context.call(ShowStatus::new()).await?.name;
     let field = |name, id, kind, complete, value| Field { name, label: say(id), kind, complete, value };
     let content = html! {
         (context.said_first())
@@ -372,7 +358,7 @@ async fn details(context: PageContext) -> PageResult {
             div.part {
                 (step_heading(5, "page-first-details", "page-first-details-why"))
                 (field("name", "page-field-name", "text", "name", &name))
-                (crate::screens::today::address_fields(["", "", ""]))
+                (address_fields([""; 3]))
                 (field("phone", "page-field-phone", "tel", "tel", ""))
                 (field("email", "page-field-email", "email", "email", ""))
             }
@@ -382,7 +368,7 @@ async fn details(context: PageContext) -> PageResult {
     Ok(screen("page-first-details", &content))
 }
 
-async fn restore_first(context: PageContext) -> Response {
+async fn ask_to_restore(context: PageContext) -> Response {
     if !context.page.first().is_under_way() {
         return go("/");
     }
@@ -414,14 +400,14 @@ async fn restore(context: PageContext, form: Multipart) -> Response {
     let (home, passphrase) = (context.page.home().to_owned(), Some(typed.clone()));
     let work = move || {
         let ((path, file), phrase) = (files.pop().unwrap_or_default(), Zeroizing::new(sent.exact("words").to_owned()));
-        let backup = read_backup(std::io::Cursor::new(file), &path)?;
+        let backup = read_backup(Cursor::new(file), &path)?;
         allod_home::restore(backup, RestoreOptions { home, engine: EngineName::default(), path, phrase, passphrase })
     };
-    match tokio::task::spawn_blocking(work).await {
+    match spawn_blocking(work).await {
         Ok(Ok(_)) => {
-            let stage = std::mem::take(&mut *context.page.first().stage());
+            let stage = mem::take(&mut *context.page.first().stage());
             if let Stage::Asking { made, .. } = stage {
-                start(&context, made, Some(typed)).await;
+                start(&context, made, typed).await;
             }
             context.tell("/", "page-restored")
         }

@@ -13,12 +13,13 @@ use allod_api::{
 };
 use allod_client::{Body, ClientError, imports::survey::send_survey};
 use allod_formats::import::{EXPORTS, Format, Member, Understood};
-use allod_messages::{Facts, things};
+use allod_messages::{Facts, skipped, things};
 use axum::{
     body::Bytes,
     extract::{DefaultBodyLimit, Request},
 };
 use http_body_util::{BodyExt, Full};
+use itertools::Itertools;
 use maud::{Markup, Render, html};
 use serde_json::Value;
 
@@ -54,7 +55,7 @@ pub fn routes() -> Routes {
 
 /// The results of the most recent upload.
 #[derive(Default)]
-pub struct Brought {
+pub struct LastUpload {
     outcomes: Mutex<Vec<Outcome>>,
     /// The private senders of the mail among them.
     pub people: Mutex<BTreeSet<String>>,
@@ -127,9 +128,7 @@ async fn choose(context: PageContext) -> PageResult {
                         span.end.soft {
                             (locale().when(&import.at)) " "
                             @if import.undone.is_none() {
-                                a href={ "/import/" (import.import) "/undo" } {
-                                    (with_unseen("page-undo", files_of(import)))
-                                }
+                                (link_to(undo::path(&import.import), with_unseen("page-undo", files_of(import))))
                             } @else {
                                 (say("page-undone"))
                             }
@@ -176,22 +175,22 @@ fn file_form(context: &PageContext) -> Markup {
 }
 
 async fn read(context: PageContext, form: Request) -> PageResult {
-    let outcomes = bring_all(&context, Upload::read(form).await).await.map_err(|error| context.trouble(&error))?;
+    let outcomes = import_all(&context, Upload::read(form).await).await.map_err(|error| context.trouble(&error))?;
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
     let is_question = matches!(&outcomes[..], [only] if only.waits());
-    *locked(&context.page.kept::<Brought>().outcomes) = outcomes;
+    *locked(&context.page.kept::<LastUpload>().outcomes) = outcomes;
     Ok(go(if is_question { "/import/table/0" } else { "/import/done" }))
 }
 
 /// Imports what was tried during the first visit, and returns whether all of it came in. If not, `/import/done` says
 /// why.
-pub(super) async fn bring_tried(context: &PageContext, upload: Upload) -> bool {
-    let outcomes = bring_all(context, upload).await.unwrap_or_default();
+pub(super) async fn import_trial(context: &PageContext, upload: Upload) -> bool {
+    let outcomes = import_all(context, upload).await.unwrap_or_default();
     let is_done = |outcome: &Outcome| outcome.read.is_ok() || (outcome.is_packed && !outcome.waits());
     let is_whole = !outcomes.is_empty() && outcomes.iter().all(is_done);
-    *locked(&context.page.kept::<Brought>().outcomes) = outcomes;
+    *locked(&context.page.kept::<LastUpload>().outcomes) = outcomes;
     is_whole
 }
 
@@ -205,15 +204,16 @@ fn next_of(outcomes: &[Outcome]) -> ImportFile {
     ImportFile::new().import(import_of(outcomes))
 }
 
-async fn bring_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
+async fn import_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>, ClientError> {
     let mut outcomes = Vec::new();
     for (name, why) in upload.stopped {
         let read = Err(locale().stopped(&name, why));
         outcomes.push(Outcome::new(name, read));
     }
+    let kind = Some(&upload.kind).filter(|kind| !kind.is_empty());
     for (Member { name, content, .. }, is_packed) in upload.files {
         let outcome = match content {
-            Ok(bytes) => bring(context, next_of(&outcomes), name, bytes.into(), &upload.kind).await?,
+            Ok(bytes) => import_file(context, next_of(&outcomes).kind(kind), name, bytes.into()).await?,
             Err(looks_like) => {
                 let why = say_text(msg!("node-import-unknown", looks_like = looks_like.as_str()));
                 Outcome::new(name, Err(why))
@@ -224,19 +224,18 @@ async fn bring_all(context: &PageContext, upload: Upload) -> Result<Vec<Outcome>
     if let Some((name, survey)) = upload.mail {
         let read = Ok(send_survey(context.page.client(), &name, &survey, import_of(&outcomes), false).await?);
         outcomes.push(Outcome::new(name, read));
-        *locked(&context.page.kept::<Brought>().people) = survey.people;
+        *locked(&context.page.kept::<LastUpload>().people) = survey.people;
     }
     Ok(outcomes)
 }
 
-async fn bring(
+async fn import_file(
     context: &PageContext,
     request: ImportFile,
     name: String,
     bytes: Bytes,
-    kind: &str,
 ) -> Result<Outcome, ClientError> {
-    let request = request.name(&name).kind(Some(kind).filter(|kind| !kind.is_empty()));
+    let request = request.name(&name);
     let outcome = send(context, request.clone().ask_number(context.is_company()), name, bytes.clone()).await?;
     let is_list = outcome.read.as_ref().is_ok_and(|answer| !answer.columns.is_empty());
     Ok(Outcome { list: is_list.then_some((bytes, request)), ..outcome })
@@ -276,7 +275,7 @@ struct Held<'v> {
 }
 
 /// Returns the held-back values that a confirmation would change. Records about another customer are excluded.
-fn held_for_a_yes(answer: &ImportedJson) -> impl Iterator<Item = &HeldBackJson> {
+fn unconfirmed(answer: &ImportedJson) -> impl Iterator<Item = &HeldBackJson> {
     answer.held_back.iter().filter(|held| !held.about_other)
 }
 
@@ -284,7 +283,7 @@ fn held_for_a_yes(answer: &ImportedJson) -> impl Iterator<Item = &HeldBackJson> 
 fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
     let mut all: Vec<Held<'_>> = Vec::new();
     for outcome in outcomes {
-        for one in outcome.read.iter().flat_map(held_for_a_yes) {
+        for one in outcome.read.iter().flat_map(unconfirmed) {
             let (path, peer) = (one.path.as_str(), one.peer.as_str());
             match all.iter_mut().find(|known| known.path == path) {
                 Some(known) if known.peers.contains(&peer) => {}
@@ -297,14 +296,14 @@ fn waiting(outcomes: &[Outcome]) -> Vec<Held<'_>> {
 }
 
 fn last_outcomes(context: &PageContext) -> Vec<Outcome> {
-    locked(&context.page.kept::<Brought>().outcomes).clone()
+    locked(&context.page.kept::<LastUpload>().outcomes).clone()
 }
 
 async fn held(context: PageContext) -> PageResult {
     let outcomes = last_outcomes(&context);
     let all = waiting(&outcomes);
     let Some(first) = all.first() else { return Ok(go("/import")) };
-    let peers = Vec::from_iter(BTreeSet::from_iter(all.iter().flat_map(|held| &held.peers).copied()));
+    let peers = all.iter().flat_map(|held| &held.peers).copied().sorted().dedup().collect_vec();
     context.question(Tab::Data, "page-import-title").show(html! {
         (back("/import/done", "page-import-title"))
         (heading(locale().about_all("page-held-title", &peers), msg!("page-held-lead", file = first.file)))
@@ -348,16 +347,14 @@ async fn choose_values(context: PageContext, sent: FormData) -> PageResult {
     chosen.retain(|held| sent.one(held.path) == "then");
     let (gone, new): (Vec<_>, Vec<_>) = chosen.iter().partition(|held| held.then.is_null());
     if !new.is_empty() {
-        let items: Vec<_> = new.iter().map(|held| SetItemJson::new(held.path, held.then.clone())).collect();
+        let items = new.iter().map(|held| SetItemJson::new(held.path, held.then.clone())).collect_vec();
         context.call(SetFields::new(items)).await?;
     }
     for held in gone {
         context.call(RemovePath::new(held.path)).await?;
     }
-    for outcome in locked(&context.page.kept::<Brought>().outcomes).iter_mut() {
-        if let Ok(answer) = &mut outcome.read {
-            answer.held_back.clear();
-        }
+    for answer in locked(&context.page.kept::<LastUpload>().outcomes).iter_mut().flat_map(|outcome| &mut outcome.read) {
+        answer.held_back.clear();
     }
     Ok(context.tell("/import/done", msg!("page-held-kept", count = chosen.len())))
 }
@@ -367,8 +364,8 @@ async fn done(context: PageContext) -> PageResult {
     if outcomes.is_empty() {
         return Ok(go("/import"));
     }
-    if let Some((place, waiting)) = outcomes.iter().enumerate().find(|(_, outcome)| outcome.list.is_some()) {
-        return Ok(list::ask(&context, place, waiting));
+    if let Some((place, waiting)) = outcomes.iter().find_position(|outcome| outcome.list.is_some()) {
+        return list::ask(&context, place, waiting);
     }
     let answers = || outcomes.iter().flat_map(|outcome| &outcome.read);
     let (read, new) = (answers().count(), answers().map(|answer| answer.new).sum::<u64>());
@@ -376,12 +373,12 @@ async fn done(context: PageContext) -> PageResult {
         outcomes.iter().enumerate().partition(|(_, one)| one.is_packed && one.read.is_err() && !one.waits());
     let (originals, shown): (Vec<_>, Vec<_>) =
         shown.into_iter().partition(|(_, one)| one.read.as_ref().is_ok_and(|answer| answer.originals.is_some()));
-    let title = say(match &outcomes[..] {
+    let title = match &outcomes[..] {
         [only] if only.waits() => msg!("page-table-waits", file = &only.name),
         [Outcome { name, read: Err(_), .. }] => msg!("page-import-nothing", file = name),
         [_] => msg!("page-import-new", count = new),
         several => msg!("page-import-files", read, count = several.len()),
-    });
+    };
     let papers = answers().filter(|answer| Format::parse(&answer.format).is_some_and(Format::is_paper)).count();
     let top = if answers().any(ImportedJson::has_payments) && !context.is_company() {
         contracts::top(&context, title).await
@@ -410,9 +407,7 @@ async fn done(context: PageContext) -> PageResult {
                 @if papers < read { (button_to("/data", "page-import-see")) }
                 @if papers > 0 { a.button.second[papers < read] href="/documents" { (say("documents-see")) } }
                 (link_to("/import", "page-import-more"))
-                @if let Some(id) = import_of(&outcomes) {
-                    a href={ "/import/" (id) "/undo" } { (say("page-undo-this")) }
-                }
+                @if let Some(id) = import_of(&outcomes) { (link_to(undo::path(id), "page-undo-this")) }
             }
         }
     })
@@ -445,32 +440,7 @@ fn outcome_section(place: usize, outcome: &Outcome) -> Markup {
 
 /// Renders the result of a file that was read.
 fn file(answer: &ImportedJson) -> Markup {
-    let skipped = &answer.skipped;
-    let first = answer.brought.first().map_or("", |first| &first.record);
-    let held = held_for_a_yes(answer).map(|held| &held.path).collect::<BTreeSet<_>>().len();
-    let names = |state: Option<BroughtState>, count: u64| {
-        let brought = answer.brought.iter().filter(|record| state.is_some_and(|state| record.state == state));
-        let mut names: Vec<Markup> =
-            brought.filter_map(|record| record.name.as_deref()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
-        if count > 4 && !names.is_empty() {
-            names.push(say(msg!("page-others", count = count - names.len() as u64)));
-        }
-        let kind = first.split_once('/').filter(|_| state == Some(BroughtState::New));
-        html! {
-            @if !names.is_empty() { p.yours { (all_of(&names)) } }
-            @else if let Some((kind, _)) = kind { p.soft { (things::kind_label(&locale(), kind)) } }
-        }
-    };
-    let line = |id: &str, state: Option<BroughtState>, count: u64| {
-        html! {
-            @if count > 0 {
-                li {
-                    div.row { h3.name { (say(id)) } p.end { (locale().amount(&count.to_string())) } }
-                    (names(state, count))
-                }
-            }
-        }
-    };
+    let held = unconfirmed(answer).unique_by(|held| &held.path).count();
     html! {
         (list::numbered(answer))
         @if !locale().for_company {
@@ -494,15 +464,38 @@ fn file(answer: &ImportedJson) -> Markup {
             }
         }
         ul.ledger {
-            (line("page-import-is-new", Some(BroughtState::New), answer.new))
-            (line("page-import-changed", Some(BroughtState::Changed), answer.changed))
-            (line("page-import-before", None, answer.unchanged))
-            @if !skipped.is_empty() {
+            (count_line(answer, "page-import-is-new", Some(BroughtState::New), answer.new))
+            (count_line(answer, "page-import-changed", Some(BroughtState::Changed), answer.changed))
+            (count_line(answer, "page-import-before", None, answer.unchanged))
+            @if !answer.skipped.is_empty() {
                 li {
-                    div.row { h3.name { (say("page-import-left-out")) } p.end { (skipped.len()) } }
+                    div.row { h3.name { (say("page-import-left-out")) } p.end { (answer.skipped.len()) } }
                     ul.tight {
-                        @for part in skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(part)) } }
+                        @for part in answer.skipped.iter().take(SKIPPED_SHOWN) { li.small { (left_out(part)) } }
                     }
+                }
+            }
+        }
+    }
+}
+
+/// Renders how many records are in one state, and names the first of them.
+fn count_line(answer: &ImportedJson, title: impl Phrase, state: Option<BroughtState>, count: u64) -> Markup {
+    let brought = answer.brought.iter().filter(|record| state.is_some_and(|state| record.state == state));
+    let mut names: Vec<_> =
+        brought.filter_map(|record| record.name.as_deref()).take(if count > 4 { 3 } else { 4 }).map(bdi).collect();
+    if count > 4 && !names.is_empty() {
+        names.push(say(msg!("page-others", count = count - names.len() as u64)));
+    }
+    let first = answer.brought.first().filter(|_| state == Some(BroughtState::New));
+    html! {
+        @if count > 0 {
+            li {
+                div.row { h3.name { (title.markup()) } p.end { (locale().amount(&count.to_string())) } }
+                @if !names.is_empty() {
+                    p.yours { (all_of(names)) }
+                } @else if let Some((kind, _)) = first.and_then(|first| first.record.split_once('/')) {
+                    p.soft { (things::kind_label(&locale(), kind)) }
                 }
             }
         }
@@ -511,9 +504,8 @@ fn file(answer: &ImportedJson) -> Markup {
 
 /// Returns where and why a part was skipped, in the reader's language.
 fn left_out(part: &SkippedJson) -> String {
-    let id = &part.id;
-    if locale().has(id) {
-        let (place, why) = allod_messages::skipped(lang(), id, &Facts::of_map(&part.facts));
+    if locale().has(&part.id) {
+        let (place, why) = skipped(lang(), &part.id, &Facts::of_map(&part.facts));
         return say_text(msg!("import-where-why", place, why));
     }
     format!("{}: {}", part.r#where, part.why)

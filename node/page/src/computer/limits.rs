@@ -1,4 +1,4 @@
-//! The news of the limits that were reached.
+//! News about the limits that were reached.
 
 use allod_api::{LimitJson, ListLimits};
 use allod_client::ClientError;

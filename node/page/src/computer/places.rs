@@ -3,7 +3,7 @@
 use allod_api::Url;
 use maud::Markup;
 
-use crate::framework::{Tab, frame::TabLink, local, parts::*};
+use crate::framework::{PageContext, PageError, Tab, frame::TabLink, go, local, parts::*};
 
 pub const OF_A_PERSON: &[TabLink] =
     &[Tab::TODAY, Tab::DATA, Tab::COMPANIES, (Tab::Buy, "/buy", "page-place-buy"), Tab::SETTINGS];
@@ -31,6 +31,11 @@ pub fn data_places(here: &str) -> Markup {
     let [records, .., import] = DATA_PLACES;
     let of_a_company = [records, import];
     local("page-place-data", here, if locale().for_company { &of_a_company } else { &DATA_PLACES })
+}
+
+/// Sends a person to `instead` from a screen that is only for a company.
+pub fn for_a_company(context: &PageContext, instead: &str) -> Result<(), PageError> {
+    if context.is_company() { Ok(()) } else { Err(go(instead).into()) }
 }
 
 pub fn back_to_companies() -> Markup {

@@ -6,7 +6,7 @@ use allod_messages::Message;
 use allod_protocol::{operations::review::SYSTEMS, sharing::api_keys::KeyId};
 use maud::{Markup, html};
 
-use crate::framework::{FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, bdi, parts::*};
+use crate::framework::{FormData, Item, PageContext, PageResult, Rank, Reader, Routes, Tab, parts::*};
 
 const HERE: &str = "/review";
 
@@ -37,20 +37,19 @@ async fn show(context: PageContext) -> PageResult {
     };
     let title = if waiting.is_empty() { "review-done" } else { "review-title" };
     context.screen(Tab::Today, title).show(html! {
-        div.top { h1 { (say(title)) } @if !waiting.is_empty() { (lead_line("review-why")) } }
         @if waiting.is_empty() {
+            (headline(title))
             (action_to("/", "page-place-today"))
         } @else {
+            (heading(title, "review-why"))
             ul.ledger {
                 @if let Some(systems) = &waiting.systems {
-                    @let names = all_of(systems.iter().map(|name| bdi(name)));
-                    @let line = msg!("review-page-systems-how", count = systems.len(), systems = names);
+                    @let line = msg!("review-page-systems-how", count = systems.len(), systems = all_names(systems));
                     (row("review-page-systems".into(), line, SYSTEMS))
                 }
                 @for key in &waiting.keys {
-                    @let title = msg!("review-page-key", name = &key.name);
                     @let line = msg!("review-page-key-how", scopes = key.scopes.join(", "));
-                    (row(title, line, &key.key))
+                    (row(msg!("review-page-key", name = &key.name), line, &key.key))
                 }
                 @for code in &waiting.codes {
                     @let title = msg!("review-page-code", made = locale().moment(code.made.0));

@@ -2,8 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use allod_api::{FoundJson, Search, SortedRecordJson, Url};
+use allod_api::{Search, SortedRecordJson, Url};
 use allod_messages::things::{self, field_label, kind_label, parts};
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
@@ -28,9 +29,8 @@ pub async fn found(context: &PageContext, words: &str) -> PageResult {
     let (mine, others) = (own_details(context).await?, companies::without_allod(context).await?);
     let elsewhere =
         |path: &str| mine.iter().find(|own| own.path == path).map_or(0, |own| holders_among(&others, own).sure);
-    let screen_of = |field: &FoundJson| own_screen(&field.path);
-    let screens: BTreeSet<_> = answer.items.iter().filter_map(screen_of).collect();
-    let found: Vec<&FoundJson> = answer.items.iter().filter(|field| screen_of(field).is_none()).collect();
+    let (screens, found): (BTreeSet<_>, Vec<_>) =
+        answer.items.iter().map(|field| own_screen(&field.path).ok_or(field)).partition_result();
     let has_payments = !context.is_company() && found.iter().any(|field| parts(&field.path).0 == "transaction");
     let paid = if has_payments { payments::of_search(context, words).await } else { Markup::default() };
     let (count, is_all) = (screens.len() + found.len(), answer.items.len() < LINES);

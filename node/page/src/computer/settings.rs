@@ -1,5 +1,7 @@
 //! The parts of Settings for a company, for assistants, and for the export with the original files.
 
+use std::io;
+
 use allod_api::ZIP_FORMAT;
 use allod_client::files::{Archive, Piece};
 use axum::body::Body;
@@ -40,7 +42,7 @@ pub async fn with_originals(context: &PageContext) -> PageResult {
         match archive.next().await {
             Ok(Piece::Bytes(bytes)) => Ok(Some((bytes, archive))),
             Ok(Piece::End(_)) => Ok(None),
-            Err(_) => Err(std::io::Error::from(std::io::ErrorKind::UnexpectedEof)),
+            Err(_) => Err(io::Error::from(io::ErrorKind::UnexpectedEof)),
         }
     });
     Ok(attached(ZIP_FORMAT, "application/zip", Body::from_stream(pieces)))

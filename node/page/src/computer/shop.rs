@@ -8,7 +8,7 @@ use crate::{
     asks::ask_items,
     computer::{collect, customers::news, daily_backups, limits, review, selling},
     framework::{PageContext, PageError, PageResult, Reader, Tab, bdi, parts::*, shards::leading_to},
-    peers,
+    markets, peers,
     screens::today::{listed, way},
 };
 
@@ -57,7 +57,7 @@ pub async fn today(context: &PageContext) -> PageResult {
         @if status.reach == NodeReach::None {
             p.note {
                 @if !status.reachable { (say("customers-unreachable")) " " }
-                (crate::markets::suggestion())
+                (markets::suggestion())
             }
         }
         (no_backup)

@@ -25,6 +25,7 @@ pub enum Stage {
     Asking { name: String, made: oneshot::Sender<Option<Zeroizing<String>>> },
     /// The home exists, but is still marked as unfinished.
     Words {
+        /// The numbers of the words to type back, from 1.
         asked: [usize; 3],
         keyring: bool,
         /// The backup folder that was typed beside a wrong word.

@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use allod_api::{AnswerAsk, AskDetailJson, ShowAsk, Text, Url};
+use allod_api::{AnswerAsk, AskDetailJson, AskJson, ShowAsk, Text, Url, to_texts};
 use allod_formats::time_text;
 use allod_messages::things::{purpose, selector_label};
 use allod_protocol::{
@@ -14,7 +14,6 @@ use allod_protocol::{
     },
     step::command::AskState,
 };
-use axum::response::Response;
 use maud::{Markup, html};
 
 use super::shown::{self, goes_to, may_keep, passphrase, when, wrong};
@@ -43,13 +42,12 @@ fn value(detail: &AskDetailJson, path: &str) -> Option<String> {
 }
 
 /// Renders the ask. After a mistake, `sent` preserves what the person had unticked.
-pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&FormData, Markup)>) -> Response {
+pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&FormData, Markup)>) -> PageResult {
     let (ask, id, runs_at) = (&detail.ask, &detail.ask.ask, runs_at(detail));
     let (span, (sent, mistake)) = (wished(detail).min(AGENT_LOAN), sent.unzip());
-    let paths = Vec::from_iter(ask.selectors.iter().map(|each| each.selector.as_str()));
     let minutes = span.as_secs() / 60;
-    let title = msg!("agent-asks", peer = &ask.peer, count = paths.len(), minutes);
-    context.question(Tab::Companies, &title).response(html! {
+    let title = msg!("agent-asks", peer = &ask.peer, count = ask.selectors.len(), minutes);
+    context.question(Tab::Companies, &title).show(html! {
         (back("/", "page-place-today"))
         (heading(title, goes_to(runs_at)))
         (context.form(format!("/assistant-asks/{id}"), html! {
@@ -57,11 +55,11 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Form
                 (legend("agent-exactly"))
                 (paragraph("page-ask-untick"))
                 div.asked {
-                    @for (place, path) in paths.iter().enumerate() {
+                    @for (place, asked) in ask.selectors.iter().enumerate() {
+                        @let path = asked.selector.as_str();
                         @let value = value(detail, path);
-                        @let is_delicate = ask.selectors[place].delicate;
                         @let is_ticked =
-                            value.is_some() && sent.map_or(!is_delicate, |sent| sent.all("lend").contains(path));
+                            value.is_some() && sent.map_or(!asked.delicate, |sent| sent.all("lend").contains(&path));
                         div.item {
                             input type="checkbox" id={ "thing" (place) } name="lend" value=(path) checked[is_ticked]
                                 disabled[value.is_none()];
@@ -71,7 +69,7 @@ pub fn screen(context: &PageContext, detail: &AskDetailJson, sent: Option<(&Form
                                     span.value { (marked(value)) }
                                     " "
                                     span.stays {
-                                        (say(if is_delicate { "page-ask-delicate" } else { "agent-stays" }))
+                                        (say(if asked.delicate { "page-ask-delicate" } else { "agent-stays" }))
                                     }
                                 } @else {
                                     (soft("agent-missing"))
@@ -122,10 +120,10 @@ fn once_more(
     sent: &FormData,
     end: Timestamp,
     mistake: Option<Markup>,
-) -> Response {
-    let (ask, id) = (&detail.ask, &detail.ask.ask);
-    let title = msg!("agent-longer-ask", peer = &ask.peer, until = when(end));
-    context.question(Tab::Companies, &title).response(html! {
+) -> PageResult {
+    let AskJson { ask: id, peer, .. } = &detail.ask;
+    let title = msg!("agent-longer-ask", peer, until = when(end));
+    context.question(Tab::Companies, &title).show(html! {
         (back(format!("/asks/{id}"), "agent-back"))
         (heading(title, goes_to(runs_at(detail))))
         dl.record {
@@ -148,18 +146,19 @@ pub async fn lend(context: PageContext, id: String, sent: FormData) -> PageResul
         return Ok(go(Url::new("/asks").part(&id)));
     }
     if sent.all("lend").is_empty() {
-        return Ok(screen(&context, &detail, Some((&sent, say("page-ask-nothing-ticked")))));
+        return screen(&context, &detail, Some((&sent, say("page-ask-nothing-ticked"))));
     }
     if let Some(end) = longer(&detail).filter(|_| sent.one("span") == "longer") {
-        return Ok(once_more(&context, &detail, &sent, end, None));
+        return once_more(&context, &detail, &sent, end, None);
     }
     let until = time_text::parse_rfc3339(sent.one("until"));
-    let answer = AnswerAsk::new(id)
-        .only(Vec::from_iter(sent.all("lend").into_iter().map(str::to_owned)))
-        .until(until.map(time_text::rfc3339));
-    Ok(match (context.call_proved(answer, sent.exact("pass")).await, until) {
-        (Ok(_), _) => context.done(shown::path(&detail.ask.peer, ""), "agent-go-on"),
-        (Err(error), Some(end)) => once_more(&context, &detail, &sent, end, Some(wrong(&context, &error)?)),
-        (Err(error), None) => screen(&context, &detail, Some((&sent, wrong(&context, &error)?))),
-    })
+    let answer = AnswerAsk::new(id).only(to_texts(sent.all("lend"))).until(until.map(time_text::rfc3339));
+    let Err(error) = context.call_proved(answer, sent.exact("pass")).await else {
+        return Ok(context.done(shown::path(&detail.ask.peer, ""), "agent-go-on"));
+    };
+    let mistake = wrong(&context, &error)?;
+    match until {
+        Some(end) => once_more(&context, &detail, &sent, end, Some(mistake)),
+        None => screen(&context, &detail, Some((&sent, mistake))),
+    }
 }

@@ -1,6 +1,6 @@
 //! Forms for what Allod must not guess: which company a name means, and where its letters go.
 
-use allod_api::{AddCompany, CompanyJson, KnownBy, ShowDirectoryLists, Url, Who};
+use allod_api::{AddCompany, CompanyJson, KnownBy, ShowDirectoryLists, Text, Url, Who};
 use allod_client::ClientError;
 use allod_protocol::step::command::PeerState;
 use maud::{Markup, Render, html};
@@ -17,19 +17,15 @@ use crate::{
 
 /// Renders what distinguishes a company from a namesake: its evidence, its domains, and what its peers call themselves.
 pub async fn portrait(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
-    let mut peers = Vec::new();
-    for peer in &one.peers {
-        peers.push(context.peer(peer).await?);
-    }
     Ok(html! {
-        @for peer in &peers {
-            @let is_closed = peer.state == PeerState::Closed;
-            @let id = if is_closed { "page-same-was-connected" } else { "page-same-connected" };
-            p { (msg!(id, day = locale().day(&peer.since))) " " (identity(peer)) }
+        @for peer in &one.peers {
+            @let peer = context.peer(peer).await?;
+            @let id = if peer.state == PeerState::Closed { "page-same-was-connected" } else { "page-same-connected" };
+            p { (msg!(id, day = locale().day(&peer.since))) " " (identity(&peer)) }
         }
         @if one.known_by != [KnownBy::Peer] {
             p {
-                @if one.known_by.iter().any(|way| *way == KnownBy::Typed) { (say("page-same-typed")) " " }
+                @if one.known_by.contains(&KnownBy::Typed.into()) { (say("page-same-typed")) " " }
                 (summary(one))
                 @if !one.mail.is_empty() {
                     (msg!("page-same-senders", senders = some_names(one.mail.iter().map(|mail| &mail.sender))))
@@ -45,17 +41,16 @@ pub async fn which<P: AsRef<str>>(context: &PageContext, error: &ClientError, pa
         ClientError::Answered(error) if error.id == "node-several-companies" => error,
         other => return Err(context.trouble(other)),
     };
-    let mut fits = Vec::new();
-    for id in several.fact("fits").split(", ") {
-        let one = read(context, id).await?;
-        let portrait = portrait(context, &one).await?;
-        fits.push(html! { h2.name { (name_link(path(id), &one.who.company)) } (portrait) });
-    }
     let title = say_text(msg!("page-which-title", name = several.fact("name")));
     context.question(Tab::Companies, &title).show(html! {
         (back_to_companies())
         (heading(title.render(), "page-which-lead"))
-        (ledger(fits, |line| line))
+        ul.ledger {
+            @for id in several.fact("fits").split(", ") {
+                @let one = read(context, id).await?;
+                li { h2.name { (name_link(path(id), &one.who.company)) } (portrait(context, &one).await?) }
+            }
+        }
     })
 }
 
@@ -64,11 +59,11 @@ pub fn guesses(who: &Who) -> Markup {
     let mut all = Vec::new();
     if who.guessed && (who.email.is_some() || who.address.is_some()) {
         let from = if who.legal_name.is_some() { "page-guess-listed" } else { "page-guess-mail" };
-        let from = say(msg!(from, name = who.legal_name.as_deref().unwrap_or_default()));
-        all.push((who.email.clone().unwrap_or_default(), who.address.clone().unwrap_or_default(), from));
+        let from = say(msg!(from, name = who.legal_name.as_text()));
+        all.push((who.email.as_text(), who.address.as_text(), from));
     }
-    for email in who.claims.iter().filter_map(|claim| claim.email.clone()) {
-        all.push((email, String::new(), say("page-guess-mail")));
+    for email in who.claims.iter().filter_map(|claim| claim.email.as_deref()) {
+        all.push((email, "", say("page-guess-mail")));
     }
     html! {
         @if !who.claims.is_empty() {
@@ -100,6 +95,11 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
     let here = company_path(&who.id);
     let guesses = guesses(who);
     let search = Url::new("/companies/search").with("q", &who.company).with("name", &who.handle);
+    let for_contracts = [
+        ("companies-contract-email", &who.contract_email),
+        ("companies-contract-address", &who.contract_address),
+        ("companies-number", &who.number),
+    ];
     html! {
         section.part {
             (subheading("page-register-where"))
@@ -117,10 +117,8 @@ pub fn recipient(context: &PageContext, who: &Who) -> Markup {
                 @if who.guessed { (bold("page-register-guessed")) }
                 @else if !who.is_reachable() { (say("page-register-nowhere")) }
             } }
-            @let for_contracts = [&who.contract_email, &who.contract_address, &who.number];
-            @let ids = ["companies-contract-email", "companies-contract-address", "companies-number"];
-            @for (id, line) in ids.iter().zip(for_contracts) {
-                @if let Some(line) = line { p { span.soft { (say(id)) } br; (bdi(&line.replace('\n', ", "))) } }
+            @for (id, line) in for_contracts {
+                @if let Some(line) = line { p { (soft(id)) br; (bdi(&line.replace('\n', ", "))) } }
             }
             @if who.needs_country {
                 (context.part_form(format!("{here}/country"), html! {

@@ -1,14 +1,16 @@
 //! The screen with all corrections of one payee, the list of all corrections, and what their forms do.
 
+use std::slice;
+
 use allod_api::{
     AddCompany, CompanyJson, CorrectCompany, CorrectionJson, CorrectionKind, ID_PREFIX, ListCorrections, RemoveCompany,
     RenameCompany, Request, SetPaymentCategory, ShowPayee, ShowPaymentCategory, Text, UndoCorrection,
 };
 use allod_messages::{Message, corrections::sentence};
 use axum::response::Response;
-use maud::{Markup, Render, html};
+use maud::{Markup, html};
 
-use super::summary;
+use super::{link, summary};
 use crate::{
     computer::{
         corrections::{category_controls, category_select, correct_path, credit_controls, form, same_path},
@@ -47,27 +49,26 @@ pub(super) fn done_for(context: &PageContext, path: &str, id: &str, one: &Compan
     done(context, path, msg!(id, name = &one.who.company), one.corrections.get(..1).unwrap_or_default())
 }
 
-/// Renders corrections, each with its own button to undo it.
+/// Renders one page of corrections, each with its own button to undo it.
 fn correction_list(context: &PageContext, all: &[CorrectionJson]) -> Markup {
     let here = context.here.to_string();
-    ledger(all, |one| {
+    ledger(context.paged(all), |one| {
         html! {
             @let said = sentence(&locale(), one);
             div.row { p { (said) } p.end.until { (locale().day(&one.at)) } }
-            (undo_button(context, std::slice::from_ref(one), &here, with_unseen("corrections-undo", said)))
+            (undo_button(context, slice::from_ref(one), &here, with_unseen("corrections-undo", said)))
         }
     })
 }
 
 fn category_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
-    let guess = &one.guess;
-    let controls = category_controls(&one.who.company, guess.category.as_text(), guess.category_guessed);
+    let controls = category_controls(&one.who.company, one.guess.category.as_text(), one.guess.category_guessed);
     detail("corrections-category", form(context, &one.who.id, then, controls))
 }
 
 fn contract_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup {
     let prices = &one.guess.contracts;
-    let Some(paid) = one.bank.as_ref() else { return html! {} };
+    let Some(paid) = &one.bank else { return html! {} };
     let is_said = one
         .corrections
         .iter()
@@ -77,7 +78,7 @@ fn contract_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup 
         true => ("corrections-contract-guessed", "no", "corrections-no-contract"),
         false => ("corrections-contract-none", "yes", "corrections-is-contract"),
     };
-    let line = |said: Markup, amount: Option<&str>| {
+    let line = |said: Message, amount: Option<&str>| {
         let controls = html! {
             span { (said) }
             @if let Some(amount) = amount { (hidden_field("amount", amount)) }
@@ -92,10 +93,10 @@ fn contract_row(context: &PageContext, one: &CompanyJson, then: &str) -> Markup 
                 dd { (say(state)) }
                 @for price in prices {
                     @let amount = money(&price.amount, &price.currency);
-                    (line(say(msg!("corrections-contract-price", amount)), Some(&price.amount)))
+                    (line(msg!("corrections-contract-price", amount), Some(&price.amount)))
                 }
             } @else {
-                (line(say(state), None))
+                (line(state.into(), None))
             }
         }
     }
@@ -142,14 +143,15 @@ pub async fn one(context: PageContext, wanted: FormData) -> PageResult {
     let Some(payee) = wanted.some("payee") else { return all(context).await };
     let one = context.call(ShowPayee::new(payee)).await?;
     let from = way_back(&context, "/companies");
-    let (name, then) = (&one.who.company, correct_path(&one.who.id, &from));
-    context.screen(Tab::Companies, msg!("corrections-one-title", name)).show(html! {
+    let then = correct_path(&one.who.id, &from);
+    let title = msg!("corrections-one-title", name = &one.who.company);
+    context.screen(Tab::Companies, &title).show(html! {
         (back(&from, "corrections-back"))
         div.top {
-            h1 { (msg!("corrections-one-title", name)) }
+            h1 { (title) }
             (lead_line("corrections-one-lead"))
             @if !one.unlisted {
-                p { (name_link(company_path(&one.who.handle), name)) ". " (summary(&one)) }
+                p { (link(&one)) ". " (summary(&one)) }
             }
         }
         dl.record {
@@ -162,7 +164,7 @@ pub async fn one(context: PageContext, wanted: FormData) -> PageResult {
         @if !one.corrections.is_empty() {
             section.part {
                 (subheading("corrections-title"))
-                (correction_list(&context, context.paged(&one.corrections)))
+                (correction_list(&context, &one.corrections))
             }
             (context.pager(one.corrections.len()))
         }
@@ -220,7 +222,7 @@ pub async fn save(context: PageContext, sent: FormData) -> PageResult {
     let is_gone = one.unlisted && then.starts_with("/companies/");
     let then = if is_gone { correct_path(&one.who.id, "/companies") } else { then };
     Ok(match one.corrections.first() {
-        Some(made) => done(&context, &then, sentence(&locale(), made), std::slice::from_ref(made)),
+        Some(made) => done(&context, &then, sentence(&locale(), made), slice::from_ref(made)),
         None => context.done("/companies", msg!("companies-removed", name = &one.who.company)),
     })
 }
@@ -239,11 +241,10 @@ async fn list_again(context: &PageContext, payee: &str, then: &str) -> PageResul
 
 pub async fn all(context: PageContext) -> PageResult {
     let all = context.items(ListCorrections::new()).await?;
-    let title = say_text("corrections-title");
-    context.screen(Tab::Companies, &title).show(html! {
+    context.screen(Tab::Companies, "corrections-title").show(html! {
         (back_to_companies())
-        (heading(title.render(), if all.is_empty() { "corrections-none" } else { "corrections-lead" }))
-        (correction_list(&context, context.paged(&all)))
+        (heading("corrections-title", if all.is_empty() { "corrections-none" } else { "corrections-lead" }))
+        (correction_list(&context, &all))
         (context.pager(all.len()))
     })
 }

@@ -1,7 +1,6 @@
 //! Shows which of the user's details a company holds, with each value and the evidence for it.
 
 use allod_api::{CompanyJson, FieldJson, HoldJson, KnownBy, ReadFields, ReadHistory, things::answers};
-use allod_formats::time_text::parse_rfc3339;
 use allod_messages::things::{ME, in_order, of_fields};
 use maud::{Markup, Render, html};
 
@@ -18,7 +17,7 @@ async fn value_then(
     if let Some(mail) = one.mail.first().filter(|_| hold.by == KnownBy::Mail && hold.what == "email") {
         return Ok((mail.to.clone(), false));
     }
-    let (since, mut then, mut is_former) = (hold.since.as_deref().and_then(parse_rfc3339), Vec::new(), false);
+    let (since, mut then, mut is_former) = (time(&hold.since), Vec::new(), false);
     for field in mine.iter().filter(|field| answers(&hold.what, &field.path)) {
         if field.version < 2 || time(&field.at) <= since {
             then.push(field.clone());
@@ -39,21 +38,17 @@ async fn value_then(
 pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result<Markup, PageError> {
     // Without own details there are no values to show.
     let mine = in_order(&context.items_if_any(ReadFields::new([ME])).await?);
-    let name = &one.who.company;
-    let mut values = Vec::new();
-    for hold in &one.holds {
-        values.push(value_then(context, one, hold, &mine).await?);
-    }
     let action = format!("{}/note", company_path(&one.who.handle));
     Ok(html! {
         @if !one.holds.is_empty() {
             dl.record {
-                @for (hold, (value, is_former)) in one.holds.iter().zip(values) {
-                    @let value = if value.is_empty() { in_sentence(&hold.what) } else { value };
+                @for hold in &one.holds {
+                    @let (value, is_former) = value_then(context, one, hold, &mine).await?;
+                    @let value = bdi(&if value.is_empty() { in_sentence(&hold.what) } else { value });
                     @let label = label(&hold.what);
                     div {
                         dt { @if label == hold.what { (say("page-register-other-thing")) } @else { (bdi(&label)) } }
-                        dd.value { @if hold.sure { (marked(bdi(&value))) } @else { (bdi(&value)) } }
+                        dd.value { @if hold.sure { (marked(value)) } @else { (value) } }
                         dd.small.soft {
                             (evidence(one, hold)) @if is_former { " " (say("page-register-former")) }
                         }
@@ -75,7 +70,7 @@ pub(super) async fn holdings(context: &PageContext, one: &CompanyJson) -> Result
                 }
             }
         }
-        @let what = Field::text("what", msg!("page-register-note-what", name), "");
+        @let what = Field::text("what", msg!("page-register-note-what", name = &one.who.company), "");
         (context.drawer("page-register-note", &action, "page-register-note-do", what.render()))
     })
 }

@@ -3,6 +3,7 @@
 use allod_api::{CompanyJson, ListUnsubscribed, Unsubscribe, UnsubscribeState, UnsubscribedJson};
 use allod_client::ClientError;
 use allod_messages::{Message, imports::offered_by};
+use itertools::Itertools;
 use maud::{Markup, html};
 
 use crate::{
@@ -50,8 +51,7 @@ pub async fn section(context: &PageContext, one: &CompanyJson) -> Result<Markup,
                         }
                         (say("unsubscribe-learns"))
                     }
-                    @let hosts: Vec<_> = lists.iter().map(|list| list.host.as_str()).collect();
-                    (hidden_field("hosts", hosts.join(" ")))
+                    (hidden_field("hosts", lists.iter().map(|list| &list.host).join(" ")))
                     div.actions {
                         (second_button("unsubscribe-do"))
                         @if !is_ignored { (objection(&one.who.id)) }
@@ -78,7 +78,7 @@ pub async fn news(reader: &Reader) -> Result<Vec<Item>, ClientError> {
     let mut all = reader.items(ListUnsubscribed::new()).await?;
     all.retain(|left| {
         let last = left.goes_on.and_then(|last| locale().local_date(last.0));
-        !left.objected && last.is_some_and(|last| last >= locale().day_ahead(-NEWS_DAYS))
+        !left.objected && last >= Some(locale().day_ahead(-NEWS_DAYS))
     });
     all.dedup_by(|one, other| one.id == other.id);
     let item = |left: &UnsubscribedJson| {

@@ -1,9 +1,11 @@
 //! The "Same as…" screens, which preview, make and undo a merge of two register entries.
 
+use std::cmp::Reverse;
+
 use allod_api::{CompanyJson, CorrectionKind, ListCompanies, MergeCompany, ShowCompany, UndoCorrection, Url};
 use allod_formats::import::mail::key;
 use allod_messages::corrections::consequences;
-use maud::{Markup, Render, html};
+use maud::{Markup, html};
 
 use super::{
     choices::{portrait, which},
@@ -33,10 +35,9 @@ fn with(id: &str, into: &str) -> Url {
 
 /// Renders a note for the top of a company's page if another entry has the same name.
 pub fn namesakes(one: &CompanyJson) -> Markup {
-    let name = &one.who.company;
     html! {
         @if let Some(other) = one.namesakes.first() { div.note {
-            p { (msg!("page-same-namesake", name)) }
+            p { (msg!("page-same-namesake", name = &one.who.company)) }
             p.actions {
                 (link_to(company_path(other), "page-same-see-other"))
                 (link_to(with(&one.who.id, other), "page-same-they-are"))
@@ -74,14 +75,13 @@ pub async fn choose(context: PageContext, who: String, wanted: FormData) -> Page
     others.retain(|other| other.who.id != *id && key(&other.who.company).contains(&key(words)));
     // A payee that was only paid by transfer is not listed, but can be found by its full name.
     if !words.is_empty() {
-        let named = context.call_if_any(any(words)).await?;
         let is_new = |named: &CompanyJson| others.iter().chain([&one]).all(|other| other.who.id != named.who.id);
-        let named = named.filter(is_new);
+        let named = context.call_if_any(any(words)).await?.filter(is_new);
         others.extend(named);
     }
     let own = key(&one.who.company);
     let shared = |name: &str| key(name).chars().zip(own.chars()).take_while(|(one, other)| one == other).count();
-    others.sort_by_cached_key(|other| std::cmp::Reverse(shared(&other.who.company).max(1)));
+    others.sort_by_cached_key(|other| Reverse(shared(&other.who.company).max(1)));
     let title = say_text(msg!("page-same-title", name = &one.who.company));
     context.question(Tab::Companies, &title).show(html! {
         (back(screen_of(&one), bdi(&one.who.company)))
@@ -107,12 +107,14 @@ async fn preview(context: &PageContext, one: &CompanyJson, into: &str) -> PageRe
         Err(error) => return which(context, &error, |into| with(id, into)).await,
     };
     let merged = context.call_or_back(MergeCompany::new(id, &other.who.id).dry_run(true), same_path(id)).await?;
-    let both = [(one, portrait(context, one).await?), (&other, portrait(context, &other).await?)];
-    let title = say_text("page-same-ask");
-    context.question(Tab::Companies, &title).show(html! {
+    context.question(Tab::Companies, "page-same-ask").show(html! {
         (back(same_path(id), "page-same-link"))
-        (headline(title.render()))
-        (ledger(&both, |(company, portrait)| html! { h2.name { (bdi(&company.who.company)) } (portrait) }))
+        (headline("page-same-ask"))
+        ul.ledger {
+            @for company in [one, &other] {
+                li { h2.name { (bdi(&company.who.company)) } (portrait(context, company).await?) }
+            }
+        }
         section.part {
             (subheading("page-same-follows"))
             @for message in consequences(&merged.who) { p { (locale().terminal(message).unwrap_or_default()) } }

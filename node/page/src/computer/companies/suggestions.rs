@@ -1,14 +1,15 @@
 //! Suggests which companies to write to: those that send the most ads, and those that are no longer used.
 
-use std::cmp::Reverse;
+use std::{cmp::Reverse, time::Duration};
 
 use allod_api::CompanyJson;
-use allod_formats::time_text::parse_rfc3339;
+use allod_formats::time_text::{now, parse_rfc3339};
 use allod_messages::Message;
 use allod_protocol::model::time::Timestamp;
+use itertools::Itertools;
 use maud::{Markup, html};
 
-use super::link;
+use super::{link, sure_count};
 use crate::{
     framework::{bdi, parts::*},
     rights::new::request_path,
@@ -20,10 +21,9 @@ const LISTED_MAX: usize = 20;
 /// Fewer ads than this are not worth a letter.
 const ADS_MIN: u64 = 10;
 /// A yearly bill may be late, so a company counts as unused only after more than a year without a payment.
-const UNPAID_DAYS: u64 = 400;
+const UNPAID_FOR: Duration = Duration::from_secs(400 * 86_400);
 /// A company that is known only by its mail may write rarely.
-const SILENT_DAYS: u64 = 730;
-const DAY_MILLIS: u64 = 86_400_000;
+const SILENT_FOR: Duration = Duration::from_secs(730 * 86_400);
 
 fn last_payment(one: &CompanyJson) -> Option<Timestamp> {
     parse_rfc3339(&one.bank.as_ref()?.last)
@@ -37,26 +37,22 @@ fn last_mail(one: &CompanyJson) -> Option<Timestamp> {
 pub fn suggestions(list: &[CompanyJson]) -> Markup {
     let open = || list.iter().filter(|one| one.requests == 0);
     let ads = |one: &CompanyJson| one.mail.iter().map(|sender| u64::from(sender.ads)).sum::<u64>();
-    let mut writing: Vec<_> = open().filter(|one| ads(one) >= ADS_MIN).collect();
-    writing.sort_by_key(|one| Reverse(ads(one)));
-    let writing = writing.into_iter().map(|one| (one, msg!("page-register-ads", count = ads(one))));
+    let writing = open().filter(|one| ads(one) >= ADS_MIN).sorted_by_key(|one| Reverse(ads(one)));
+    let writing = writing.map(|one| (one, msg!("page-register-ads", count = ads(one))));
 
     // Time is counted back from where the files end, since an old statement does not show that anything has stopped.
     // A sender can write any date, so none counts beyond today.
-    let now = allod_formats::time_text::now();
     let [paid_until, read_until] =
-        [last_payment, last_mail].map(|last| list.iter().filter_map(last).max().min(Some(now)));
-    let since = |last: Timestamp, until: Option<Timestamp>, days: u64| {
-        Some(last).filter(|last| until.is_some_and(|until| until.as_millis() > last.as_millis() + days * DAY_MILLIS))
-    };
-    let unused = |one: &CompanyJson| match last_payment(one) {
-        Some(last) => Some((since(last, paid_until, UNPAID_DAYS)?, "page-register-unpaid-since")),
-        None => Some((since(last_mail(one)?, read_until, SILENT_DAYS)?, "page-register-silent-since")),
-    };
-    let mut unused: Vec<_> =
-        open().filter(|one| !one.holds.is_empty()).filter_map(|one| Some((one, unused(one)?))).collect();
-    unused.sort_by_key(|(one, (last, _))| (Reverse(one.holds.iter().filter(|hold| hold.sure).count()), *last));
-    let unused = unused.into_iter().map(|(one, (last, id))| (one, msg!(id, month = locale().month(last))));
+        [last_payment, last_mail].map(|last| list.iter().filter_map(last).max().min(Some(now())));
+    let unused = open().filter(|one| !one.holds.is_empty()).filter_map(|one| {
+        let (last, until, quiet, id) = match last_payment(one) {
+            Some(last) => (last, paid_until?, UNPAID_FOR, "page-register-unpaid-since"),
+            None => (last_mail(one)?, read_until?, SILENT_FOR, "page-register-silent-since"),
+        };
+        (until.since(last) > quiet).then_some((one, last, id))
+    });
+    let unused = unused.sorted_by_key(|(one, last, _)| (Reverse(sure_count(one)), *last));
+    let unused = unused.map(|(one, last, id)| (one, msg!(id, month = locale().month(last))));
     html! {
         (part(["page-register-writes-most", "object", "page-register-stop-ads"], writing))
         (part(["page-register-unused", "erase", "page-register-ask-to-delete"], unused))

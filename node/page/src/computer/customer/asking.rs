@@ -3,12 +3,15 @@
 use allod_api::{AskDelivery, AskEverybody, PeerJson, RoundJson, RoundState, SendAsk, ShowAskRound, Text, WithdrawAsk};
 use maud::{Markup, html};
 
-use super::{Step, back_to, below, for_a_company, open, purpose, who};
-use crate::framework::{
-    FormData, PageContext, PageResult, Routes, Tab,
-    ask_form::{self, Wish},
-    company_places, customer_path, go, late, mention_theirs,
-    parts::*,
+use super::{Step, back_to, below, open, purpose, who};
+use crate::{
+    computer::places::for_a_company,
+    framework::{
+        FormData, PageContext, PageResult, Routes, Tab,
+        ask_form::{self, Wish},
+        company_places, customer_path, go, late, mention_theirs,
+        parts::*,
+    },
 };
 
 const ALL: &str = "/ask-all";
@@ -28,7 +31,7 @@ async fn one(context: PageContext, id: String) -> PageResult {
 fn form_for_one(context: &PageContext, peer: &PeerJson, sent: &FormData) -> PageResult {
     context.question(Tab::Customers, "page-serve-ask").show(html! {
         (back_to(peer))
-        div.top { h1 { (say_about("page-serve-ask-title", &peer.peer)) } p.soft { (who(peer)) } }
+        div.top { h1 { (say_about("page-serve-ask-title", &peer.peer)) } (aside(who(peer))) }
         (context.form(below(peer, "ask"), html! {
             (ask_form::fields(sent))
             (submit_or("page-request-send", customer_path(&peer.id), "page-not-now"))
@@ -39,7 +42,7 @@ fn form_for_one(context: &PageContext, peer: &PeerJson, sent: &FormData) -> Page
 async fn ask_one(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
     let why = match Wish::read(&sent) {
-        Err(missing) => late(say(missing)),
+        Err(missing) => failed(missing),
         Ok(wish) => {
             let ask = SendAsk::new(&peer.id, &wish.selectors, &wish.purpose).until(wish.until());
             match context.try_call(ask.optional(wish.optional).reason(wish.reason)).await {
@@ -63,7 +66,7 @@ async fn withdraw(context: PageContext, id: String, sent: FormData) -> PageResul
 }
 
 async fn all(context: PageContext) -> PageResult {
-    for_a_company(&context)?;
+    for_a_company(&context, "/")?;
     form_for_all(&context, &FormData::default()).await
 }
 
@@ -105,12 +108,12 @@ async fn form_for_all(context: &PageContext, sent: &FormData) -> PageResult {
 
 /// Counts first. Only the confirmation, with `step=send`, asks anybody.
 async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
-    for_a_company(&context)?;
+    for_a_company(&context, "/")?;
     let step = Step::of(&sent);
     let sends = step == Step::Send;
     context.said = match Wish::read(&sent) {
         _ if step == Step::Change => None,
-        Err(missing) => Some(late(say(missing))),
+        Err(missing) => Some(failed(missing)),
         Ok(wish) => {
             let ask = AskEverybody::new(&wish.selectors, &wish.purpose).until(wish.until());
             match context.try_call(ask.optional(wish.optional).reason(wish.reason).dry_run(!sends)).await {
@@ -125,11 +128,11 @@ async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
 }
 
 fn confirm(context: &PageContext, sent: &FormData, counted: &RoundJson) -> PageResult {
-    let count = counted.asked;
+    let count = counted.asked as usize;
     let title = msg!("page-serve-all-confirm", count);
     context.question(Tab::Customers, "page-serve-all").show(html! {
         (back(ALL, "page-serve-all"))
-        (headline(context.counted(count as usize, title)))
+        (headline(context.counted(count, title)))
         div.tight {
             (summary(counted))
             @if let Some(reason) = sent.some("reason") { p { (quoted(reason)) } }
@@ -137,7 +140,7 @@ fn confirm(context: &PageContext, sent: &FormData, counted: &RoundJson) -> PageR
         @if count > 0 { (paragraph("page-serve-all-then")) }
         (context.actions_form(ALL, html! {
             (ask_form::hidden(sent))
-            (Step::buttons("page-serve-all-send", count as usize))
+            (Step::buttons("page-serve-all-send", count))
         }))
     })
 }

@@ -5,8 +5,10 @@ use allod_client::ClientError;
 use allod_messages::letter_format::attachment;
 use maud::{Markup, html};
 
-use super::for_a_company;
-use crate::framework::{Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, go, late, parts::*};
+use crate::{
+    computer::places::for_a_company,
+    framework::{Field, FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, go, late, parts::*},
+};
 
 const HERE: &str = "/shop/domain";
 const FILE: &str = "/shop/domain/allod.json";
@@ -21,7 +23,7 @@ pub fn routes() -> Routes {
 
 /// Our domain, if one is named. The web site is not asked, since it may take seconds to answer.
 async fn own(context: &PageContext) -> Result<Option<OwnDomainJson>, PageError> {
-    for_a_company(context)?;
+    for_a_company(context, "/")?;
     match context.try_call(ShowDomain::new().unchecked(true)).await {
         Err(ClientError::Answered(error)) if error.id == "domain-none" => Ok(None),
         other => other.map(Some).map_err(|error| context.trouble(&error)),
@@ -85,11 +87,11 @@ fn steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
     }
 }
 
-/// What a look at the web site showed.
+/// Says what the check of the web site found.
 fn result(own: &OwnDomainJson) -> Markup {
-    let said = say(msg!(format!("page-serve-site-{}", own.state), site = &own.domain));
+    let said = msg!(format!("page-serve-site-{}", own.state), site = &own.domain);
     html! {
-        @if own.state == DomainState::Proven { span.best { (said) } } @else { (late(said)) }
+        @if own.state == DomainState::Proven { (succeeded(said)) } @else { (late(said)) }
         @if own.is_outdated { " " (say("domain-own-outdated")) }
     }
 }

@@ -33,7 +33,7 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
     let input = |name, kind| Field { kind, ..Field::text(name, label(name), sent.one(name)) }.checked(name == wrong);
     context.question(Tab::Customers, "page-serve-invoice").show(html! {
         (back_to(peer))
-        div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } p.soft { (who(peer)) } }
+        div.top { h1 { (say_about("page-serve-invoice-title", &peer.peer)) } (aside(who(peer))) }
         (context.form(below(peer, "invoice"), html! {
             div.part {
                 (input("number", "text")) (input("date", "date")) (input("total", "text")) (input("currency", "text"))
@@ -46,7 +46,7 @@ fn form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &str) ->
     })
 }
 
-/// Reads the form as the id and the fields of a record.
+/// Reads the form as the path and the fields of a record.
 ///
 /// # Errors
 /// The name of the first input that is wrong.
@@ -57,7 +57,7 @@ fn read(sent: &FormData) -> Result<(String, Map<String, serde_json::Value>), &'s
     }
     // An id holds no slash or space, which numbers such as 2027/014 have.
     let id = number.replace(|letter: char| !letter.is_alphanumeric() && !"._".contains(letter), "-");
-    let checked = |name: &'static str, expected: Type| {
+    let checked = |name, expected| {
         let text = typed::written(expected, sent.one(name), lang()).unwrap_or_else(|| sent.one(name).to_owned());
         Value::parse(expected, &text).map(|_| text).map_err(|_| name)
     };
@@ -69,34 +69,27 @@ fn read(sent: &FormData) -> Result<(String, Map<String, serde_json::Value>), &'s
     let text = sent.one("text").replace('\r', "");
     let all = [("number", number.to_owned()), ("date", date), ("total", total), ("currency", currency), ("text", text)];
     let filled = all.into_iter().filter(|(_, value)| !value.is_empty());
-    Ok((id, filled.map(|(name, value)| (name.to_owned(), value.into())).collect()))
+    Ok((format!("{KIND}/{id}"), filled.map(|(name, value)| (name.to_owned(), value.into())).collect()))
 }
 
 async fn give(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
-    let (id, fields) = match read(&sent) {
-        Ok(invoice) => invoice,
-        Err(wrong) => {
-            context.said = Some(late(say(format!("page-serve-invoice-bad-{wrong}"))));
-            return form(&context, &peer, &sent, wrong);
+    let number = sent.one("number");
+    let (wrong, why) = match read(&sent) {
+        Err(wrong) => (wrong, late(say(format!("page-serve-invoice-bad-{wrong}")))),
+        // The route would replace the values, and a mistyped number would change an invoice that the customer has.
+        Ok((record, _)) if !context.fields_or_none(&record).await?.is_empty() => {
+            ("number", late(msg!("page-serve-invoice-exists", number)))
         }
+        Ok((record, fields)) => match context.try_call(GiveToPeer::new(&peer.id, record, fields)).await {
+            Err(error) => ("", late(context.refusal(&error)?)),
+            Ok(GivenJson { told }) => {
+                let has_it = !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);
+                let said = if has_it { "page-serve-invoice-given" } else { "page-serve-invoice-queued" };
+                return Ok(context.done(customer_path(&peer.id), msg!(said, peer = &peer.peer, number)));
+            }
+        },
     };
-    let (record, number) = (format!("{KIND}/{id}"), sent.one("number"));
-
-    // The route would replace the values, and a mistyped number would change an invoice that the customer has.
-    if !context.fields_or_none(&record).await?.is_empty() {
-        context.said = Some(late(msg!("page-serve-invoice-exists", number)));
-        return form(&context, &peer, &sent, "number");
-    }
-    match context.try_call(GiveToPeer::new(&peer.id, record, fields)).await {
-        Ok(GivenJson { told }) => {
-            let has_it = !told.is_empty() && told.iter().all(|told| told.state == Delivery::Delivered);
-            let said = if has_it { "page-serve-invoice-given" } else { "page-serve-invoice-queued" };
-            Ok(context.done(customer_path(&peer.id), msg!(said, peer = &peer.peer, number)))
-        }
-        Err(error) => {
-            context.said = Some(late(context.refusal(&error)?));
-            form(&context, &peer, &sent, "")
-        }
-    }
+    context.said = Some(why);
+    form(&context, &peer, &sent, wrong)
 }

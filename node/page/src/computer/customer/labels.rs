@@ -15,7 +15,7 @@ pub fn routes() -> Routes {
         .get_post("/customers/{id}/number", ask_number, link)
         .post("/customers/{id}/unlink", unlink)
         .post("/customers/{id}/name", rename)
-        .get_post("/customers/{id}/end", end_first, end)
+        .get_post("/customers/{id}/end", ask_to_end, end)
 }
 
 fn words(peer: &PeerJson) -> Markup {
@@ -105,7 +105,7 @@ async fn unlink(context: PageContext, id: String) -> PageResult {
 async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = open(&context, &id).await?;
     // The input `chosen` starts empty, so even the present name in it was typed. The input `name` starts filled in.
-    let (here, to) = (customer_path(&peer.id), sent.some("chosen").unwrap_or_else(|| sent.one("name")));
+    let (here, to) = (customer_path(&peer.id), sent.one_or("chosen", sent.one("name")));
     if to.is_empty() || sent.one("name") == peer.peer {
         return Ok(go(&here));
     }
@@ -113,13 +113,14 @@ async fn rename(context: PageContext, id: String, sent: FormData) -> PageResult 
     Ok(context.done(&here, say_about("page-renamed", to)))
 }
 
-async fn end_first(context: PageContext, id: String) -> PageResult {
+async fn ask_to_end(context: PageContext, id: String) -> PageResult {
     let peer = open(&context, &id).await?;
     let name = &peer.peer;
     let yes = html! { span { (say_about("page-end-do", name)) } };
-    context.question(Tab::Customers, msg!("page-end-title", peer = name)).show(html! {
+    let title = msg!("page-end-title", peer = name);
+    context.question(Tab::Customers, &title).show(html! {
         (back_to(&peer))
-        (heading(say_about("page-end-title", name), who(&peer)))
+        (heading(title, who(&peer)))
         ul.terms {
             @for id in ["page-serve-end-loans", "page-serve-end-silence", "page-serve-end-records"] {
                 (term_item(say_about(id, name)))

@@ -4,11 +4,16 @@ use allod_api::{BreachToldJson, ReportBreach};
 use allod_formats::time_text::{self, Meaning};
 use allod_messages::things::{ME, of_selectors, schema};
 use allod_protocol::step::command::Delivery;
+use itertools::Itertools;
+use jiff::tz::TimeZone;
 use maud::{Markup, html};
 
-use super::{Step, for_a_company};
-use crate::framework::{
-    Choice, Field, FormData, PageContext, PageResult, Routes, Tab, bdi, late, mention_theirs, parts::*, texts,
+use super::Step;
+use crate::{
+    computer::places::for_a_company,
+    framework::{
+        Choice, Field, FormData, PageContext, PageResult, Routes, Tab, bdi, late, mention_theirs, parts::*, texts,
+    },
 };
 
 const HERE: &str = "/shop/leak";
@@ -39,22 +44,19 @@ pub fn routes() -> Routes {
 
 /// What the form says has leaked, each selector once.
 fn selectors(sent: &FormData) -> Vec<String> {
-    let mut all: Vec<String> = Vec::new();
     let words = sent.all("what").into_iter().chain([sent.one("other")]).flat_map(|list| list.split([' ', ',']));
-    for word in words.filter(|word| !word.is_empty()) {
-        let every = schema("contact").into_iter().flat_map(|contact| &contact.fields);
-        let every = every.map(|field| format!("{ME}/{}", field.name));
-        for selector in if word == EVERYTHING { every.collect() } else { vec![word.to_owned()] } {
-            if !all.contains(&selector) {
-                all.push(selector);
-            }
-        }
-    }
-    all
+    let every = schema("contact").into_iter().flat_map(|contact| &contact.fields);
+    let every = every.map(|field| format!("{ME}/{}", field.name));
+    let named = words.flat_map(|word| match word {
+        "" => Vec::new(),
+        EVERYTHING => every.clone().collect(),
+        selector => vec![selector.to_owned()],
+    });
+    named.unique().collect()
 }
 
 async fn new(context: PageContext) -> PageResult {
-    for_a_company(&context)?;
+    for_a_company(&context, "/")?;
     form(&context, &FormData::default())
 }
 
@@ -93,10 +95,10 @@ fn form(context: &PageContext, sent: &FormData) -> PageResult {
 
 /// Counts first. Only the confirmation, with `step=send`, tells anybody.
 async fn report(mut context: PageContext, sent: FormData) -> PageResult {
-    for_a_company(&context)?;
+    for_a_company(&context, "/")?;
     let (selectors, step) = (selectors(&sent), Step::of(&sent));
     let sends = step == Step::Send;
-    let (zone, text) = (jiff::tz::TimeZone::system(), sent.one("text").replace('\r', ""));
+    let (zone, text) = (TimeZone::system(), sent.one("text").replace('\r', ""));
     let since = time_text::parse_time(sent.one("since"), Meaning::Since, time_text::now(), &zone);
     context.said = if step == Step::Change {
         None
@@ -119,7 +121,7 @@ fn confirm(context: &PageContext, sent: &FormData, selectors: &[String], count: 
         (back(HERE, "page-serve-leak"))
         div.top {
             h1 { (context.counted(count, msg!("page-serve-leak-confirm", count))) }
-            p.lead { (mention_theirs(selectors)) }
+            (lead_line(mention_theirs(selectors)))
             p { (quoted(sent.one("text"))) }
         }
         @if count > 0 { (note("page-ask-cannot-undo", "page-serve-leak-final")) }

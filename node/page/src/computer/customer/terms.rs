@@ -5,8 +5,8 @@ use allod_messages::terms::title;
 use allod_protocol::sharing::terms::sets::BUILT_IN;
 use maud::html;
 
-use super::for_a_company;
 use crate::{
+    computer::places::for_a_company,
     framework::{Choice, FormData, PageContext, PageResult, Routes, Tab, bdi, parts::*},
     terms::{numbered, path},
 };
@@ -20,7 +20,7 @@ pub fn routes() -> Routes {
 }
 
 async fn show(context: PageContext) -> PageResult {
-    for_a_company(&context)?;
+    for_a_company(&context, "/")?;
     let mut sets = context.items(ListTerms::new()).await?;
     // Nobody has to sign the basic terms.
     sets.retain(|set| set.terms != BUILT_IN || set.accepted);
@@ -64,7 +64,7 @@ async fn show(context: PageContext) -> PageResult {
 async fn accept(context: PageContext, sent: FormData) -> PageResult {
     let names = sent.all("terms");
     context.call_or_back(AcceptTerms::new(&names), HERE).await?;
-    let titles = Vec::from_iter(names.iter().map(|name| quoted(&title(name, lang()))));
+    let titles = names.iter().map(|name| quoted(&title(name, lang())));
     let said = if names.is_empty() { "terms-accepting-none" } else { "terms-accepting" };
-    Ok(context.done(HERE, msg!(said, names = all_of(&titles))))
+    Ok(context.done(HERE, msg!(said, names = all_of(titles))))
 }

@@ -13,7 +13,7 @@ use maud::{Markup, html};
 use super::link;
 use crate::framework::{Item, NEAR, Rank, Reader, bdi, on_shard, parts::*, time};
 
-/// A system that runs confirms within seconds. After this long it is worth a notification.
+/// A running system confirms within seconds. After this long it is worth a notification.
 const STUCK: Duration = Duration::from_secs(10 * 60);
 
 /// The news for the notifications.
@@ -48,11 +48,10 @@ fn request(request: &DueRequestJson) -> Item {
     if due < now.after(NEAR) { item.notice("customers-request-notice", line) } else { item }
 }
 
-/// Says for whose sake a file has to be deleted.
+/// Names the customers because of whom a file has to be deleted.
 pub fn why_to_delete(download: &DownloadJson) -> Markup {
-    let mut people = Vec::from_iter(download.delete_for.iter().map(link));
-    people.extend(download.more.then(|| say("customers-more")));
-    say(msg!("downloads-why", day = locale().day(&download.at), people = all_of(&people)))
+    let people = download.delete_for.iter().map(link).chain(download.more.then(|| say("customers-more")));
+    say(msg!("downloads-why", day = locale().day(&download.at), people = all_of(people)))
 }
 
 /// The button with which the company says that it has deleted a file.

@@ -1,4 +1,4 @@
-//! Shows what a bank's file holds, before there is a passphrase or a recovery phrase.
+//! Previews a bank statement, before there is a passphrase or a recovery phrase.
 //!
 //! No home exists yet, so nothing can be lost: the file stays in memory, and is imported once three of the 24 words are
 //! typed back. As always, it is parsed in a child process.
@@ -11,6 +11,7 @@ use allod_formats::import::{Hints, ImportError, confined};
 use allod_messages::insights::{contract_json, found::Found};
 use axum::{extract::Request, response::Response};
 use maud::{Markup, html};
+use tokio::task::spawn_blocking;
 
 use crate::{
     computer::insights::found::sections,
@@ -22,10 +23,10 @@ const HERE: &str = "/first/try";
 
 /// The file that the person tried last.
 #[derive(Default)]
-struct Tried(Mutex<Option<(Upload, Seen)>>);
+struct Tried(Mutex<Option<(Upload, Preview)>>);
 
 /// What a file shows.
-struct Seen {
+struct Preview {
     /// Zero if it can be read only after questions about its columns.
     payments: usize,
     contracts: Vec<ContractJson>,
@@ -45,7 +46,7 @@ pub(super) async fn show(context: PageContext) -> Response {
     }
     let tried = context.page.kept::<Tried>();
     let content = match &*locked(&tried.0) {
-        Some((_, seen)) => result(&context, seen),
+        Some((_, preview)) => result(&context, preview),
         None => html! {
             (heading("page-first-try", "page-first-try-how"))
             (form(&context))
@@ -68,13 +69,13 @@ fn form(context: &PageContext) -> Markup {
     }
 }
 
-fn result(context: &PageContext, seen: &Seen) -> Markup {
-    let count = seen.payments;
+fn result(context: &PageContext, preview: &Preview) -> Markup {
+    let count = preview.payments;
     html! {
-        @if let Some(found) = Found::of(&locale(), &seen.contracts) {
+        @if let Some(found) = Found::of(&locale(), &preview.contracts) {
             div.top { h1 { (found.title()) } (lead_line(msg!("page-first-try-read", count))) }
             (sections(&found, None))
-        } @else if seen.payments > 0 {
+        } @else if count > 0 {
             (heading(msg!("page-first-try-no-contract", count), "insights-none-renews"))
         } @else {
             (heading("page-first-try-unsure", "page-first-try-later"))
@@ -94,8 +95,8 @@ fn result(context: &PageContext, seen: &Seen) -> Markup {
 pub(super) async fn read(context: PageContext, form: Request) -> Response {
     let Some(name) = name(&context) else { return go("/first/name") };
     let upload = Upload::read(form).await;
-    let tried = tokio::task::spawn_blocking(move || see(&name, &upload).map(|seen| (upload, seen))).await;
-    let tried = tried.ok().flatten();
+    let tried =
+        spawn_blocking(move || preview_of(&name, &upload).map(|preview| (upload, preview))).await.unwrap_or_default();
     let has_payments = tried.is_some();
     *locked(&context.page.kept::<Tried>().0) = tried;
     if has_payments { go(HERE) } else { context.tell(HERE, failed("page-first-try-none")) }
@@ -107,7 +108,7 @@ pub(super) async fn drop_file(context: PageContext) -> Response {
 }
 
 /// Reads the payments of an upload. Returns `None` if it has none, and no table that might.
-fn see(name: &str, upload: &Upload) -> Option<Seen> {
+fn preview_of(name: &str, upload: &Upload) -> Option<Preview> {
     let (mut records, mut is_unsure) = (Vec::new(), false);
     for (file, _) in &upload.files {
         match file.content.as_ref().map(|bytes| confined::read(bytes, Hints::of(&file.name, None, None))) {
@@ -121,7 +122,7 @@ fn see(name: &str, upload: &Upload) -> Option<Seen> {
     records.dedup_by(|one, other| one.record == other.record);
     let payments = records.iter().filter(|item| item.record.kind.as_str() == "transaction").count();
     let contracts = Books::preview(name, &records).contracts.iter().map(contract_json).collect();
-    (payments > 0 || is_unsure).then_some(Seen { payments, contracts })
+    (payments > 0 || is_unsure).then_some(Preview { payments, contracts })
 }
 
 /// Takes the file that was tried, for the new home to import.

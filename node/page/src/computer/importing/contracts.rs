@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_api::ListContracts;
-use allod_messages::insights::found::Found;
+use allod_messages::{Message, insights::found::Found};
 use maud::{Markup, html};
 
 use crate::{
@@ -15,19 +15,19 @@ use crate::{
 const AWAITED: Duration = Duration::from_secs(2);
 
 /// Renders the top of the screen. `counted` says what came in, and is the title where there is no contract.
-pub(super) async fn top(context: &PageContext, counted: Markup) -> Markup {
+pub(super) async fn top(context: &PageContext, counted: Message) -> Markup {
     let answer = context.within(AWAITED, context.try_call(ListContracts::new())).await;
-    let (here, is_late) = (say("page-import-only-here"), answer.is_none());
+    let is_late = answer.is_none();
     let locale = locale();
     let contracts = answer.and_then(Result::ok).map(|all| all.items);
     html! {
         @if let Some(found) = contracts.as_ref().and_then(|contracts| Found::of(&locale, contracts)) {
-            div.top { h1 { (found.title()) } p.lead { (counted) ". " (here) } }
+            div.top { h1 { (found.title()) } p.lead { (counted) ". " (say("page-import-only-here")) } }
             (sections(&found, Some(context)))
         } @else {
             div.top {
                 h1 { (counted) }
-                p.lead { (here) }
+                (lead_line("page-import-only-here"))
                 @if is_late {
                     p data-wait {
                         (say("insights-found-waiting")) " "

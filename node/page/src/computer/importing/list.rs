@@ -2,7 +2,6 @@
 
 use allod_api::ImportedJson;
 use allod_messages::{plain, things::field_label};
-use axum::response::Response;
 use maud::{Markup, html};
 
 use super::{Outcome, import_of, last_outcomes, send, table::keep};
@@ -13,8 +12,8 @@ fn choice<'c>(id: &'c str, column: &'c str) -> Choice<'c> {
     Choice::radio("number", id, column).required(true)
 }
 
-pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> Response {
-    context.question(Tab::Data, "page-import-title").response(html! {
+pub(super) fn ask(context: &PageContext, place: usize, outcome: &Outcome) -> PageResult {
+    context.question(Tab::Data, "page-import-title").show(html! {
         (back("/import", "page-import-title"))
         (context.form(format!("/import/list/{place}"), html! {
             (hidden_field("file", &outcome.name))

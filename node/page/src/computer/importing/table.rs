@@ -1,4 +1,4 @@
-//! Screens on which the person explains an ambiguous table's columns, previews its payments, and confirms.
+//! Screens on which the user explains an ambiguous table's columns, previews its payments, and confirms.
 
 use allod_api::{ImportFile, Text, UndoImport};
 use allod_formats::import::{Topic, Understood};
@@ -6,8 +6,8 @@ use allod_messages::imports::{self, Question, is_payments, map_of};
 use axum::body::Bytes;
 use maud::{Markup, html};
 
-use super::{Brought, Outcome, Table, bring, import_of, last_outcomes, next_of};
-use crate::framework::{Choice, FormData, PageContext, PageError, PageResult, Tab, bdi, go, late, locked, parts::*};
+use super::{LastUpload, Outcome, Table, import_file, import_of, last_outcomes, next_of};
+use crate::framework::{Choice, FormData, PageContext, PageResult, Tab, bdi, go, late, locked, parts::*};
 
 pub(super) fn path(place: usize) -> String {
     format!("/import/table/{place}")
@@ -26,7 +26,7 @@ fn table_at(context: &PageContext, place: &str, sent: Option<&FormData>) -> Opti
 }
 
 pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
-    if let Some(known) = locked(&context.page.kept::<Brought>().outcomes).get_mut(place) {
+    if let Some(known) = locked(&context.page.kept::<LastUpload>().outcomes).get_mut(place) {
         *known = outcome;
     }
 }
@@ -138,13 +138,14 @@ pub(super) async fn answer(context: PageContext, place: String, sent: FormData) 
             imports::answer(&table, &mut map, question.topic, &answers);
         }
     }
-    let request = ImportFile::new().map(map.to_text(&[])).ask(true).dry_run(true);
-    let read = bring(&context, request, outcome.name.clone(), bytes.clone(), "")
+    let map = map.to_text(&[]);
+    let request = ImportFile::new().map(&map).ask(true).dry_run(true);
+    let read = import_file(&context, request, outcome.name.clone(), bytes.clone())
         .await
         .map_err(|error| context.trouble(&error))?;
     if read.read.is_ok() {
         // A file that is no table has no rows to show.
-        return bring_by(&context, place, outcome, bytes, &map.to_text(&[])).await;
+        return import_again(&context, place, outcome, bytes, &map).await;
     }
     let here = path(place);
     let Some(table) = read.table else { return Ok(context.tell(&here, late(read.read.err().unwrap_or_default()))) };
@@ -170,26 +171,23 @@ pub(super) async fn check(context: PageContext, place: String) -> PageResult {
 pub(super) async fn confirm(context: PageContext, place: String, sent: FormData) -> PageResult {
     let found = table_at(&context, &place, Some(&sent)).filter(|(_, _, table)| table.understood.unsure.is_empty());
     let Some((place, outcome, table)) = found else { return Ok(go("/import/done")) };
-    bring_by(&context, place, outcome, table.bytes, &table.understood.map).await
+    import_again(&context, place, outcome, table.bytes, &table.understood.map).await
 }
 
-async fn bring_by(context: &PageContext, place: usize, outcome: Outcome, bytes: Bytes, map: &str) -> PageResult {
-    let request = after_undoing(context, &outcome).await?.map(map);
-    let read = bring(context, request, outcome.name, bytes, "").await.map_err(|error| context.trouble(&error))?;
-    keep(context, place, Outcome { is_packed: outcome.is_packed, ..read });
-    Ok(go("/import/done"))
-}
-
-/// Returns the request for importing the file again. If it was imported alone, that import is undone first, so that no
-/// wrong value remains. If it came with other files, its records are changed in place.
-async fn after_undoing(context: &PageContext, outcome: &Outcome) -> Result<ImportFile, PageError> {
+/// Imports the file again, by this map. If it was imported alone, that import is undone first, so that no wrong value
+/// remains. If it came with other files, its records are changed in place.
+async fn import_again(context: &PageContext, place: usize, outcome: Outcome, bytes: Bytes, map: &str) -> PageResult {
     let outcomes = last_outcomes(context);
     let is_alone = outcomes.iter().filter(|outcome| outcome.read.is_ok()).count() == 1;
-    match &outcome.read {
+    let request = match &outcome.read {
         Ok(answer) if is_alone && import_of(&outcomes).is_some() => {
             context.call(UndoImport::new(answer.import.as_text())).await?;
-            Ok(ImportFile::new())
+            ImportFile::new()
         }
-        _ => Ok(next_of(&outcomes)),
-    }
+        _ => next_of(&outcomes),
+    };
+    let read =
+        import_file(context, request.map(map), outcome.name, bytes).await.map_err(|error| context.trouble(&error))?;
+    keep(context, place, Outcome { is_packed: outcome.is_packed, ..read });
+    Ok(go("/import/done"))
 }

@@ -10,9 +10,13 @@ use crate::framework::{FormData, PageContext, PageResult, Tab, go, marked, parts
 /// How many imports are searched for the one to undo. A person has far fewer.
 const IMPORTS_MAX: usize = 10_000;
 
+pub(super) fn path(id: &str) -> String {
+    format!("/import/{id}/undo")
+}
+
 pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
     let imports = context.at_least(IMPORTS_MAX, ListImports::new()).await?;
-    let import = imports.into_iter().find(|import| import.import == id);
+    let import = imports.iter().find(|import| import.import == id);
     // What a mailbox brought can't be imported again, so the page does not offer to undo it.
     let Some(import) = import.filter(|import| import.undone.is_none() && import.from_mailbox.is_none()) else {
         return Ok(go("/import"));
@@ -20,14 +24,14 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
     let when = locale().when(&import.at);
     context.question(Tab::Data, "page-undo").show(html! {
         (back("/import", "page-import-title"))
-        (heading(msg!("page-undo-title", file = &files_of(&import)), msg!("page-undo-when", when)))
+        (heading(msg!("page-undo-title", file = &files_of(import)), msg!("page-undo-when", when)))
         ul.terms {
             (term_item(msg!("page-undo-new", count = import.new)))
             @if import.changed > 0 { (term_item("page-undo-changed")) }
             (term_item("page-undo-by-hand"))
         }
         (paragraph("page-undo-file"))
-        (context.confirm(format!("/import/{id}/undo"), &[], "page-undo-do", "/import", "page-undo-leave"))
+        (context.confirm(path(&id), &[], "page-undo-do", "/import", "page-undo-leave"))
     })
 }
 
@@ -48,12 +52,6 @@ pub(super) async fn undo(context: PageContext, id: String, sent: FormData) -> Pa
                 }
             }
         }
-        (context.confirm(
-            format!("/import/{id}/undo"),
-            &[("yes", "yes")],
-            "page-undo-held-do",
-            "/import",
-            "page-undo-leave",
-        ))
+        (context.confirm(path(&id), &[("yes", "yes")], "page-undo-held-do", "/import", "page-undo-leave"))
     })
 }
